@@ -15,7 +15,7 @@ const MAILBOX = ["realm/mailbox", "realm/wire", "realm/effects", "realm/thrown"]
 const BELOW_SCENARIOS = ["cluster", "faults", "checks", "realm", "net", "disk", "sim", "trace", "api", "platform"];
 const BELOW_RUN = ["labs/labs", "scenarios", "protocols", "text", ...BELOW_SCENARIOS];
 /** What a report reads of a run: its results, and no machinery. */
-const RESULTS = ["run/outcome", "run/outcome-schema", "run/result", "run/read-again"];
+const RESULTS = ["run/outcome", "run/outcome-schema", "run/result", "run/read-again", "run/thoroughness"];
 const ALL = "all";
 /** The names of built files: data, which every room may read. */
 const BUILT_FILES = "build/outputs";

@@ -275,7 +275,7 @@ function addExploreCommand(raftlab: Command): void {
   raftlab
     .command("search")
     .description("look for failures for as long as you like; it learns where to look, and resumes")
-    .argument("[what...]", "lab parts (2c) and tests with random faults", ["2a", "2b", "2c", "2d"])
+    .argument("[what...]", "lab parts (2c) and tests", ["2a", "2b", "2c", "2d"])
     .option("--impl <path>", IMPL, DEFAULT_IMPL)
     .option("--minutes <n>", "how long to search", "5")
     .option(...jobsOf("runs"))

@@ -6,11 +6,10 @@ OPTIMIZING_LATE = $(shell node --interrupt-budget=700000 -p '"--interrupt-budget
 KIT = node $(OPTIMIZING_LATE) $(BIN)/jest/bin/jest.js --config tester/jest.config.json --watchman=false \
   $(if $(CI),--reporters default --reporters jest-junit)
 TRUST := .raftlab/trust
-TRUST_BASES := 1001 2001 3001 4001 5001 6001 7001 8001 9001
 BUILD := node $(BIN)/ts-node/dist/bin.js --transpile-only tester/build/build.ts
 BUILD_BANK := $(BUILD) trust.js seeds.js search-bank.js shrink-bank.js fixed-bank.js live-bank.js oracle.js
 
-.PHONY: check test suites sources test-long oracle diagnosis shrink-bank fixed-bank live-bank class pictures reading site site-serve mutants matrix compare weights seeds fakes variants zoo fuzz docs messages trust trust-bases trust-classic trust-right trust-weekend trust-protocols trust-page bench format types lint format-check handout
+.PHONY: check test suites sources test-long oracle search-gain engines bench-site diagnosis shrink-bank fixed-bank live-bank class pictures reading site site-serve mutants matrix compare weights seeds fakes variants zoo fuzz docs messages trust trust-left search-bank trust-classic trust-weekend trust-page bench format types lint format-check handout
 
 check: sources ## check types, lint and format, and run the fast tests of the kit
 	@$(KIT) --maxWorkers=2 --testPathIgnorePatterns '\.(slow|long)\.test\.ts$$'
@@ -71,6 +70,16 @@ live-bank: build ## run wrong programs as real processes until they are caught, 
 oracle: build ## compare the laws with an independent specification of Raft's safety, over RUNS=10000 runs (it resumes)
 	@mkdir -p $(TRUST) && $(BUILD_BANK) && node .raftlab/oracle.js $(TRUST)/oracle.json $(RUNS)
 
+search-gain: build ## measure how much sooner `raftlab search` finds bugs than more seeds do, in EVENTS=3000000 each (it resumes)
+	@[ -f $(TRUST)/matrix.json ] || $(MAKE) trust ONLY=matrix
+	@$(BUILD) search-gain.js && node .raftlab/search-gain.js $(TRUST)/gain.json $(TRUST)/matrix.json $(EVENTS)
+
+engines: site ## compare traces under Node 20, 22 and 24, QuickJS, Chromium and Firefox (RUNS=20 for each program, or all; it resumes)
+	@mkdir -p $(TRUST) && $(BUILD) engines.js && node .raftlab/engines.js $(TRUST)/engines.json $(RUNS)
+
+bench-site: site ## measure how long people wait for the playground, and what a run costs in each engine
+	@$(BUILD) bench-site.js && node .raftlab/bench-site.js
+
 diagnosis: build ## measure the diagnosis with wrong and correct Rafts, and write docs/diagnosis.md (SAMPLE=15 for fewer; it resumes)
 	@mkdir -p $(TRUST)
 	@$(RAFTLAB) mutants --diagnose all --tier grade --json $(TRUST)/diagnosis.json --write-page docs/diagnosis.md
@@ -83,58 +92,33 @@ docs: build ## write the parts of the docs that come from the code: arrows, comm
 messages: build ## write every sentence that the kit can print to .raftlab/messages.md, so that you can read them through
 	@MESSAGES=.raftlab/messages.md $(KIT) tester/docs/messages
 
-trust: build ## collect the evidence for docs/trust.md, except for the campaigns below, and write the page (an hour; it resumes)
-	@mkdir -p $(TRUST)
-	@$(RAFTLAB) mutants --no-variants --until first --tier grade --json $(TRUST)/grade-1.json; true
-	@$(RAFTLAB) mutants --no-variants --canaries --tier quick --json $(TRUST)/quick.json --html $(TRUST)/quick.html; true
-	@$(RAFTLAB) mutants --fakes --tier grade --json $(TRUST)/fakes.json; true
-	@$(BUILD_BANK) && node .raftlab/search-bank.js $(TRUST)/search.json
-	@$(MAKE) trust-page
+trust: build ## run all campaigns of docs/trust.md that this kit lacks, or ONLY=grade (most of a day; it resumes)
+	@mkdir -p $(TRUST) && $(BUILD_BANK)
+	@node .raftlab/trust.js run $(ONLY); code=$$?; $(MAKE) trust-page; exit $$code
 
-trust-bases: build ## run the wrong Rafts with nine other groups of seeds, to see whether grades depend on luck (it resumes)
-	@mkdir -p $(TRUST)
-	@for base in $(TRUST_BASES); do \
-	  $(RAFTLAB) mutants --no-variants --owed --until first --tier grade --base $$base --json $(TRUST)/grade-$$base.json; done; true
+trust-left: build ## list these campaigns, and how long they take
+	@$(BUILD) trust.js && node .raftlab/trust.js left $(ONLY)
+
+search-bank: build ## search all schedules near a quiet run for the wrong Rafts of 2A and 2B
+	@mkdir -p $(TRUST) && $(BUILD_BANK) && node .raftlab/search-bank.js $(TRUST)/search.json
 
 # A hundred seeds at a time, for the programs that passed with the seeds before. Each step takes 15 minutes or more.
 trust-classic: build ## run the wrong Rafts with only the classic tests, with up to a thousand seeds each (hours; it resumes)
 	@mkdir -p $(TRUST) && $(BUILD_BANK)
-	@while next=$$(node .raftlab/trust.js --next classic) && [ -n "$$next" ]; do \
+	@while next=$$(node .raftlab/trust.js next classic) && [ -n "$$next" ]; do \
 	  set -- $$next; seeds=$$1; shift; json=$(TRUST)/classic-$${seeds%%..*}.json; rm -f $$json; \
 	  $(RAFTLAB) mutants "$$@" --no-variants --owed --classic --until first --seeds $$seeds --json $$json; \
 	  [ -f $$json ] && $(MAKE) trust-page || exit 2; done
 
-# The first seeds run the reference and the variants. Later seeds run only the reference.
-trust-right: build ## run the correct Rafts with thousands of seeds, for docs/trust.md (three hours; it resumes)
-	@mkdir -p $(TRUST)
-	@for lab in 3a 3b; do \
-	  $(RAFTLAB) mutants --variants --lab $$lab --seeds 1..25 --json $(TRUST)/right-$$lab.json; \
-	  $(RAFTLAB) mutants reference --variants --lab $$lab --seeds 26..200 --json $(TRUST)/right-reference-$$lab.json; done; true
-	@for lab in 2a 2b 2c 2d; do \
-	  $(RAFTLAB) mutants reference --variants --lab $$lab --seeds 201..2000 --json $(TRUST)/right-reference-$$lab.json; done; true
-	@for lab in 2a 2b 2c 2d; do \
-	  $(RAFTLAB) mutants --variants --lab $$lab --seeds 1..200 --json $(TRUST)/right-$$lab.json; done; true
-
 # Fifty seeds at a time, which take an hour or more. It stops if a correct program fails.
 trust-weekend: build ## run the correct Rafts with more and more seeds until Ctrl-C (it resumes)
 	@mkdir -p $(TRUST) && $(BUILD_BANK)
-	@while seeds=$$(node .raftlab/trust.js --next weekend); do \
+	@while seeds=$$(node .raftlab/trust.js next weekend); do \
 	  $(RAFTLAB) mutants --variants --seeds $$seeds --json $(TRUST)/right-from-$${seeds%%..*}.json; code=$$?; \
 	  [ $$code -le 1 ] && $(MAKE) trust-page; [ $$code -eq 0 ] || exit $$code; done
 
-trust-protocols: build ## run the programs of the protocols beside Raft, for docs/trust.md (two hours; it resumes)
-	@mkdir -p $(TRUST)
-	@for protocol in vr px; do for base in 1 1001 2001; do \
-	  $(RAFTLAB) mutants --protocol $$protocol --no-variants --owed --until first --tier grade --base $$base \
-	    --json $(TRUST)/$$protocol-grade-$$base.json; done; done; true
-	@for part in vr-1 vr-2 px-1 px-2; do \
-	  $(RAFTLAB) mutants reference --protocol $${part%-?} --variants --lab $$part --seeds 201..1000 \
-	    --json $(TRUST)/$$part-reference.json; \
-	  $(RAFTLAB) mutants --protocol $${part%-?} --variants --lab $$part --seeds 1..200 --json $(TRUST)/$$part-right.json; \
-	done; true
-
 trust-page: build ## write docs/trust.md from the evidence so far
-	@mkdir -p $(TRUST) && $(BUILD_BANK) && node .raftlab/trust.js $(TRUST)
+	@mkdir -p $(TRUST) && $(BUILD_BANK) && node .raftlab/trust.js page
 	@node $(BIN)/prettier/bin/prettier.cjs --write --log-level warn docs/trust.md solutions-private/evidence
 
 class: build ## write a class of about 300 submissions to grade, with wrong, correct, hostile and unfinished programs: OUT=...
@@ -149,7 +133,7 @@ reading: build ## write docs/students/reading-a-failure.md and its pictures agai
 	@$(BUILD) reading.js
 	@node .raftlab/reading.js
 
-site: build ## write the playground, a page that tests a Raft in the browser, to .raftlab/site
+site: build ## write the playground, a page that tests a Raft in the browser, to .raftlab/site (EXAMPLES=dir for a lecture)
 	@node $(BIN)/ts-node/dist/bin.js --transpile-only tester/build/site.ts
 
 site-serve: site ## write the playground and show it on this machine (PORT=4174)

@@ -17,6 +17,8 @@ import { snapshots } from "../mutants/snapshots";
 import { unforeseen1 } from "../mutants/unforeseen-1";
 import { unforeseen2 } from "../mutants/unforeseen-2";
 import { unforeseen3 } from "../mutants/unforeseen-3";
+import { unforeseen4 } from "../mutants/unforeseen-4";
+import { unforeseen5 } from "../mutants/unforeseen-5";
 import { serviceVariants } from "../variants/service";
 import { styles } from "../variants/styles";
 import { variants } from "../variants/variants";
@@ -43,6 +45,8 @@ export const allMutants: readonly Mutant[] = [
   ...unforeseen1,
   ...unforeseen2,
   ...unforeseen3,
+  ...unforeseen4,
+  ...unforeseen5,
 ];
 
 /** Every right program that isn't the reference. */

@@ -10,9 +10,7 @@ export function readMatrix(file: string): Matrix {
   try {
     return matrixSchema.parse(JSON.parse(readFileSync(file, "utf8")));
   } catch {
-    throw new UsageError(
-      `${file} isn't a matrix. Write one with "raftlab mutants --json ${file}", and compare with that.`,
-    );
+    throw new UsageError(`${file} isn't a matrix. Write one with "raftlab mutants --json ${file}" first.`);
   }
 }
 

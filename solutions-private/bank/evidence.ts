@@ -4,14 +4,17 @@
  * on one machine, and the next on another.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import * as z from "zod";
+import { enginesSchema } from "../engines/report";
+import { oracleSchema } from "../oracle/report";
 import { allMutants } from "./bank";
 import { nameOfCell } from "./cell";
-import { fakedSchema, type FakedReport } from "./faked";
+import { fakedSchema } from "./faked";
+import { gainSchema } from "./gain";
 import { share } from "./markdown";
 import { isOwed, matrixSchema, type Matrix, type VariantRow } from "./matrix";
-import { searchSchema, type SearchReport } from "./searched";
+import { searchSchema } from "./searched";
 import { jsonFile } from "../../tester/text/json";
 
 const count = z.number().int().nonnegative();
@@ -23,9 +26,8 @@ const wrongSchema = z.strictObject({
   survivors: names,
   /** Of those that must be killed, how many were made after public reports. */
   reported: count.optional(),
-  /** Seeds of a scenario up to the first kill: the most that any took. */
-  seedsAtMost: count,
-  firstKillCpuMs: z.strictObject({ median: z.number(), max: z.number() }),
+  /** Those that fewer than three runs kill, where the campaign went on until the third. */
+  seldom: names.optional(),
 });
 
 /** Right programs that were all run so many times on each of these tests. */
@@ -68,11 +70,10 @@ export function seedsText({ choice, base }: Evidence["seeds"]): string {
   return `${choice}, from ${base}`;
 }
 
-export function condensed({ kit, seeds, only, mutants, totals, variants, canaries }: Matrix): Evidence {
-  const { owed, survivors, firstKillCpuMs } = totals;
-  const seedsAtMost = Math.max(0, ...mutants.map(({ first }) => first?.number ?? 0));
+export function condensed({ kit, seeds, only, until, mutants, totals, variants, canaries }: Matrix): Evidence {
+  const { owed, survivors, seldom } = totals;
   const reported = mutants.filter((mutant) => isOwed(mutant) && isReported(mutant.name)).length;
-  const wrong = { owed, survivors, reported, seedsAtMost, firstKillCpuMs };
+  const wrong = { owed, survivors, reported, seldom: until === "third" ? seldom : undefined };
   return {
     format: "raftlab/evidence/1",
     kit: kit.hash.slice(0, 12),
@@ -113,12 +114,15 @@ export class EvidenceFolder {
     return filesIn(this.folder, prefix).map((file) => evidenceSchema.parse(this.read(file)));
   }
 
-  search(): SearchReport | undefined {
-    return existsSync(join(this.folder, SEARCH)) ? searchSchema.parse(this.read(SEARCH)) : undefined;
+  report<Name extends ReportName>(name: Name): z.infer<(typeof REPORTS)[Name]> | undefined {
+    if (this.kitOf(name) === undefined) return undefined;
+    return REPORTS[name].parse(this.read(`${name}.json`)) as z.infer<(typeof REPORTS)[Name]>;
   }
 
-  fakes(): FakedReport | undefined {
-    return existsSync(join(this.folder, FAKES)) ? fakedSchema.parse(this.read(FAKES)) : undefined;
+  /** The kit on which a campaign ran; `undefined` if it never did. */
+  kitOf(name: string): string | undefined {
+    const file = `${name}.json`;
+    return existsSync(join(this.folder, file)) ? (this.read(file) as { kit: string }).kit : undefined;
   }
 
   /**
@@ -129,8 +133,7 @@ export class EvidenceFolder {
     mkdirSync(this.folder, { recursive: true });
     const files = [
       ...KINDS.flatMap((prefix) => filesIn(from, prefix)),
-      ...filesIn(from, SEARCH),
-      ...filesIn(from, FAKES),
+      ...Object.keys(REPORTS).flatMap((name) => filesIn(from, `${name}.json`)),
     ];
     const leftOut: string[] = [];
     for (const file of files) {
@@ -146,15 +149,22 @@ export class EvidenceFolder {
   }
 }
 
-const SEARCH = "search.json";
-const FAKES = "fakes.json";
+/** Campaigns that write no matrix, by name. */
+const REPORTS = {
+  search: searchSchema,
+  fakes: fakedSchema,
+  oracle: oracleSchema,
+  engines: enginesSchema,
+  gain: gainSchema,
+};
+type ReportName = keyof typeof REPORTS;
 
 /** Beginnings of names. */
-export const KINDS = ["grade-", "quick", "classic-", "right", "unforeseen-", "vr-", "px-"] as const;
+const KINDS = ["grade-", "quick", "classic-", "right", "unforeseen-", "vr-", "px-"] as const;
 
-function shortened(file: string, content: unknown): Evidence | SearchReport | FakedReport {
-  if (file === FAKES) return fakedSchema.parse(content);
-  if (file === SEARCH) return searchSchema.parse(content);
+function shortened(file: string, content: unknown): { kit: string } {
+  const name = basename(file, ".json");
+  if (name in REPORTS) return REPORTS[name as ReportName].parse(content);
   const matrix = matrixSchema.parse(content);
   const { faults } = matrix.totals;
   if (faults > 0) throw new Error(`${file}: the kit itself failed in ${faults} cells; run it again.`);

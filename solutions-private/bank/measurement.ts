@@ -12,7 +12,7 @@ import { MatrixJournal } from "./matrix-journal";
 import { labsFrom, partsOfVariant } from "./part";
 import type { Played } from "./runner";
 import { tally, type Harvest } from "./tally";
-import { lawNames, type Selection } from "./selection";
+import { lawNamesOf, type Selection } from "./selection";
 
 export interface Circumstances {
   /** Nothing of what was played before counts. */
@@ -60,7 +60,7 @@ async function canariesOf(
   circumstances: Circumstances,
 ): Promise<Canary[] | undefined> {
   const canaries: Canary[] = [];
-  for (const law of lawNames) {
+  for (const law of lawNamesOf(selection.protocol)) {
     const first = mutants.filter(({ mutant, played }) => isOwed(mutant) && played.first?.law === law);
     if (first.length === 0) continue;
     const alone = first.filter(({ played }) =>

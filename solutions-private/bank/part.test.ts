@@ -1,3 +1,4 @@
+import { allMutants } from "./bank";
 import { findScenario, scenariosOf } from "../../tester/run/registry";
 import type { Mutant } from "./change";
 import { partsOfMutant, partsOfVariant, type Field } from "./part";
@@ -45,4 +46,16 @@ test("scenarios that are out aren't run", () => {
   const isIn: Field["isIn"] = (scenario) => scenario === only;
   expect(partsOfMutant(mutant("2a"), { ...field, isIn })[0].runs).toHaveLength(3);
   expect(partsOfMutant(mutant("3a"), { ...field, isIn })).toEqual([]);
+});
+
+test("likely tests run first, and no run is added or lost", () => {
+  const mutant = allMutants[0];
+  const field = { seeds: { kind: "count", count: 2 }, base: 1, isIn: () => true } as const;
+  const [plain, ordered] = [undefined, new Map([[mutant.name, ["2c/figure-8"]]])].map((likely) =>
+    partsOfMutant(mutant, { ...field, likely }).flatMap(({ runs }) =>
+      runs.map(({ lab, scenario, seed }) => `${lab}/${scenario}/${seed}`),
+    ),
+  );
+  expect(ordered.slice(0, 2)).toEqual(["2c/figure-8/1", "2c/figure-8/2"]);
+  expect(ordered.sort()).toEqual(plain.sort());
 });

@@ -3,6 +3,7 @@ import type { Role } from "../../tester/realm/compile";
 import { seedsFor, type SeedChoice } from "../../tester/run/tiers";
 import { scenariosOf } from "../../tester/run/registry";
 import type { Scenario } from "../../tester/scenarios/scenario";
+import { nameOfCell } from "./cell";
 import type { Change, Changed, Fake, Mutant, Variant } from "./change";
 
 /** One run that is to be made. */
@@ -28,6 +29,8 @@ export interface Field {
   isIn: (scenario: Scenario) => boolean;
   /** Mutants meet their own lab alone, and none after it. */
   isOwnLabAlone?: boolean;
+  /** By mutant, tests whose runs come before all others: the same runs in another order, so that kills come sooner. */
+  likely?: ReadonlyMap<string, readonly string[]> | undefined;
 }
 
 /**
@@ -44,13 +47,18 @@ export function labsFrom(lab: Lab): readonly Lab[] {
 }
 
 /** Of a mutant. What comes of one part settles what is left to do in those after it. */
-export function partsOfMutant({ lab }: Mutant, field: Field): Part[] {
+export function partsOfMutant({ name, lab }: Mutant, field: Field): Part[] {
   const met = field.isOwnLabAlone === true ? [lab] : labsFrom(lab);
   const runs = runsOf(
     met.flatMap((each) => scenariosOf(each)),
     field,
   );
-  return partsOf(labPart(lab).role, runs);
+  const likely = field.likely?.get(name) ?? [];
+  const rankOf = (run: PlannedRun): number => (likely.includes(nameOfCell(run)) ? 0 : 1);
+  return partsOf(
+    labPart(lab).role,
+    runs.sort((a, b) => rankOf(a) - rankOf(b)),
+  );
 }
 
 /** Whether its Raft is the reference's: then its runs in lab 2 are those of the reference, and no evidence of their own. */
@@ -73,6 +81,14 @@ export function partsOfVariant(variant: Changed & Partial<Variant>, field: Field
     );
     return partsOf(role, runs);
   });
+}
+
+/** A right program's runs, or a mutant's in its own lab part, on the first seeds. */
+export function ownRunsOf(changed: Mutant | Variant, count: number): PlannedRun[] {
+  const field: Field = { seeds: { kind: "count", count }, base: 1, isIn: () => true, isOwnLabAlone: true };
+  return ("lab" in changed ? partsOfMutant(changed, field) : partsOfVariant(changed, field)).flatMap(
+    ({ runs }) => runs,
+  );
 }
 
 /** Of a fake: all its lab parts, whatever it earns in the first. */

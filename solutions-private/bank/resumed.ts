@@ -4,6 +4,7 @@ import pLimit from "p-limit";
 import { interruptSignal } from "../../tester/cli/interrupt";
 import { progressOn } from "../../tester/report/progress";
 import { kitIdentity } from "../../tester/run/kit";
+import { EXIT } from "../../tester/run/outcome";
 import { jsonFile } from "../../tester/text/json";
 
 /** What the file holds: results of one kit, by the names of what was worked on. */
@@ -45,5 +46,35 @@ export async function resumed<Result>(
   };
   await Promise.all(names.map((name) => limit(() => one(name))));
   progress.clear();
-  return names.flatMap((name) => kept.results[name] ?? []);
+  return names.flatMap((name) => (name in kept.results ? [kept.results[name]] : []));
+}
+
+/** Work on many programs that ends in one report. */
+interface Study<Program, Result> {
+  /** Of the report. */
+  file: string;
+  /** The numbers that results depend on, besides the kit. */
+  settings: readonly number[];
+  programs: readonly Program[];
+  work: (program: Program, number: number) => Promise<Result>;
+  atOnce?: number;
+}
+
+/** As {@link resumed}, and writes a report once all results are there. @returns `undefined` if it was interrupted */
+export async function reported<Program extends { name: string }, Result, Report>(
+  { file, settings, programs, work, atOnce }: Study<Program, Result>,
+  sumUp: (results: Result[]) => Report,
+): Promise<(Report & { kit: string }) | undefined> {
+  const kit = kitIdentity().hash.slice(0, 12);
+  const names = programs.map(({ name }) => name);
+  const byName = (name: string): Promise<Result> => work(programs[names.indexOf(name)], names.indexOf(name));
+  const results = await resumed(`${file}.${settings.join("-")}.part`, names, byName, atOnce);
+  if (results.length < names.length) {
+    process.stderr.write(`Stopped after ${results.length} of ${names.length} programs. The same command goes on.\n`);
+    process.exitCode = EXIT.unknown;
+    return undefined;
+  }
+  const report = { kit, ...sumUp(results) };
+  writeFileSync(file, jsonFile(report));
+  return report;
 }

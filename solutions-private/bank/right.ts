@@ -94,7 +94,7 @@ export function rightSection(campaigns: readonly Evidence[], ways: ReadonlyMap<s
   ].join("\n");
 }
 
-/** Campaigns beyond what `make trust-right` does: each of so many seeds, an hour and more. */
+/** Campaigns beyond what `make trust` does: each of so many seeds, an hour and more. */
 const WEEKEND = { from: 2_001, seeds: 50 };
 
 /** The seeds of the next of them, on this kit. */

@@ -63,5 +63,3 @@ export const searchSchema = z.strictObject({
   bounds: boundsSchema,
   mutants: z.array(searchedSchema),
 });
-
-export type SearchReport = z.infer<typeof searchSchema>;

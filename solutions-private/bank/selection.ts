@@ -3,13 +3,14 @@ import type { MutantsOptions } from "../../tester/cli/mutants";
 import { nearest, UsageError } from "../../tester/cli/usage";
 import { chooseJobs, chooseProtocol, chooseScenarios, chooseSeed } from "../../tester/cli/choose";
 import { DEMANDS } from "../../tester/checks/demands";
-import { lawsOf } from "../../tester/protocols/protocols";
-import { raft } from "../../tester/protocols/raft/raft";
+import { lawsOf, protocolOf } from "../../tester/protocols/protocols";
 import type { Scenario } from "../../tester/scenarios/scenario";
 import { parseSeeds, SEED_FORMS, type SeedChoice } from "../../tester/run/tiers";
 import { allStyles } from "../styles/styles";
 import type { Style } from "../styles/style";
 import { bankOf, type Bank } from "./bank";
+import { nameOfCell } from "./cell";
+import { readMatrix } from "./comparison";
 import type { Changed, Mutant, Variant } from "./change";
 import { isOwed } from "./matrix";
 import { partsOfMutant, partsOfVariant, type Field } from "./part";
@@ -49,6 +50,13 @@ function limitsIn({ classic, scenario, lab }: MutantsOptions): string | undefine
   return limits.length === 0 ? undefined : limits.join(", ");
 }
 
+/** For each mutant, the tests that caught it in the matrix to start with. */
+function likelyIn({ startWith }: MutantsOptions): Field["likely"] {
+  if (startWith === undefined) return undefined;
+  const { mutants } = readMatrix(startWith);
+  return new Map(mutants.map(({ name, cells }) => [name, cells.filter(({ kill }) => kill).map(nameOfCell)]));
+}
+
 function isUntil(word: string): word is Until {
   return UNTIL.includes(word as Until);
 }
@@ -60,14 +68,14 @@ export function understand(names: readonly string[], options: MutantsOptions): S
   if (lab !== undefined && !labs.includes(lab as Lab))
     throw new UsageError(`There is no lab "${lab}". The labs are ${labs.join(", ")}.`);
   if (!isUntil(until)) throw new UsageError(`--until takes ${UNTIL.join(", ")}, not "${until}".`);
-  if (without !== undefined) checkLaw(without);
   const seeds = seedsIn(options);
   const protocol = chooseProtocol(options.protocol) ?? protocolOfLab(lab ?? "");
+  if (without !== undefined) checkLaw(without, lawNamesOf(protocol));
   const columns = chooseScenarios(scenario === undefined ? labsAbout(protocol) : [scenario]);
   const isIn = (each: Scenario): boolean => columns.includes(each) && (classic !== true || each.classic === true);
   const isInLab = (each: Scenario): boolean => isIn(each) && (lab === undefined || each.lab === lab);
   const base = chooseSeed(options.base);
-  const field: Field = { seeds, base, isIn, isOwnLabAlone: options.weights !== undefined };
+  const field: Field = { seeds, base, isIn, isOwnLabAlone: options.weights !== undefined, likely: likelyIn(options) };
   const rightField: Field = { seeds, base, isIn: isInLab };
   const chosen = choose(names, bankOf(protocol), lab === undefined ? options : { ...options, lab });
   if (options.styles === undefined) checkRun(names, chosen, field, rightField);
@@ -102,16 +110,12 @@ function checkRun(
 }
 
 /** What can break: laws, and demands, which are one law. */
-export const lawNames: readonly string[] = [
-  ...new Set([
-    ...lawsOf(raft)
-      .map(({ name }) => name)
-      .filter((name) => name !== "demand"),
-    ...Object.keys(DEMANDS),
-  ]),
-];
+export function lawNamesOf(protocol: string): string[] {
+  const laws = lawsOf(protocolOf(protocol)).map(({ name }) => name);
+  return [...new Set([...laws.filter((name) => name !== "demand"), ...Object.keys(DEMANDS)])];
+}
 
-function checkLaw(name: string): void {
+function checkLaw(name: string, lawNames: readonly string[]): void {
   if (name === "demand" || lawNames.includes(name)) return;
   throw new UsageError(`There is no law "${name}"; did you mean ${nearest(name, lawNames)}?`);
 }

@@ -71,8 +71,9 @@ test("nor is anything of them in the playground", () => {
     entries.map((name) => OUTPUTS[name].entry),
   );
   const texts = [...sources].map((path) => ({ path, text: readFileSync(join(kitRoot(), path), "utf8") }));
-  const { files, starter } = kitOf(kitRoot(), handbookPages(kitRoot()));
+  const { files, starter, examples } = kitOf(kitRoot(), handbookPages(kitRoot()));
   const read = Object.entries({ ...files, ...starter }).map(([path, text]) => ({ path, text }));
+  expect(examples).toEqual({});
   expect(texts.length).toBeGreaterThan(200);
   expect(search.find([...texts, ...read]).filter((leak) => !isAllowed(leak))).toEqual([]);
 });

@@ -4,14 +4,15 @@ import type { TraceEvent } from "../../tester/trace/event";
 import { breachesIn, PROPERTIES } from "./specification";
 
 /** What came of one run. */
-export interface Compared {
+interface Compared {
   /** The law that was broken, if any. */
   law?: string | undefined;
   /** How the two differ, if they do. */
   difference?: string;
 }
 
-const LAWS: ReadonlySet<string> = new Set(Object.values(PROPERTIES));
+/** The laws that the specification has, too. */
+export const SPECIFIED_LAWS: ReadonlySet<string> = new Set(Object.values(PROPERTIES));
 
 /** Laws that ask for more than the specification at some events, which it leaves to them. */
 function isBeyond(law: string, event: TraceEvent, events: readonly TraceEvent[]): boolean {
@@ -28,7 +29,7 @@ function isBeyond(law: string, event: TraceEvent, events: readonly TraceEvent[])
 export function compare({ violation }: Pick<RunOutcome, "violation">, events: readonly TraceEvent[]): Compared {
   const breaches = breachesIn(events);
   const law = violation?.law;
-  const isOwed = violation !== undefined && LAWS.has(violation.law);
+  const isOwed = violation !== undefined && SPECIFIED_LAWS.has(violation.law);
   const agrees = breaches.some(({ property, n }) => PROPERTIES[property] === law && n === violation?.n);
   if (agrees || (breaches.length === 0 && !isOwed)) return { law };
   if (breaches.length === 0 && isBeyond(violation!.law, events[violation!.n], events)) return { law };

@@ -3,78 +3,89 @@
  *
  *   node .raftlab/oracle.js FILE [RUNS]
  */
-import { interruptSignal } from "../../tester/cli/interrupt";
-import { progressOn } from "../../tester/report/progress";
-import { ChildRunner } from "../../tester/run/child-runner";
-import { tokenOf } from "../../tester/run/token";
-import { Trace } from "../../tester/trace/trace";
-import { allMutants, allVariants } from "../bank/bank";
+import { sampleOf } from "../../tester/grade/verification";
+import { LoadedProgram } from "../../tester/realm/realm";
+import { findScenario, labPart } from "../../tester/run/registry";
+import { runOnce } from "../../tester/run/run";
+import type { Scenario } from "../../tester/scenarios/scenario";
+import { bankOf, REFERENCE } from "../bank/bank";
 import { buildProgram } from "../bank/build";
 import type { Changed } from "../bank/change";
-import { journalFile } from "../bank/diagnosing";
-import { frozenKit } from "../bank/frozen-kit";
-import { MatrixJournal } from "../bank/matrix-journal";
-import { partsOfMutant, partsOfVariant, type Part } from "../bank/part";
-import { writeFileSync } from "node:fs";
-import { compare, type Compared } from "./comparison";
-import { jsonFile } from "../../tester/text/json";
+import { ownRunsOf } from "../bank/part";
+import { reported } from "../bank/resumed";
+import { compare, SPECIFIED_LAWS } from "./comparison";
+import { schedulesOf, type Schedule } from "./model";
+import { oracleSection, type Tally } from "./report";
+import { staged } from "./staged";
 
 const RUNS = 10_000;
 
-type Row = readonly [program: Changed, parts: readonly Part[]];
+/** Actions in a schedule of the model. The reference plays all of them, and each other Raft so many. */
+const DEPTH = 8;
+const SCHEDULES_EACH = 4;
 
-/** One seed of every scenario for all programs, then the next, up to so many runs. */
-function rowsFor(runs: number): Row[] {
-  const rows: Row[] = [];
-  for (let base = 1, planned = 0; planned < runs; base++) {
-    const field = { seeds: { kind: "count", count: 1 }, base, isIn: () => true } as const;
-    const round: Row[] = [
-      ...allMutants.map((mutant): Row => [mutant, partsOfMutant(mutant, { ...field, isOwnLabAlone: true })]),
-      ...allVariants.map((variant): Row => [variant, partsOfVariant(variant, field)]),
-    ];
-    for (const row of round) {
-      if (planned >= runs) break;
-      rows.push(row);
-      planned += row[1].reduce((sum, { runs }) => sum + runs.length, 0);
-    }
+/** One program's runs. They are made in this process: the bank's programs end by themselves. */
+class Judged {
+  readonly tally: Tally = { runs: 0, failing: 0, unsafe: 0, differing: [] };
+  private readonly programs = new Map<string, LoadedProgram>();
+
+  constructor(private readonly changed: Changed) {}
+
+  async run(scenario: Scenario, seed: number): Promise<void> {
+    const { changed, programs, tally } = this;
+    const { role } = labPart(scenario.lab);
+    if (!programs.has(role)) programs.set(role, new LoadedProgram(await buildProgram(changed, role)));
+    const { outcome, trace } = await runOnce(programs.get(role)!, scenario, seed, "");
+    const { law, difference } = compare(outcome, trace.events);
+    tally.runs++;
+    if (law !== undefined) tally.failing++;
+    if (law !== undefined && SPECIFIED_LAWS.has(law)) tally.unsafe++;
+    if (difference !== undefined) tally.differing.push(`${changed.name} ${outcome.token}: ${difference}`);
+    if (law !== undefined && "way" in changed)
+      tally.differing.push(`${changed.name} ${outcome.token}: a correct program fails`);
   }
-  return rows;
+
+  async play(schedule: Schedule): Promise<void> {
+    const scenario = staged(schedule, () => {
+      if (this.changed === REFERENCE)
+        this.tally.differing.push(`the reference departs from the model in ${scenario.name}`);
+    });
+    await this.run(scenario, 1);
+  }
 }
 
-async function main(file: string, runs = RUNS): Promise<void> {
-  const journal = new MatrixJournal<Compared>(journalFile("oracle"), false);
-  const progress = progressOn(process.stderr, "runs");
-  const signal = interruptSignal();
-  const all: (Compared & { name: string; token: string })[] = [];
-  for (const [changed, parts] of rowsFor(runs)) {
-    for (const part of parts) {
-      const program = await buildProgram(changed, part.role);
-      let runner: ChildRunner | undefined;
-      for (const asked of part.runs) {
-        if (signal.aborted) break;
-        const token = tokenOf({ ...asked, edits: "" });
-        const key = `${changed.name} ${token}`;
-        let compared = journal.get(key);
-        if (compared === undefined) {
-          if (runner?.isFit !== true) runner = new ChildRunner(program, "plain", { kit: frozenKit() });
-          const ending = await runner.run({ ...asked, edits: "", trace: "always" });
-          if (ending.kind !== "reply") continue;
-          compared = compare(ending.reply.outcome, Trace.parse(ending.reply.trace!).events);
-          journal.add(key, compared);
-        }
-        all.push({ name: changed.name, token, ...compared });
-        progress.update(all.length, runs);
-      }
-      runner?.stop();
-    }
-  }
-  progress.clear();
-  const differing = all.filter(({ difference }) => difference !== undefined);
-  const broken = all.filter(({ law }) => law !== undefined).length;
-  writeFileSync(file, jsonFile({ runs: all.length, broken, differing }));
-  for (const { name, token, difference } of differing) process.stdout.write(`${name} ${token}: ${difference}\n`);
-  process.stdout.write(`${all.length} runs, ${broken} of them failing: ${differing.length} are judged differently.\n`);
-  process.exitCode = differing.length === 0 ? 0 : 1;
+function sumOf(tallies: readonly Tally[]): Tally {
+  const sum = (field: "runs" | "failing" | "unsafe"): number => tallies.reduce((total, each) => total + each[field], 0);
+  return {
+    runs: sum("runs"),
+    failing: sum("failing"),
+    unsafe: sum("unsafe"),
+    differing: tallies.flatMap(({ differing }) => differing),
+  };
 }
 
-void main(process.argv[2], process.argv[3] === undefined ? RUNS : Number(process.argv[3]));
+async function main(file: string, count: number): Promise<void> {
+  const { mutants, variants } = bankOf("raft");
+  const programs = [...variants, ...mutants];
+  const runsWith = (seeds: number) =>
+    programs.flatMap((changed) => ownRunsOf(changed, seeds).map((run) => ({ changed, ...run })));
+  const planned = sampleOf(runsWith(Math.ceil(count / runsWith(1).length)), count);
+  const schedules = schedulesOf(DEPTH);
+  const work = async (changed: Changed, number: number): Promise<Tally[]> => {
+    const [tests, model] = [new Judged(changed), new Judged(changed)];
+    const own = planned.filter((run) => run.changed === changed);
+    for (const { lab, scenario, seed } of own) await tests.run(findScenario(lab, scenario)!, seed);
+    const played = changed === REFERENCE ? schedules : sampleOf(schedules.slice(number), SCHEDULES_EACH);
+    if (own.some(({ lab }) => labPart(lab).role === "raft")) for (const schedule of played) await model.play(schedule);
+    return [tests.tally, model.tally];
+  };
+  const report = await reported({ file, settings: [count], programs, work }, (all) => ({
+    tests: sumOf(all.map(([tests]) => tests)),
+    model: sumOf(all.map(([, model]) => model)),
+  }));
+  if (report === undefined) return;
+  process.stdout.write(`${oracleSection(report)}\n`);
+  process.exitCode = report.tests.differing.length + report.model.differing.length === 0 ? 0 : 1;
+}
+
+void main(process.argv[2], Number(process.argv[3] ?? RUNS));

@@ -3,6 +3,9 @@
 /** The folder of built files, in the kit's own folder. */
 export const BUILT = ".raftlab";
 
+/** The folder of the students' site. */
+export const SITE = `${BUILT}/site`;
+
 /** What runs a built file: Node, the realm of one server, or a browser. `bundling.ts` has esbuild's options for each. */
 export type Runner = "node" | "realm" | "page";
 
@@ -72,6 +75,9 @@ const TABLE = {
   "live-bank.js": { entry: "solutions-private/bank/live-bank.ts", runner: "node", shippedIn: [] },
   "fixed-bank.js": { entry: "solutions-private/bank/fixed-bank.ts", runner: "node", shippedIn: [] },
   "oracle.js": { entry: "solutions-private/oracle/main.ts", runner: "node", shippedIn: [] },
+  "search-gain.js": { entry: "solutions-private/bank/search-gain.ts", runner: "node", shippedIn: [] },
+  "engines.js": { entry: "solutions-private/engines/main.ts", runner: "node", shippedIn: [] },
+  "bench-site.js": { entry: "solutions-private/engines/speed.ts", runner: "node", shippedIn: [] },
   "classroom.js": { entry: "solutions-private/classroom/main.ts", runner: "node", shippedIn: [] },
   "pictures.js": { entry: "solutions-private/pictures/main.ts", runner: "node", shippedIn: [] },
   "reading.js": { entry: "solutions-private/reading/main.ts", runner: "node", shippedIn: [] },
@@ -89,13 +95,12 @@ export const EXTERNALS: Readonly<Record<string, readonly Place[]>> = {
   typescript: ["handout", "package", "gradescope"],
   "jest-environment-node": ["handout"],
   "@jest/test-sequencer": ["handout"],
-  "@jitl/quickjs-ng-wasmfile-release-sync": [],
   bullmq: [],
   "fs-native-extensions": [],
   ioredis: [],
   "playwright-core": [],
   prettier: [],
-  "quickjs-emscripten-core": [],
+  "quickjs-wasi/quickjs.wasm": [],
 };
 
 /** What a place ships, by name. */

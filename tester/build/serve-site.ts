@@ -1,39 +1,12 @@
 /** `make site-serve`: shows the site on this machine alone. PORT=8080 for another port. */
-import { readFile } from "node:fs/promises";
-import { createServer, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
-import { extname, join } from "node:path";
-import { SITE } from "./site";
+import { join } from "node:path";
+import { serveFolder } from "./folder-server";
+import { siteFolder } from "./site";
 
-const TYPES: Readonly<Record<string, string>> = {
-  ".html": "text/html; charset=utf-8",
-  ".js": "text/javascript; charset=utf-8",
-  ".css": "text/css; charset=utf-8",
-  ".svg": "image/svg+xml",
-  ".png": "image/png",
-};
-
-/** Serves the files of a folder. `port` 0 is any free one. @returns the server, and the site's address */
-export async function serveFolder(folder: string, port: number): Promise<{ server: Server; address: string }> {
-  const server = createServer((request, response) => {
-    // An address has resolved all its dots by now: it can't lead out of the folder.
-    const { pathname } = new URL(request.url ?? "/", "http://localhost");
-    const name = pathname.endsWith("/") ? `${pathname}index.html` : pathname;
-    readFile(join(folder, name)).then(
-      (contents) =>
-        response.writeHead(200, { "content-type": TYPES[extname(name)] ?? "application/octet-stream" }).end(contents),
-      () => response.writeHead(404).end(),
-    );
-  });
-  await new Promise<void>((resolve, reject) => server.once("error", reject).listen(port, "127.0.0.1", resolve));
-  return { server, address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/` };
-}
-
-if (require.main === module)
-  serveFolder(join(__dirname, "..", "..", SITE), Number(process.env.PORT ?? 4174)).then(
-    ({ address }) => process.stdout.write(`${address}\n`),
-    (error: unknown) => {
-      process.stderr.write(`The site can't be shown: ${String(error)}\n`);
-      process.exitCode = 1;
-    },
-  );
+serveFolder(join(__dirname, "..", "..", siteFolder(process.env.EXAMPLES)), Number(process.env.PORT ?? 4174)).then(
+  ({ address }) => process.stdout.write(`${address}\n`),
+  (error: unknown) => {
+    process.stderr.write(`The site can't be shown: ${String(error)}\n`);
+    process.exitCode = 1;
+  },
+);

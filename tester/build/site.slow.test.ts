@@ -1,10 +1,10 @@
-import { readFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Browser, Page } from "playwright-core";
-import { serveFolder } from "./serve-site";
-import { buildSite, SITE } from "./site";
+import { serveFolder } from "./folder-server";
+import { buildSite, siteFolder } from "./site";
 import { raftlab } from "../cli/command.fixture";
 import { collectSubmission } from "../grade/submission";
 import { kitRoot } from "../realm/kit-root";
@@ -21,10 +21,13 @@ jest.setTimeout(300_000);
 /** What the page may load, with TypeScript and all else that it ever asks for. */
 const LOAD_MAX = 4_000_000;
 
+const examples = mkdtempSync(join(tmpdir(), "examples-"));
+afterAll(() => rmSync(examples, { recursive: true }));
+
 /** As it travels: whatever isn't packed yet is packed by the web server. */
 function sentBytes(url: string): number {
   const { pathname } = new URL(url);
-  const contents = readFileSync(join(kitRoot(), SITE, pathname === "/" ? "index.html" : pathname));
+  const contents = readFileSync(join(kitRoot(), siteFolder(examples), pathname === "/" ? "index.html" : pathname));
   return pathname.endsWith(".packed") ? contents.length : gzipSync(contents).length;
 }
 
@@ -36,6 +39,11 @@ const TALKATIVE = toyRaft(`const tick = async () => {
     };
     void tick();`);
 
+const LATE_ERROR = toyRaft(`setTimeout(async () => {
+      console.log("still fine");
+      throw new Error("too late");
+    }, 200);`);
+
 if (!hasChromium) test.skip(NO_CHROMIUM, () => undefined);
 else
   describe("the playground", () => {
@@ -46,7 +54,8 @@ else
     const folders = new Folders();
 
     beforeAll(async () => {
-      served = await serveFolder(await buildSite(kitRoot()), 0);
+      cpSync(folders.add(LATE_ERROR), join(examples, "late-error"), { recursive: true });
+      served = await serveFolder(await buildSite(kitRoot(), examples), 0);
       browser = await launchChromium();
       page = await browser.newPage({ acceptDownloads: true });
       page.setDefaultTimeout(120_000);
@@ -115,6 +124,21 @@ else
       const { token, traceHash } = outcome;
       expect(JSON.parse((await page.getAttribute("#report", "data-runs"))!)).toEqual([{ token, traceHash }]);
       await page.frameLocator("#timeline iframe").locator("body[data-ready]").waitFor();
+    });
+
+    test("an example fails, a click on an event opens its line, and one's own code stays", async () => {
+      await edit("// my own");
+      await page.selectOption("#example", "late-error");
+      expect(await run("initial-election", "1")).toContain("too late");
+      for (const words of ["still fine", "too late"]) {
+        await page.frameLocator("#timeline iframe").locator("#detail li", { hasText: words }).click();
+        await page.locator(".cm-activeLine", { hasText: words }).waitFor();
+      }
+      await page.keyboard.type("Math.sin(1);");
+      await page.keyboard.press("Control+Shift+M");
+      await page.waitForSelector(".cm-panel-lint >> text=Math.sin isn't exact");
+      await page.selectOption("#example", "");
+      expect(await page.innerText(".cm-content")).toBe("// my own");
     });
 
     test("an endless loop is named, and whatever runs can be stopped", async () => {

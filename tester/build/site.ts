@@ -1,5 +1,5 @@
 /** `make site`: the playground and the handbook as a folder that any web server can show, under any path. */
-import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Kit } from "../playground/kit";
 import { LANGUAGE, type Declarations } from "../playground/language/declarations";
@@ -8,11 +8,16 @@ import { interfaceOf } from "../run/compile";
 import { defaultLabs, labPart, scenariosOf } from "../run/registry";
 import { buildOutputs } from "./bundling";
 import { handbookPages, standalone, writeHandbook, type HandbookPage } from "./handbook";
-import { BUILT, builtPath, type OutputName } from "./outputs";
+import { BUILT, builtPath, SITE, type OutputName } from "./outputs";
 import { WITH_TYPESCRIPT, WITHOUT_NODE } from "./without-node";
 
-/** The folder, in the kit's own. */
-export const SITE = `${BUILT}/site`;
+/** A site with examples has a folder of its own: a Raft with one mistake is nearly a solution, and students must not get it. */
+const LECTURE_SITE = `${BUILT}/lecture-site`;
+
+/** Where the site is, from the kit's folder. */
+export function siteFolder(examples: string | undefined): string {
+  return examples ? LECTURE_SITE : SITE;
+}
 
 const STARTER = ["raft.ts", "server.ts", "client.ts"];
 
@@ -34,7 +39,7 @@ const LANGUAGE_WORKER = "playground-language.js";
 
 /** Files of packages, by the names that they get. */
 const ENGINES = {
-  "quickjs.wasm": "@jitl/quickjs-ng-wasmfile-release-sync/wasm",
+  "quickjs.wasm": "quickjs-wasi/quickjs.wasm",
   "esbuild.wasm": "esbuild-wasm/esbuild.wasm",
 };
 
@@ -48,8 +53,23 @@ export function kitOf(root: string, pages: readonly HandbookPage[]): Kit {
       tests: scenariosOf(lab).map(({ name, title }) => ({ name, title })),
     })),
     starter: Object.fromEntries(STARTER.map((name) => [name, textOf(`starter/${name}`)])),
+    examples: {},
     files: Object.fromEntries(READ.map((file) => [`/${file}`, textOf(file)])),
   };
+}
+
+/** The programs in the subfolders of a folder. @throws Error if there are none */
+function examplesIn(folder: string): Kit["examples"] {
+  const names = existsSync(folder)
+    ? readdirSync(folder).filter((name) => existsSync(join(folder, name, STARTER[0])))
+    : [];
+  if (names.length === 0)
+    throw new Error(`${folder} has no examples. Put each one into a subfolder, with its ${STARTER[0]}.`);
+  const filesOf = (name: string): Record<string, string> => {
+    const files = new Set([STARTER[0], ...readdirSync(join(folder, name)).filter((file) => file.endsWith(".ts"))]);
+    return Object.fromEntries([...files].map((file) => [file, readFileSync(join(folder, name, file), "utf8")]));
+  };
+  return Object.fromEntries(names.map((name) => [name, filesOf(name)]));
 }
 
 /** These files of TypeScript's language, and all that they refer to. */
@@ -80,12 +100,13 @@ function xz(contents: string | Buffer): Promise<Buffer> {
   return new Promise((resolve) => compress(contents, { preset: 6 }, resolve));
 }
 
-/** Writes the site anew. @returns its folder */
-export async function buildSite(root: string): Promise<string> {
+/** Writes the site anew, with the examples in a folder if one is named. @returns its folder */
+export async function buildSite(root: string, examplesFolder?: string): Promise<string> {
+  const examples = examplesFolder ? examplesIn(examplesFolder) : {};
   await buildOutputs(root, PAGE);
   await buildOutputs(root, [WORKER], WITHOUT_NODE);
   await buildOutputs(root, [LANGUAGE_WORKER], WITH_TYPESCRIPT);
-  const folder = join(root, SITE);
+  const folder = join(root, siteFolder(examplesFolder));
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   for (const name of PAGE) copyFileSync(join(root, builtPath(name)), join(folder, name));
@@ -93,7 +114,7 @@ export async function buildSite(root: string): Promise<string> {
   const pages = handbookPages(root);
   writeHandbook(root, folder, pages);
   const packed: Record<string, string | Buffer> = {
-    "kit.json": JSON.stringify(kitOf(root, pages)),
+    "kit.json": JSON.stringify({ ...kitOf(root, pages), examples }),
     "declarations.json": JSON.stringify(declarationsOf(root)),
   };
   for (const name of [WORKER, LANGUAGE_WORKER] as const) packed[name] = readFileSync(join(root, builtPath(name)));
@@ -104,10 +125,10 @@ export async function buildSite(root: string): Promise<string> {
 }
 
 if (require.main === module)
-  buildSite(join(__dirname, "..", "..")).then(
+  buildSite(join(__dirname, "..", ".."), process.env.EXAMPLES).then(
     (folder) => process.stdout.write(`${folder}\n`),
     (error: unknown) => {
-      process.stderr.write(`${String(error)}\n`);
+      process.stderr.write(`${(error as Error).message}\n`);
       process.exitCode = 1;
     },
   );

@@ -92,6 +92,7 @@ function addMutantsCommand(raftlab: Command): void {
       "stop a mutant when one run catches it (first) or three do (third), or run every test until it catches it once (cell) or three times (cell-third)",
       "cell",
     )
+    .option("--start-with <file>", "run first the tests that caught a mutant in this earlier matrix (--json)")
     .option("--without <law>", "switch this law off")
     .option("--owed", "leave out mutants that nobody can tell from correct programs")
     .option("--canaries", "then switch off each law in turn, and run the mutants that it caught")

@@ -19,6 +19,8 @@ export interface MutantsOptions {
   base: string;
   jobs?: string;
   until?: string;
+  /** An earlier matrix: the tests that caught a mutant there run first. */
+  startWith?: string;
   without?: string;
   canaries?: boolean;
   /** Leave out the mutants that needn't be killed. */

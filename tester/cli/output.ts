@@ -1,6 +1,5 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { playground } from "../../raftlab.config";
 import { BUILT } from "../build/outputs";
 import { projectRoot } from "../realm/kit-root";
 import { progressOn } from "../report/progress";
@@ -10,7 +9,7 @@ import { widthOf } from "../report/width";
 import { kitIdentity } from "../run/kit";
 import { machineSentence, withFile } from "../run/machine-error";
 import type { SuiteResult } from "../run/result";
-import { DEFAULT_PROTOCOL, labsAbout, protocolOfLab } from "../run/registry";
+import { isOnline, labsAbout, protocolOfLab } from "../run/registry";
 import { showSeeds, type SeedChoice } from "../run/tiers";
 import { exitCodeOf, verdictOf } from "../run/verdict";
 import { writeTyped } from "./as-typed";
@@ -27,7 +26,7 @@ export function terminalReport(impl: string, choice: ReportChoice): TerminalRepo
     paint: paintOfOutput(),
     width: widthOf(process.stdout, process.env),
     after: nextLab,
-    isOnline: (lab) => playground !== "" && protocolOfLab(lab) === DEFAULT_PROTOCOL,
+    isOnline,
     progress: progressOn(process.stderr),
     failures: {
       folder: join(projectRoot(), BUILT, "failures"),

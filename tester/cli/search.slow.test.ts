@@ -10,10 +10,7 @@ test("a program that isn't written yet is told its first gap", async () => {
   expect(stdout).toContain("the constructor of Raft is still to be written");
 });
 
-test("tests without random faults can't be searched", async () => {
-  const { code, stderr } = await search("2b/basic-agreement", "--impl", "solutions-private/reference");
-  expect({ code, stderr }).toEqual({
-    code: 1,
-    stderr: expect.stringContaining("None of these tests has random faults, so there is nothing to search."),
-  });
+test("a test without random faults is searched on further seeds", async () => {
+  const { code, stdout } = await search("2b/basic-agreement", "--impl", "solutions-private/reference");
+  expect({ code, stdout }).toEqual({ code: 0, stdout: expect.stringContaining("No violation in") });
 });

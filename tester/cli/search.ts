@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../build/outputs";
-import { GuidedSearch, type Knowledge, type Thoroughness } from "../explore/guided-search";
+import { GuidedSearch, walksOf, type Knowledge, type Story } from "../explore/guided-search";
 import { writeWholeFile } from "../grade/whole-file";
 import { projectRoot } from "../realm/kit-root";
 import { accountFor } from "../report/account";
@@ -13,7 +13,8 @@ import { kitIdentity } from "../run/kit";
 import type { RunReply } from "../run/message";
 import { EXIT } from "../run/outcome";
 import { Pool } from "../run/pool";
-import { labPart } from "../run/registry";
+import { labPart, scenariosOf } from "../run/registry";
+import { unseenText, type Thoroughness } from "../run/thoroughness";
 import type { RunName } from "../run/token";
 import { Randomness } from "../sim/random";
 import { line, shownLines } from "../text/shown";
@@ -81,23 +82,22 @@ async function searchFor(
   const endsAtMs = performance.now() + forMs;
   const progress = progressOn(process.stderr, "s");
   const run = (name: RunName): Promise<RunReply> => pool.run({ ...name, trace: "unless passed", situations: true });
-  // Which tests have random faults, a run of each says itself, if it comes that far.
-  let names = chosen.map(({ lab, name: scenario }): RunName => ({ lab, scenario, seed: 1, edits: "" }));
-  let guided: GuidedSearch | undefined;
+  const guided = new GuidedSearch(groupsOf(chosen), new Randomness(known?.runs ?? 0).stream("search"), known);
+  // Each test runs once first: its failure is easier to read than a walk's.
+  let names = chosen.map(({ lab, name: scenario }): RunName => ({
+    lab,
+    scenario,
+    seed: 1 + (known?.runs ?? 0),
+    edits: "",
+  }));
   let [unknown, failed]: [number, RunReply | undefined] = [0, undefined];
   try {
     do {
       const replies = await Promise.all(names.map(run));
       unknown += replies.filter(({ outcome }) => outcome.verdict === "unknown").length;
       failed = replies.find(({ outcome }) => outcome.verdict === "fail" || outcome.verdict === "not-started");
-      guided ??= new GuidedSearch(
-        withRandomFaults(names, replies),
-        new Randomness(known?.runs ?? 0).stream("search"),
-        known,
-      );
       for (const [i, name] of names.entries()) guided.learn(name, replies[i].situations ?? []);
       if (failed !== undefined) break;
-      if (!guided.hasScenarios) throw new UsageError(NOTHING_TO_SEARCH);
       names = Array.from({ length: BATCH }, guided.next.bind(guided));
       progress.update(Math.round((forMs - endsAtMs + performance.now()) / 1_000), Math.round(forMs / 1_000));
     } while (performance.now() < endsAtMs);
@@ -105,17 +105,17 @@ async function searchFor(
     if (!(error instanceof GivenUp)) throw error;
   } finally {
     progress.clear();
-    if (guided !== undefined) kept.write(guided.knowledge);
+    kept.write(guided.knowledge);
   }
-  return { ...(guided?.thoroughness ?? NOTHING_SEEN), unknown, failed };
+  return { ...guided.thoroughness, unknown, failed };
 }
 
-const NOTHING_TO_SEARCH =
-  "None of these tests has random faults, so there is nothing to search. Name a whole lab part.";
-const NOTHING_SEEN: Thoroughness = { runs: 0, situations: 0, once: 0, unseen: 1 };
-
-function withRandomFaults(names: readonly RunName[], replies: readonly RunReply[]): RunName[] {
-  return names.filter((_, i) => replies[i].situations?.some(({ fault }) => fault > 0));
+/** The tests, and the walks of lab parts that were chosen as a whole. */
+function groupsOf(chosen: readonly Scenario[]): Story[][] {
+  const labs = [...new Set(chosen.map(({ lab }) => lab))];
+  const walks = labs.filter((lab) => scenariosOf(lab).every((test) => chosen.includes(test))).flatMap(walksOf);
+  const tests = chosen.map(({ lab, name: scenario }) => ({ lab, scenario }));
+  return walks.length === 0 ? [tests] : [tests, walks];
 }
 
 /** What a search of a submission has learned, in a file, for the next time. */
@@ -143,10 +143,9 @@ class KeptSearch {
 }
 
 function summaryOf({ runs, situations, once, unseen, failed }: Searched): string {
-  const percent = `${(100 * unseen).toFixed(unseen < 0.01 ? 2 : 1)} %`;
   return [
     failed === undefined ? `No violation in ${runs} runs.` : `The search ended after ${runs} runs.`,
     `The runs met ${situations} situations, ${once} of them only once.`,
-    `So about ${percent} of the situations that a further run meets are new.`,
+    `So about ${unseenText(unseen)} of the situations that a further run meets are new.`,
   ].join("\n");
 }

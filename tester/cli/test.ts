@@ -59,6 +59,7 @@ export async function test(what: readonly string[], options: TestOptions): Promi
           keepGoing: options.keepGoing ?? false,
           endsAfter: endOf({ first: options.first, all: options.all || options.keepGoing }),
           traceAlways: options.verbose,
+          notesSituations: options.json !== undefined,
           inspects: "failed",
           confinement,
           signal,

@@ -1,10 +1,10 @@
 /** `raftlab replay TOKEN --engine quickjs`: the same run once more in another engine, compared event by event. */
-import { QuickJSProgram } from "../realm/quickjs";
-import { loadQuickJS } from "../realm/quickjs-engine";
+import { collectSubmission } from "../grade/submission";
 import { traceOf } from "../report/account";
+import { warningsText } from "../report/problems";
 import { compile } from "../run/compile";
-import { builtFile } from "../run/kit";
 import { EXIT } from "../run/outcome";
+import { inQuickJS } from "../run/quickjs";
 import { findScenario, labPart } from "../run/registry";
 import { runOnce } from "../run/run";
 import { cutShown, line, paragraph, shownLine, type Shown } from "../text/shown";
@@ -32,13 +32,18 @@ export async function witness(token: string, options: SubmissionAsked): Promise<
   }
   const difference = firstDifference(traceOf(result.shown!, result.trace), compared);
   say(paragraph([line``, ...answerTo(difference, compared.events.length)]));
-  return difference === undefined ? EXIT.pass : EXIT.unknown;
+  if (difference === undefined) return EXIT.pass;
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- TypeScript takes long to load
+  const { engineLint } = require("../realm/engine-lint") as typeof import("../realm/engine-lint");
+  const warnings = collectSubmission(impl).files.flatMap(({ name, text }) => engineLint(name, text));
+  if (warnings.length > 0) say(warningsText(warnings, impl));
+  return EXIT.unknown;
 }
 
 async function traceInQuickJS(impl: string, run: ReturnType<typeof chooseRun>["run"]): Promise<Trace | undefined> {
   const compiled = await compile(impl, labPart(run.lab).role, run.protocol);
   if (!compiled.ok) return undefined;
-  const program = new QuickJSProgram(compiled.program, builtFile("inside.js").toString("utf8"), await loadQuickJS());
+  const program = await inQuickJS(compiled.program);
   return (await runOnce(program, findScenario(run.lab, run.scenario)!, run.seed, run.edits)).trace;
 }
 

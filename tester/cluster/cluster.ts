@@ -6,7 +6,7 @@ import { endOfEvent } from "../platform/end-of-event";
 import type { Mailbox } from "../realm/mailbox";
 import { Randomness, type Stream } from "../sim/random";
 import { Simulator, type RunClock } from "../sim/simulator";
-import type { DemandName, FaultVerb, JsonText, Node, Role } from "../trace/event";
+import type { DemandName, FaultVerb, Node, Role } from "../trace/event";
 import { nameOf } from "../trace/event";
 import type { Record } from "../trace/trace";
 import { REAL_BOOT_MS, REAL_PATIENCE } from "./bounds";
@@ -64,7 +64,7 @@ export interface ClusterOptions extends ClusterSetting {
   realm: () => Mailbox;
   watch?: { server: number; atUs: number } | undefined;
   /** Told which of its Raft's fields a server has changed in an event. */
-  inspected?: ((server: Node, fields: JsonText) => void) | undefined;
+  inspected?: HostOptions["inspected"];
   real?: RealWorld | undefined;
 }
 
@@ -353,27 +353,30 @@ export class Cluster {
   /** Calls `start` once more, for a command that is being tried: it counts once. */
   startAgain(id: Node, command: unknown): Promise<Started | undefined> {
     if (!this.server(id).isRunning) return Promise.resolve(undefined);
-    return new Promise((resolve) => {
-      this.sim.after(0, async () => {
-        const started = this.server(id).isRunning ? await this.host.start(id, JSON.stringify(command)) : undefined;
-        if (started?.isLeader === true) this.accepted++;
-        resolve(started);
-        await endOfEvent();
-      });
+    return this.asEvent(async () => {
+      const started = this.server(id).isRunning ? await this.host.start(id, JSON.stringify(command)) : undefined;
+      if (started?.isLeader === true) this.accepted++;
+      return started;
     });
   }
 
   /** A new clerk of the k/v service. It reaches every server, unless it is partitioned or disconnected as they are. */
   clerk(): Promise<Clerk> {
-    return new Promise((resolve) => {
-      this.sim.after(0, async () => {
-        const id = await this.host.bootClerk();
-        const clerk = new Clerk(
-          id,
+    return this.asEvent(
+      async () =>
+        new Clerk(
+          await this.host.bootClerk(),
           () => this.nowMs,
           (...asked) => this.operate(...asked),
-        );
-        resolve(clerk);
+        ),
+    );
+  }
+
+  /** Runs a node's code for the scenario, as an event of its own. Otherwise the simulator would begin the next one meanwhile. */
+  private asEvent<Result>(action: () => Promise<Result>): Promise<Result> {
+    return new Promise((resolve) => {
+      this.sim.after(0, async () => {
+        resolve(await action());
         await endOfEvent();
       });
     });
@@ -389,6 +392,12 @@ export class Cluster {
 
   get network(): Network {
     return this.host.calls.network;
+  }
+
+  /** A random schedule draws its next fault. A search may branch off here, with other draws. */
+  beginRandomFault(): void {
+    const { number, draw } = this.edits.nextRandomFault(this.sim.nowUs);
+    if (draw !== undefined) this.dice.restart(number, draw);
   }
 
   /** Does an injury under the next number, unless the run's edits leave it out. */
@@ -432,7 +441,7 @@ export class Cluster {
   /** In lab 2d the service makes a snapshot whenever it likes: a server's does so now, up to an index or of all. */
   async snapshot(id: Node, index?: number): Promise<void> {
     const server = this.server(id);
-    if (server.isRunning) await this.snapshotter?.handDown(server, index);
+    await this.asEvent(async () => server.isRunning && this.snapshotter?.handDown(server, index));
   }
 
   /** Cuts one direction of one link. */

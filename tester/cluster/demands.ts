@@ -159,16 +159,26 @@ export class Demands {
     return this.disagreed(members, command, needed, attempts, limitMs);
   }
 
-  /** Every healthy server applies everything up to `index`. */
-  async applied(index: number): Promise<void> {
+  /** Every healthy server applies everything up to `index`, unless `isExcused` comes true first. */
+  async applied(index: number, isExcused = (): boolean => false): Promise<void> {
     const { cluster } = this;
     const members = this.owing();
     const limitMs = this.agreeWithinMs();
     const behind = (): Node[] => members.filter((id) => cluster.server(id).applied < index);
     if (this.isWaived("command")) return;
-    if (await cluster.until(() => behind().length === 0, limitMs)) return;
+    if (await cluster.until(() => behind().length === 0 || isExcused(), limitMs)) return;
     const expected = `${cluster.name(...members)} apply everything up to index ${index} within ${limitMs} ms`;
     cluster.unmet("agreement", behind(), expected, this.progress(members));
+  }
+
+  /**
+   * Every healthy server applies what a leader took, without a further command. An election ends this demand: the next leader
+   * commits older entries only with one of its own (Raft §5.4.2).
+   */
+  async appliedWhileLeading(leader: Node, taken: Started | undefined): Promise<void> {
+    if (taken === undefined) return;
+    const server = this.cluster.server(leader);
+    await this.applied(taken.index, () => !server.isLeader || server.term !== taken.term);
   }
 
   /** Nothing at or above `index` may be applied by anyone for `forMs`: no majority can hold it. */

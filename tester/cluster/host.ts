@@ -51,7 +51,7 @@ export interface HostOptions {
   /** Told before each event which server is about to run: what a watchdog names when it never comes back. */
   watch?: { server: number; atUs: number } | undefined;
   /** Told after each event of a server which of its Raft's fields have changed, as JSON (realm/mailbox.ts). */
-  inspected?: ((server: Node, fields: JsonText) => void) | undefined;
+  inspected?: ((server: Node, fields: JsonText, printedAt?: string[]) => void) | undefined;
 }
 
 /** A service above Raft: learns what each server applies, and knows which state a boot begins with. */
@@ -284,7 +284,7 @@ export class Host implements Nodes {
     this.budgets[server.id].spend("events", 1, sim.nowUs);
     if (this.stopped) return;
     realm.deliver(sim.nowUs, event);
-    await endOfEvent();
+    await (realm.hasOwnMicrotasks ?? endOfEvent());
     const effects = realm.collect();
     if (effects.length > 0) this.perform(server, event, effects);
     if (this.options.inspected !== undefined && server.realm === realm) this.inspect(server.id, realm);
@@ -294,7 +294,9 @@ export class Host implements Nodes {
 
   private inspect(id: Node, realm: Mailbox): void {
     const fields = realm.inspect?.() ?? "";
-    if (fields !== "") this.options.inspected!(id, fields);
+    const printedAt = realm.printedAt?.() ?? [];
+    if (printedAt.length > 0) this.options.inspected!(id, fields || "{}", printedAt);
+    else if (fields !== "") this.options.inspected!(id, fields);
   }
 
   private perform(server: Process, event: EventIn, effects: readonly Effect[]): void {

@@ -7,7 +7,7 @@ import { GuidedSearch } from "./guided-search";
 const FAULTS = 6;
 const SCENARIOS = [{ lab: "2c", scenario: "maze" }];
 const search = (draw: number, known?: ConstructorParameters<typeof GuidedSearch>[2]): GuidedSearch =>
-  new GuidedSearch(SCENARIOS, new Randomness(draw).stream("search"), known);
+  new GuidedSearch([SCENARIOS], new Randomness(draw).stream("search"), known);
 
 /** What each fault of the run is drawn by: the seed, or the last branch before it. */
 function drawsOf({ seed, edits }: RunName): number[] {

@@ -2,12 +2,15 @@
  * A search that goes on from what it has rarely seen. Each run of a scenario with random faults meets situations. To meet more of
  * them, the search repeats a run up to a rare situation, and from there draws other faults.
  */
+import { findScenario } from "../run/registry";
 import type { Situation } from "../run/situations";
+import { thoroughnessOf, type Thoroughness } from "../run/thoroughness";
 import type { RunName } from "../run/token";
+import { WALKS } from "../scenarios/walks";
 import type { Stream } from "../sim/random";
 
 /** Of so many runs one begins anew, on a seed of its own. */
-const ANEW_IN = 4;
+const ANEW_IN = 2;
 /** The rarest of so many drawn situations is gone on from. */
 const CANDIDATES = 4;
 /** A run that was branched off so often isn't branched off again: its token would grow long. */
@@ -25,23 +28,18 @@ interface Met {
   fault: number;
 }
 
-/** How much of what a program can get into the search has seen. */
-export interface Thoroughness {
-  runs: number;
-  situations: number;
-  /** Situations that only one run has met. */
-  once: number;
-  /**
-   * Estimated share of new situations among those that a further run meets (Good 1953, after Turing): those met once, over all
-   * meetings.
-   */
-  unseen: number;
-}
-
 /** What a search knows, to be kept between commands. */
 export interface Knowledge {
   runs: number;
   met: Met[];
+}
+
+/** A test or a walk. */
+export type Story = Pick<RunName, "lab" | "scenario">;
+
+/** The random walks of a lab part, each as often as a search should draw it. */
+export function walksOf(lab: string): Story[] {
+  return WALKS.filter((scenario) => findScenario(lab, scenario) !== undefined).map((scenario) => ({ lab, scenario }));
 }
 
 export class GuidedSearch {
@@ -49,18 +47,14 @@ export class GuidedSearch {
   private readonly list: Met[] = [];
   private runs = 0;
 
-  /** @param scenarios those to search, each with random faults */
+  /** @param groups a new run draws one of them, and then one of its stories; none is empty */
   constructor(
-    private readonly scenarios: readonly Pick<RunName, "lab" | "scenario">[],
+    private readonly groups: readonly (readonly Story[])[],
     private readonly dice: Stream,
     known?: Knowledge,
   ) {
     this.runs = known?.runs ?? 0;
     for (const each of known?.met ?? []) this.add(each);
-  }
-
-  get hasScenarios(): boolean {
-    return this.scenarios.length > 0;
   }
 
   /** The next run to make. */
@@ -75,14 +69,16 @@ export class GuidedSearch {
     for (const { id, fault } of situations) {
       const known = this.met.get(id);
       if (known === undefined) this.add({ id, runs: 1, chosen: 0, run, fault });
-      else known.runs++;
+      // A run can branch off only at a random fault, so one that had any takes the place of one that had none.
+      else Object.assign(known, { runs: known.runs + 1 }, known.fault === 0 && { run, fault });
     }
   }
 
   get thoroughness(): Thoroughness {
-    const once = this.list.filter(({ runs }) => runs === 1).length;
-    const meetings = this.list.reduce((sum, { runs }) => sum + runs, 0);
-    return { runs: this.runs, situations: this.list.length, once, unseen: meetings === 0 ? 1 : once / meetings };
+    return thoroughnessOf(
+      this.runs,
+      this.list.map(({ runs }) => runs),
+    );
   }
 
   get knowledge(): Knowledge {
@@ -95,7 +91,7 @@ export class GuidedSearch {
   }
 
   private newRun(): RunName {
-    const { lab, scenario } = this.dice.pick(this.scenarios);
+    const { lab, scenario } = this.dice.pick(this.dice.pick(this.groups));
     return { lab, scenario, seed: this.draw(), edits: "" };
   }
 
@@ -104,7 +100,7 @@ export class GuidedSearch {
     const drawn = Array.from({ length: CANDIDATES }, () => this.dice.pick(this.list));
     const place = drawn.reduce((best, each) => (each.runs + each.chosen < best.runs + best.chosen ? each : best));
     place.chosen++;
-    return place.run.edits.split(",").length < BRANCHES_MAX ? place : undefined;
+    return place.fault > 0 && place.run.edits.split(",").length < BRANCHES_MAX ? place : undefined;
   }
 
   private draw(): number {

@@ -59,6 +59,14 @@ export const betweenSends: CrashPlan = (effects) => {
   return sends.length < 2 ? undefined : sends[0] + 1;
 };
 
+/** Right after the first save of another snapshot than `before`. */
+export function afterSnapshot(before: string | undefined): CrashPlan {
+  return (effects) => {
+    const save = effects.findIndex((effect) => effect[0] === "save" && (effect[2] ?? before) !== before);
+    return save < 0 ? undefined : save + 1;
+  };
+}
+
 /** After so many more effects, wherever that falls. */
 export function afterEffects(count: number): CrashPlan {
   let left = count;

@@ -53,8 +53,7 @@ export async function swarm(cluster: Cluster, options: SwarmOptions): Promise<vo
   cluster.become(drawProfile(cluster));
   const requests = cluster.capture({ from: cluster.servers, to: cluster.servers, part: "request" });
   for (let step = 0; step < options.steps; step++) {
-    const { number, draw } = cluster.edits.nextRandomFault(cluster.sim.nowUs);
-    if (draw !== undefined) dice.restart(number, draw);
+    cluster.beginRandomFault();
     if (options.commands) await startSome(cluster);
     if (options.crashes === true) await restartSome(cluster);
     const kind = dice.pick(kinds);
@@ -75,7 +74,8 @@ function drawKinds({ dice }: Cluster, { crashes = false }: SwarmOptions): readon
   return [...kinds, ...dice.sample(CRASHES, dice.int(1, CRASHES.length))];
 }
 
-function drawProfile({ dice }: Cluster): NetworkProfile {
+/** A network that may be slow, and may lose, repeat and reorder messages. */
+export function drawProfile({ dice }: Cluster): NetworkProfile {
   const maybe = (ppm: number): number => (dice.chance(500_000) ? dice.int(0, ppm) : 0);
   return {
     name: "a drawn one",
@@ -105,7 +105,7 @@ async function restartSome(cluster: Cluster): Promise<void> {
 }
 
 /** Nobody is down any more, and nobody is going to be. */
-async function endCrashes(cluster: Cluster): Promise<void> {
+export async function endCrashes(cluster: Cluster): Promise<void> {
   cluster.callOffCrashes();
   if (cluster.differences.forgets !== undefined) {
     // Who has lost its log needs the others to get it back.
@@ -149,11 +149,8 @@ async function inject(
       await cluster.sleep(dice.int(10, 1_500));
       return cluster.release(hold, (caught) => (dice.chance(500_000) ? caught : dice.shuffle(caught)));
     }
-    case "old requests": {
-      if (requests.length === 0) return;
-      const again = Array.from({ length: dice.int(1, OLD_REQUESTS) }, () => dice.pick(requests));
-      return cluster.echo(again, 1, 1, () => false);
-    }
+    case "old requests":
+      return repeatSome(cluster, requests);
     case "heal":
       return cluster.heal();
     case "crash":
@@ -167,6 +164,14 @@ async function inject(
       await cluster.restart(...back);
     }
   }
+}
+
+/** Some of these requests arrive once more. */
+export async function repeatSome(cluster: Cluster, requests: readonly Message[]): Promise<void> {
+  const { dice } = cluster;
+  if (requests.length === 0) return;
+  const again = Array.from({ length: dice.int(1, OLD_REQUESTS) }, () => dice.pick(requests));
+  await cluster.echo(again, 1, 1, () => false);
 }
 
 /** What the leader has just committed must be on enough disks: it crashes at once, perhaps with another server. */
@@ -190,7 +195,7 @@ function away(cluster: Cluster, id: Node): void {
 }
 
 /** A drawn majority whole and reliable, everyone else cut off. */
-function healMajority(cluster: Cluster): void {
+export function healMajority(cluster: Cluster): void {
   const count = cluster.dice.int(cluster.majority, cluster.size);
   const members = cluster.dice.sample(cluster.servers, count);
   const outside = cluster.except(...members);

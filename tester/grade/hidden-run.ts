@@ -25,7 +25,9 @@ export function isHidden({ failure, seedsPlanned }: Pick<TestGrade, "failure" | 
  * What a program prints or throws, the numbers that it makes up and the line in which it gives up could all spell a seed.
  */
 export function forStudents(grade: Grade): Grade {
-  return withholdRuns(grade, isHidden);
+  // So could the number of situations that it gets into.
+  const labs = grade.labs.map(({ thoroughness, ...lab }) => lab);
+  return withholdRuns({ ...grade, labs }, isHidden);
 }
 
 /** The same with some failed runs in outline only. */

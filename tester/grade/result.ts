@@ -3,7 +3,7 @@
  * Everything here but `cost` is the same on every machine.
  */
 import * as z from "zod";
-import { problemSchema, violationSchema } from "../report/json";
+import { problemSchema, thoroughnessSchema, violationSchema } from "../report/json";
 import { latenessSchema } from "./lateness";
 import { provenanceSchema } from "./provenance";
 import { studentSchema } from "./roster";
@@ -74,6 +74,8 @@ const plainLabSchema = z.strictObject({
   because: z.string().optional(),
   problems: z.array(problemSchema),
   tests: z.array(testSchema),
+  /** Of a lab part in which all tests passed: how much their runs have seen. */
+  thoroughness: thoroughnessSchema.optional(),
 });
 
 type PlainLab = z.infer<typeof plainLabSchema>;

@@ -3,6 +3,7 @@ import type { ScenarioResult, SuiteResult } from "../run/result";
 import type { Confinement } from "../run/sandbox/sandbox";
 import { runSuite, type Program, type SuiteOptions } from "../run/suite";
 import { GivenUp, KitFault } from "../run/fault";
+import { thoroughnessOfTests } from "../run/thoroughness";
 import { failureOf } from "./failure";
 import type { LabPlan, PlannedTest } from "./plan";
 import { asMachinesMatter, freshRuns, repeatSome, type Repetition } from "./repetition";
@@ -67,6 +68,7 @@ async function runOnce(
       ...{ ...submission, scenarios: lab.tests, jobs: conditions.jobs },
       ...{ seeds: { kind: "tier", tier: "grade" }, base: 1, seedsOf: (test) => (test as PlannedTest).seeds },
       keepGoing: lab.credit === "fraction",
+      notesSituations: true,
       confinement: conditions.confinement,
       signal: AbortSignal.any([conditions.signal, timeout.signal]),
     };
@@ -103,7 +105,7 @@ function cpuOf({ scenarios }: SuiteResult): number {
 function labGrade(suite: SuiteResult, plan: LabPlan, { otherwise }: Repetition): LabGrade {
   const { fault } = suite;
   if (fault !== undefined) return faultGrade(plan, fault);
-  return gradeSoFar(
+  const grade = gradeSoFar(
     plan,
     suite.scenarios.map((result) => {
       const test = testGrade(result, plan, suite.impl);
@@ -111,6 +113,8 @@ function labGrade(suite: SuiteResult, plan: LabPlan, { otherwise }: Repetition):
       return run === undefined ? test : asMachinesMatter(test, run);
     }),
   );
+  const hasPassed = grade.tests.every(({ verdict, note }) => verdict === "pass" && note === undefined);
+  return hasPassed ? { ...grade, thoroughness: thoroughnessOfTests(suite.scenarios) } : grade;
 }
 
 /** A lab part of which these tests have ended: the others are unknown. */

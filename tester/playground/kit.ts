@@ -11,6 +11,8 @@ interface ListedLab {
 export interface Kit {
   labs: readonly ListedLab[];
   starter: Readonly<Record<string, string>>;
+  /** Programs for a lecture: their files, by their names. The students' site has none. */
+  examples: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** Files that the tester reads while it runs, by path. */
   files: Readonly<Record<string, string>>;
 }

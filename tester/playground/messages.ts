@@ -33,8 +33,9 @@ export type FromSuite =
   /** A part of the report, as a terminal would show it. */
   | { kind: "text"; text: string }
   | { kind: "progress"; done: number; total: number }
-  /** The test has ended; `pages` are the failures' timelines, by path. */
-  | { kind: "end"; pages: Readonly<Record<string, string>>; runs: readonly RunHash[] };
+  /** The timelines of the failures that the report has told so far, by path. */
+  | { kind: "pages"; pages: Readonly<Record<string, string>> }
+  | { kind: "end"; runs: readonly RunHash[] };
 
 /** To a worker that does runs; `load` comes once, first. It answers as a child process does. */
 export type ToRunner =

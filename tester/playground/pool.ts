@@ -10,11 +10,15 @@ import { startWorker } from "./start-worker";
 /** Workers that have nothing to do. A new one would have to learn again which functions matter: half of the first suite's time. */
 const spare: Worker[] = [];
 
+/** Starts workers before anybody waits for them. */
+export function startRunners(count: number): void {
+  while (spare.length < count) spare.push(startWorker(assets().worker, "runner"));
+}
+
 /** Runs one submission in up to `jobs` workers, which live from run to run, and then serve the next submission. */
 export class Pool {
   private readonly limit: pLimit.Limit;
   private readonly idle: Worker[] = [];
-  private readonly all = new Set<Worker>();
   private isClosed = false;
 
   constructor(
@@ -43,17 +47,16 @@ export class Pool {
         worker.onerror = ({ message }) => reject(new KitFault(message));
         tell(worker, { kind: "run", request: { ...request, protocol: this.program.protocol } });
       });
-      this.idle.push(worker);
+      (this.isClosed ? spare : this.idle).push(worker);
+      if (this.isClosed) throw new GivenUp();
       if (answer.kind === "fault") throw new KitFault(answer.text);
       return answer.reply;
     });
   }
 
-  /** What is under way is given up. */
+  /** What is under way runs to its end, and doesn't count. Only the page ends workers. */
   close(): void {
     this.isClosed = true;
-    for (const worker of this.all) if (!this.idle.includes(worker)) worker.terminate();
-    this.all.clear();
     spare.push(...this.idle.splice(0));
   }
 
@@ -61,7 +64,6 @@ export class Pool {
     const { worker: script, quickjs, kit } = assets();
     const worker = spare.pop() ?? startWorker(script, "runner");
     tell(worker, { kind: "load", program: this.program, inside: kit["/.raftlab/inside.js"], quickjs });
-    this.all.add(worker);
     return worker;
   }
 }

@@ -1,5 +1,4 @@
 /** A worker that does runs, as child.ts does them in a process: each server in a QuickJS of its own. */
-import { loadQuickJS } from "../realm/quickjs-engine";
 import { QuickJSProgram } from "../realm/quickjs";
 import { perform } from "../run/perform";
 import type { RunRequest } from "../run/message";
@@ -8,20 +7,18 @@ import type { FromRunner, ToRunner } from "./messages";
 let program: Promise<QuickJSProgram> | undefined;
 
 async function answerTo(request: RunRequest): Promise<FromRunner> {
-  const loaded = await program!;
+  let loaded: QuickJSProgram | undefined;
   try {
+    loaded = await program!;
     return { kind: "reply", reply: await perform(loaded, request), residentMb: 0 };
   } catch (error) {
     return { kind: "fault", text: error instanceof Error ? (error.stack ?? error.message) : String(error) };
   } finally {
-    loaded.end();
+    loaded?.end();
   }
 }
 
 export function hear(message: ToRunner): void {
   if (message.kind === "run") void answerTo(message.request).then((answer) => postMessage(answer));
-  else
-    program = loadQuickJS(message.quickjs).then(
-      (engine) => new QuickJSProgram(message.program, message.inside, engine),
-    );
+  else program = QuickJSProgram.load(message.program, message.inside, message.quickjs);
 }

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { initialize, transform } from "esbuild";
 import { pageParts } from "../cli/page-parts";
+import { endOf } from "../cli/stuck";
 import { DEFAULT_IMPL, FAILURES } from "../report/command";
 import { paintFor } from "../report/paint";
 import { TerminalReport } from "../report/terminal";
@@ -12,9 +13,10 @@ import { runSuite } from "../run/suite";
 import { parseSeeds } from "../run/tiers";
 import { takeAssets } from "./assets";
 import type { Asked, Assets, FromSuite, RunHash, ToSuite } from "./messages";
+import { startRunners } from "./pool";
 
 /** Runs at the same time. */
-const JOBS_MAX = 8;
+const JOBS = Math.min(navigator.hardwareConcurrency, 8);
 
 function tell(message: FromSuite): void {
   postMessage(message);
@@ -24,6 +26,7 @@ let ready: Promise<void> | undefined;
 
 async function begin(given: Assets): Promise<void> {
   takeAssets(given);
+  startRunners(JOBS);
   for (const [path, text] of Object.entries(given.kit)) writeFileSync(path, text);
   await initialize({ wasmModule: given.esbuild, worker: false });
   // The first compilation takes seconds, as the compiler itself is compiled meanwhile: nobody waits for it yet.
@@ -55,16 +58,25 @@ async function test({ files, what, seeds }: Asked): Promise<RunHash[]> {
     report.problems(compiled.problems);
     return [];
   }
+  let hasFailed = false;
   const suite = await runSuite(
     {
       ...{ impl: DEFAULT_IMPL, protocol, gated: compiled.program, base: 1, keepGoing: false, inspects: "failed" },
       scenarios: scenariosOf(lab).filter((each) => name === undefined || each.name === name),
       seeds: parseSeeds(seed === undefined ? seeds : `${seed}..${seed}`) ?? { kind: "tier", tier: "quick" },
       edits,
-      jobs: Math.min(navigator.hardwareConcurrency, JOBS_MAX),
+      endsAfter: endOf({}),
+      jobs: JOBS,
     },
     {
-      scenario: (result) => report.scenario(result),
+      scenario: (result) => {
+        report.scenario(result);
+        if (result.verdict !== "fail" || hasFailed) return;
+        // A terminal waits for the simplest failure. Here the first one can be read while the other tests run.
+        hasFailed = true;
+        report.tellHeld();
+        tell({ kind: "pages", pages: pages() });
+      },
       progress: (done, total) => report.progress(done, total),
     },
   );
@@ -83,13 +95,13 @@ export function hear(message: ToSuite): void {
     void ready!
       .then(() => test(message.asked))
       .then(
-        (runs) => tell({ kind: "end", pages: pages(), runs }),
+        (runs) => tell({ kind: "end", runs }),
         (error: unknown) => {
           tell({
             kind: "text",
             text: `tester: an error in raftlab, not in your code: ${String((error as Error).stack)}`,
           });
-          tell({ kind: "end", pages: {}, runs: [] });
+          tell({ kind: "end", runs: [] });
         },
       );
 }

@@ -1,3 +1,4 @@
+import { placeIn } from "../trace/event";
 import type { Program } from "./compile";
 import { decodeEffects } from "./effects";
 import { misuse, type Effect } from "./mailbox";
@@ -24,6 +25,12 @@ export class EffectReader {
   /** The frames in a text of lines, with the student's own files and lines; `""` has none. */
   frames(text: string): string[] {
     return text === "" ? [] : this.positions.rewriteFrames(text.split("\n"));
+  }
+
+  /** `raft.ts:12:3` for each frame in a text of lines; "" for one that isn't the student's. */
+  places(text: string): string[] {
+    const lines = text.split("\n").slice(0, -1);
+    return lines.map((line) => placeIn(this.frames(line)) ?? "");
   }
 
   /** Puts the student's own files and lines into what was thrown and logged. */

@@ -43,3 +43,12 @@ export const OWN_SOURCE = `${OWN}:`;
 /** Names under which the scripts run. inside/stack.ts keeps the frames of the submission's alone. */
 export const SUBMISSION_NAME = "submission.js";
 export const INSIDE_NAME = "inside.js";
+
+/** Runs between the two scripts: it takes what the kit's has left for the host, so that the submission can't. */
+export const TAKE_DOORS = `(() => {
+  "use strict";
+  const key = Symbol.for("raftlab.inside");
+  const doors = globalThis[key];
+  delete globalThis[key];
+  return doors;
+})()`;

@@ -71,6 +71,8 @@ export type Effect =
 
 /** One booted realm, as its host sees it. */
 export interface Mailbox {
+  /** Its microtasks have all run when `deliver` returns, so the host needn't wait for them. */
+  readonly hasOwnMicrotasks?: true;
   /** Hands in one event. Returns at once; the realm's microtasks run before the next {@link collect} (see platform/end-of-event.ts). */
   deliver(nowUs: number, event: EventIn): void;
   /** The effects since the last collection, in order. Asks `getState` and adds `state` when it changed. */
@@ -80,6 +82,8 @@ export interface Mailbox {
    * none of the submission's code. Beside the list of effects: no run depends on it.
    */
   inspect?(): string;
+  /** Of a realm that is inspected: where each line was printed since the last call, `raft.ts:12:3`, or "". */
+  printedAt?(): string[];
   /** Where the submission set a timer or sent a call in its last busy second, innermost first; none if there was no such second. */
   busyFrames?(): string[];
 }

@@ -7,7 +7,7 @@ import { own } from "../platform/end-of-event";
 import { lendStackWriter, takeStackWriterBack, type StackWriter } from "../platform/stack-writer";
 import type { Program } from "./compile";
 import { EffectReader } from "./effect-reader";
-import { INSIDE_NAME, SUBMISSION_NAME } from "./entries";
+import { INSIDE_NAME, SUBMISSION_NAME, TAKE_DOORS } from "./entries";
 import { kitRoot } from "./kit-root";
 import type { Bootable, Effect, EventIn, Mailbox } from "./mailbox";
 import { encodeEvent } from "./wire";
@@ -17,18 +17,11 @@ interface Doors {
   deliver(event: string): void;
   collect(): string;
   inspect(): string;
+  printedAt(): string;
   busyFrames(): string;
   rejected(reason: unknown): void;
   writeStack: StackWriter;
 }
-
-const TAKE_DOORS = `(() => {
-  "use strict";
-  const key = Symbol.for("raftlab.inside");
-  const doors = globalThis[key];
-  delete globalThis[key];
-  return doors;
-})()`;
 
 /** The kit's own scripts are the same for all programs of a process. */
 let kitScripts: { inside: Script; takeDoors: Script } | undefined;
@@ -97,6 +90,11 @@ export class Realm implements Mailbox {
   /** @inheritdoc */
   inspect(): string {
     return this.asking(this.doors.inspect);
+  }
+
+  /** @inheritdoc */
+  printedAt(): string[] {
+    return this.loaded.reader.places(this.asking(this.doors.printedAt));
   }
 
   /** @inheritdoc */

@@ -18,6 +18,13 @@ export const problemSchema = z.strictObject({
 
 export const violationSchema = violation.strict();
 
+export const thoroughnessSchema = z.strictObject({
+  runs: count,
+  situations: count,
+  once: count,
+  unseen: z.number().min(0).max(1),
+});
+
 const place = { n: count, atUs: count };
 
 const diagnosisSchema = z.strictObject({
@@ -67,7 +74,9 @@ export const resultsSchema = z.strictObject({
   isInterrupted: z.boolean(),
   fault: z.string().optional(),
   problems: z.array(problemSchema),
-  labs: z.array(z.strictObject({ lab: z.string(), earned: count, points: count })),
+  labs: z.array(
+    z.strictObject({ lab: z.string(), earned: count, points: count, thoroughness: thoroughnessSchema.optional() }),
+  ),
   scenarios: z.array(scenarioSchema),
   wallMs: ms,
 });

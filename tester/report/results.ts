@@ -1,5 +1,6 @@
 import type { RunOutcome } from "../run/outcome";
 import type { KitIdentity, ScenarioResult, SuiteResult } from "../run/result";
+import { thoroughnessOfTests } from "../run/thoroughness";
 import { accountFor } from "./account";
 // Types only: the schema's library is loaded by those alone who read such a file.
 import type { Results } from "./json";
@@ -42,7 +43,10 @@ export function resultsOf(suite: SuiteResult, { kit, seeds, verdict, exitCode }:
     isInterrupted,
     fault,
     problems,
-    labs: labScores(scenarios),
+    labs: labScores(scenarios).map((score) => ({
+      ...score,
+      thoroughness: thoroughnessOfTests(scenarios.filter(({ lab }) => lab === score.lab)),
+    })),
     scenarios: scenarios.map(scenarioOf),
     wallMs,
   };

@@ -1,6 +1,5 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { builtPath } from "../build/outputs";
 import { compile } from "./compile";
 import { findScenario, labPart } from "./registry";
 import { runOnce } from "./run";
@@ -8,17 +7,13 @@ import { firstDifference } from "../trace/trace";
 import type { Program } from "../realm/compile";
 import { kitRoot } from "../realm/kit-root";
 import { programOf, raftWith } from "../realm/lone-server.fixture";
-import { QuickJSProgram } from "../realm/quickjs";
-import { loadQuickJS } from "../realm/quickjs-engine";
+import { inQuickJS } from "./quickjs";
 import { LoadedProgram } from "../realm/realm";
 
 jest.setTimeout(120_000);
 
-const engine = loadQuickJS();
-const inside = readFileSync(join(kitRoot(), builtPath("inside.js")), "utf8");
-
 async function inBoth(program: Program, lab: string, name: string, seed = 1) {
-  const quickjs = new QuickJSProgram(program, inside, await engine);
+  const quickjs = await inQuickJS(program);
   const scenario = findScenario(lab, name)!;
   const [v8, other] = [
     await runOnce(new LoadedProgram(program), scenario, seed, ""),
@@ -51,11 +46,12 @@ test("both engines come to the same trace, whatever the texts hold", async () =>
   expect(difference).toBeUndefined();
 });
 
-test("the reference runs in both alike, through crashes and for clerks", async () => {
+test("the reference runs in both alike, through crashes, snapshots on demand, and for clerks", async () => {
   const folder = join(kitRoot(), "solutions-private/reference");
   if (!existsSync(folder)) return;
   for (const [lab, name] of [
     ["2c", "crash-around-save"],
+    ["2d", "vote-outlives-snapshot"],
     ["3a", "basic"],
   ] as const) {
     const compiled = await compile(folder, labPart(lab).role);
@@ -67,7 +63,7 @@ test("the reference runs in both alike, through crashes and for clerks", async (
 });
 
 test("a run leaves nothing behind for the next one", async () => {
-  const program = new QuickJSProgram(await raft(TALKATIVE), inside, await loadQuickJS());
+  const program = await inQuickJS(await raft(TALKATIVE));
   const hashes: string[] = [];
   // More servers each time: some worlds are kept from the run before, and others are new.
   for (const name of ["lone-server", "two-servers", "four-servers", "two-servers", "lone-server"]) {
@@ -84,17 +80,25 @@ test("an error names the student's own line", async () => {
   expect(quickjs.outcome.violation?.frames?.[0]).toMatch(/begin \(raft\.ts:\d+:\d+\)$/);
 });
 
+test("an error in an async function fails the run, unless it is handled within its event", async () => {
+  const failing = `async fail() { await 0; throw new TypeError("no"); }`;
+  const { violation } = await onlyInQuickJS(`${failing} begin() { void this.fail(); }`);
+  expect(violation).toMatchObject({ law: "submission", frames: [expect.stringMatching(/fail \(raft\.ts:/)] });
+  const late = `async begin() { const failed = this.fail(); await 0; await 0; await 0; failed.catch(() => {}); }`;
+  expect((await onlyInQuickJS(`${failing} ${late}`)).violation?.law).toBe("leader");
+});
+
 test("an event without counted steps ends, and so does a call without an end", async () => {
-  const slow = await inQuickJS(`begin() { /^(a+)+$/.test("a".repeat(60) + "b"); }`);
+  const slow = await onlyInQuickJS(`begin() { /^(a+)+$/.test("a".repeat(60) + "b"); }`);
   expect(slow.verdict).toBe("fail");
   expect(JSON.stringify(slow.violation)).toContain("QuickJS ended the event");
-  const deep = await inQuickJS(`begin() { const f = (n) => f(n + 1) + 1; f(0); }`);
+  const deep = await onlyInQuickJS(`begin() { const f = (n) => f(n + 1) + 1; f(0); }`);
   expect(deep.verdict).toBe("fail");
 });
 
 /** V8 would take hours. */
-async function inQuickJS(members: string) {
-  const quickjs = new QuickJSProgram(await raft(members), inside, await engine);
+async function onlyInQuickJS(members: string) {
+  const quickjs = await inQuickJS(await raft(members));
   const { outcome } = await runOnce(quickjs, findScenario("2a", "initial-election")!, 1, "");
   quickjs.end();
   return outcome;

@@ -1,10 +1,11 @@
 /** The lab parts of `labs/labs.ts` and their scenarios, by name. */
 import * as listed from "../../labs/labs";
-import { raft, tests } from "../../raftlab.config";
+import { playground, raft, tests } from "../../raftlab.config";
 import { familyOf } from "../protocols/family";
 import type { LabPart } from "../scenarios/lab-part";
 import { explored } from "../scenarios/explored";
 import type { Scenario } from "../scenarios/scenario";
+import { walkIn } from "../scenarios/walks";
 import measured from "./grade-seeds.json";
 
 /** The protocol that the labs are about, where nobody says another: Raft, or the dialect of it that the course has chosen. */
@@ -71,6 +72,11 @@ export function findScenario(lab: string, name: string): Scenario | undefined {
   const found = scenariosOf(lab).find((scenario) => scenario.name === name);
   if (found !== undefined || !isLab(lab)) return found;
   const { search } = PARTS[lab];
-  const story = search && explored(name, search);
+  const story = walkIn(PARTS[lab], name) ?? (search && explored(name, search));
   return story && { ...story, lab, name };
+}
+
+/** Whether the course has a playground with this lab part. */
+export function isOnline(lab: string): boolean {
+  return playground !== "" && protocolOfLab(lab) === DEFAULT_PROTOCOL;
 }

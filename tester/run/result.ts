@@ -74,6 +74,8 @@ export interface ScenarioResult extends ScenarioCard, Compared {
   trace?: string | undefined;
   /** What the servers' Rafts remembered in it, where that was asked for and could be had. */
   states?: Inspected[] | undefined;
+  /** The situations that each of `runs` has met, where that was asked for. */
+  situations?: number[][] | undefined;
   /** False when the scenario was given up before its seeds were through. */
   isComplete: boolean;
   /** For how long one of its runs was under way, ms. Waiting for other work doesn't count. */

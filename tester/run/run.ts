@@ -100,7 +100,8 @@ export async function runOnce(
     ...scenario,
     ...{ seed, servers, edits: edited, record, realm, watch },
     ...{ role, unreachableMaxMs: UNREACHABLE_MAX_MS[role], differences: protocolOf(protocol).differences },
-    inspected: states && ((server, fields) => states.push({ n: trace.events.length - 1, server, fields })),
+    inspected:
+      states && ((server, fields, printedAt) => states.push({ n: trace.events.length - 1, server, fields, printedAt })),
   });
   await play(cluster, scenario, record, () => isBroken);
   const spentMs = cpuMs() - before;

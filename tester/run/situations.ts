@@ -23,8 +23,8 @@ interface Server {
 /** Follows the servers of one run. */
 class Situations {
   private readonly servers: Server[];
-  /** Messages under way, the oldest first: what they are called, and since when. */
-  private readonly sent = new Map<string, { name: string; atUs: number }>();
+  /** Messages under way, the oldest first, by call, or its complement for a reply: what they are called, and since when. */
+  private readonly sent = new Map<number, { name: string; atUs: number }>();
 
   constructor(servers: number) {
     this.servers = Array.from({ length: servers }, () => ({ condition: "down", isLeader: false, term: 0, applied: 0 }));
@@ -32,11 +32,11 @@ class Situations {
 
   /** @returns whether the event may have led to another situation */
   see(event: TraceEvent): boolean {
-    if (event.kind === "send") this.sent.set(`${event.call}`, { name: event.method, atUs: event.atUs });
-    else if (event.kind === "answer") this.sent.set(`~${event.call}`, { name: "answer", atUs: event.atUs });
-    else if (event.kind === "deliver") this.sent.delete(`${event.call}`);
-    else if (event.kind === "return") this.sent.delete(`~${event.call}`);
-    else if (event.kind === "lose") this.sent.delete(event.part === "request" ? `${event.call}` : `~${event.call}`);
+    if (event.kind === "send") this.sent.set(event.call, { name: event.method, atUs: event.atUs });
+    else if (event.kind === "answer") this.sent.set(~event.call, { name: "answer", atUs: event.atUs });
+    else if (event.kind === "deliver") this.sent.delete(event.call);
+    else if (event.kind === "return") this.sent.delete(~event.call);
+    else if (event.kind === "lose") this.sent.delete(event.part === "request" ? event.call : ~event.call);
     const server = "server" in event ? this.servers[event.server] : undefined;
     return server !== undefined && this.change(server, event);
   }
@@ -67,7 +67,7 @@ class Situations {
     }
   }
 
-  /** The situation now, in words that say nothing of which server is which. */
+  /** The situation now, in a short text that says nothing of which server is which. */
   words(nowUs: number): string {
     const highest = { term: 0, applied: 0 };
     for (const { term, applied } of this.servers) {
@@ -75,7 +75,9 @@ class Situations {
       highest.applied = Math.max(highest.applied, applied);
     }
     const servers = this.servers.map(({ condition, isLeader, term, applied }) => {
-      return `${condition} ${isLeader} ${term < highest.term} ${applied < highest.applied}`;
+      return (
+        condition[0] + (4 * Number(isLeader) + 2 * Number(term < highest.term) + Number(applied < highest.applied))
+      );
     });
     const late = new Set<string>();
     for (const { name, atUs } of this.sent.values()) {

@@ -57,6 +57,8 @@ export interface SuiteOptions {
   endsAfter?: ((result: ScenarioResult) => boolean) | undefined;
   /** Keep the traces of runs that passed too. */
   traceAlways?: boolean | undefined;
+  /** Note which situations each run meets, for thoroughness.ts. */
+  notesSituations?: boolean;
   /** What {@link gate} let through, of the one role that the scenarios have: nothing is compiled or checked again. */
   gated?: Program;
   /** Children of {@link gated} that are there already, and stay for others: closed only where runs are given up. */
@@ -91,6 +93,7 @@ class Tally {
   private readonly seeds: readonly number[];
   /** By position among the seeds. */
   private readonly outcomes: RunOutcome[] = [];
+  private readonly situations: number[][] = [];
   /** Position of the next seed to be handed out, and how many are out. */
   private next = 0;
   private out = 0;
@@ -151,6 +154,7 @@ class Tally {
 
   private add(position: number, reply: RunReply): void {
     this.outcomes[position] = reply.outcome;
+    if (reply.situations !== undefined) this.situations[position] = reply.situations.map(({ id }) => id);
     const { verdict } = reply.outcome;
     const stops = verdict === "fail" || verdict === "not-started";
     if (stops && !this.options.keepGoing) this.last = Math.min(this.last, position);
@@ -177,6 +181,9 @@ class Tally {
       earned: verdict === "pass" ? this.scenario.points : 0,
       seedsPlanned: this.seeds.length,
       runs,
+      ...(this.options.notesSituations && {
+        situations: this.situations.filter((_, position) => position <= this.last),
+      }),
       shown: this.shown?.reply.outcome,
       trace: this.shown?.reply.trace,
       isComplete,
@@ -317,7 +324,7 @@ class RoleSuite {
 
   /** `undefined` when everything is given up. */
   private async runSeed(tally: Tally, seed: number): Promise<RunReply | undefined> {
-    const { edits = "", traceAlways } = this.options;
+    const { edits = "", traceAlways, notesSituations } = this.options;
     const trace = traceAlways ? "always" : "unless passed";
     const { lab, name: scenario } = tally.scenario;
     let hasBegun = false;
@@ -326,7 +333,10 @@ class RoleSuite {
       tally.begin();
     };
     try {
-      return await this.pool!.run({ lab, scenario, seed, edits, trace }, begins);
+      return await this.pool!.run(
+        { lab, scenario, seed, edits, trace, ...(notesSituations && { situations: true }) },
+        begins,
+      );
     } catch (error) {
       if (error instanceof GivenUp) return undefined;
       throw error;

@@ -40,7 +40,12 @@ const extent = z.object({
 
 const situation = z.object({ id: count, fault: count }) satisfies z.ZodType<Situation>;
 
-const inspected = z.object({ n: count, server: count, fields: z.string() }) satisfies z.ZodType<Inspected>;
+const inspected = z.object({
+  n: count,
+  server: count,
+  fields: z.string(),
+  printedAt: z.array(text()).optional(),
+}) satisfies z.ZodType<Inspected>;
 
 const reply = z.object({
   outcome: outcomeSchema,

@@ -9,6 +9,9 @@ export const SNAPSHOT_EVERY = 10;
 /** Every server has been handed the snapshot that is due after this, ms. */
 export const SNAPSHOT_TAKEN_MS = 6;
 
+/** A request of so many characters carries a snapshot or a piece of one, and not entries. */
+export const PIECE_CHARS = 500;
+
 /** Bytes of an ordinary command of these scenarios, at most. */
 const COMMAND_BYTES = 60;
 

@@ -43,10 +43,12 @@ export class Duel {
     return this.cluster.server(id).term > this.termBefore;
   }
 
-  /** Waits until a further candidate has raised its term, and lets it stand still; whether there was one. */
+  /** Waits until a further candidate has asked for votes, and lets it stand still; whether there was one. */
   private async oneStands(): Promise<boolean> {
     const { cluster, first, second, standing } = this;
-    const next = (): Node | undefined => [first, second].find((id) => this.stands(id) && !standing.includes(id));
+    // A program that saves in the background asks a little later than it raises its term.
+    const hasAsked = (id: Node): boolean => this.holds.get(id)!.caught.length > 0;
+    const next = (): Node | undefined => [first, second].find((id) => hasAsked(id) && !standing.includes(id));
     const isThere = await cluster.until(() => next() !== undefined, STANDS_WITHIN_MS);
     if (isThere) {
       standing.push(next()!);
@@ -102,6 +104,12 @@ export class Duel {
     this.holds.delete(candidate);
     if (hold !== undefined) this.cluster.release(hold, latest);
     await this.cluster.sleep(ARRIVAL_MS);
+  }
+
+  /** The same, and a copy arrives with it: the vote may not be saved yet when the copy is answered. */
+  async askTwice(candidate: Node, to: Node): Promise<void> {
+    const requests = this.holds.get(candidate)?.caught.filter((message) => message.to === to) ?? [];
+    await Promise.all([this.ask(candidate, to), this.cluster.echo(latestOfEachLink(requests), 1, 1, () => false)]);
   }
 
   /** The first candidate gets the voter's answer, and nobody hears of it; whether it leads now. */

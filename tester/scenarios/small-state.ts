@@ -1,3 +1,5 @@
+import type { Clerk } from "../cluster/clerk";
+import type { Node } from "../trace/event";
 import type { ScenarioContext } from "./scenario";
 
 /** The `maxRaftState` of lab 3b's scenarios, bytes. */
@@ -14,4 +16,19 @@ export async function smallStateAtRest({ cluster, demands }: ScenarioContext): P
   await cluster.sleep(QUIET_MS);
   const why = `${SLACK} times maxRaftState, after ${QUIET_MS} ms without requests`;
   demands.smallState(SLACK * MAX_RAFT_STATE, why);
+}
+
+/** So many appends make every service save a snapshot; fewer do, where that shows earlier. */
+export const APPENDS_AT_MOST = 24;
+
+/** A client appends to `x` and `y` until each of these servers has saved a new snapshot. */
+export async function appendUntilSnapshot(
+  { cluster, clients }: ScenarioContext,
+  clerk: Clerk,
+  servers: readonly Node[],
+): Promise<void> {
+  const before = servers.map((id) => cluster.server(id).disk.snapshot);
+  const isCovered = (): boolean => servers.every((id, i) => cluster.server(id).disk.snapshot !== before[i]);
+  for (let i = 0; i < APPENDS_AT_MOST && !isCovered(); i++)
+    await clients.append(clerk, cluster.dice.pick(["x", "y"]), `(${cluster.command("more")})`);
 }

@@ -1,3 +1,5 @@
+import { SETTLE_MS } from "../cluster/bounds";
+import type { Clerk } from "../cluster/clerk";
 import type { Cluster } from "../cluster/cluster";
 import type { Started } from "../cluster/host";
 import type { Message } from "../net/message";
@@ -45,4 +47,17 @@ export async function committed<T extends Pick<Started, "index">>(
 /** The last message of each link and method. */
 export function latestOfEachLink(messages: readonly Message[]): Message[] {
   return [...new Map(messages.map((message) => [`${message.from}>${message.to} ${message.method}`, message])).values()];
+}
+
+/** From now on the client reaches only this server. It reads there, if the server lets it. */
+export async function readAt(cluster: Cluster, server: Node, clerk: Clerk, withinMs: number): Promise<void> {
+  for (const other of cluster.except(server)) cluster.cut(clerk.id, other);
+  if (clerk.open === undefined) void clerk.get("x");
+  await cluster.until(() => clerk.open === undefined, withinMs);
+}
+
+/** Waits a while for the instant at which a server passes up its leader's snapshot. */
+export async function untilInstalled(cluster: Cluster, laggard: Node): Promise<void> {
+  const { restored } = cluster.server(laggard);
+  await cluster.until(() => cluster.server(laggard).restored > restored, SETTLE_MS);
 }

@@ -55,6 +55,11 @@ export interface Thrown {
   todo?: { lab: string; what: string };
 }
 
+/** The place of the innermost of a student's frames: `raft.ts:12:3`. */
+export function placeIn(frames: readonly string[]): string | undefined {
+  return /([\w./-]+\.ts:\d+:\d+)\)?$/.exec(frames[0] ?? "")?.[1];
+}
+
 /** Whether an event never came to its end: `text` is the loop's first line then, or "" where functions call each other. */
 export function isEndless({ how }: Thrown): boolean {
   return how === "endless" || how === "busy-wait";

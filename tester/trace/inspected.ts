@@ -10,4 +10,6 @@ export interface Inspected {
   server: Node;
   /** Fields by name. `log` is `[kept, …entries]`: so many entries stay, and these follow them. */
   fields: JsonText;
+  /** Where the lines were printed that the event made it print, in their order: `raft.ts:12:3`, or "". */
+  printedAt?: string[] | undefined;
 }

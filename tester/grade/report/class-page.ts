@@ -12,6 +12,7 @@ import { BANNER } from "./student-folder";
 import { submissionsSection } from "./submissions-section";
 import { columnsOf } from "./test-column";
 import { lawsSection, testsSection } from "./tests-section";
+import { thoroughnessSection } from "./thoroughness-section";
 
 /** What the class's page depends on besides the grades. */
 export interface ClassPageOptions extends PageParts {
@@ -28,6 +29,7 @@ const SECTIONS = {
   causes: "Causes",
   tests: "Tests",
   laws: "Laws",
+  thoroughness: "Thoroughness",
   "left-out": "Without a verdict",
 };
 
@@ -45,6 +47,8 @@ export function classPage(
     causesSection(clusters, { grades, implOf }),
     testsSection(tests),
     lawsSection(lawsOf(grades)),
+    // Students see the page without names, and a program could spell a hidden seed with these figures.
+    isAnonymous ? "" : thoroughnessSection(grades),
     leftOutSection(grades),
   ];
   const main = sections.filter((section) => section !== "").join("\n");

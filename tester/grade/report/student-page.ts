@@ -1,4 +1,5 @@
-import { DEFAULT_IMPL } from "../../report/command";
+import { DEFAULT_IMPL, linkCommand } from "../../report/command";
+import { isOnline } from "../../run/registry";
 import { count } from "../../report/history/words";
 import { documentOf, escape, escapeLines, isolated, table } from "../../report/markup";
 import { problemLine } from "../../report/problems";
@@ -159,5 +160,6 @@ function failureParts({ lab }: LabGrade, test: TestGrade, options: StudentPageOp
     `<pre class="message">${escapeLines(withoutWayOn(message))}</pre>`,
     `<p>Token <code>${escape(token)}</code>.${link}</p>`,
     `<p>Replay: ${replayMarkup(token, options.impl ?? DEFAULT_IMPL)}</p>`,
+    ...(isOnline(lab) ? [`<p>Browser: ${commandMarkup(linkCommand(token, options.impl ?? DEFAULT_IMPL))}</p>`] : []),
   ];
 }

@@ -1,8 +1,9 @@
 /** What TypeScript knows of a submission: how a name goes on, what type it has, and which errors there are. */
-import { rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import * as ts from "typescript";
 import { entriesOf, type ReplicaClass } from "../../realm/entries";
 import type { Problem } from "../../realm/problem";
+import { engineLint } from "../../realm/engine-lint";
 import { findTypeErrors, optionsFor } from "../../realm/type-errors";
 import type { Declarations } from "./declarations";
 import { useMemory } from "./typescript-system";
@@ -100,7 +101,9 @@ export class Language {
   problems(file: string): Problem[] {
     const role = entriesOf("kv", this.replica).includes(file) ? "kv" : "raft";
     const { diagnostics, contract, warnings } = findTypeErrors(FOLDER, role, this.replica, "/");
-    return [...diagnostics, ...contract, ...warnings].filter((problem) => problem.file === file);
+    return [...diagnostics, ...contract, ...warnings, ...engineLint(file, readFileSync(pathOf(file), "utf8"))].filter(
+      (problem) => problem.file === file,
+    );
   }
 }
 

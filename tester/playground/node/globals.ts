@@ -12,7 +12,9 @@ export const process = {
 
 const encoder = new TextEncoder();
 
-export const Buffer = { byteLength: (text: string) => encoder.encode(text).length };
+export const Buffer = {
+  byteLength: (text: string) => (/[^ -~]/.test(text) ? encoder.encode(text).length : text.length),
+};
 
 const waiting: (() => void)[] = [];
 const { port1, port2 } = new MessageChannel();

@@ -20,6 +20,7 @@ class Playground {
   private readonly report: ReportView;
   private readonly lab = find<HTMLSelectElement>("lab");
   private readonly test = find<HTMLSelectElement>("test");
+  private readonly example = find<HTMLSelectElement>("example");
   private readonly run = find<HTMLButtonElement>("run");
   private readonly stop = find<HTMLButtonElement>("stop");
 
@@ -35,6 +36,8 @@ class Playground {
     this.editor = new Editor(find("editor"), ask, (name, text) => this.changed(name, text));
     this.report = new ReportView(find("report"), (link) => this.follow(link));
     this.lab.replaceChildren(...kit.labs.map(({ lab, title }) => new Option(`${lab.toUpperCase()}: ${title}`, lab)));
+    this.example.append(...Object.keys(kit.examples).map((name) => new Option(name)));
+    find("examples").hidden = this.example.length === 1 || linked !== undefined;
     this.listTests();
     this.read(linked === undefined);
     if (linked !== undefined) this.choose(linked.token);
@@ -54,7 +57,7 @@ class Playground {
   private hear(message: FromSuite): void {
     if (message.kind === "text") return this.report.add(message.text);
     if (message.kind === "progress") return this.say(`${message.done} of ${message.total} runs`);
-    this.ended(message.runs);
+    if (message.kind === "end") return this.ended(message.runs);
     this.pages = message.pages;
     const [first] = Object.keys(message.pages);
     if (first !== undefined) this.follow(first);
@@ -74,6 +77,13 @@ class Playground {
     });
     find("download").addEventListener("click", () => download(this.files));
     find("restart").addEventListener("click", () => this.startOver());
+    this.example.addEventListener("change", () =>
+      this.load(this.kit.examples[this.example.value] ?? keptFiles(this.kit.starter)),
+    );
+    // The timeline says where the event that was clicked has printed or thrown.
+    addEventListener("message", ({ source, data }) => {
+      if (source === find("timeline").querySelector("iframe")?.contentWindow) this.follow(`starter/${String(data)}`);
+    });
   }
 
   /** Chooses the run of a token: `2a/initial-election/7`, or with edits of its schedule behind the seed. */
@@ -134,14 +144,19 @@ class Playground {
 
   /** Somebody else's code never takes the place of one's own. */
   private keep(): void {
-    if (this.linked !== undefined || keep(this.files)) return;
+    if (this.linked !== undefined || this.example.value !== "" || keep(this.files)) return;
     this.say("This browser doesn't keep your work: download it.");
   }
 
   private startOver(): void {
-    if (!confirm("Replace your code with the starter?")) return;
-    this.files = { ...this.kit.starter };
+    const example = this.kit.examples[this.example.value];
+    if (example === undefined && !confirm("Replace your code with the starter?")) return;
+    this.load(example ?? this.kit.starter);
     this.keep();
+  }
+
+  private load(files: Readonly<Record<string, string>>): void {
+    this.files = { ...files };
     this.editor.forget();
     this.openFile(Object.keys(this.files)[0]);
   }

@@ -3,6 +3,7 @@ import { ErrorBuiltin, install, indexOf, inherits, mapDelete, mapGet, mapSet, Nu
 import { slice, StringBuiltin, stringify, timeOf, uncurry } from "./builtins";
 import { sinceBootMs } from "./clock";
 import { emit } from "./outbox";
+import { framesOf } from "./thrown";
 
 type Inspect = typeof import("object-inspect");
 let inspect: Inspect | undefined;
@@ -38,6 +39,26 @@ function log(level: Level, text: string): void {
   const line = indented(text);
   const cut = line.length <= LINE_LIMIT ? line : `${slice(line, 0, LINE_LIMIT)}… (${line.length - LINE_LIMIT} more)`;
   emit("log", level, cut);
+  if (places !== undefined) places += firstFrame() + "\n";
+}
+
+/** Where each line was printed since {@link takePlaces}; `undefined` if nobody will ask, as a stack takes time. */
+let places: string | undefined;
+
+function firstFrame(): string {
+  const frames = framesOf(new ErrorBuiltin()) + "\n";
+  return slice(frames, 0, indexOf(frames, "\n"));
+}
+
+export function notePlaces(): void {
+  places = "";
+}
+
+/** A frame for each line that was printed since the last call, each with a line break after it. */
+export function takePlaces(): string {
+  const taken = places ?? "";
+  if (places !== undefined) places = "";
+  return taken;
 }
 
 const DatePrototype = Date.prototype;

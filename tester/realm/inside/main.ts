@@ -10,6 +10,7 @@ import { open, readOptional, readText, readWord } from "../wire";
 import { parse } from "./builtins";
 import { busyFrames } from "./busy-line";
 import { setNow } from "./clock";
+import { takePlaces } from "./console";
 import { installGlobals } from "./globals";
 import { takeEffects } from "./outbox";
 import { serve, settle } from "./rpc";
@@ -63,6 +64,8 @@ const doors = {
   },
   /** As {@link Mailbox.inspect}. */
   inspect: inspectReplica,
+  /** As {@link Mailbox.printedAt}. */
+  printedAt: takePlaces,
   /** As {@link Mailbox.busyFrames}. */
   busyFrames,
   /** A promise was rejected, and at the end of its turn nobody had handled that. */

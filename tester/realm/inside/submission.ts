@@ -14,6 +14,7 @@ import {
   type RequiredClass,
 } from "./contract";
 import { markBoot } from "./clock";
+import { notePlaces } from "./console";
 import { seedDice } from "./dice";
 import { stepOver } from "./endless";
 import { inspect, lookAt, watchProxies } from "./inspection";
@@ -124,7 +125,10 @@ export function boot(told: Boot): void {
   markBoot();
   seedDice(told.dice);
   isInspected = own(told, "isInspected") ?? false;
-  if (isInspected) watchProxies();
+  if (isInspected) {
+    watchProxies();
+    notePlaces();
+  }
   const mark = markEffects();
   try {
     if (told.role === "kv") watchApplyChannels();

@@ -53,7 +53,7 @@ function eventSlot(event: Fields, name: string): string {
 }
 
 /** The data as JSON without repetitions. */
-export function packed({ protocol, servers, events, states, marks, omitted }: TimelineData): string {
+export function packed({ protocol, servers, events, states, sources, marks, omitted }: TimelineData): string {
   const memory = new Memory();
   const packEvent = (event: TraceEvent): Fields => {
     const { n: _, ...fields } = event as TraceEvent & Fields;
@@ -68,6 +68,7 @@ export function packed({ protocol, servers, events, states, marks, omitted }: Ti
     servers,
     omitted,
     marks,
+    sources,
     events: events.map(packEvent),
     states: states.map(({ n, server, fields }) => [n, server, memory.pack(`fields ${server}`, fields)]),
   });
@@ -78,13 +79,14 @@ interface PackedData {
   servers: number;
   omitted: number;
   marks: TimelineData["marks"];
+  sources: TimelineData["sources"];
   events: Fields[];
   states: [n: number, server: number, fields: Packed][];
 }
 
 /** What {@link packed} wrote. */
 export function unpacked(json: string): TimelineData {
-  const { protocol, servers, omitted, marks, events, states } = JSON.parse(json) as PackedData;
+  const { protocol, servers, omitted, marks, sources, events, states } = JSON.parse(json) as PackedData;
   const memory = new Memory();
   events.forEach((event, i) => {
     for (const name of LONG) {
@@ -95,7 +97,7 @@ export function unpacked(json: string): TimelineData {
     event.n = omitted + i;
   });
   return {
-    ...{ protocol, servers, omitted, marks },
+    ...{ protocol, servers, omitted, marks, sources },
     events: events as unknown as TraceEvent[],
     states: states.map(([n, server, fields]): Inspected => ({
       n,

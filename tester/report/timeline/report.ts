@@ -8,6 +8,7 @@ import type { Account, Failure } from "../account";
 import { replayCommand } from "../command";
 import { withParting } from "../contrast";
 import { marksOf } from "./marks";
+import { sourcesOf } from "./sources";
 import type { TimelineReport } from "./timeline-report";
 
 /** A page takes so many events; of a longer run it shows the last ones. */
@@ -56,7 +57,8 @@ export function timelineReport(
       protocol: protocolIn(events).name,
       servers: stats.servers,
       events: events.slice(omitted),
-      states: states.filter(({ n }) => n >= omitted),
+      states: states.filter(({ n, fields }) => n >= omitted && fields !== "{}"),
+      sources: sourcesOf(events.slice(omitted), states),
       marks: marks.filter(({ n }) => n >= omitted),
       omitted,
     },

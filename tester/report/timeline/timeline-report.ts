@@ -28,6 +28,8 @@ export interface TimelineData {
   events: TraceEvent[];
   /** In the order of their events; empty where nobody looked into the servers. */
   states: Inspected[];
+  /** By the number of an event that printed or threw, where that is known: `raft.ts:12:3`. */
+  sources?: Record<number, string> | undefined;
   /** In the order of their events; of one event the violation comes last. */
   marks: Mark[];
   /** Events at the beginning that were left out, as the run is too long for a page. */

@@ -46,8 +46,8 @@ async function votesMeanwhile({ cluster }: ScenarioContext): Promise<void> {
       cluster.cut(other, one);
     }
   for (const id of cluster.except(first)) cluster.release(answers[id]);
-  await cluster.until(() => cluster.claimant(half) !== undefined, LEADER_WITHIN_MS);
-  for (const one of half) cluster.cut(one, first);
+  await cluster.until(() => cluster.claimant() !== undefined, LEADER_WITHIN_MS);
+  for (const one of cluster.claimant(half) === undefined ? others : half) cluster.cut(one, first);
   cluster.release(answers[first]);
   await cluster.sleep(EXCHANGE_MS);
   cluster.heal();

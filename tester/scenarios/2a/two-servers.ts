@@ -2,6 +2,9 @@ import { ELECTION_GRACE_MS } from "../../cluster/bounds";
 import { reliable } from "../../net/profile";
 import { scenario } from "../scenario";
 
+/** They begin apart for so long, ms: a server that has lost many elections tries again as soon as before. */
+const APART_MS = 60_000;
+
 /**
  * A cluster of two needs both: either alone must not lead, and both together must.
  */
@@ -9,6 +12,9 @@ export default scenario(
   "a cluster of two",
   { points: 3, shows: ["election"], servers: 2, network: reliable, promises: ["disconnect"] },
   async ({ cluster, demands }) => {
+    cluster.disconnect(0);
+    await demands.noLeader(cluster.servers, APART_MS);
+    cluster.reconnect(0);
     const leader = await demands.calm(ELECTION_GRACE_MS);
     const [follower] = cluster.except(leader);
     cluster.disconnect(leader);

@@ -14,7 +14,13 @@ const SILENT_MS = [300, 500] as const;
 /** Commands that get lost one after the other: more than a program has on their way at a time. */
 const MANY = 20;
 
-/** Between two of them, ms: none shares a message with another. */
+/** Every so many of them is so large, bytes: a program that limits the size of a message has to split them somewhere. */
+const LARGE = { every: 7, bytes: 5_000 };
+
+/** So long one follower's answers are lost, ms: a pause between retries that grows without a limit is long by then. */
+const LONG_SILENCE_MS = [45_000, 60_000] as const;
+
+/** Between two commands, ms: none shares a message with another. */
 const APART_MS = 3;
 
 /** What gets lost, how many commands come meanwhile, and who leads. */
@@ -35,7 +41,7 @@ const ROUNDS: readonly Round[] = [
 /**
  * Commands reach the followers and their answers are lost, or the commands themselves are. Then the network is fine, and
  * no other command follows. The leader must find out all the same what its followers have: what it sends next tells them,
- * or asks them (Raft §5.3, §5.5).
+ * or asks them, however long they were silent (Raft §5.3, §5.5).
  */
 export default scenario(
   "the last answers are lost",
@@ -48,6 +54,7 @@ export default scenario(
     promises: ["cut", "disconnect"],
   },
   async (stage) => {
+    await loseForLong(stage);
     for (const round of stage.cluster.dice.shuffle(ROUNDS)) await loseTheLast(stage, round);
     await anotherGoesOn(stage);
   },
@@ -66,16 +73,26 @@ async function loseTheLast(stage: ScenarioContext, { loses, commands, isNewLeade
   for (const [from, to] of links) cluster.cut(from, to);
   let taken: Started | undefined;
   for (let i = 0; i < commands; i++) {
-    taken = await demands.tryAt(leader, cluster.command("the last one"));
+    taken = await demands.tryAt(leader, cluster.command("the last one", i % LARGE.every === 1 ? LARGE.bytes : 0));
     await cluster.sleep(APART_MS);
   }
   const [least, most] = loses === "answers" ? SILENT_MS : DEAF_MS;
   await cluster.sleep(cluster.dice.int(least, most));
   for (const [from, to] of links) cluster.mend(from, to);
-  // An election may have begun meanwhile. Then the next leader commits it with a command of its own.
   await cluster.sleep(SETTLE_MS);
-  const { isLeader, term } = cluster.server(leader);
-  if (taken !== undefined && isLeader && term === taken.term) await demands.applied(taken.index);
+  await demands.appliedWhileLeading(leader, taken);
+}
+
+/** The follower hears its leader all the while, so no election gives the two a fresh start. */
+async function loseForLong({ cluster, demands }: ScenarioContext): Promise<void> {
+  await demands.agree("before");
+  const leader = await demands.leader();
+  const silent = cluster.dice.pick(cluster.except(leader));
+  cluster.cut(silent, leader);
+  await demands.tryAt(leader, cluster.command("without an answer"));
+  await cluster.sleep(cluster.dice.int(...LONG_SILENCE_MS));
+  cluster.mend(silent, leader);
+  await demands.agree("after a long silence");
 }
 
 async function newLeader({ cluster, demands }: ScenarioContext): Promise<Node> {

@@ -23,6 +23,7 @@ export default scenario(
   { points: 3, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "hold", "pause"] },
   async (stage) => {
     const { cluster, demands } = stage;
+    await toAnEmptyLog(stage);
     await demands.agree("before");
     await cluster.sleep(QUIET_MS);
     const leader = await demands.leader();
@@ -48,6 +49,22 @@ export default scenario(
     await ofTheTermBefore(stage);
   },
 );
+
+/** A server with an empty log refuses a new leader twice, and both answers arrive together: they mean one mismatch. */
+async function toAnEmptyLog({ cluster, demands }: ScenarioContext): Promise<void> {
+  const old = await demands.leader();
+  const empty = cluster.dice.pick(cluster.except(old));
+  cluster.disconnect(empty);
+  await demands.agree("the first");
+  cluster.disconnect(old);
+  cluster.reconnect(empty);
+  const leader = await demands.leader();
+  cluster.reconnect(old);
+  const refusals = cluster.hold({ from: empty, to: leader });
+  await cluster.until(() => refusals.caught.length > 1, COMMIT_WITHIN_MS);
+  cluster.release(refusals);
+  await cluster.sleep(ARRIVAL_MS);
+}
 
 /** What a leader has sent still arrives, then the late message, and then the leader is gone. */
 async function arriveLast(cluster: Cluster, late: Hold, leader: Node): Promise<void> {

@@ -1,16 +1,25 @@
 import { betweenSaves } from "../../faults/crash";
+import type { Hold } from "../../net/network";
 import { reliable } from "../../net/profile";
 import { Duel } from "../duel";
 import { everyoneRestarts } from "../everyone-restarts";
-import { scenario } from "../scenario";
+import { scenario, type ScenarioContext } from "../scenario";
+import { committed } from "../steer";
 
 /** A voter that hears nobody campaigns itself within this time, ms. */
 const CAMPAIGN_WITHIN_MS = 1_500;
 
+/** A slow heartbeat and slack; and the time that a message takes to arrive and be saved, ms. */
+const HEARTBEAT_WITHIN_MS = 1_200;
+const ARRIVAL_MS = 10;
+
+/** A usual heartbeat comes within this time, and no election yet, ms. */
+const REPEATED_WITHIN_MS = 140;
+
 /**
  * A server that has voted goes on to the next term and crashes in the middle of it, with some of what it saves saved:
- * back again it is asked by another candidate of the term in which it voted (Raft §5.2). The schedule is steered; a
- * server that saves but once an event isn't hit.
+ * back again it is asked by another candidate of the term in which it voted (Raft §5.2). Then a follower crashes in the
+ * middle of an AppendEntries. The schedule is steered; a server that saves but once an event isn't hit.
  */
 export default scenario(
   "a crash between two saves",
@@ -32,6 +41,36 @@ export default scenario(
     }
     await duel.end();
     await demands.agree("after the duel");
+    await whileAppending(stage);
     await everyoneRestarts(stage);
   },
 );
+
+/** A message repeats an entry that is committed by now, and brings a new one. The first must be on the disk at any instant. */
+async function whileAppending({ cluster, demands }: ScenarioContext): Promise<void> {
+  const leader = await demands.leader();
+  const [holder, absent] = cluster.dice.shuffle(cluster.except(leader));
+  const [first, second] = [cluster.command("sent twice"), cluster.command("sent with it")];
+  cluster.disconnect(absent);
+  // The first entry is late, so the leader sends it again with the second.
+  const withFirst = (hasSecond: boolean): Hold =>
+    cluster.hold({ to: holder, where: ({ text }) => text.includes(first) && text.includes(second) === hasSecond });
+  const [alone, both] = [withFirst(false), withFirst(true)];
+  const taken = await demands.tryAt(leader, first);
+  await cluster.until(() => alone.caught.length > 0, REPEATED_WITHIN_MS);
+  await demands.tryAt(leader, second);
+  await cluster.until(() => both.caught.length > 0, REPEATED_WITHIN_MS);
+  cluster.release(alone);
+  const agreed = await committed(cluster, leader, taken, HEARTBEAT_WITHIN_MS);
+
+  cluster.crashWithin(holder, betweenSaves);
+  cluster.release(both);
+  await cluster.sleep(ARRIVAL_MS);
+  cluster.callOffCrashes();
+  cluster.disconnect(leader);
+  await cluster.restart(holder);
+  cluster.reconnect(absent);
+  await demands.agree("by the two others");
+  if (agreed !== undefined) demands.holds(agreed.index, first);
+  cluster.heal();
+}

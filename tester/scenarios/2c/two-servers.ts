@@ -1,6 +1,6 @@
-import { ELECTION_GRACE_MS } from "../../cluster/bounds";
+import { ELECTION_GRACE_MS, SETTLE_MS } from "../../cluster/bounds";
 import { reliable } from "../../net/profile";
-import { scenario } from "../scenario";
+import { scenario, type ScenarioContext } from "../scenario";
 
 /**
  * Of two servers both are needed: while one is down nothing is committed, and both have all that was (Raft §5.3).
@@ -14,7 +14,8 @@ export default scenario(
     network: reliable,
     promises: ["crash", "restart"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     for (let round = 0; round < 3; round++) {
       const command = cluster.command("by both");
       const index = await demands.agree("by both", { command });
@@ -27,8 +28,20 @@ export default scenario(
       await demands.agree("by both again");
       demands.holds(index, command);
     }
+    await restartWhileIdle(stage);
     for (const id of cluster.servers) cluster.crash(id);
     await cluster.restart(...cluster.servers);
     await demands.agree("at last");
   },
 );
+
+/** A follower restarts, and no command follows. Heartbeats alone tell it again what is committed (Figure 2: leaderCommit). */
+async function restartWhileIdle({ cluster, demands }: ScenarioContext): Promise<void> {
+  const leader = await demands.leader();
+  const taken = await demands.tryAt(leader, cluster.command("the last one for a while"));
+  await cluster.sleep(SETTLE_MS);
+  const [follower] = cluster.except(leader);
+  cluster.crash(follower);
+  await cluster.restart(follower);
+  await demands.appliedWhileLeading(leader, taken);
+}

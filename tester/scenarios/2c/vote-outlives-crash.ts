@@ -12,18 +12,18 @@ export default scenario(
   "one vote per term, even after a crash",
   {
     ...{ points: 8, shows: ["recovery"], servers: 3, network: reliable },
-    promises: ["disconnect", "hold", "pause", "crash", "crash within", "restart"],
+    promises: ["disconnect", "hold", "echo", "duplicate", "pause", "crash", "crash within", "restart"],
   },
   async ({ cluster, demands }) => {
     // The new term comes with the request for the vote, or has been saved before.
-    for (const begin of [Duel.begin, Duel.begin, Duel.beginWithLeader]) {
+    for (const [round, begin] of [Duel.begin, Duel.begin, Duel.beginWithLeader].entries()) {
       await demands.agree("before");
       const duel = await begin(cluster, await demands.leader());
       const { first, voter } = duel;
       // Either in the very event in which it answers, or once its candidate leads.
       const atOnce = cluster.dice.chance(500_000);
       if (atOnce) cluster.crashWithin(voter, firstOf(betweenWordAndSave, afterAnswer));
-      await duel.ask(first, voter);
+      await (round === 1 ? duel.askTwice(first, voter) : duel.ask(first, voter));
       if (await duel.win()) {
         cluster.crash(voter);
         await cluster.restart(voter);

@@ -1,6 +1,6 @@
 import { reliable } from "../../net/profile";
 import type { Node } from "../../trace/event";
-import { burst, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../compaction";
+import { burst, fill, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../compaction";
 import { scenario, type ScenarioContext } from "../scenario";
 import { shareTail } from "../shared-tail";
 import { elect } from "../steer";
@@ -17,7 +17,8 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    const before = await demands.agree("before");
+    await passedOn(stage);
+    const before = (await demands.agree("before")) % SNAPSHOT_EVERY;
     const former = await demands.leader();
     const laggard = cluster.dice.pick(cluster.except(former));
     cluster.disconnect(former);
@@ -50,6 +51,21 @@ export default scenario(
     await smallAtRest(stage);
   },
 );
+
+/** Two servers miss the log from its beginning. One gets the snapshot, leads, and passes it on. Ends with the next snapshot. */
+async function passedOn(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const [first, second] = cluster.dice.sample(cluster.except(await demands.leader()), 2);
+  for (const id of [first, second]) cluster.crash(id);
+  await burst(stage, SNAPSHOT_EVERY);
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  await cluster.restart(first);
+  await demands.agree("with the first");
+  await elect(cluster, first);
+  await cluster.restart(second);
+  await fill(stage, 2 * SNAPSHOT_EVERY);
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+}
 
 /**
  * Two servers share entries that nobody else has. One of them replaces the first of these with the others' help, up to a

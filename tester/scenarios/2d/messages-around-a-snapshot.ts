@@ -1,13 +1,11 @@
 import { reliable, reordering } from "../../net/profile";
 import type { Node } from "../../trace/event";
-import { burst, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../compaction";
+import { burst, fill, PIECE_CHARS, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../compaction";
 import { scenario, type ScenarioContext } from "../scenario";
+import { committed, untilInstalled } from "../steer";
 
 /** Several pieces, however large a program makes them: the usual sizes are 1 to 4 KB. */
 const SNAPSHOT_BYTES = 12_000;
-
-/** A request of so many characters carries a snapshot or a piece of one, and not entries. */
-const PIECE_CHARS = 500;
 
 /** Between two repetitions, and how long they go on, ms. */
 const EVERY_MS = 4;
@@ -29,7 +27,7 @@ export default scenario(
   {
     ...{ points: 10, shows: ["compaction"], servers: 3, network: reliable, quick: 3 },
     ...{ snapshotEvery: SNAPSHOT_EVERY, snapshotBytes: SNAPSHOT_BYTES },
-    promises: ["disconnect", "cut", "delay", "echo", "duplicate", "crash", "restart", "snapshot"],
+    promises: ["disconnect", "cut", "hold", "delay", "echo", "duplicate", "crash", "restart", "snapshot"],
   },
   async (context) => {
     const { cluster, demands } = context;
@@ -40,6 +38,8 @@ export default scenario(
       restart,
       withoutSender,
       lostAnswers,
+      lateAnswer,
+      restartAfter,
     ])) {
       await demands.agree("before");
       const leader = await demands.leader();
@@ -50,6 +50,7 @@ export default scenario(
       await trouble(context, leader, absent);
       await demands.agree("caught up");
     }
+    await entriesInstead(context);
     await twoSnapshots(context);
     await smallAtRest(context);
   },
@@ -113,6 +114,39 @@ const lostAnswers: Trouble = async ({ cluster, demands }, leader, absent) => {
     await demands.agree("by all");
   }
 };
+
+/** The leader hears that its snapshot has arrived only after it has made the next one. */
+const lateAnswer: Trouble = async ({ cluster, demands }, leader, absent) => {
+  cluster.reconnect(absent);
+  await untilInstalled(cluster, absent);
+  const answers = cluster.hold({ from: absent, to: leader });
+  const taken = await demands.tryAt(leader, cluster.command("in the next snapshot"));
+  await committed(cluster, leader, taken, FOR_MS);
+  await cluster.snapshot(leader);
+  cluster.release(answers);
+};
+
+/** The receiver restarts from what it has put together, before it makes a snapshot of its own. */
+const restartAfter: Trouble = async ({ cluster }, _, absent) => {
+  cluster.reconnect(absent);
+  await untilInstalled(cluster, absent);
+  cluster.crash(absent);
+  await cluster.restart(absent);
+};
+
+/** Only the sender has made the snapshot, and it is gone in the middle. The next leader sends entries instead. */
+async function entriesInstead(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  // Right after a snapshot that all have made, the next one is furthest away.
+  await fill(stage, SNAPSHOT_EVERY * Math.ceil((await demands.agree("before")) / SNAPSHOT_EVERY));
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  const leader = await demands.leader();
+  const absent = cluster.dice.pick(cluster.except(leader));
+  cluster.disconnect(absent);
+  await burst(stage, SNAPSHOT_EVERY - 3);
+  await cluster.snapshot(leader);
+  await withoutSender(stage, leader, absent);
+}
 
 async function inTheMiddle({ cluster }: ScenarioContext, leader: Node, absent: Node): Promise<void> {
   const where = ({ text }: { text: string }): boolean => text.length > PIECE_CHARS;

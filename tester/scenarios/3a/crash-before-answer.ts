@@ -1,7 +1,12 @@
+import type { Clerk } from "../../cluster/clerk";
 import { beforeAnswer } from "../../faults/crash-before-answer";
 import { reliable } from "../../net/profile";
 import { anotherServes } from "../change-of-leader";
-import { scenario } from "../scenario";
+import { scenario, type ScenarioContext } from "../scenario";
+import { elect } from "../steer";
+
+/** Longer than the time limits that services usually put on a request, ms. */
+const AGE_MS = 12_000;
 
 /**
  * The leader crashes when an append is committed and nobody has been told: the client asks again, and another leader,
@@ -15,7 +20,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     quick: 4,
-    promises: ["disconnect", "crash within", "restart"],
+    promises: ["disconnect", "pause", "crash", "crash within", "restart"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;
@@ -33,7 +38,24 @@ export default scenario(
       await cluster.restart(leader);
       await clients.answered(clerk, other);
     }
+    await leadsAgain(stage, clerk);
     await anotherServes(stage, clerk);
     await clients.get(clerk, "shared");
   },
 );
+
+/**
+ * A leader restarts and leads again, twice. It applies its old entries while a new request waits: they mean what they meant
+ * long ago, and none of them answers the new one.
+ */
+async function leadsAgain({ cluster, demands, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
+  await cluster.sleep(AGE_MS);
+  const leader = await demands.leader();
+  for (const life of [1, 2]) {
+    cluster.crash(leader);
+    await cluster.restart(leader);
+    await elect(cluster, leader);
+    await clients.get(clerk, "shared");
+    await clients.append(clerk, "shared", `(life ${life})`);
+  }
+}

@@ -4,6 +4,7 @@ import type { Message } from "../../net/message";
 import { reliable } from "../../net/profile";
 import type { Node } from "../../trace/event";
 import { scenario, type ScenarioContext } from "../scenario";
+import { readAt } from "../steer";
 
 /** A slow heartbeat, and slack, ms. */
 const HEARTBEAT_WITHIN_MS = 1_200;
@@ -18,7 +19,7 @@ const FOUND_WITHIN_MS = 2_000;
  * A follower's answers to its leader are held back, from a read on. The leader is cut off, another one takes a write, and
  * then the old one is asked to read and gets those answers: they were sent before the write, so they don't show that it
  * still leads (Raft §8). The earlier read arrives once more, too. This concerns services that read without a log entry.
- * The schedule is steered.
+ * Then clients read at a follower that lacks a write. The schedule is steered.
  */
 export default scenario(
   "a read and late acknowledgements",
@@ -56,6 +57,7 @@ export default scenario(
     cluster.heal();
     await clients.answered(reader!, second!);
     await clients.get(reader!, "x");
+    await atALaggard(stage, writer!, [reader!, second!]);
   },
 );
 
@@ -66,18 +68,47 @@ async function duringARead(
   clerks: readonly Clerk[],
 ): Promise<{ answers: Hold; reads: readonly Message[] }> {
   const others = cluster.except(leader);
-  const read = async (clerk: Clerk): Promise<void> => {
-    for (const other of others) cluster.cut(clerk.id, other);
-    void clerk.get("x");
-    await cluster.until(() => clerk.open === undefined, FOUND_WITHIN_MS);
-  };
-  for (const clerk of clerks) await read(clerk);
+  for (const clerk of clerks) await readAt(cluster, leader, clerk, FOUND_WITHIN_MS);
   const last = clerks.at(-1)!;
   const answers = cluster.hold({ from: cluster.dice.pick(others), to: leader, part: "answer" });
   const reads = cluster.capture({ from: last.id, to: leader, part: "request" });
-  if (last.open === undefined) await read(last);
+  if (last.open === undefined) await readAt(cluster, leader, last, FOUND_WITHIN_MS);
   await cluster.until(() => answers.caught.length > 0, HEARTBEAT_WITHIN_MS);
   cluster.close(answers);
   cluster.network.endCapture(reads);
   return { answers, reads: reads.seen };
+}
+
+/**
+ * A follower gets no entries, but it can still ask its leader. One client reads there before a write is acknowledged, and
+ * one after it. A follower may answer reads, but the second one only with that write (Ongaro's thesis §6.4).
+ */
+async function atALaggard(
+  { cluster, demands, clients }: ScenarioContext,
+  writer: Clerk,
+  [early, late]: readonly Clerk[],
+): Promise<void> {
+  await clients.put(writer, "x", "before the lag");
+  const leader = await demands.leader();
+  const [laggard, other] = cluster.dice.shuffle(cluster.except(leader));
+  await Promise.all([early, late].map((clerk) => readAt(cluster, laggard, clerk, FOUND_WITHIN_MS)));
+  if (early.open === undefined) {
+    const entries = cluster.hold({ from: leader, to: laggard, part: "request" });
+    const ofTheWrite = cluster.hold({ from: other, to: leader });
+    void writer.put("x", "during the lag");
+    await cluster.sleep(2 * ASKING_MS);
+    cluster.close(ofTheWrite);
+    const { nowUs } = cluster.sim;
+    const ofTheReads = cluster.hold({ from: other, to: leader, where: ({ sentAtUs }) => sentAtUs > nowUs });
+    await readAt(cluster, laggard, early, ASKING_MS);
+    cluster.release(ofTheWrite);
+    await cluster.until(() => writer.open === undefined, 2 * ASKING_MS);
+    await cluster.sleep(1);
+    await readAt(cluster, laggard, late, ASKING_MS);
+    cluster.release(ofTheReads);
+    await cluster.until(() => late.open === undefined, FOUND_WITHIN_MS);
+    cluster.release(entries);
+  }
+  cluster.heal();
+  await clients.answered();
 }

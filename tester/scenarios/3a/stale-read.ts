@@ -1,6 +1,7 @@
 import { ELECTION_GRACE_MS } from "../../cluster/bounds";
+import type { Clerk } from "../../cluster/clerk";
 import { reliable } from "../../net/profile";
-import { scenario } from "../scenario";
+import { scenario, type ScenarioContext } from "../scenario";
 
 /** How long a client may take until it has asked each server, ms. */
 const ASKED_WITHIN_MS = 1_500;
@@ -10,7 +11,8 @@ const UNANSWERED_MS = 1_500;
 
 /**
  * A leader was deposed and doesn't know it: it is cut off, and then once more, standing still meanwhile. A client that
- * reaches nobody else reads: it must not be told what was true before (Raft §8).
+ * reaches nobody else reads: it must not be told what was true before (Raft §8). A client that reaches all servers
+ * finds the new leader.
  */
 export default scenario(
   "a read from a leader that was deposed",
@@ -22,7 +24,8 @@ export default scenario(
     quick: 4,
     promises: ["partition", "pause"],
   },
-  async ({ cluster, demands, clients }) => {
+  async (stage) => {
+    const { cluster, demands, clients } = stage;
     const [reader, writer] = await clients.several(2);
     for (const standsStill of [false, true]) {
       await clients.put(writer, "x", "old");
@@ -53,5 +56,27 @@ export default scenario(
       await clients.answered(reader);
       await clients.get(reader, "x");
     }
+    await pastTheMinority(stage, reader, writer);
   },
 );
+
+/** The deposed leader's neighbor still takes it for the leader. Clients that reach all servers must not stay with these two. */
+async function pastTheMinority(
+  { cluster, demands, clients }: ScenarioContext,
+  reader: Clerk,
+  writer: Clerk,
+): Promise<void> {
+  await clients.put(writer, "x", "old");
+  const deposed = await demands.leader();
+  const minority = [deposed, (deposed + 1) % cluster.size];
+  cluster.partition(minority, cluster.except(...minority));
+  void reader.get("x");
+  void writer.put("x", "new");
+  await demands.leader();
+  await clients.put(await clients.clerk(), "y", "in their place");
+  await clients.answered(reader, writer);
+  // The two have entries that must never be applied, and the first that they hear of the new leader is a read.
+  cluster.heal();
+  await clients.get(writer, "x");
+  await clients.put(writer, "x", "together");
+}

@@ -1,6 +1,8 @@
+import { SETTLE_MS } from "../../cluster/bounds";
+import type { Clerk } from "../../cluster/clerk";
 import { reliable } from "../../net/profile";
-import { scenario } from "../scenario";
-import { elect } from "../steer";
+import { scenario, type ScenarioContext } from "../scenario";
+import { elect, readAt } from "../steer";
 
 /**
  * From the instant at which a deposed leader is reachable again: it hears of the new term within a heartbeat, at most a
@@ -54,11 +56,23 @@ export default scenario(
 
     // It has done what the others have done: a client that reaches no other server sees that.
     await elect(cluster, deposed);
-    for (const id of cluster.except(deposed)) cluster.cut(reader.id, id);
-    void reader.get("x");
-    await cluster.until(() => reader.open === undefined, FOUND_WITHIN_MS);
+    await readAt(cluster, deposed, reader, FOUND_WITHIN_MS);
     cluster.heal();
     await clients.answered(reader);
+    await leadsAgain(stage, writer);
     await clients.get(other, "x");
   },
 );
+
+/** Nobody else can serve the client meanwhile, and the same server leads again: it gets the same request in a later term. */
+async function leadsAgain({ cluster, demands, clients }: ScenarioContext, writer: Clerk): Promise<void> {
+  await clients.append(writer, "x", "(before)");
+  const leader = await demands.leader();
+  cluster.partition(...cluster.servers.map((id) => [id]));
+  void writer.append("x", "(in two terms)");
+  await cluster.sleep(IMPATIENCE_MS);
+  cluster.heal();
+  await cluster.until(() => !cluster.server(leader).isLeader, SETTLE_MS);
+  await elect(cluster, leader);
+  await clients.answered(writer);
+}

@@ -1,7 +1,11 @@
+import type { Clerk } from "../../cluster/clerk";
 import { reliable } from "../../net/profile";
-import { scenario } from "../scenario";
-import { MAX_RAFT_STATE, smallStateAtRest } from "../small-state";
-import { elect } from "../steer";
+import { scenario, type ScenarioContext } from "../scenario";
+import { appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../small-state";
+import { elect, readAt, untilInstalled } from "../steer";
+
+/** Within so long a client has asked each of five servers, ms. */
+const ASKED_WITHIN_MS = 600;
 
 /**
  * A server was away while others put, appended and snapshotted. It is handed a snapshot in place of what it had, then it
@@ -12,7 +16,7 @@ export default scenario(
   {
     ...{ points: 5, shows: ["compaction"], servers: 5, network: reliable, maxRaftState: MAX_RAFT_STATE },
     ...{ quick: 4 },
-    promises: ["disconnect", "pause", "snapshot"],
+    promises: ["disconnect", "cut", "pause", "snapshot"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;
@@ -25,12 +29,33 @@ export default scenario(
     await cluster.sleep(cluster.dice.int(0, 400));
     cluster.heal();
 
+    // Entries follow the snapshot at once, however short the leader's log is.
+    await untilInstalled(cluster, laggard);
     await clients.append(writer, "z", "(again together)");
     await cluster.sleep(600);
     await elect(cluster, laggard);
     for (const key of ["x", "y", "z"]) await clients.get(reader, key);
     for (let i = 0; i < 8; i++) await clients.append(writer, "z", `(after ${i})`);
     for (const key of ["z", "x"]) await clients.get(reader, key);
+    await readAtOnce(stage, reader, writer);
     await smallStateAtRest(stage);
   },
 );
+
+/** If followers answer reads, one is asked at the instant at which it gets a snapshot of all that is committed. */
+async function readAtOnce(stage: ScenarioContext, reader: Clerk, writer: Clerk): Promise<void> {
+  const { cluster, demands, clients } = stage;
+  const leader = await demands.leader();
+  const laggard = cluster.dice.pick(cluster.except(leader));
+  await readAt(cluster, laggard, reader, ASKED_WITHIN_MS);
+  if (reader.open === undefined) {
+    cluster.disconnect(laggard);
+    await clients.append(writer, "x", "(only in the snapshot)");
+    await appendUntilSnapshot(stage, writer, [leader]);
+    cluster.reconnect(laggard);
+    await untilInstalled(cluster, laggard);
+    await readAt(cluster, laggard, reader, ASKED_WITHIN_MS);
+  }
+  cluster.heal();
+  await clients.answered(reader);
+}

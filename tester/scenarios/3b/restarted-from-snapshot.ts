@@ -1,7 +1,17 @@
+import { SETTLE_MS } from "../../cluster/bounds";
+import type { Clerk } from "../../cluster/clerk";
+import { afterSnapshot } from "../../faults/crash";
 import { reliable } from "../../net/profile";
-import { scenario } from "../scenario";
-import { MAX_RAFT_STATE, smallStateAtRest } from "../small-state";
-import { elect } from "../steer";
+import { PIECE_CHARS } from "../compaction";
+import { scenario, type ScenarioContext } from "../scenario";
+import { APPENDS_AT_MOST, appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../small-state";
+import { elect, readAt } from "../steer";
+
+/** A value that makes a snapshot several pieces long, for programs that send it in pieces. */
+const LARGE_BYTES = 3_000;
+
+/** A link on which these pieces take as long as many operations. */
+const SLOW = { ...reliable, minUs: 20_000, maxUs: 25_000 };
 
 /**
  * One server restarts from its snapshot, leads, and answers: with everything that was written before, what the snapshot
@@ -12,7 +22,7 @@ export default scenario(
   {
     ...{ points: 6, shows: ["compaction"], servers: 3, network: reliable, maxRaftState: MAX_RAFT_STATE },
     ...{ quick: 4 },
-    promises: ["pause", "crash", "restart"],
+    promises: ["disconnect", "cut", "pause", "crash", "crash within", "restart", "snapshot"],
   },
   async (stage) => {
     const { cluster, clients } = stage;
@@ -28,6 +38,51 @@ export default scenario(
       await elect(cluster, restarted);
       for (const key of ["x", "y"]) await clients.get(reader, key);
     }
+    await crashWhileSaving(stage, writer);
+    await saveWhileSending(stage, writer);
     await smallStateAtRest(stage);
   },
 );
+
+/** The leader crashes right after it has saved a snapshot: that one save holds all of the state, of one instant. */
+async function crashWhileSaving({ cluster, demands, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
+  const leader = await demands.leader();
+  const server = cluster.server(leader);
+  cluster.crashWithin(leader, afterSnapshot(server.disk.snapshot));
+  const clerks = [clerk, ...(await clients.several(3))];
+  const areDone = (): boolean => clerks.every(({ open }) => open === undefined);
+  for (let i = 0; i < APPENDS_AT_MOST && server.isUp && areDone(); i++) {
+    for (const each of clerks) void each.append("x", `(${each.id} until the crash ${i})`);
+    await cluster.until(() => !server.isUp || areDone(), SETTLE_MS);
+  }
+  cluster.callOffCrashes();
+  await cluster.restart(leader);
+  await elect(cluster, leader);
+  await clients.answered();
+  await readAt(cluster, leader, clerk, SETTLE_MS);
+  cluster.heal();
+  await clients.answered(clerk);
+}
+
+/** The leader saves new snapshots while an older one is on its way to a laggard. Keys that are written only then must stay. */
+async function saveWhileSending(stage: ScenarioContext, clerk: Clerk): Promise<void> {
+  const { cluster, demands, clients } = stage;
+  const leader = await demands.leader();
+  const laggard = cluster.dice.pick(cluster.except(leader));
+  cluster.disconnect(laggard);
+  await clients.put(clerk, "large", cluster.command("large", LARGE_BYTES));
+  for (let i = 0; i < 2; i++) await appendUntilSnapshot(stage, clerk, [leader]);
+  cluster.become({ ...reliable, name: "slow for one server", links: { [`${leader}>${laggard}`]: SLOW } });
+  const pieces = cluster.count({ from: leader, to: laggard, where: ({ text }) => text.length > PIECE_CHARS });
+  cluster.reconnect(laggard);
+  await cluster.until(() => pieces() > 1, SETTLE_MS);
+  await clients.put(clerk, "meanwhile", "written once");
+  await appendUntilSnapshot(stage, clerk, [leader]);
+  cluster.become(reliable);
+  await cluster.sleep(SETTLE_MS);
+  await appendUntilSnapshot(stage, clerk, [leader]);
+  cluster.crash(leader);
+  await cluster.restart(leader);
+  await elect(cluster, leader);
+  for (const key of ["meanwhile", "large"]) await clients.get(clerk, key);
+}

@@ -1,14 +1,11 @@
 import type { Clerk } from "../../cluster/clerk";
 import { reliable } from "../../net/profile";
 import { scenario } from "../scenario";
-import { MAX_RAFT_STATE } from "../small-state";
+import { appendUntilSnapshot, MAX_RAFT_STATE } from "../small-state";
 import { elect } from "../steer";
 
 /** Within so long a server that is back has its leader's snapshot, ms: two slow heartbeats. */
 const TOGETHER_MS = 400;
-
-/** So many appends make every service save a snapshot; fewer do, where that shows earlier. */
-const APPENDS_AT_MOST = 24;
 
 /**
  * Appends and a read are done, their answers are lost, and then a snapshot covers them. When the clients ask again, a
@@ -38,12 +35,7 @@ export default scenario(
     await cluster.sleep(cluster.dice.int(20, 60));
     // Some ask all the while, others aren't heard again until all is in a snapshot.
     for (const { id } of asking) if (cluster.dice.chance(500_000)) cluster.disconnect(id);
-    const present = cluster.except(laggard);
-    const before = present.map((id) => cluster.server(id).disk.snapshot);
-    const isCovered = (): boolean => present.every((id, i) => cluster.server(id).disk.snapshot !== before[i]);
-    for (let i = 0; i < APPENDS_AT_MOST && !isCovered(); i++) {
-      await clients.append(other, cluster.dice.pick(["x", "y"]), `(${i})`);
-    }
+    await appendUntilSnapshot(stage, other, cluster.except(laggard));
 
     cluster.reconnect(laggard);
     await clients.append(other, "y", "(together)");

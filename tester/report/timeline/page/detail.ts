@@ -61,6 +61,8 @@ export class Detail {
     for (let place = from; place <= last && place < from + EVENTS_MAX; place++) {
       const event = this.run.events[place];
       const made = element("li", place === chosen ? "chosen" : "", this.line(event));
+      const source = this.run.sourceAt(place);
+      if (source !== undefined) made.append(" ", element("span", "faint", shown(source)));
       made.dataset.place = String(place);
       list.append(made);
     }

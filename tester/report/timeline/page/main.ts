@@ -84,6 +84,16 @@ export class Timeline {
     this.redraw();
   }
 
+  /** Chooses an event. The playground has this page in a frame: it opens the line that printed or threw in that turn. */
+  private click(choice: Choice): void {
+    this.choose(choice);
+    const { run } = this;
+    const { first, last } = run.turns[run.turnOf[choice.place]];
+    let source = run.sourceAt(choice.place);
+    for (let place = last; place >= first; place--) source ??= run.sourceAt(place);
+    if (source !== undefined && parent !== window) parent.postMessage(source, "*");
+  }
+
   private tell(): void {
     const { run, choice } = this;
     const event = run.events[choice.place];
@@ -202,12 +212,12 @@ export class Timeline {
     });
     this.canvas.addEventListener("click", (event) => {
       const found = nearest(this.run, this.view, event.offsetX, event.offsetY);
-      if (found !== undefined) this.choose(found);
+      if (found !== undefined) this.click(found);
     });
     this.slider.addEventListener("input", () => this.choose({ place: Number(this.slider.value) }, "centre"));
     find("detail").addEventListener("click", (event) => {
       const item = (event.target as HTMLElement).closest("li");
-      if (item?.dataset.place !== undefined) this.choose({ place: Number(item.dataset.place) });
+      if (item?.dataset.place !== undefined) this.click({ place: Number(item.dataset.place) });
     });
     this.frame.addEventListener("wheel", (event) => this.wheel(event), { passive: false });
     document.addEventListener("keydown", keysOf(this));

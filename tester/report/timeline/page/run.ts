@@ -66,6 +66,11 @@ export class Run {
     this.nodes = Array.from({ length: Math.max(this.servers, most + 1) }, (_, node) => node);
   }
 
+  /** Where in the submission the event at a place printed or threw: `raft.ts:12:3`. */
+  sourceAt(place: number): string | undefined {
+    return this.data.sources?.[this.events[place].n];
+  }
+
   /** Place of the event of a number; the nearest one for what was left out. */
   placeOf(n: number): number {
     return Math.min(this.events.length - 1, Math.max(0, n - this.data.omitted));

@@ -1,0 +1,29 @@
+/** A web server for one folder, on this machine alone. */
+import { readFile } from "node:fs/promises";
+import { createServer, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import { extname, join } from "node:path";
+
+const TYPES: Readonly<Record<string, string>> = {
+  ".html": "text/html; charset=utf-8",
+  ".js": "text/javascript; charset=utf-8",
+  ".css": "text/css; charset=utf-8",
+  ".svg": "image/svg+xml",
+  ".png": "image/png",
+};
+
+/** Serves the files of a folder. `port` 0 is any free one. @returns the server, and the site's address */
+export async function serveFolder(folder: string, port: number): Promise<{ server: Server; address: string }> {
+  const server = createServer((request, response) => {
+    // An address has resolved all its dots by now: it can't lead out of the folder.
+    const { pathname } = new URL(request.url ?? "/", "http://localhost");
+    const name = pathname.endsWith("/") ? `${pathname}index.html` : pathname;
+    readFile(join(folder, name)).then(
+      (contents) =>
+        response.writeHead(200, { "content-type": TYPES[extname(name)] ?? "application/octet-stream" }).end(contents),
+      () => response.writeHead(404).end(),
+    );
+  });
+  await new Promise<void>((resolve, reject) => server.once("error", reject).listen(port, "127.0.0.1", resolve));
+  return { server, address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/` };
+}

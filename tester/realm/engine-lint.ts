@@ -1,0 +1,58 @@
+/** Places where a submission uses something that JavaScript leaves to the engine. Its runs may differ between engines then. */
+import * as ts from "typescript";
+import type { Problem } from "./problem";
+
+const BY_LANGUAGE = /^(localeCompare|toLocale\w+)$/;
+/** ECMAScript calls their results "implementation-approximated" (§21.3.2). */
+const APPROXIMATED = /^Math\.(a?(sin|cos|tan)h?|atan2|exp|expm1|log(1p|2|10)?|cbrt|hypot|pow)$/;
+const SORTS = /^(sort|toSorted)$/;
+
+/** The warnings about one file. They change no verdict. */
+export function engineLint(file: string, text: string): Problem[] {
+  const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
+  const found: Problem[] = [];
+  const visit = (node: ts.Node): void => {
+    const why = ts.isCallExpression(node) ? aboutCall(node) : aboutPower(node);
+    if (why !== undefined) {
+      const { line, character } = source.getLineAndCharacterOfPosition(node.getStart());
+      found.push({
+        file,
+        line: line + 1,
+        column: character + 1,
+        text: `warning: ${why}, so runs may differ between JavaScript engines`,
+      });
+    }
+    ts.forEachChild(node, visit);
+  };
+  visit(source);
+  return found;
+}
+
+function aboutCall({ expression: called, arguments: [first] }: ts.CallExpression): string | undefined {
+  if (!ts.isPropertyAccessExpression(called)) return undefined;
+  const [name, whole] = [called.name.text, called.getText()];
+  if (BY_LANGUAGE.test(name)) return `${name} needs data about languages`;
+  if (first === undefined) return undefined;
+  if (APPROXIMATED.test(whole)) return name === "pow" && isWholeNumber(first) ? undefined : `${whole} isn't exact`;
+  return SORTS.test(name) && isInconsistent(first) ? "this order isn't consistent" : undefined;
+}
+
+function aboutPower(node: ts.Node): string | undefined {
+  const isPower = ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.AsteriskAsteriskToken;
+  return isPower && !isWholeNumber(node.left) ? "** isn't exact" : undefined;
+}
+
+/** `2 ** tries` is the usual backoff, and engines agree on it. */
+function isWholeNumber(node: ts.Node): boolean {
+  return ts.isNumericLiteral(node) && Number.isInteger(Number(node.text));
+}
+
+/** A comparison that draws its answer, or that has only two of the three: `a > b ? 1 : -1`. */
+function isInconsistent(compare: ts.Node): boolean {
+  if (compare.getText().includes("Math.random")) return true;
+  if (!ts.isArrowFunction(compare)) return false;
+  const body = ts.isParenthesizedExpression(compare.body) ? compare.body.expression : compare.body;
+  return (
+    ts.isConditionalExpression(body) && [body.whenTrue, body.whenFalse].every((each) => /^-?\d+$/.test(each.getText()))
+  );
+}

@@ -1,0 +1,10 @@
+/** A program in QuickJS, under Node. */
+import { readFileSync } from "node:fs";
+import type { Program } from "../realm/compile";
+import { QuickJSProgram } from "../realm/quickjs";
+import { builtFile } from "./kit";
+
+export function inQuickJS(program: Program): Promise<QuickJSProgram> {
+  const wasm = readFileSync(require.resolve("quickjs-wasi/quickjs.wasm"));
+  return QuickJSProgram.load(program, builtFile("inside.js").toString("utf8"), wasm);
+}
