@@ -110,7 +110,9 @@ function addInstructorsOptions(raftlab: Command, load: () => Instructors): void 
   const replay = raftlab.commands.find((each) => each.name() === "replay")!;
   replay.addOption(engine.choices(["quickjs"])).hook("postAction", async (command) => {
     const { engine: name, ...options } = command.opts<SubmissionAsked & { engine?: string }>();
-    if (name !== undefined) process.exitCode ||= await load().witness(command.args[0], options);
+    if (name === undefined) return;
+    const code = await load().witness(command.args[0], options);
+    process.exitCode ||= code;
   });
 }
 
