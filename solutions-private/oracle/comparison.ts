@@ -11,8 +11,8 @@ interface Compared {
   difference?: string;
 }
 
-/** The laws that the specification has, too. */
-export const SPECIFIED_LAWS: ReadonlySet<string> = new Set(Object.values(PROPERTIES));
+/** The laws that the specification has in full: the first of each property. */
+export const SPECIFIED_LAWS: ReadonlySet<string> = new Set(Object.values(PROPERTIES).map(([law]) => law));
 
 /** Laws that ask for more than the specification at some events, which it leaves to them. */
 function isBeyond(law: string, event: TraceEvent, events: readonly TraceEvent[]): boolean {
@@ -30,7 +30,7 @@ export function compare({ violation }: Pick<RunOutcome, "violation">, events: re
   const breaches = breachesIn(events);
   const law = violation?.law;
   const isOwed = violation !== undefined && SPECIFIED_LAWS.has(violation.law);
-  const agrees = breaches.some(({ property, n }) => PROPERTIES[property] === law && n === violation?.n);
+  const agrees = breaches.some(({ property, n }) => n === violation?.n && PROPERTIES[property].includes(violation.law));
   if (agrees || (breaches.length === 0 && !isOwed)) return { law };
   if (breaches.length === 0 && isBeyond(violation!.law, events[violation!.n], events)) return { law };
   const specified = breaches.map(({ property, n }) => `${property} at event ${n}`).join(", ") || "nothing";

@@ -79,6 +79,27 @@ test("another command at an index, a gap, and a term that goes back", () => {
   expect(broken(back)).toEqual(["terms-grow"]);
 });
 
+describe("with a snapshot of the first entry", () => {
+  const passUp = (run: TraceBuilder, server: number, index: number): void =>
+    void run.record({ kind: "applySnapshot", server, index, term: 1, snapshot: "x" });
+
+  test.each<[string, boolean, (run: TraceBuilder) => unknown]>([
+    ["a laggard passes it up", true, (run) => passUp(run, 2, 1)],
+    ["its maker passes it up at boot", true, (run) => [run.restart(0), passUp(run, 0, 1)]],
+    ["its maker goes back to it", false, (run) => passUp(run, 0, 1)],
+    ["it stands for an entry that nobody applied", false, (run) => passUp(run, 2, 2)],
+    ["the entry is applied again after a boot", false, (run) => [run.restart(0), run.apply(0, 1, "x")]],
+  ])("%s: safe is %s", (_, isSafe, goOn) => {
+    const { run, call } = stored();
+    run.return(call);
+    run.apply(0, 1, "x");
+    run.record({ kind: "snapshot", server: 0, index: 1, snapshot: "x" });
+    run.record({ kind: "save", server: 0, state: "", sizeBytes: 0, snapshot: "x" });
+    goOn(run);
+    expect(broken(run)).toEqual(isSafe ? [] : ["applied-one-by-one"]);
+  });
+});
+
 test("a law that finds nothing, or something else, differs from the specification", () => {
   const { run } = stored();
   run.apply(0, 1, "x");

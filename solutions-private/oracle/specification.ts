@@ -6,21 +6,21 @@ import { isDeepStrictEqual } from "node:util";
 import type { EventOf, JsonText, Node, TraceEvent } from "../../tester/trace/event";
 import { Causality, type Step } from "./causality";
 
-/** The properties, each with the law of tester/checks that must find the same. */
+/** The properties, each with the laws of tester/checks of which one must find the same. */
 export const PROPERTIES = {
   /** One leader in a term. */
-  "election-safety": "one-leader-a-term",
+  "election-safety": ["one-leader-a-term"],
   /** A leader has been in touch with a majority since it came to its term. */
-  "elected-by-many": "elected-by-a-majority",
+  "elected-by-many": ["elected-by-a-majority"],
   /** One command at an index. */
-  "state-machine-safety": "same-command-same-index",
-  /** A log is applied from its beginning, entry by entry. */
-  "applied-one-by-one": "applied-in-order",
+  "state-machine-safety": ["same-command-same-index"],
+  /** A log is applied from its beginning, entry by entry. A snapshot only skips forward, over what others applied (§7). */
+  "applied-one-by-one": ["applied-in-order", "snapshots-cover-what-was-applied"],
   /** Who applies an entry can know that a majority had it. */
-  "committed-by-many": "committed-by-a-majority",
+  "committed-by-many": ["committed-by-a-majority"],
   /** Terms grow while a server is up. */
-  "terms-grow": "terms-never-go-back",
-} as const;
+  "terms-grow": ["terms-never-go-back"],
+};
 type Property = keyof typeof PROPERTIES;
 
 /** The first event at which a property doesn't hold. */
@@ -38,7 +38,9 @@ interface Server {
   cut: Step | undefined;
   /** The last index that was applied; `undefined` where a snapshot stands for an unknown number of entries. */
   applied: number | undefined;
-  hasSnapshot: boolean;
+  /** The snapshot on its disk, and the one that was there at its boot. */
+  saved: string | undefined;
+  booted: string | undefined;
 }
 
 class Specification {
@@ -46,6 +48,8 @@ class Specification {
   private readonly servers = new Map<Node, Server>();
   private readonly leaders = new Map<number, Node>();
   private readonly commands = new Map<number, JsonText>();
+  /** The last index that each of the tester's snapshots covers. */
+  private readonly covered = new Map<string, number>();
   private readonly starts: { command: JsonText; step: Step }[] = [];
 
   constructor(private readonly run: EventOf<"run">) {}
@@ -61,7 +65,10 @@ class Specification {
         if (event.cut > 0) this.server(event.server).cut = this.causality.stepOf(event.server);
         return [];
       case "save":
-        if (event.snapshot !== undefined) this.server(event.server).hasSnapshot = true;
+        if (event.snapshot !== undefined) this.server(event.server).saved = event.snapshot;
+        return [];
+      case "snapshot":
+        this.covered.set(event.snapshot, event.index);
         return [];
       case "start":
         this.starts.push({ command: event.command, step: this.causality.stepOf(event.server) });
@@ -69,8 +76,7 @@ class Specification {
       case "state":
         return this.show(event);
       case "applySnapshot":
-        this.server(event.server).applied = event.index;
-        return [];
+        return this.restore(event);
       case "apply":
         return this.apply(event);
       default:
@@ -83,9 +89,22 @@ class Specification {
   }
 
   private boot({ server }: EventOf<"boot">): void {
-    const { cut, hasSnapshot = false } = this.servers.get(server) ?? {};
+    const { cut, saved } = this.servers.get(server) ?? {};
     const came = this.causality.stepOf(server);
-    this.servers.set(server, { term: -1, came, cut, hasSnapshot, applied: hasSnapshot ? undefined : 0 });
+    const applied = saved === undefined ? 0 : this.covered.get(saved);
+    this.servers.set(server, { term: -1, came, cut, saved, booted: saved, applied });
+  }
+
+  private restore({ server: id, index, snapshot }: EventOf<"applySnapshot">): Property[] {
+    const server = this.server(id);
+    const before = server.applied ?? 0;
+    server.applied = Math.max(before, index);
+    const goesBack = index <= before && snapshot !== server.booted;
+    return goesBack || !this.wasApplied(index) ? ["applied-one-by-one"] : [];
+  }
+
+  private wasApplied(index: number): boolean {
+    return index === 0 || this.commands.has(index);
   }
 
   private show({ server: id, term, isLeader }: EventOf<"state">): Property[] {
@@ -108,7 +127,8 @@ class Specification {
   private apply({ server: id, index, command }: EventOf<"apply">): Property[] {
     const server = this.server(id);
     const broken: Property[] = [];
-    if (server.applied !== undefined && index !== server.applied + 1) broken.push("applied-one-by-one");
+    const follows = server.applied === undefined ? this.wasApplied(index - 1) : index === server.applied + 1;
+    if (!follows) broken.push("applied-one-by-one");
     server.applied = index;
     const first = this.commands.get(index);
     if (first === undefined) this.commands.set(index, command);
