@@ -362,3 +362,14 @@ describe("what rested on something that the run's edits left out isn't demanded"
     guard.mockRestore();
   });
 });
+
+test("a leader that refuses a command as it is deposed is asked again when it leads a later term", async () => {
+  const plan: Plan = [
+    [200, state(1, true)],
+    [900, state(3, true)],
+  ];
+  let asked = 0;
+  const onStart = (command: string): Effect[] =>
+    ++asked === 1 ? [started(0, 2, false), state(2, false)] : [started(1, 3, true), ["apply", 1, command]];
+  expect(await unmet({ 0: plan }, (demands) => demands.agree("x"), { servers: 1, onStart })).toBeUndefined();
+});

@@ -149,9 +149,10 @@ export class Demands {
       attempts.find(({ index }) => this.holders(members, index, wanted).length >= needed);
     while (leftUs() > 0) {
       const leader = cluster.claimant(members);
+      const term = leader === undefined ? undefined : cluster.server(leader).term;
       const attempt = leader === undefined ? undefined : await this.tryAgainAt(leader, command);
       if (attempt !== undefined) attempts.push(attempt);
-      const done = (): boolean => agreed() !== undefined || this.isLost(members, leader, attempt);
+      const done = (): boolean => agreed() !== undefined || this.isLost(members, leader, term, attempt);
       await cluster.until(done, leftUs() / 1_000);
       const found = agreed();
       if (found !== undefined) return found.index;
@@ -283,10 +284,17 @@ export class Demands {
   }
 
   /** An attempt is lost when its leader no longer leads that term; without one, when a leader shows up. */
-  private isLost(members: readonly Node[], leader: Node | undefined, attempt: Started | undefined): boolean {
+  private isLost(
+    members: readonly Node[],
+    leader: Node | undefined,
+    askedInTerm: number | undefined,
+    attempt: Started | undefined,
+  ): boolean {
     const { cluster } = this;
     const claimant = cluster.claimant(members);
-    if (attempt === undefined) return claimant !== undefined && claimant !== leader;
+    // A leader that was deposed at the instant when it was asked may be the next leader, too.
+    if (attempt === undefined)
+      return claimant !== undefined && (claimant !== leader || cluster.server(claimant).term !== askedInTerm);
     const { isLeader, term } = cluster.server(leader!);
     return !isLeader || term !== attempt.term || claimant !== leader;
   }
