@@ -1,0 +1,169 @@
+/** The episodes of a random walk. Each brings about a state in which a protocol is fragile, and leaves the rest to the dice. */
+import type { Cluster } from "../cluster/cluster";
+import type { Message } from "../net/message";
+import type { Node } from "../trace/event";
+import { drawCrash } from "./crash";
+import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS, type Walker } from "./walker";
+
+interface Stage {
+  cluster: Cluster;
+  walker: Walker;
+  mayCrash: boolean;
+  leader: Node;
+  follower: Node;
+  /** Gives the cluster something to do. */
+  work: () => void | Promise<void>;
+  /** One drawn move, now. */
+  strike: (target: Node) => Promise<void>;
+  /** So many times: waits for something to happen, and perhaps strikes there. */
+  wander: (steps: number) => Promise<void>;
+}
+
+/** By what the trace says when they begin. */
+export const EPISODES: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
+  "faults in a row": ({ wander }) => wander(12),
+  "a candidate is heard late": lateCandidate,
+  "a leader hears answers late": lateAnswers,
+  "a link fails for a moment": badLink,
+  "a bare majority commits": bareMajority,
+  "a server catches up": catchingUp,
+  "leaders change quickly": shortTerms,
+};
+
+async function busy({ cluster, work }: Stage, rounds: number): Promise<void> {
+  for (let i = 0; i < rounds; i++) {
+    await work();
+    await cluster.sleep(cluster.dice.int(1, 2 * ROUND_TRIP_MS));
+  }
+}
+
+/** The instant at which a server leads a later term than any leader does now. */
+async function nextLeader(cluster: Cluster): Promise<Node | undefined> {
+  const ledTerm = (id: Node): number => (cluster.server(id).isLeader ? cluster.server(id).term : -1);
+  const before = Math.max(...cluster.servers.map(ledTerm));
+  const next = (): Node | undefined => cluster.servers.find((id) => ledTerm(id) > before);
+  await cluster.untilOver(() => next() !== undefined, 2 * ELECTION_MS);
+  return next();
+}
+
+/** The first candidate stands still, while the others elect in its term. Then they get its requests. */
+async function lateCandidate(stage: Stage): Promise<void> {
+  const { cluster, walker, leader, mayCrash, strike } = stage;
+  const { dice } = cluster;
+  const { term } = cluster.server(leader);
+  const isOld = ({ from }: Message): boolean => cluster.server(from).term <= term;
+  const silence = cluster.hold({ from: leader, where: isOld });
+  const asked = cluster.hold({
+    from: cluster.except(leader),
+    where: (message) => !isOld(message) && message.from === (asked.caught[0] ?? message).from,
+  });
+  await cluster.untilOver(() => asked.caught.length > 0, 2 * ELECTION_MS);
+  const candidate = asked.caught[0]?.from ?? stage.follower;
+  const others = cluster.except(candidate);
+  cluster.pause(candidate);
+  const news = cluster.hold({ to: candidate, where: ({ isAnswer }) => !isAnswer });
+  if (mayCrash && dice.chance(300_000)) cluster.crashWithin(dice.pick(others), drawCrash(dice));
+  cluster.close(silence);
+  walker.hold({ from: leader, where: (message) => isOld(message) && !message.isAnswer });
+  await nextLeader(cluster);
+  const target = dice.pick(others);
+  if (dice.chance(500_000)) await busy(stage, 1);
+  await (mayCrash && dice.chance(500_000) ? walker.make("bounce", target) : strike(target));
+  if (dice.chance(300_000)) await nextLeader(cluster);
+  if (mayCrash) await cluster.restart(...others);
+  cluster.heal();
+  cluster.release(asked);
+  await cluster.sleep(ROUND_TRIP_MS);
+  cluster.resume(candidate);
+  await busy(stage, 1);
+  for (const hold of [silence, news]) cluster.release(hold);
+}
+
+/** The leader gets old answers when another one has taken over, or when it leads once more. */
+async function lateAnswers(stage: Stage): Promise<void> {
+  const { cluster, leader, wander } = stage;
+  const { dice } = cluster;
+  const others = cluster.except(leader);
+  const late = cluster.hold({ from: others, to: leader, part: "answer" });
+  await busy(stage, dice.int(0, 3));
+  await cluster.untilOver(() => late.caught.length > 0, HEARTBEAT_MS);
+  cluster.close(late);
+  cluster.partition([leader], others);
+  if (dice.chance(300_000)) cluster.pause(leader);
+  await nextLeader(cluster);
+  await busy(stage, dice.int(1, 6));
+  cluster.heal();
+  if (dice.chance(300_000)) await wander(4);
+  else for (const id of others) cluster.cut(leader, id);
+  const { nowUs } = cluster.sim;
+  const news = cluster.hold({ from: others, to: leader, where: ({ sentAtUs }) => sentAtUs >= nowUs });
+  await busy(stage, 1);
+  cluster.resume(leader);
+  cluster.release(late);
+  await busy(stage, 2);
+  cluster.release(news);
+}
+
+/** Messages of one direction are held or lost, for too short a time to bring an election. */
+async function badLink(stage: Stage): Promise<void> {
+  const { cluster, walker, leader, follower } = stage;
+  const { dice } = cluster;
+  await busy(stage, dice.int(0, 1));
+  const [isOutward, isLost] = [dice.chance(500_000), dice.chance(500_000)];
+  for (const id of dice.pick([[follower], cluster.except(leader)])) {
+    const [from, to] = isOutward ? [leader, id] : [id, leader];
+    if (isLost) cluster.cut(from, to);
+    else walker.hold({ from, to });
+  }
+  await busy(stage, dice.pick([0, 1, 3, 12]));
+  await cluster.sleep(dice.pick([1, HEARTBEAT_MS]));
+  await busy(stage, dice.int(0, 1));
+  if (dice.chance(300_000)) await stage.strike(follower);
+}
+
+/** The leader commits with just enough servers, and one of them is struck at that instant. */
+async function bareMajority(stage: Stage): Promise<void> {
+  const { cluster, walker, leader, follower, mayCrash, work, strike } = stage;
+  const { dice, size, majority } = cluster;
+  cluster.disconnect(...dice.sample(cluster.except(leader, follower), size - majority));
+  await busy(stage, dice.int(0, 3));
+  const { applied } = cluster.server(leader);
+  await work();
+  await cluster.untilOver(() => cluster.server(leader).applied > applied, HEARTBEAT_MS);
+  if (mayCrash && dice.chance(500_000)) return walker.make(dice.pick(["bounce", "bounce several"]), follower);
+  await strike(follower);
+  await busy(stage, 1);
+}
+
+/** A server comes back after many entries, and is struck at one of the first messages that it gets. */
+async function catchingUp(stage: Stage): Promise<void> {
+  const { cluster, walker, leader, follower, mayCrash, strike, wander } = stage;
+  const { dice } = cluster;
+  const absent = dice.pick([leader, follower]);
+  cluster.partition([absent], cluster.except(absent));
+  await busy(stage, dice.pick([1, 4, 10]));
+  if (absent === leader) {
+    await nextLeader(cluster);
+    await busy(stage, dice.pick([1, 4, 10]));
+  }
+  cluster.heal();
+  if (mayCrash && dice.chance(300_000)) await walker.make("crash within", absent);
+  const answers = cluster.capture({ from: absent, part: "answer" });
+  const wanted = dice.int(1, 5);
+  await cluster.untilOver(() => answers.seen.length >= wanted, 2 * HEARTBEAT_MS);
+  cluster.network.endCapture(answers);
+  await strike(absent);
+  await wander(dice.int(0, 2));
+}
+
+/** Each leader is cut off before or soon after its first messages, so the logs part in many ways. */
+async function shortTerms(stage: Stage): Promise<void> {
+  const { cluster, walker, leader, work } = stage;
+  const { dice } = cluster;
+  for (let terms = dice.int(2, 5); terms > 0; terms--) {
+    await walker.make("isolate leader", leader);
+    await work();
+    await nextLeader(cluster);
+    if (dice.chance(500_000)) await cluster.sleep(dice.int(1, 3 * ROUND_TRIP_MS));
+  }
+}

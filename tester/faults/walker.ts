@@ -1,0 +1,138 @@
+/** The moves of a random walk. */
+import type { Cluster } from "../cluster/cluster";
+import type { Message, Selector } from "../net/message";
+import type { Hold } from "../net/network";
+import type { Node } from "../trace/event";
+import { drawCrash } from "./crash";
+import { repeatSome } from "./swarm";
+
+export const MOVES = [
+  "isolate",
+  "isolate leader",
+  "scatter",
+  "one way",
+  "heal",
+  "hold",
+  "release",
+  "repeat",
+  "pause",
+  "pause all",
+] as const;
+export const CRASHES = ["bounce", "bounce several", "crash within"] as const;
+export type Move = (typeof MOVES)[number] | (typeof CRASHES)[number];
+
+/** A walk waits so long for an election, and so long for anything under a leader, ms. Nothing is demanded by then. */
+export const ELECTION_MS = 1_200;
+export const HEARTBEAT_MS = 150;
+
+/** A request and its answer take at most so long on a healthy link, ms. */
+export const ROUND_TRIP_MS = 4;
+
+/** Half of all repetitions draw from so many of the last requests. */
+const RECENT = 20;
+
+/** Makes the moves, and remembers what has to be undone. */
+export class Walker {
+  private readonly holds = new Set<Hold>();
+
+  /** @param requests all that servers were sent so far */
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly requests: readonly Message[],
+  ) {}
+
+  async make(move: Move, target: Node): Promise<void> {
+    const { cluster } = this;
+    const { dice, servers } = cluster;
+    const other = dice.pick(cluster.except(target));
+    switch (move) {
+      case "isolate":
+        return this.isolate(dice.pick([target, other]));
+      case "isolate leader":
+        return this.isolate(cluster.claimant() ?? target);
+      case "scatter":
+        return cluster.partition(...servers.map((id) => [id]));
+      case "one way":
+        return dice.chance(500_000) ? cluster.cut(target, other) : cluster.cut(other, target);
+      case "heal":
+        return cluster.heal();
+      case "hold": {
+        const one = [
+          { from: target, to: other },
+          { from: other, to: target },
+        ];
+        return this.hold(dice.pick([...one, { from: target }, { to: target, part: "answer" }]));
+      }
+      case "release":
+        return this.release(...this.holds);
+      case "repeat":
+        return repeatSome(cluster, this.requests.slice(dice.pick([0, -RECENT])));
+      case "pause":
+        return cluster.pause(dice.pick([target, other]));
+      case "pause all":
+        return this.pauseAll();
+      case "bounce":
+        return this.bounce([target]);
+      case "bounce several":
+        return this.bounce(dice.sample(servers, dice.int(2, cluster.size)));
+      case "crash within":
+        return cluster.crashWithin(dice.pick([target, other]), drawCrash(dice));
+    }
+  }
+
+  /** Ends some earlier faults. Held messages stay longest: they should arrive in another term. */
+  async relent(): Promise<void> {
+    const { cluster } = this;
+    const { dice, servers } = cluster;
+    for (const hold of this.holds) {
+      if (dice.chance(500_000)) cluster.close(hold);
+      if (dice.chance(150_000)) this.release(hold);
+    }
+    for (const id of servers) if (dice.chance(500_000)) cluster.resume(id);
+    const down = servers.filter((id) => !cluster.server(id).isUp);
+    if (down.length > 0) await cluster.restart(...down);
+  }
+
+  end(): void {
+    const { cluster } = this;
+    this.release(...this.holds);
+    for (const id of cluster.servers) cluster.resume(id);
+  }
+
+  hold(selector: Selector): void {
+    this.holds.add(this.cluster.hold(selector));
+  }
+
+  /** What was held arrives in order, in reverse, or only in part. */
+  private release(...holds: readonly Hold[]): void {
+    const { cluster } = this;
+    const { dice } = cluster;
+    for (const hold of holds) {
+      this.holds.delete(hold);
+      cluster.release(hold, (all) => dice.pick([all, all, [...all].reverse(), all.filter(() => dice.chance(500_000))]));
+    }
+  }
+
+  /** Leaves a server in a minority. All others reach each other, so the cluster moves on without it. */
+  private isolate(id: Node): void {
+    const { cluster } = this;
+    const { dice, size, majority } = cluster;
+    const minority = [id, ...dice.sample(cluster.except(id), dice.int(0, size - majority - 1))];
+    cluster.heal();
+    cluster.partition(minority, cluster.except(...minority));
+  }
+
+  /** All timers are overdue afterward, so several servers campaign in the same term. */
+  private async pauseAll(): Promise<void> {
+    const { cluster } = this;
+    for (const id of cluster.servers) cluster.pause(id);
+    await cluster.sleep(ELECTION_MS);
+    for (const id of cluster.servers) cluster.resume(id);
+  }
+
+  /** A crash and a restart at once: messages from before it are still under way. */
+  private async bounce(servers: readonly Node[]): Promise<void> {
+    for (const id of servers) this.cluster.crash(id);
+    await this.cluster.restart(...servers);
+  }
+}
