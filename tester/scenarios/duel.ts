@@ -29,8 +29,10 @@ export class Duel {
     private readonly cluster: Cluster,
     readonly voter: Node,
     private readonly termBefore: number,
+    loser?: Node,
   ) {
     const candidates = cluster.dice.shuffle(cluster.except(voter));
+    if (candidates[0] === loser) candidates.reverse();
     [this.first, this.second] = candidates as [Node, Node];
     // What was sent before may still arrive.
     const beganUs = cluster.sim.nowUs;
@@ -61,11 +63,12 @@ export class Duel {
    * Sets the stage: the voter crashes, and the two others campaign without being heard. Whoever has raised its term stands
    * still. A server that asks before that whether it could win (Ongaro's thesis §9.6) hears the other one; and the second
    * to stand hears the voter, who is back for that alone.
+   * @param loser the candidate that shall come second; drawn if absent
    */
-  static async begin(cluster: Cluster, voter: Node): Promise<Duel> {
+  static async begin(cluster: Cluster, voter: Node, loser?: Node): Promise<Duel> {
     const before = cluster.server(voter).term;
     cluster.crash(voter);
-    const duel = new Duel(cluster, voter, before);
+    const duel = new Duel(cluster, voter, before, loser);
     await duel.oneStands();
     if (!(await duel.oneStands())) {
       const unheard = cluster.hold({ from: voter, part: "request" });

@@ -4,6 +4,7 @@ import { reliable } from "../../net/profile";
 import type { Node } from "../../trace/event";
 import { anotherGoesOn } from "../change-of-leader";
 import { scenario, type ScenarioContext } from "../scenario";
+import { committed } from "../steer";
 
 /** So long everything is lost that a leader sends, ms: less than an election timeout. */
 const DEAF_MS = [5, 150] as const;
@@ -56,6 +57,7 @@ export default scenario(
   async (stage) => {
     await loseForLong(stage);
     for (const round of stage.cluster.dice.shuffle(ROUNDS)) await loseTheLast(stage, round);
+    await loseTheCommit(stage);
     await anotherGoesOn(stage);
   },
 );
@@ -80,6 +82,18 @@ async function loseTheLast(stage: ScenarioContext, { loses, commands, isNewLeade
   await cluster.sleep(cluster.dice.int(least, most));
   for (const [from, to] of links) cluster.mend(from, to);
   await cluster.sleep(SETTLE_MS);
+  await demands.appliedWhileLeading(leader, taken);
+}
+
+/** The followers have the last entry, and miss the first message which says that it is committed. */
+async function loseTheCommit({ cluster, demands }: ScenarioContext): Promise<void> {
+  await demands.agree("before");
+  const leader = await demands.leader();
+  const taken = await demands.tryAt(leader, cluster.command("its commit is lost"));
+  await committed(cluster, leader, taken, SETTLE_MS);
+  for (const id of cluster.except(leader)) cluster.cut(leader, id);
+  await cluster.sleep(DEAF_MS[1]);
+  cluster.heal();
   await demands.appliedWhileLeading(leader, taken);
 }
 

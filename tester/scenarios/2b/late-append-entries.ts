@@ -47,6 +47,7 @@ export default scenario(
     cluster.heal();
     await demands.agree("by all");
     await ofTheTermBefore(stage);
+    await afterAGap(stage);
   },
 );
 
@@ -125,4 +126,31 @@ async function commitUnheard(
   await cluster.sleep(ARRIVAL_MS);
   cluster.release(hold);
   return committed(cluster, leader, last, COMMIT_WITHIN_MS);
+}
+
+/**
+ * A follower has an entry that was just committed with its help. It misses the next message, and refuses the one after that. The
+ * leader's second try arrives only when the others have gone on without it.
+ */
+async function afterAGap({ cluster, demands }: ScenarioContext): Promise<void> {
+  const leader = await demands.leader();
+  const [follower, absent] = cluster.dice.shuffle(cluster.except(leader));
+  cluster.disconnect(absent);
+  const taken = await demands.tryAt(leader, cluster.command("before the gap"));
+  await committed(cluster, leader, taken, COMMIT_WITHIN_MS);
+  const gap = cluster.hold({ from: leader, to: follower });
+  for (const label of ["in the gap", "after the gap"]) {
+    await demands.tryAt(leader, cluster.command(label));
+    await cluster.sleep(ARRIVAL_MS);
+  }
+  cluster.release(gap, (caught) => caught.slice(-1));
+  const { nowUs } = cluster.sim;
+  const retries = cluster.hold({ from: leader, to: follower, where: ({ sentAtUs }) => sentAtUs >= nowUs });
+  await cluster.until(() => retries.caught.length > 0, QUIET_MS);
+  cluster.disconnect(leader);
+  cluster.reconnect(absent);
+  await demands.agree("in place of the gap");
+  cluster.reconnect(leader);
+  cluster.release(retries);
+  await demands.agree("after the second try");
 }

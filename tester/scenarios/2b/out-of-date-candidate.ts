@@ -1,6 +1,6 @@
 import { AGREE_WITHIN_MS, ELECTION_GRACE_MS } from "../../cluster/bounds";
 import { reliable } from "../../net/profile";
-import { scenario } from "../scenario";
+import { scenario, type ScenarioContext } from "../scenario";
 
 /**
  * A server with an older log asks for votes again and again: it must get none, and must not keep the others from
@@ -15,7 +15,8 @@ export default scenario(
     network: reliable,
     promises: ["disconnect", "echo", "duplicate"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("before");
     const leader = await demands.leader();
     const [current, behind] = cluster.dice.shuffle(cluster.except(leader));
@@ -36,5 +37,16 @@ export default scenario(
     cluster.heal();
     await demands.agree("by all");
     await echoing;
+    await onlyTheFormerLeader(stage);
   },
 );
+
+/** A leader takes an entry while it is cut off, and then meets one follower. Only the former leader can win that election. */
+async function onlyTheFormerLeader({ cluster, demands }: ScenarioContext): Promise<void> {
+  const leader = await demands.leader();
+  cluster.disconnect(leader, cluster.dice.pick(cluster.except(leader)));
+  await demands.tryAt(leader, cluster.command("at the leader alone"));
+  await cluster.sleep(ELECTION_GRACE_MS);
+  cluster.reconnect(leader);
+  await demands.agree("by the former leader");
+}

@@ -9,6 +9,13 @@ export default scenario(
   "entries after a conflicting entry are removed too",
   { points: 4, shows: ["succession"], servers: 5, network: reliable, promises: ["disconnect", "partition"] },
   async ({ cluster, demands }) => {
+    // The very first entry of a log can conflict, too.
+    const first = await demands.leader();
+    cluster.disconnect(first);
+    await demands.tryAt(first, cluster.command("replaced"));
+    await demands.agree("the first");
+    cluster.reconnect(first);
+
     await demands.agree("before");
     const old = await demands.leader();
     const [follower, ...others] = cluster.dice.shuffle(cluster.except(old));

@@ -24,7 +24,7 @@ export default scenario(
         cluster.crash(leader);
         await cluster.restart(leader);
       }
-      const duel = await Duel.begin(cluster, isLeader ? leader : cluster.dice.pick(cluster.except(leader)));
+      const duel = await Duel.begin(cluster, isLeader ? leader : cluster.dice.pick(cluster.except(leader)), leader);
       const { first, voter } = duel;
       await duel.ask(first, voter);
       if (await duel.win()) {

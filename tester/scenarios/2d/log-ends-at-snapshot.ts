@@ -1,10 +1,13 @@
 import { reliable } from "../../net/profile";
 import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../compaction";
-import { scenario } from "../scenario";
-import { elect } from "../steer";
+import { scenario, type ScenarioContext } from "../scenario";
+import { committed, elect } from "../steer";
 
 /** How long a server may take to show that it leads, ms: several elections. */
 const CAMPAIGNS_MS = 1_500;
+
+/** By then most leaders have repeated a request that got no answer, ms. */
+const RETRY_MS = 500;
 
 /**
  * A snapshot covers the whole log: with no entry left, a server still knows index and term of its last one, for
@@ -14,7 +17,7 @@ export default scenario(
   "a log that ends with its snapshot",
   {
     ...{ points: 4, shows: ["compaction"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
-    promises: ["disconnect", "pause", "crash", "restart", "snapshot"],
+    promises: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -53,6 +56,30 @@ export default scenario(
     cluster.reconnect(behind);
     await demands.agree("with it");
     cluster.heal();
+    await snapshotsPassALaggard(stage);
     await twoSnapshots(stage);
   },
 );
+
+/**
+ * A new leader doesn't hear a laggard, so it keeps offering the same entries. It takes a snapshot after each command: however long
+ * a tail it keeps, its log begins right at these entries at some point.
+ */
+async function snapshotsPassALaggard({ cluster, demands }: ScenarioContext): Promise<void> {
+  await demands.agree("by all");
+  const [laggard, next] = cluster.dice.shuffle(cluster.except(await demands.leader()));
+  cluster.crash(laggard);
+  await demands.agree("without the laggard");
+  await elect(cluster, next);
+  cluster.cut(laggard, next);
+  await cluster.restart(laggard);
+  const { restored } = cluster.server(laggard);
+  for (let i = 0; i <= SNAPSHOT_EVERY && cluster.server(laggard).restored === restored; i++) {
+    const command = cluster.command("before a snapshot");
+    await committed(cluster, next, await demands.tryAt(next, command), RETRY_MS);
+    await cluster.snapshot(next);
+    await cluster.sleep(RETRY_MS);
+  }
+  cluster.heal();
+  await demands.agree("with the laggard");
+}

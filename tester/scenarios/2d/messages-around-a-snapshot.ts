@@ -12,7 +12,9 @@ const EVERY_MS = 4;
 const FOR_MS = 200;
 
 /** So long answers are lost, ms: a heartbeat or several. */
-const SILENT_MS = [20, 400] as const;
+const SILENT_MS = [120, 400] as const;
+
+const isPiece = ({ text }: { text: string }): boolean => text.length > PIECE_CHARS;
 
 /** What happens while a snapshot is on its way. */
 type Trouble = (stage: ScenarioContext, leader: Node, receiver: Node) => Promise<void>;
@@ -38,6 +40,7 @@ export default scenario(
       restart,
       withoutSender,
       lostAnswers,
+      lostSnapshot,
       lateAnswer,
       restartAfter,
     ])) {
@@ -101,7 +104,7 @@ const withoutSender: Trouble = async (stage, leader, absent) => {
  */
 const lostAnswers: Trouble = async ({ cluster, demands }, leader, absent) => {
   const third = cluster.except(leader, absent);
-  for (const meanwhile of [0, 3]) {
+  for (const meanwhile of [0, 3, 1]) {
     cluster.cut(absent, leader);
     cluster.reconnect(absent);
     for (let i = 0; i < meanwhile; i++) await demands.tryAt(leader, cluster.command("its answer is lost"));
@@ -115,14 +118,24 @@ const lostAnswers: Trouble = async ({ cluster, demands }, leader, absent) => {
   }
 };
 
-/** The leader hears that its snapshot has arrived only after it has made the next one. */
+/** The first tries to send the snapshot are lost, while small messages get through. */
+const lostSnapshot: Trouble = async ({ cluster }, _, absent) => {
+  const pieces = cluster.hold({ to: absent, part: "request", where: isPiece });
+  cluster.reconnect(absent);
+  await cluster.until(() => pieces.caught.length > 2, SILENT_MS[1]);
+  cluster.release(pieces, () => []);
+};
+
+/** The leader hears that its snapshot has arrived only after it has made the next one, whose last entry got lost. */
 const lateAnswer: Trouble = async ({ cluster, demands }, leader, absent) => {
   cluster.reconnect(absent);
   await untilInstalled(cluster, absent);
   const answers = cluster.hold({ from: absent, to: leader });
+  cluster.cut(leader, absent);
   const taken = await demands.tryAt(leader, cluster.command("in the next snapshot"));
   await committed(cluster, leader, taken, FOR_MS);
   await cluster.snapshot(leader);
+  cluster.mend(leader, absent);
   cluster.release(answers);
 };
 
@@ -149,8 +162,7 @@ async function entriesInstead(stage: ScenarioContext): Promise<void> {
 }
 
 async function inTheMiddle({ cluster }: ScenarioContext, leader: Node, absent: Node): Promise<void> {
-  const where = ({ text }: { text: string }): boolean => text.length > PIECE_CHARS;
-  const pieces = cluster.count({ from: leader, to: absent, part: "request", where });
+  const pieces = cluster.count({ from: leader, to: absent, part: "request", where: isPiece });
   const wanted = cluster.dice.int(1, 4);
   cluster.reconnect(absent);
   await cluster.until(() => pieces() >= wanted, FOR_MS);
