@@ -100,7 +100,8 @@ test("a zip and a folder of the same content are the same submission", () => {
       seen.starters += submission.notes.some((note) => note.includes("a copy of the handout")) ? 1 : 0;
       rmSync(folder, { recursive: true });
     }),
-    { numRuns: 80 },
+    // A fixed seed, because the counts below depend on what is drawn.
+    { numRuns: 80, seed: 1 },
   );
   expect(seen.taken).toBeGreaterThan(8);
   expect(seen.starters).toBeGreaterThan(0);
