@@ -541,8 +541,10 @@ export class Cluster {
     const isWhole = (): boolean => this.healthy()?.length === this.size;
     const withinMs = isWhole() ? 2 * RECOVERY_WITHIN_MS : RECOVERY_WITHIN_MS;
     if (await this.until(() => servers.every((id) => this.remembers(id)), withinMs)) return;
-    // One that has nothing to apply doesn't show it: among healthy servers it has recovered all the same.
-    if (isWhole()) for (const id of servers) this.recovered.set(id, this.server(id).incarnation);
+    // One that has nothing to apply doesn't show it: among healthy servers it has recovered all the same, unless its
+    // messages were held back.
+    if (isWhole() && !this.network.isHolding)
+      for (const id of servers) this.recovered.set(id, this.server(id).incarnation);
   }
 
   pause(id: Node): void {

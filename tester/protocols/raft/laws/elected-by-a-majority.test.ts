@@ -99,6 +99,11 @@ describe("at the end of a run", () => {
     expect(breach(...others, fire(1), comes(1), ...tell(1, 2), ...elects)).toBeUndefined();
   });
 
+  test("a candidate that crashes before it has saved its term can vote in it", () => {
+    const forgets = [fire(2), comes(2), crash(2), boot(2), state(2, 3, false)];
+    expect(breach(...forgets, fire(1), comes(1), ...tell(1, 2), comes(2), ...elects)).toBeUndefined();
+  });
+
   test("a crash may have hidden how a server came to its term, and from whom others learned of it", () => {
     const cut: TimedHappening = { kind: "crash", server: 0, incarnation: 1, kept: 1, cut: 3 };
     const [asks, arrives] = tell(0, 2);

@@ -44,6 +44,7 @@ class Comings {
   /** A server shows that it is in a term. */
   see(server: Node, { term, epoch }: Standing): void {
     const isHidden = this.restarted.delete(server);
+    if (isHidden) this.forgetAfter(server, term);
     const others = this.byTerm.get(term) ?? [];
     if (others.some((each) => each.server === server)) return;
     const isTold = [...others, ...this.cut].some((each) => {
@@ -52,6 +53,12 @@ class Comings {
     const coming = { server, epoch, isSilent: !isHidden && !isTold && !this.before.isAsking(server) };
     this.byTerm.set(term, [...others, coming]);
     this.latest.set(server, coming);
+  }
+
+  /** A candidate may crash before it has saved its term and asked anybody. It is then free to vote in that term. */
+  private forgetAfter(server: Node, savedTerm: number): void {
+    for (const [term, comings] of this.byTerm)
+      for (const coming of comings) if (term > savedTerm && coming.server === server) coming.isSilent = false;
   }
 
   /** Whether this server can have voted in a term. */
