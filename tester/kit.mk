@@ -9,7 +9,7 @@ TRUST := .raftlab/trust
 BUILD := node $(BIN)/ts-node/dist/bin.js --transpile-only tester/build/build.ts
 BUILD_BANK := $(BUILD) trust.js seeds.js search-bank.js shrink-bank.js fixed-bank.js live-bank.js oracle.js
 
-.PHONY: check test suites sources test-long oracle search-gain engines bench-site diagnosis shrink-bank fixed-bank live-bank class pictures reading site site-serve mutants matrix compare weights seeds fakes variants zoo fuzz docs messages trust trust-left search-bank trust-classic trust-weekend trust-page bench format types lint format-check handout
+.PHONY: check test suites sources test-long oracle search-gain engines bench-site diagnosis shrink-bank fixed-bank live-bank class pictures reading site site-serve mutants matrix compare weights seeds fakes variants zoo fuzz docs messages trust trust-bases trust-left search-bank trust-classic trust-weekend trust-page bench format types lint format-check handout
 
 check: sources ## check types, lint and format, and run the fast tests of the kit
 	@$(KIT) --maxWorkers=2 --testPathIgnorePatterns '\.(slow|long)\.test\.ts$$'
@@ -95,6 +95,10 @@ messages: build ## write every sentence that the kit can print to .raftlab/messa
 trust: build ## run all campaigns of docs/trust.md that this kit lacks, or ONLY=grade (most of a day; it resumes)
 	@mkdir -p $(TRUST) && $(BUILD_BANK)
 	@node .raftlab/trust.js run $(ONLY); code=$$?; $(MAKE) trust-page; exit $$code
+
+trust-bases: build ## run the wrong Rafts at the grade tier on ten bases, until three runs catch each (it resumes)
+	@[ -f $(TRUST)/matrix.json ] || $(MAKE) trust ONLY=matrix
+	@$(BUILD) bases.js && node .raftlab/bases.js $(TRUST)
 
 trust-left: build ## list these campaigns, and how long they take
 	@$(BUILD) trust.js && node .raftlab/trust.js left $(ONLY)

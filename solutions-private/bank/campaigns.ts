@@ -14,10 +14,7 @@ export interface Campaign {
   minutes: number;
 }
 
-const BASES = Array.from({ length: 10 }, (_, i) => 1 + 1_000 * i);
-
-/** On the first bases, runs go on until the third kill. */
-const THIRD_KILL_BASES = BASES.slice(0, 3);
+export const BASES = Array.from({ length: 10 }, (_, i) => 1 + 1_000 * i);
 
 const WRONG = "--no-variants --owed";
 
@@ -28,14 +25,8 @@ function mutants(name: string, minutes: number, options: string): Campaign {
 function ofWrongRafts(): Campaign[] {
   return [
     mutants("matrix", 12, `${WRONG} --seeds 1 --weights ${RESULTS}/credits.json`),
-    ...BASES.map((base) => {
-      const until = THIRD_KILL_BASES.includes(base) ? "third" : "first";
-      return mutants(
-        `grade-${base}`,
-        5,
-        `${WRONG} --tier grade --base ${base} --until ${until} --start-with ${RESULTS}/matrix.json`,
-      );
-    }),
+    // The first of these does the work of all ten.
+    ...BASES.map((base) => ({ name: `grade-${base}`, minutes: 2, command: "make trust-bases" })),
     mutants("fakes", 5, "--fakes --tier grade"),
     mutants("quick", 60, `${WRONG} --tier quick --until first --canaries`),
   ];
@@ -44,9 +35,10 @@ function ofWrongRafts(): Campaign[] {
 /** More than a million runs. The first seeds run all programs, and later ones only the reference. */
 function ofRightRafts(): Campaign[] {
   return [
-    mutants("right-sample", 10, "--variants --seeds 900001..900002"),
+    mutants("right-sample", 10, "--variants --seeds 900001..900003"),
+    mutants("right-service", 15, "reference --variants --scenario 3a,3b --seeds 201..600"),
     ...defaultLabs.flatMap((lab) => {
-      const [all, reference, minutes] = labPart(lab).role === "kv" ? [25, 1_000, 30] : [200, 2_000, 80];
+      const [all, reference, minutes] = labPart(lab).role === "kv" ? [25, 200, 30] : [200, 2_000, 80];
       return [
         mutants(`right-${lab}`, minutes, `--variants --lab ${lab} --seeds 1..${all}`),
         mutants(`right-reference-${lab}`, 20, `reference --variants --lab ${lab} --seeds ${all + 1}..${reference}`),
@@ -63,7 +55,7 @@ function ofProtocol(protocol: string): Campaign[] {
     .map(({ name }) => name)
     .join(" ");
   return [
-    ...THIRD_KILL_BASES.map((base) =>
+    ...BASES.slice(0, 3).map((base) =>
       own(`${protocol}-grade-${base}`, 1, `${WRONG} --tier grade --base ${base} --until first`),
     ),
     own(`${protocol}-quick`, 5, `${WRONG} --tier quick --until first --canaries`),
@@ -83,8 +75,8 @@ export const CAMPAIGNS: readonly Campaign[] = [
   { name: "oracle", minutes: 20, command: "make oracle" },
   ...otherProtocols.flatMap(ofProtocol),
   ...ofRightRafts(),
-  { name: "gain", minutes: 100, command: "make search-gain" },
-  { name: "engines", minutes: 60, command: "make engines RUNS=100" },
+  { name: "gain", minutes: 15, command: "make search-gain EVENTS=250000" },
+  { name: "engines", minutes: 20, command: "make engines RUNS=25" },
   { name: "search", minutes: 30, command: "make search-bank" },
   // A series of files: this is its last.
   { name: "classic-901", minutes: 360, command: "make trust-classic" },

@@ -46,7 +46,10 @@ export async function resumed<Result>(
   };
   await Promise.all(names.map((name) => limit(() => one(name))));
   progress.clear();
-  return names.flatMap((name) => (name in kept.results ? [kept.results[name]] : []));
+  const results = names.flatMap((name) => (name in kept.results ? [kept.results[name]] : []));
+  if (signal.aborted)
+    process.stderr.write(`Stopped after ${results.length} of ${names.length} programs. The same command goes on.\n`);
+  return results;
 }
 
 /** Work on many programs that ends in one report. */
@@ -70,7 +73,6 @@ export async function reported<Program extends { name: string }, Result, Report>
   const byName = (name: string): Promise<Result> => work(programs[names.indexOf(name)], names.indexOf(name));
   const results = await resumed(`${file}.${settings.join("-")}.part`, names, byName, atOnce);
   if (results.length < names.length) {
-    process.stderr.write(`Stopped after ${results.length} of ${names.length} programs. The same command goes on.\n`);
     process.exitCode = EXIT.unknown;
     return undefined;
   }

@@ -34,34 +34,49 @@ const FAULT = "tester";
 /** What no deterministic budget stopped, and the watchdog did: no law, and never switched off. */
 const RUNAWAY = "runaway";
 
-/** Makes the runs of a part, in a child that a runaway takes with it. @returns `undefined` when it was given up */
-export async function play(program: Program, runs: readonly PlannedRun[], manner: Manner): Promise<Played | undefined> {
-  const { until, without, kit, signal } = manner;
-  const played: Played = { cells: [], kills: 0, cpuMs: 0, runs: 0 };
-  const cells = new Map<string, Cell>();
-  let runner: ChildRunner | undefined;
-  const stop = (): void => runner?.stop();
-  signal.addEventListener("abort", stop);
-  try {
+/** Makes the runs of one part with a {@link Player} of its own. */
+export function play(program: Program, runs: readonly PlannedRun[], manner: Manner): Promise<Played | undefined> {
+  const player = new Player(program, manner);
+  return player.play(runs).finally(player.stop);
+}
+
+/** Makes a program's runs, in a child that a runaway takes with it. The child stays until {@link Player.stop}. */
+export class Player {
+  private runner: ChildRunner | undefined;
+
+  readonly stop = (): void => {
+    this.runner?.stop();
+    this.manner.signal.removeEventListener("abort", this.stop);
+  };
+
+  constructor(
+    private readonly program: Program,
+    private readonly manner: Manner,
+  ) {
+    manner.signal.addEventListener("abort", this.stop);
+  }
+
+  /** @returns `undefined` when it was given up */
+  async play(runs: readonly PlannedRun[]): Promise<Played | undefined> {
+    const { until, without, kit, signal } = this.manner;
+    const played: Played = { cells: [], kills: 0, cpuMs: 0, runs: 0 };
+    const cells = new Map<string, Cell>();
     for (const asked of runs) {
       const cell = cellFor(asked, cells);
       if (isOver(played, until) || isSettled(cell, until)) continue;
       if (signal.aborted) return undefined;
-      if (runner?.isFit !== true) {
-        runner?.stop();
-        runner = new ChildRunner(program, "plain", { kit });
+      if (this.runner?.isFit !== true) {
+        this.runner?.stop();
+        this.runner = new ChildRunner(this.program, "plain", { kit });
       }
       const { lab, scenario, seed } = asked;
-      const ending = await runner.run({ lab, scenario, seed, edits: "", trace: "never", without });
+      const ending = await this.runner.run({ lab, scenario, seed, edits: "", trace: "never", without });
       if (ending.kind === "stopped") return undefined;
       enter(told(ending, without !== undefined), asked, cell, played);
     }
-  } finally {
-    runner?.stop();
-    signal.removeEventListener("abort", stop);
+    played.cells = [...cells.values()].filter(({ runs: made }) => made > 0);
+    return played;
   }
-  played.cells = [...cells.values()].filter(({ runs: made }) => made > 0);
-  return played;
 }
 
 function cellFor({ lab, scenario }: PlannedRun, cells: Map<string, Cell>): Cell {

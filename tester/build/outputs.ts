@@ -75,6 +75,7 @@ const TABLE = {
   "live-bank.js": { entry: "solutions-private/bank/live-bank.ts", runner: "node", shippedIn: [] },
   "fixed-bank.js": { entry: "solutions-private/bank/fixed-bank.ts", runner: "node", shippedIn: [] },
   "oracle.js": { entry: "solutions-private/oracle/main.ts", runner: "node", shippedIn: [] },
+  "bases.js": { entry: "solutions-private/bank/bases.ts", runner: "node", shippedIn: [] },
   "search-gain.js": { entry: "solutions-private/bank/search-gain.ts", runner: "node", shippedIn: [] },
   "engines.js": { entry: "solutions-private/engines/main.ts", runner: "node", shippedIn: [] },
   "bench-site.js": { entry: "solutions-private/engines/speed.ts", runner: "node", shippedIn: [] },
