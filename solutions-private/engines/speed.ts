@@ -21,7 +21,8 @@ const TIMES = 5;
 /** A person takes at least so long between two runs, and the editor's type check is done by then, ms. */
 const PAUSE_MS = 2_000;
 
-const DONE = (page: Page): Promise<unknown> => page.waitForFunction('!document.querySelector("#run").disabled');
+const DONE = (page: Page): Promise<unknown> =>
+  page.waitForFunction('!document.querySelector("#run").disabled', undefined, { polling: 20 });
 // Playwright's own waiting looks less and less often.
 const DRAWN = async (page: Page): Promise<void> => {
   const drawn = page.frameLocator("iframe").locator("body[data-ready]");

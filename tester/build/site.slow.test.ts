@@ -7,6 +7,7 @@ import { serveFolder } from "./folder-server";
 import { buildSite, siteFolder } from "./site";
 import { raftlab } from "../cli/command.fixture";
 import { collectSubmission } from "../grade/submission";
+import { linkedIn } from "../playground/link";
 import { kitRoot } from "../realm/kit-root";
 import { LoadedProgram } from "../realm/realm";
 import { graveFaults } from "../report/accessibility.fixture";
@@ -57,7 +58,7 @@ else
       cpSync(folders.add(LATE_ERROR), join(examples, "late-error"), { recursive: true });
       served = await serveFolder(await buildSite(kitRoot(), examples), 0);
       browser = await launchChromium();
-      page = await browser.newPage({ acceptDownloads: true });
+      page = await (await browser.newContext()).newPage();
       page.setDefaultTimeout(120_000);
       page.on("request", (request) => requests.push(request.url()));
       await page.goto(served.address);
@@ -166,6 +167,34 @@ else
       expect(await page.innerText(".cm-content")).toBe("// my own");
     });
 
+    test("bad seeds run nothing, a token repeats its run, and a type error stands above the report", async () => {
+      await edit(`${TALKATIVE}\nexport const wrong: boolean = 0;`);
+      expect(await run("", "9..2")).toBe("");
+      await run("", "2a/re-election/3");
+      await page.waitForSelector("#errors >> text=not assignable to type 'boolean'");
+      await page.fill("#seeds", "quick");
+      await page.click("#report button >> text=2a/re-election/3");
+      expect(await page.inputValue("#seeds")).toBe("3..3");
+      await page.waitForSelector("#run:enabled");
+      expect(linkedIn((await page.getAttribute("#link", "href"))!)?.token).toBe("2a/re-election/3");
+    });
+
+    test("two tabs keep each other's work", async () => {
+      const other = await page.context().newPage();
+      await other.goto(served.address);
+      await other.click("role=tab[name='server.ts']");
+      await page.locator(".cm-content").fill("// of the first");
+      await other.click("role=tab[name='raft.ts']");
+      await other.waitForSelector(".cm-content >> text=of the first");
+      await other.keyboard.press("ArrowRight");
+      await other.locator(".cm-content").fill("// of the second");
+      await page.click("role=tab[name='server.ts']");
+      await page.waitForSelector(".cm-content >> text=of the second");
+      await page.click("role=tab[name='raft.ts']");
+      expect(await page.innerText(".cm-content")).toBe("// of the first");
+      await other.close();
+    });
+
     test("the handbook finds sections", async () => {
       await page.goto(`${served.address}labs/2a/README.html`);
       await page.fill("#search", "restart persister");
@@ -176,12 +205,18 @@ else
       await isReady();
     });
 
-    test("work leaves as a zip that is a submission", async () => {
+    test("work leaves as a zip that is a submission, and comes back", async () => {
+      page.on("dialog", (dialog) => void dialog.accept("log.ts"));
+      await page.click("#add");
       const [download] = await Promise.all([page.waitForEvent("download"), page.click("#download")]);
       const file = join(tmpdir(), `playground-${process.pid}.zip`);
       await download.saveAs(file);
       const { files, problem } = collectSubmission(file);
       expect(problem).toBeUndefined();
-      expect(files.map(({ name }) => name).sort()).toEqual(["client.ts", "raft.ts", "server.ts"]);
+      expect(files.map(({ name }) => name).sort()).toEqual(["client.ts", "log.ts", "raft.ts", "server.ts"]);
+      await page.click("#remove");
+      expect(await page.innerText("#files")).not.toContain("log.ts");
+      await page.setInputFiles("#upload", file);
+      await page.waitForSelector("#files >> text=log.ts");
     });
   });

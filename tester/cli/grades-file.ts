@@ -40,7 +40,9 @@ export function tellGrades(
   const ungraded = grades.filter((each) => !isGraded(each));
   const full = grades.filter((each) => pointsOf(each).earned === pointsOf(each).points);
   const file = shownLine(join(out, "grades.csv"));
-  say(line`${grades.length} submissions graded, ${full.length} with all points: ${file}`);
+  say(
+    line`${grades.length} ${grades.length === 1 ? "submission" : "submissions"} graded, ${full.length} with all points: ${file}`,
+  );
   for (const { submission } of ungraded)
     say(line`${shownLine(submission)} has no grade yet. The same command tries it again.`);
   const hasFault = grades.some(({ labs }) => labs.some(({ status }) => status === "fault"));

@@ -2,6 +2,9 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
 import { base64Of, bytesOf } from "../text/base64";
 
+/** The name of a submission's file. */
+export const FILE_NAME = /^[\w-]+\.ts$/;
+
 /** What a link opens. */
 export interface Linked {
   /** The run's token, as a failure prints it. */
@@ -33,5 +36,5 @@ export function linkedIn(fragment: string): Linked | undefined {
 function isFiles(value: unknown): value is Record<string, string> {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
   const texts = Object.entries(value);
-  return texts.length > 0 && texts.every(([name, text]) => /^[\w-]+\.ts$/.test(name) && typeof text === "string");
+  return texts.length > 0 && texts.every(([name, text]) => FILE_NAME.test(name) && typeof text === "string");
 }

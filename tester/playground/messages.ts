@@ -1,6 +1,7 @@
 /** What the page and its workers tell each other. */
-import type { Program } from "../realm/compile";
+import type { Program, Role } from "../realm/compile";
 import type { FromChild, RunRequest } from "../run/message";
+import type { SeedChoice } from "../run/tiers";
 
 /** All that the workers need, loaded once. */
 export interface Assets {
@@ -12,11 +13,14 @@ export interface Assets {
   kit: Readonly<Record<string, string>>;
 }
 
-/** What to test: texts by file name, lab parts or tests, and seeds as `--seeds` takes them, or a seed and its edits: `7+…`. */
+/** What to test. */
 export interface Asked {
   files: Readonly<Record<string, string>>;
-  what: string;
-  seeds: string;
+  lab: string;
+  /** `""` for all. */
+  test: string;
+  seeds: SeedChoice;
+  edits: string;
 }
 
 /** From the page to the worker that runs suites. `assets` comes once, first. */
@@ -28,14 +32,22 @@ export interface RunHash {
   traceHash: string;
 }
 
+/** What came of a submission that compiles. */
+export interface Ran {
+  role: Role;
+  tests: number;
+  passed: number;
+  runs: readonly RunHash[];
+}
+
 /** From the worker that runs suites to the page. */
 export type FromSuite =
   /** A part of the report, as a terminal would show it. */
   | { kind: "text"; text: string }
   | { kind: "progress"; done: number; total: number }
-  /** The timelines of the failures that the report has told so far, by path. */
-  | { kind: "pages"; pages: Readonly<Record<string, string>> }
-  | { kind: "end"; runs: readonly RunHash[] };
+  /** Of the first failure, or of the only test. */
+  | { kind: "timeline"; token: string; page: string }
+  | { kind: "end"; ran?: Ran | undefined };
 
 /** To a worker that does runs; `load` comes once, first. It answers as a child process does. */
 export type ToRunner =

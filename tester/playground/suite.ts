@@ -6,17 +6,20 @@ import { endOf } from "../cli/stuck";
 import { DEFAULT_IMPL, FAILURES } from "../report/command";
 import { paintFor } from "../report/paint";
 import { TerminalReport } from "../report/terminal";
+import { pageOfRun } from "../report/timeline/files";
 import { compile } from "../run/compile";
 import { labPart, protocolOfLab, scenariosOf } from "../run/registry";
 import type { ScenarioResult } from "../run/result";
 import { runSuite } from "../run/suite";
-import { parseSeeds } from "../run/tiers";
 import { takeAssets } from "./assets";
-import type { Asked, Assets, FromSuite, RunHash, ToSuite } from "./messages";
+import type { Asked, Assets, FromSuite, Ran, RunHash, ToSuite } from "./messages";
 import { startRunners } from "./pool";
 
 /** Runs at the same time. */
 const JOBS = Math.min(navigator.hardwareConcurrency, 8);
+
+/** Drawing the page takes time from the runs. */
+const PROGRESS_EVERY_MS = 250;
 
 function tell(message: FromSuite): void {
   postMessage(message);
@@ -33,11 +36,17 @@ async function begin(given: Assets): Promise<void> {
   await transform(given.kit["/.raftlab/inside.js"]!, { loader: "ts" });
 }
 
-function newReport(): TerminalReport {
+function newReport(verbose: boolean): TerminalReport {
+  let toldAtMs = 0;
+  const update = (done: number, total: number): void => {
+    if (performance.now() - toldAtMs < PROGRESS_EVERY_MS) return;
+    toldAtMs = performance.now();
+    tell({ kind: "progress", done, total });
+  };
   return new TerminalReport({
     write: (text) => tell({ kind: "text", text }),
-    ...{ impl: DEFAULT_IMPL, verbose: false, paint: paintFor(true), after: () => undefined },
-    progress: { update: (done, total) => tell({ kind: "progress", done, total }), clear: () => undefined },
+    ...{ impl: DEFAULT_IMPL, verbose, paint: paintFor(true), after: () => undefined },
+    progress: { update, clear: () => undefined },
     failures: { folder: `/${FAILURES}`, parts: () => pageParts("timeline-page") },
   });
 }
@@ -46,47 +55,54 @@ function hashesOf(results: readonly ScenarioResult[]): RunHash[] {
   return results.flatMap(({ runs }) => runs.map(({ token, traceHash }) => ({ token, traceHash })));
 }
 
-async function test({ files, what, seeds }: Asked): Promise<RunHash[]> {
-  const [lab, name] = what.split("/");
+async function test({ files, lab, test: name, seeds, edits }: Asked): Promise<Ran | undefined> {
   for (const folder of [DEFAULT_IMPL, FAILURES]) rmSync(`/${folder}`, { recursive: true });
   for (const [file, text] of Object.entries(files)) writeFileSync(`/${DEFAULT_IMPL}/${file}`, text);
-  const [, seed, edits = ""] = /^(\d+)\+(\S+)$/.exec(seeds) ?? [];
-  const report = newReport();
+  // Who chooses one test wants to watch it, even if it passes.
+  const isWatched = name !== "";
+  const report = newReport(isWatched);
+  const { role } = labPart(lab);
+  const scenarios = scenariosOf(lab).filter((each) => !isWatched || each.name === name);
   const protocol = protocolOfLab(lab);
-  const compiled = await compile(`/${DEFAULT_IMPL}`, labPart(lab).role, protocol);
+  const compiled = await compile(`/${DEFAULT_IMPL}`, role, protocol);
   if (!compiled.ok) {
     report.problems(compiled.problems);
-    return [];
+    return undefined;
   }
   let hasFailed = false;
   const suite = await runSuite(
     {
-      ...{ impl: DEFAULT_IMPL, protocol, gated: compiled.program, base: 1, keepGoing: false, inspects: "failed" },
-      scenarios: scenariosOf(lab).filter((each) => name === undefined || each.name === name),
-      seeds: parseSeeds(seed === undefined ? seeds : `${seed}..${seed}`) ?? { kind: "tier", tier: "quick" },
-      edits,
+      ...{ impl: DEFAULT_IMPL, protocol, gated: compiled.program, base: 1, keepGoing: false },
+      ...{ scenarios, seeds, edits, traceAlways: isWatched, inspects: isWatched ? "all" : "failed" },
       endsAfter: endOf({}),
       jobs: JOBS,
     },
     {
       scenario: (result) => {
         report.scenario(result);
+        if (isWatched && result.verdict === "pass") draw(result);
         if (result.verdict !== "fail" || hasFailed) return;
         // A terminal waits for the simplest failure. Here the first one can be read while the other tests run.
         hasFailed = true;
         report.tellHeld();
-        tell({ kind: "pages", pages: pages() });
+        draw(result);
       },
       progress: (done, total) => report.progress(done, total),
     },
   );
   report.end(suite);
-  return hashesOf(suite.scenarios);
+  const passed = suite.scenarios.filter(({ verdict }) => verdict === "pass").length;
+  return { role, tests: scenarios.length, passed, runs: hashesOf(suite.scenarios) };
 }
 
-function pages(): Record<string, string> {
-  const names = readdirSync(`/${FAILURES}`).filter((name) => name.endsWith(".html"));
-  return Object.fromEntries(names.map((name) => [`${FAILURES}/${name}`, readFileSync(`/${FAILURES}/${name}`, "utf8")]));
+/** The report has written a failure's page already. */
+function draw(result: ScenarioResult): void {
+  const written = readdirSync(`/${FAILURES}`).find((name) => name.endsWith(".html"));
+  const page =
+    written === undefined
+      ? pageOfRun(result, DEFAULT_IMPL, pageParts("timeline-page"))
+      : readFileSync(`/${FAILURES}/${written}`, "utf8");
+  if (page !== undefined) tell({ kind: "timeline", token: result.shown!.token, page });
 }
 
 export function hear(message: ToSuite): void {
@@ -95,13 +111,13 @@ export function hear(message: ToSuite): void {
     void ready!
       .then(() => test(message.asked))
       .then(
-        (runs) => tell({ kind: "end", runs }),
+        (ran) => tell({ kind: "end", ran }),
         (error: unknown) => {
           tell({
             kind: "text",
             text: `tester: an error in raftlab, not in your code: ${String((error as Error).stack)}`,
           });
-          tell({ kind: "end", runs: [] });
+          tell({ kind: "end" });
         },
       );
 }

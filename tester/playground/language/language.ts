@@ -2,6 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import * as ts from "typescript";
 import { entriesOf, type ReplicaClass } from "../../realm/entries";
+import type { Role } from "../../realm/compile";
 import type { Problem } from "../../realm/problem";
 import { engineLint } from "../../realm/engine-lint";
 import { findTypeErrors, optionsFor } from "../../realm/type-errors";
@@ -95,6 +96,12 @@ export class Language {
     if (found === undefined || meaning === undefined) return undefined;
     const { start, length } = found.textSpan;
     return { ...meaning, from: start, to: start + length };
+  }
+
+  /** What keeps the grader from running the submission in a role. */
+  errors(role: Role): Problem[] {
+    const { diagnostics, contract } = findTypeErrors(FOLDER, role, this.replica, "/");
+    return [...diagnostics, ...contract];
   }
 
   /** What the command line would say about the types in a file. */

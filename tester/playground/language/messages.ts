@@ -2,7 +2,7 @@
 import type { Declarations } from "./declarations";
 import type { Language } from "./language";
 
-type Methods = Pick<Language, "offers" | "meaningOfOffer" | "meaning" | "problems">;
+type Methods = Pick<Language, "offers" | "meaningOfOffer" | "meaning" | "problems" | "errors">;
 export type Method = keyof Methods;
 export type Arguments<M extends Method> = Parameters<Methods[M]>;
 export type Answer<M extends Method> = ReturnType<Methods[M]>;

@@ -1,6 +1,8 @@
+import { acceptCompletion } from "@codemirror/autocomplete";
 import { javascript } from "@codemirror/lang-javascript";
 import { syntaxHighlighting } from "@codemirror/language";
-import { EditorState } from "@codemirror/state";
+import { EditorState, type StateEffect } from "@codemirror/state";
+import { keymap } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { basicSetup, EditorView } from "codemirror";
 import { languageHelp, type Ask } from "./language-help";
@@ -8,8 +10,10 @@ import { languageHelp, type Ask } from "./language-help";
 /** The editor: one file at a time, and each keeps its own history of changes. */
 export class Editor {
   private readonly view: EditorView;
-  private readonly states = new Map<string, EditorState>();
-  private name = "";
+  /** The files that were left, and how far each was scrolled. */
+  private readonly states = new Map<string, { state: EditorState; scroll: StateEffect<unknown> }>();
+  /** Of the file that is shown. */
+  name = "";
 
   /** `changed` is told of each change that a person makes, and `ask` asks TypeScript. */
   constructor(
@@ -22,9 +26,14 @@ export class Editor {
 
   /** Shows a file, and puts the cursor at the beginning of a line, which counts from 1. */
   open(name: string, text: string, line?: number): void {
-    if (this.name !== "") this.states.set(this.name, this.view.state);
+    const { view } = this;
+    this.states.set(this.name, { state: view.state, scroll: view.scrollSnapshot() });
     this.name = name;
-    this.view.setState(this.states.get(name) ?? this.newState(name, text));
+    const { state = this.newState(name, text), scroll = EditorView.scrollIntoView(0) } = this.states.get(name) ?? {};
+    const isSame = state.doc.toString() === text;
+    // A text from elsewhere is a change that Ctrl+Z takes back.
+    view.setState(isSame ? state : state.update({ changes: { from: 0, to: state.doc.length, insert: text } }).state);
+    view.dispatch({ effects: isSame ? scroll : EditorView.scrollIntoView(0) });
     if (line === undefined) return;
     const { doc } = this.view.state;
     const { from } = doc.line(Math.min(Math.max(line, 1), doc.lines));
@@ -45,9 +54,19 @@ export class Editor {
     const label = EditorView.contentAttributes.of({ "aria-label": `The code of ${name}`, tabindex: "0" });
     const language = [javascript({ typescript: true }), syntaxHighlighting(classHighlighter)];
     const isDark = EditorView.darkTheme.of(matchMedia("(prefers-color-scheme: dark)").matches);
+    const keys = keymap.of([{ key: "Tab", run: acceptCompletion }]);
     return EditorState.create({
       doc,
-      extensions: [basicSetup, language, label, told, isDark, languageHelp(name, this.ask)],
+      extensions: [
+        basicSetup,
+        EditorView.lineWrapping,
+        keys,
+        language,
+        label,
+        told,
+        isDark,
+        languageHelp(name, this.ask),
+      ],
     });
   }
 }

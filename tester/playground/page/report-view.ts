@@ -3,8 +3,8 @@
 /** What a terminal obeys: here, only colours. */
 const COLOUR = /\x1b\[(\d+)m/;
 
-/** `starter/raft.ts:69:5`, or a failure's timeline. */
-const LINK = /(starter\/[\w/-]+\.ts:\d+(?::\d+)?|\.raftlab\/failures\/\S+\.html)/;
+/** `starter/raft.ts:69:5`, a failure's timeline, or a token. */
+const LINK = /(starter\/[\w/-]+\.ts:\d+(?::\d+)?|\.raftlab\/failures\/\S+\.html|\b\d[a-z]\/[a-z\d-]+\/\d+(?:\+\S*\w)?)/;
 
 /** The codes that end a colour, and those that it ends. */
 const ENDS: Readonly<Record<string, RegExp>> = { "22": /^[12]$/, "39": /^(3|9)\d$/ };
@@ -13,7 +13,7 @@ export class ReportView {
   /** Colours that are on. */
   private colours: string[] = [];
 
-  /** `follow` is told of the place or the page that somebody chose. */
+  /** `follow` is told of the place, the page or the token that somebody chose. */
   constructor(
     private readonly element: HTMLElement,
     private readonly follow: (link: string) => void,

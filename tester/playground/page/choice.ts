@@ -1,0 +1,55 @@
+/** The form that says what to run. The browser remembers it. */
+import { find } from "../../report/timeline/page/element";
+import { SEED_FORMS } from "../../run/tiers";
+import type { Kit } from "../kit";
+import type { Asked } from "../messages";
+import { seedsIn } from "../seeds";
+import { keep, kept } from "./storage";
+
+export class Choice {
+  private readonly lab = find<HTMLSelectElement>("lab");
+  private readonly test = find<HTMLSelectElement>("test");
+  private readonly seeds = find<HTMLInputElement>("seeds");
+
+  constructor(private readonly labs: Kit["labs"]) {
+    this.lab.replaceChildren(...labs.map(({ lab, title }) => new Option(`${lab.toUpperCase()}: ${title}`, lab)));
+    const { lab, test, seeds = "quick" } = kept("choice");
+    if (!this.set(lab, test, seeds)) this.set(labs[0].lab, "", "quick");
+    this.lab.addEventListener("change", () => this.set(this.lab.value, "", "quick"));
+    this.test.addEventListener("change", () => {
+      // One seed belongs to one failure: other tests would pass too easily with it.
+      if (/^(\d+)(\.\.\1$|\+)/.test(this.seeds.value)) this.seeds.value = "quick";
+    });
+    this.seeds.addEventListener("input", () => this.seeds.setCustomValidity(""));
+    find("choice").addEventListener("change", () =>
+      keep("choice", { lab: this.lab.value, test: this.test.value, seeds: this.seeds.value }),
+    );
+  }
+
+  /** @returns `undefined` if the seeds can't be read; the form says so then */
+  read(): Omit<Asked, "files"> | undefined {
+    this.takeToken(this.seeds.value.trim());
+    const seeds = seedsIn(this.seeds.value.trim());
+    this.seeds.setCustomValidity(seeds === undefined ? `Write a failure's token, ${SEED_FORMS}.` : "");
+    this.seeds.reportValidity();
+    return seeds && { lab: this.lab.value, test: this.test.value, ...seeds };
+  }
+
+  /** Chooses the run of a token: `2a/initial-election/7`. @returns whether the page has that test */
+  takeToken(token: string): boolean {
+    const [, lab, test, seed = ""] = /^([^/]+)\/([^/]+)\/(.+)$/.exec(token) ?? [];
+    return this.set(lab, test, seed.includes("+") ? seed : `${seed}..${seed}`);
+  }
+
+  private set(lab: string | undefined, test: string | undefined, seeds: string): boolean {
+    const part = this.labs.find((each) => each.lab === lab);
+    if (part === undefined || (test !== "" && part.tests.every(({ name }) => name !== test))) return false;
+    find("handout").innerHTML = part.handout;
+    this.test.replaceChildren(
+      new Option("all tests", ""),
+      ...part.tests.map(({ name, title }) => new Option(title, name)),
+    );
+    [this.lab.value, this.test.value, this.seeds.value] = [part.lab, test!, seeds];
+    return true;
+  }
+}

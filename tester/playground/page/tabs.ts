@@ -1,0 +1,27 @@
+/** A row of tabs, which the arrow keys go through. */
+export class Tabs {
+  constructor(
+    private readonly list: HTMLElement,
+    private readonly choose: (name: string) => void,
+  ) {}
+
+  /** If a tab has the focus, the chosen one gets it. */
+  show(names: readonly string[], chosen: string): void {
+    const hasFocus = this.list.contains(document.activeElement);
+    const tabs = names.map((name, i) => {
+      const tab = document.createElement("button");
+      tab.textContent = name;
+      tab.tabIndex = name === chosen ? 0 : -1;
+      tab.setAttribute("role", "tab");
+      tab.setAttribute("aria-selected", String(name === chosen));
+      tab.addEventListener("click", () => this.choose(name));
+      tab.addEventListener("keydown", ({ key }) => {
+        const step = { ArrowLeft: -1, ArrowRight: 1 }[key];
+        if (step !== undefined) this.choose(names.at((i + step) % names.length)!);
+      });
+      return tab;
+    });
+    this.list.replaceChildren(...tabs);
+    if (hasFocus) tabs[names.indexOf(chosen)].focus();
+  }
+}

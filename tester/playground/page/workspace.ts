@@ -1,0 +1,107 @@
+/** The submission's files: their tabs, the editor, and where they are kept. */
+import { find } from "../../report/timeline/page/element";
+import type { Kit } from "../kit";
+import { FILE_NAME } from "../link";
+import { Editor } from "./editor";
+import type { Ask } from "./language-help";
+import { keep, kept } from "./storage";
+import { Tabs } from "./tabs";
+import { download, filesIn, type Files } from "./zip";
+
+export class Workspace {
+  files: Files = {};
+  private readonly editor: Editor;
+  private readonly tabs = new Tabs(find("files"), (name) => this.open(name));
+  private readonly example = find<HTMLSelectElement>("example");
+
+  /** @param linked the files that the address brought along */
+  constructor(
+    private readonly kit: Kit,
+    private readonly linked: Files | undefined,
+    ask: Ask,
+  ) {
+    this.editor = new Editor(find("editor"), ask, (name, text) => this.change({ [name]: text }));
+    this.example.append(...Object.keys(kit.examples).map((name) => new Option(name)));
+    find("examples").hidden = this.example.length === 1 || linked !== undefined;
+    find("linked").hidden = linked === undefined;
+    this.load();
+    this.listen();
+  }
+
+  /** Shows a file, if there is one of this name, and puts the cursor on a line. */
+  open(name: string, line?: number): void {
+    if (!(name in this.files)) return;
+    this.tabs.show(Object.keys(this.files), name);
+    find("remove").hidden = name in this.kit.starter;
+    this.editor.open(name, this.files[name], line);
+  }
+
+  /** Somebody else's code, if that is shown. It never takes the place of one's own. */
+  private get foreign(): Files | undefined {
+    return this.linked ?? this.kit.examples[this.example.value];
+  }
+
+  private listen(): void {
+    const upload = find<HTMLInputElement>("upload");
+    find("open").addEventListener("click", () => upload.click());
+    upload.addEventListener("change", () => void this.take([...upload.files!]).finally(() => (upload.value = "")));
+    find("download").addEventListener("click", () => download(this.files));
+    find("restart").addEventListener("click", () => this.startOver());
+    find("add").addEventListener("click", () => this.add());
+    find("remove").addEventListener("click", () => {
+      if (confirm(`Delete ${this.editor.name}?`)) this.replace({ [this.editor.name]: undefined });
+    });
+    this.example.addEventListener("change", () => {
+      this.editor.forget();
+      this.load();
+    });
+    // Another tab has changed the work, or may have while this page was in the history.
+    for (const event of ["storage", "pageshow"])
+      addEventListener(event, () => {
+        if (this.foreign === undefined && find("unkept").hidden) this.load();
+      });
+  }
+
+  private load(): void {
+    this.files = this.foreign ?? { ...this.kit.starter, ...kept("submission") };
+    this.show();
+  }
+
+  private show(): void {
+    this.open(this.editor.name in this.files ? this.editor.name : Object.keys(this.files)[0]);
+  }
+
+  /** `undefined` removes a file. */
+  private change(changes: Partial<Files>): void {
+    const texts = Object.entries({ ...this.files, ...changes }).filter(([, text]) => text !== undefined);
+    this.files = Object.fromEntries(texts) as Files;
+    if (this.foreign === undefined && !keep("submission", changes)) find("unkept").hidden = false;
+  }
+
+  private replace(changes: Partial<Files>): void {
+    this.change(changes);
+    this.show();
+  }
+
+  private startOver(): void {
+    const first = this.foreign ?? this.kit.starter;
+    if (this.foreign !== undefined || confirm(`Replace your ${namesOf(first)} with the starter's?`))
+      this.replace(first);
+  }
+
+  private add(): void {
+    const name = prompt("Name of the new file, such as log.ts:")?.trim();
+    if (name === undefined) return;
+    if (!FILE_NAME.test(name)) return alert('Use only letters, digits, "-" and "_", and end the name with ".ts".');
+    this.change({ [name]: this.files[name] ?? "" });
+    this.open(name, 1);
+  }
+
+  private async take(chosen: readonly File[]): Promise<void> {
+    const files = await filesIn(chosen);
+    if (namesOf(files) === "") alert("There is no code in this. Choose .ts files, or a zip that holds them.");
+    else if (confirm(`Open ${namesOf(files)}? Files of the same names are replaced.`)) this.replace(files);
+  }
+}
+
+const namesOf = (files: Files): string => Object.keys(files).join(", ");

@@ -1,0 +1,9 @@
+import { seedsIn } from "./seeds";
+
+test("one seed may have edits", () => {
+  expect(seedsIn("7+f3")).toEqual({ seeds: { kind: "range", first: 7, last: 7 }, edits: "f3" });
+});
+
+test.each(["", "0", "9..2", "99999999999", "3+x"])('"%s" names no seeds', (text) => {
+  expect(seedsIn(text)).toBeUndefined();
+});
