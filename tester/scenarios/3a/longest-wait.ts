@@ -35,7 +35,8 @@ export default scenario(
         cluster.heal();
         await clients.answered(...clerks.filter(({ open }) => open !== undefined));
       }
+      // Not later: a workload ends with a leader that stays away, and the usual limits hold for that.
+      clients.neverWaitedLongerThan(LIMIT_MS, `a minority was away for ${AWAY_MS} ms, and then all links were open`);
     });
-    clients.neverWaitedLongerThan(LIMIT_MS, `a minority was away for ${AWAY_MS} ms, and then all links were open`);
   },
 );
