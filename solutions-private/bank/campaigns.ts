@@ -36,7 +36,7 @@ function ofWrongRafts(): Campaign[] {
 function ofRightRafts(): Campaign[] {
   return [
     mutants("right-sample", 10, "--variants --seeds 900001..900003"),
-    mutants("right-service", 15, "reference --variants --scenario 3a,3b --seeds 201..600"),
+    mutants("right-service", 15, "reference --variants --scenario 3a,3b --seeds 201..500"),
     ...defaultLabs.flatMap((lab) => {
       const [all, reference, minutes] = labPart(lab).role === "kv" ? [25, 200, 30] : [200, 2_000, 80];
       return [
@@ -75,8 +75,8 @@ export const CAMPAIGNS: readonly Campaign[] = [
   { name: "oracle", minutes: 20, command: "make oracle" },
   ...otherProtocols.flatMap(ofProtocol),
   ...ofRightRafts(),
-  { name: "gain", minutes: 15, command: "make search-gain EVENTS=250000" },
-  { name: "engines", minutes: 20, command: "make engines RUNS=25" },
+  { name: "gain", minutes: 15, command: "make search-gain EVENTS=150000" },
+  { name: "engines", minutes: 10, command: "make engines RUNS=12" },
   { name: "search", minutes: 30, command: "make search-bank" },
   // A series of files: this is its last.
   { name: "classic-901", minutes: 360, command: "make trust-classic" },

@@ -63,11 +63,13 @@ export function gainSection({ events, programs }: Gain): string {
     "",
     `For the ${either.length} programs that either side found, the search has ${medianText(either.map(({ seeds, search }) => rateOf(search) / rateOf(seeds)))} times as many kills`,
     "for each event. This ratio grants each side one more kill, because many have none.",
+    "The authors of the search knew these programs, so expect less for a bug that is new to the kit.",
     "",
     "### What the estimate of thoroughness says",
     "",
     "The search estimates how many of the next run's situations will be new. The table shows how often that next run found the bug.",
     "Every one of these programs has a bug, so a low estimate doesn't show that a program is correct.",
+    "The estimate falls as a search goes on, so the lower rows also hold the harder bugs.",
     "",
     table(
       ["estimate", "runs", "kills", "kills in 1,000 runs"],

@@ -141,6 +141,8 @@ export function trustPage(evidence: EvidenceFolder, kit: string, date: string): 
     "campaign runs again: [the last table](#where-the-figures-come-from) says which these are.",
     "",
     `Correct programs of all protocols had ${all.alarms} false alarms in ${thousands(all.runs)} runs. This kit made ${thousands(fresh.runs)} of these runs.`,
+    "That counts the tests of the labs. The harsher random walks of `raftlab search` have found three defects that could fail a",
+    "correct program. All three are fixed.",
   ].join("\n");
   const sections = [
     ...[head, wrongSection(evidence), unforeseenSection(evidence)],

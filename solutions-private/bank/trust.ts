@@ -47,6 +47,8 @@ function leftText(campaigns: readonly Campaign[]): string {
 function run(only: string): number {
   let code: number = EXIT.pass;
   for (const { name, command } of left(only)) {
+    // One command may do several campaigns.
+    if (evidence.kitOf(name) === kit) continue;
     say(`${leftText(left(only))}\n${command}`);
     rmSync(resultOf(name), { force: true });
     if (spawnSync(command, { shell: true, stdio: "inherit", cwd: kitRoot() }).status !== 0) code = EXIT.fail;

@@ -10,8 +10,8 @@ import { Causality, type Step } from "./causality";
 export const PROPERTIES = {
   /** One leader in a term. */
   "election-safety": ["one-leader-a-term"],
-  /** A leader has been in touch with a majority since it came to its term. */
-  "elected-by-many": ["elected-by-a-majority"],
+  /** A leader has been in touch with a majority since it came to its term, and since its boot. */
+  "elected-by-many": ["elected-by-a-majority", "begins-as-follower"],
   /** One command at an index. */
   "state-machine-safety": ["same-command-same-index"],
   /** A log is applied from its beginning, entry by entry. A snapshot only skips forward, over what others applied (§7). */
