@@ -101,6 +101,8 @@ export function rightSection(campaigns: readonly Evidence[], ways: ReadonlyMap<s
     "",
     table(head, labs.map(labRow)),
     "",
+    "The columns of seeds show the fewest that any test had. Older tests and programs had more.",
+    "",
     ...alarmLines(held),
     "Programs that differ from the reference in server or clerk alone are run in lab 3 alone: in lab 2 they are the reference.",
     "A test that a program says it is exempt from (a slow one from the tests of speed) isn't run with it.",
