@@ -30,7 +30,7 @@ export class Editor {
     this.states.set(this.name, { state: view.state, scroll: view.scrollSnapshot() });
     this.name = name;
     const { state = this.newState(name, text), scroll = EditorView.scrollIntoView(0) } = this.states.get(name) ?? {};
-    const isSame = state.doc.toString() === text;
+    const isSame = state.doc.eq(state.toText(text));
     // A text from elsewhere is a change that Ctrl+Z takes back.
     view.setState(isSame ? state : state.update({ changes: { from: 0, to: state.doc.length, insert: text } }).state);
     view.dispatch({ effects: isSame ? scroll : EditorView.scrollIntoView(0) });

@@ -62,8 +62,8 @@ export default scenario(
 );
 
 /**
- * A new leader doesn't hear a laggard, so it keeps offering the same entries. It takes a snapshot after each command: however long
- * a tail it keeps, its log begins right at these entries at some point.
+ * A new leader doesn't hear a laggard, so it keeps offering the same entries. It takes a snapshot after each command, so its
+ * log begins right at these entries at some point, even if it keeps a tail of up to one interval.
  */
 async function snapshotsPassALaggard({ cluster, demands }: ScenarioContext): Promise<void> {
   await demands.agree("by all");
