@@ -62,6 +62,7 @@ const TABLE = {
   // Commands for instructors, and for those who change the kit.
   "settings.js": { entry: "raftlab.config.ts", runner: "node", shippedIn: FOR_GRADERS },
   "instructors.js": { entry: "tester/cli/instructors.ts", runner: "node", shippedIn: FOR_GRADERS },
+  "failure-worker.js": { entry: "tester/grade/failure-worker.ts", runner: "node", shippedIn: FOR_GRADERS },
   "transformer.js": { entry: "tester/build/transformer.ts", runner: "node", shippedIn: FOR_STUDENTS },
   "slow-first.js": { entry: "tester/build/slow-first.ts", runner: "node", shippedIn: ["kit"] },
   "bench.js": { entry: "tester/bench/bench.ts", runner: "node", shippedIn: [] },

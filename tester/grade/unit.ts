@@ -5,6 +5,7 @@ import { runSuite, type Program, type SuiteOptions } from "../run/suite";
 import { GivenUp, KitFault } from "../run/fault";
 import { thoroughnessOfTests } from "../run/thoroughness";
 import { failureOf } from "./failure";
+import { failureInThread } from "./failure-threads";
 import type { LabPlan, PlannedTest } from "./plan";
 import { asMachinesMatter, freshRuns, repeatSome, type Repetition } from "./repetition";
 import { rounded, type LabGrade, type TestGrade } from "./result";
@@ -51,8 +52,8 @@ export async function runUnit(
     if (conditions.signal.aborted) return undefined;
     cpuMs += cpuOf(suite) + repetition.cpuMs;
     if (suite.fault !== undefined && attempts < ATTEMPTS_MAX) continue;
-    const wallMs = performance.now() - beganAtMs;
-    return { result: labGrade(suite, lab, repetition), cost: { cpuMs, wallMs, attempts } };
+    const result = await labGrade(suite, lab, repetition);
+    return { result, cost: { cpuMs, wallMs: performance.now() - beganAtMs, attempts } };
   }
 }
 
@@ -73,7 +74,7 @@ async function runOnce(
       signal: AbortSignal.any([conditions.signal, timeout.signal]),
     };
     return await runSuite(options, {
-      scenario: (result) => conditions.heard?.(lab.lab, testGrade(result, lab, options.impl)),
+      scenario: (result) => conditions.heard?.(lab.lab, testGrade(result, lab, failureOf(result, options.impl))),
     });
   } finally {
     clearTimeout(timer);
@@ -102,17 +103,16 @@ function cpuOf({ scenarios }: SuiteResult): number {
   return scenarios.reduce((sum, { runs }) => sum + runs.reduce((own, run) => own + run.cpuMs, 0), 0);
 }
 
-function labGrade(suite: SuiteResult, plan: LabPlan, { otherwise }: Repetition): LabGrade {
+async function labGrade(suite: SuiteResult, plan: LabPlan, { otherwise }: Repetition): Promise<LabGrade> {
   const { fault } = suite;
   if (fault !== undefined) return faultGrade(plan, fault);
-  const grade = gradeSoFar(
-    plan,
-    suite.scenarios.map((result) => {
-      const test = testGrade(result, plan, suite.impl);
-      const run = otherwise.get(result.scenario);
-      return run === undefined ? test : asMachinesMatter(test, run);
-    }),
-  );
+  const tests: TestGrade[] = [];
+  for (const result of suite.scenarios) {
+    const test = testGrade(result, plan, await failureInThread(result, suite.impl));
+    const run = otherwise.get(result.scenario);
+    tests.push(run === undefined ? test : asMachinesMatter(test, run));
+  }
+  const grade = gradeSoFar(plan, tests);
   const hasPassed = grade.tests.every(({ verdict, note }) => verdict === "pass" && note === undefined);
   return hasPassed ? { ...grade, thoroughness: thoroughnessOfTests(suite.scenarios) } : grade;
 }
@@ -159,7 +159,7 @@ function outOfTime({ name, title, points, seeds }: PlannedTest): TestGrade {
   };
 }
 
-function testGrade(result: ScenarioResult, { credit }: LabPlan, sources: string): TestGrade {
+function testGrade(result: ScenarioResult, { credit }: LabPlan, failure: TestGrade["failure"]): TestGrade {
   const { scenario, title, points, verdict, seedsPlanned, runs } = result;
   const seedsPassed = runs.filter((run) => run.verdict === "pass").length;
   const share = verdict === "pass" ? 1 : credit === "fraction" ? seedsPassed / seedsPlanned : 0;
@@ -167,7 +167,7 @@ function testGrade(result: ScenarioResult, { credit }: LabPlan, sources: string)
     ...{ scenario, title, points, earned: rounded(points * share), verdict, seedsPlanned },
     ...{ seedsRun: runs.length, seedsPassed },
     reason: verdict !== "unknown" ? undefined : (result.shown?.reason ?? OUT_OF_TIME),
-    failure: failureOf(result, sources),
+    failure,
     hash: hashOf(runs.map(({ traceHash }) => traceHash)),
   };
 }

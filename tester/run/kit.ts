@@ -8,9 +8,14 @@ import type { KitIdentity } from "./result";
 /** The built files that a run consists of. */
 export const RUN_FILES = ["child.js", "inside.js"] as const;
 
+/** Where a file of the build lies on this machine. */
+export function builtFilePath(name: OutputName): string {
+  return join(kitRoot(), builtPath(name));
+}
+
 /** A file of the build. */
 export function builtFile(name: OutputName): Buffer {
-  return readFileSync(join(kitRoot(), builtPath(name)));
+  return readFileSync(builtFilePath(name));
 }
 
 export function kitVersion(): string {

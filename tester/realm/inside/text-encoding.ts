@@ -5,10 +5,13 @@ import { BytesBuiltin, elementsOf, isView, shownBy, sizeOfBuffer } from "./views
 const { fromCharCode } = String;
 const RangeErrorBuiltin = RangeError;
 const LABEL = /^\s*(utf-?8|unicode-1-1-utf-8)\s*$/i;
+const BEYOND_ASCII = /[\u0080-\uffff]/;
 const REPLACEMENT = 0xfffd;
 
 /** UTF-8 bytes of a text; a lone surrogate counts as U+FFFD, 3 bytes. */
 export function utf8Length(text: string): number {
+  // A service asks for the size of its state after each entry, and a new realm runs the loop slowly.
+  if (execOf(BEYOND_ASCII, text) === null) return text.length;
   let bytes = text.length;
   for (let i = 0; i < text.length; i++) {
     const unit = charCodeAt(text, i);

@@ -58,12 +58,19 @@ const FOR_RUNS = ["--single-threaded", "--no-maglev"];
 /**
  * V8 optimizes a function that has run for a while. For a server's functions that is wasted, as they go with the server: it
  * took a sixth of a run's CPU time. So it was for the TypeScript compiler's, which looks at one submission and ends: there it
- * took a fifth. With this a function has to run ten times as long. Those that matter soon have.
+ * took a fifth. With this a function has to run five to ten times as long. Those that matter soon have.
  */
 function optimizingLate(): string[] {
-  // Later majors count calls instead, and refuse this option.
-  return major === 20 ? ["--interrupt-budget=700000"] : [];
+  if (major === 20) return ["--interrupt-budget=700000"];
+  // Node refuses an option that it doesn't know, so only tested majors get these.
+  return [22, 24].includes(major) ? ["--invocation-count-for-turbofan=15000", "--invocation-count-for-osr=8000"] : [];
 }
+
+/**
+ * The share of its heap that a child fills before V8 collects old garbage. Each server's realm is born old. By itself V8
+ * collects after every few runs, which takes a tenth of their CPU time.
+ */
+const UNCOLLECTED_SHARE = 0.25;
 
 /**
  * All functions are compiled before a run begins, and stay so. Servers share the compiled code, and near the end of its stack
@@ -78,6 +85,7 @@ function nodeArguments(command: ChildCommand, kit: string, folder: string | unde
   const { script, args, heapMb, isForRuns } = command;
   return [
     `--max-old-space-size=${heapMb}`,
+    `--initial-old-space-size=${Math.floor(heapMb * UNCOLLECTED_SHARE)}`,
     "--no-warnings",
     ...optimizingLate(),
     ...(isForRuns ? [...FOR_RUNS, ...COMPILED_AHEAD, NO_CODE_FROM_TEXT, EXPOSE_STACK_WRITER] : []),
