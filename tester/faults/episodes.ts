@@ -38,12 +38,10 @@ async function busy({ cluster, work }: Stage, rounds: number): Promise<void> {
 }
 
 /** The instant at which a server leads a later term than any leader does now. */
-async function nextLeader(cluster: Cluster): Promise<Node | undefined> {
+async function nextLeader(cluster: Cluster): Promise<void> {
   const ledTerm = (id: Node): number => (cluster.server(id).isLeader ? cluster.server(id).term : -1);
   const before = Math.max(...cluster.servers.map(ledTerm));
-  const next = (): Node | undefined => cluster.servers.find((id) => ledTerm(id) > before);
-  await cluster.untilOver(() => next() !== undefined, 2 * ELECTION_MS);
-  return next();
+  await cluster.untilOver(() => cluster.servers.some((id) => ledTerm(id) > before), 2 * ELECTION_MS);
 }
 
 /** The first candidate stands still, while the others elect in its term. Then they get its requests. */

@@ -124,7 +124,7 @@ test("nodes are clogged while a hold catches whatever one sends another", () => 
   expect(network.isClogged([0, 1])).toBe(false);
 });
 
-test("a release may have another order, and leave messages out; links are judged again", async () => {
+test("a release may have another order, and lose messages; links are judged again", async () => {
   const wire = new Wire(exact(1_000));
   const hold = wire.network.hold({});
   for (const text of ["a", "b", "c"]) wire.send(text);
@@ -135,7 +135,7 @@ test("a release may have another order, and leave messages out; links are judged
   });
   await wire.sim.run();
   expect(wire.arrived).toEqual(["c", "a"]);
-  expect(wire.lost).toEqual(["cut"]);
+  expect(wire.lost).toEqual(["lost", "cut"]);
 });
 
 test("the loopback isn't held: it is lossless, and no part of the network", async () => {

@@ -126,11 +126,18 @@ export class Network {
     return this.holds.length > 0;
   }
 
-  /** Ends a hold; what it caught arrives in a burst, in `order` (that of arrival unless another is given). */
+  /**
+   * Ends a hold; what it caught arrives in a burst, in `order` (that of arrival unless another is given). Messages that
+   * `order` leaves out are lost, and their callers learn that at once.
+   */
   release(hold: Hold, order: (caught: Message[]) => Message[] = (caught) => caught): void {
     this.holds = this.holds.filter((other) => other !== hold);
     let delayUs = this.profile.minUs;
-    for (const message of order(hold.caught)) {
+    const arriving = order(hold.caught);
+    for (const message of hold.caught.filter((each) => !arriving.includes(each))) {
+      this.sim.after(delayUs, () => this.receiver.lose(message, "lost"));
+    }
+    for (const message of arriving) {
       this.sim.after(delayUs, () => this.deliver(message));
       delayUs += BURST_GAP_US;
     }

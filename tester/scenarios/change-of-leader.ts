@@ -27,8 +27,8 @@ export async function anotherGoesOn({ cluster, demands }: ScenarioContext): Prom
 
 /** The leader goes away; another takes what a client writes, and knows what was written before (Raft §8). */
 export async function anotherServes({ cluster, demands, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
-  // A bare majority owes nothing under loss.
-  if (cluster.isLossy && cluster.size - 1 <= cluster.majority) cluster.become(reliable);
+  // A new leader may back up over a long log one entry at a time (Raft §5.3). Under loss it would be deposed before it is done.
+  if (cluster.isLossy) cluster.become(reliable);
   await clients.append(clerk, "handed on", "(by one leader)");
   const leader = await demands.leader();
   cluster.disconnect(leader);

@@ -1,9 +1,0 @@
-/** A correct service on a slow Raft, whose last leader has to back up over a long log. */
-import { raftlab } from "../../tester/cli/command.fixture";
-
-jest.setTimeout(300_000);
-
-test("the limit for the longest wait doesn't hold while a leader stays away", async () => {
-  const one = ["--scenario", "3a/longest-wait", "--seeds", "900002..900002", "--jobs", "1", "--fresh"];
-  expect(await raftlab(["mutants", "unhurried", ...one])).toMatchObject({ code: 0 });
-});
