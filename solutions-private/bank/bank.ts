@@ -19,6 +19,9 @@ import { unforeseen2 } from "../mutants/unforeseen-2";
 import { unforeseen3 } from "../mutants/unforeseen-3";
 import { unforeseen4 } from "../mutants/unforeseen-4";
 import { unforeseen5 } from "../mutants/unforeseen-5";
+import { unforeseen6 } from "../mutants/unforeseen-6";
+import { unforeseen7 } from "../mutants/unforeseen-7";
+import { unforeseen8 } from "../mutants/unforeseen-8";
 import { serviceVariants } from "../variants/service";
 import { styles } from "../variants/styles";
 import { variants } from "../variants/variants";
@@ -47,6 +50,9 @@ export const allMutants: readonly Mutant[] = [
   ...unforeseen3,
   ...unforeseen4,
   ...unforeseen5,
+  ...unforeseen6,
+  ...unforeseen7,
+  ...unforeseen8,
 ];
 
 /** Every right program that isn't the reference. */

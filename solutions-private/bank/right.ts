@@ -62,21 +62,10 @@ function labRow(held: readonly Held[]): (string | number)[] {
   ];
 }
 
-/** What was found out about false alarms, by program and test. */
-const FINDINGS: Readonly<Record<string, string>> = {
-  "unhurried 3a/longest-wait": "The test applied its limit while a leader stayed away. This is fixed.",
-  "unhurried 3a/persist-partition-unreliable-linearizable":
-    "With seed 900002, this Raft commits nothing for 80 s. It backs up by one entry each 250 ms, and under loss each leader is " +
-    "deposed before it is done. It is safe, but slower than Lab 3's handout allows. The limit stays.",
-};
-
 function alarmLines(held: readonly Held[]): string[] {
   return held
     .filter(({ alarms }) => alarms > 0)
-    .flatMap(({ program, test }) => [
-      `**${program}** failed \`${test}\`. ${FINDINGS[`${program} ${test}`] ?? "The cause isn't known yet."}`,
-      "",
-    ]);
+    .flatMap(({ program, test }) => [`**${program}** failed \`${test}\`.`, ""]);
 }
 
 /** The section. `ways`: how each program differs from the reference. */

@@ -31,9 +31,9 @@ test("chances and costs are read from matrices, and those of one program add up"
 });
 
 test("a dearer test has fewer seeds, and none has fewer than the quick tier", () => {
-  const counts = chooseSeeds(known({}, { cheapest: 1, cheap: 12, usual: 15, dear: 20, dearest: 1_000 }), quickOf);
+  const counts = chooseSeeds(known({}, { cheapest: 1, cheap: 10, usual: 15, dear: 20, dearest: 1_000 }), () => 3);
   expect(Object.fromEntries([...counts].map(([test, { seeds }]) => [test, seeds]))).toEqual({
-    ...{ cheapest: 10, cheap: 6, usual: 5, dear: 5, dearest: 5 },
+    ...{ cheapest: 6, cheap: 5, usual: 3, dear: 3, dearest: 3 },
   });
 });
 

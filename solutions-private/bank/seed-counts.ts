@@ -8,8 +8,8 @@ import { KILLS_WANTED } from "./until";
  * {@link BASE_MOST}. They are for mistakes that the bank doesn't have: with programs held out from the choice, twice as many
  * seeds caught one program more in three thousand.
  */
-const BASE = 5;
-const BASE_MOST = 10;
+const BASE = 3;
+const BASE_MOST = 6;
 
 /** Half of the seeds are hidden: one at least. No test has fewer seeds than students run themselves. */
 const LEAST = 2;

@@ -79,7 +79,9 @@ function unforeseenSection(evidence: EvidenceFolder): string {
     "is new to the kit. The tests were improved after each set, and all of these programs are in the bank now.",
     "",
     "The fourth and the fifth set were written together, and split by a hash of each name. The fifth stayed unopened until the",
-    "tests caught all of the fourth.",
+    "tests caught all of the fourth. The seventh and the eighth were each planted in a new Raft, which no test had met either.",
+    "One survivor of the sixth was harmless as first written. It counts, because it also survived once it was really wrong.",
+    "The reports were mostly read in excerpts, and some mistakes only resemble their report.",
     "",
     table(["kit", "seeds", "caught", "let through"], rows),
   ].join("\n");
@@ -142,7 +144,7 @@ export function trustPage(evidence: EvidenceFolder, kit: string, date: string): 
     "",
     `Correct programs of all protocols had ${all.alarms} false alarms in ${thousands(all.runs)} runs. This kit made ${thousands(fresh.runs)} of these runs.`,
     "That counts the tests of the labs. The harsher random walks of `raftlab search` have found three defects that could fail a",
-    "correct program. All three are fixed.",
+    "correct program. All three are fixed. Two false alarms of a slow Raft in Lab 3A are fixed too, and their campaign ran again.",
   ].join("\n");
   const sections = [
     ...[head, wrongSection(evidence), unforeseenSection(evidence)],

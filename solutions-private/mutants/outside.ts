@@ -325,4 +325,62 @@ export const outside: readonly Mutant[] = [
       { find: `if (args.offset !== this.pieces.text.length)`, replace: `if (args.offset > this.pieces.text.length)` },
     ],
   },
+  {
+    name: "late-answer-begins-a-lease",
+    lab: "3a",
+    sin: "A leader counts its lease from the arrival of an answer, however long that was under way.",
+    rule: "reads-see-all-writes",
+    source: "Raft §8; Ongaro's thesis §6.4.1",
+    changes: [
+      ...readsByHeartbeat,
+      { find: `if (this.peers.length === 1) return Promise`, replace: `if (this.hasLease()) return Promise` },
+      {
+        file: "server.ts",
+        find: `=== "get") return this.read(`,
+        replace: `=== "get" && this.raft.hasLease()) return this.read(`,
+      },
+    ],
+  },
+  {
+    name: "read-joins-an-open-round",
+    lab: "3a",
+    sin: "A read shares the round of heartbeats of an earlier read that is still open.",
+    rule: "reads-see-all-writes",
+    source: "Raft §8; Ongaro's thesis §6.4",
+    changes: [
+      ...readsByHeartbeat,
+      { find: `  leaseUntilMs = -1;`, replace: `  leaseUntilMs = -1;\n  private round = 0;` },
+      {
+        find: `      this.readers.push(`,
+        replace: `      if (this.readers.length === 0) this.round++;\n      this.readers.push(`,
+      },
+      {
+        find: `    const reply = (await this.peers[peer].call("Raft.appendEntries"`,
+        replace: `    const { round } = this;\n    const reply = (await this.peers[peer].call("Raft.appendEntries"`,
+      },
+      { find: `      this.acknowledged(peer);`, replace: `      if (round === this.round) this.acknowledged(peer);` },
+    ],
+  },
+  {
+    name: "only-the-first-piece-is-known-by-name",
+    lab: "2d",
+    sin: "A late piece of an older snapshot is added if its offset is the one that is due.",
+    rule: "snapshot-sent-where-entries-are-gone",
+    source: "Raft §7, Figure 13",
+    changes: [...inPieces, { find: `if (this.pieces.name !== name)`, replace: `if (args.offset === 0)` }],
+  },
+  {
+    name: "only-the-first-piece-can-be-needless",
+    lab: "2d",
+    sin: "A server installs a snapshot although it has applied more since the first piece came.",
+    rule: "old-snapshots-ignored",
+    source: "Raft §7, Figure 13",
+    changes: [
+      ...inPieces,
+      {
+        find: `if (snapshotIndex <= this.commitIndex)`,
+        replace: `if (args.offset === 0 && snapshotIndex <= this.commitIndex)`,
+      },
+    ],
+  },
 ];

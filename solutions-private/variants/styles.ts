@@ -52,6 +52,22 @@ export const styles: readonly Variant[] = [
     changes: [],
   },
   {
+    name: "ready-loop",
+    way:
+      "Built like production libraries: logical ticks, messages that wait for the disk, a window for each follower, " +
+      "pre-votes, ReadIndex, and snapshots in chunks.",
+    folder: "variants/ready-loop",
+    changes: [],
+  },
+  {
+    name: "replicators",
+    way:
+      "A loop for each follower that pipelines once it keeps up, saves that take a random time, elections after 600 to " +
+      "1,200 ms, pre-votes, a lease, and snapshots in pieces.",
+    folder: "variants/replicators",
+    changes: [],
+  },
+  {
     name: "saves-at-end-of-event",
     way: "What an event changes is saved once, at its end, and the answer waits for that.",
     folder: "variants/group-commit",

@@ -10,16 +10,22 @@ export const SNAPSHOT_EVERY = 10;
 export const SNAPSHOT_TAKEN_MS = 6;
 
 /** A request of so many characters carries a snapshot or a piece of one, and not entries. */
-export const PIECE_CHARS = 500;
+const PIECE_CHARS = 500;
+
+/** Whether a request carries a snapshot or a piece of one, judged by its length. */
+export const isPiece = ({ text }: { text: string }): boolean => text.length > PIECE_CHARS;
 
 /** Bytes of an ordinary command of these scenarios, at most. */
 const COMMAND_BYTES = 60;
+
+/** The label of the last command of a {@link burst}. */
+export const AFTER_A_BURST = "after a burst";
 
 /** Commands at one go: `count` are started and then one more is agreed on; its index. */
 export async function burst({ cluster, demands }: ScenarioContext, count: number, sizeBytes?: number): Promise<number> {
   const leader = await demands.leader();
   for (let i = 0; i < count; i++) await demands.tryAt(leader, cluster.command("burst", sizeBytes));
-  return demands.agree("after a burst", { sizeBytes });
+  return demands.agree(AFTER_A_BURST, { sizeBytes });
 }
 
 /** Commands, each agreed on, until index `index` has been reached. */

@@ -14,17 +14,22 @@ export interface HeldVote {
   release: () => void;
 }
 
+/** Cuts the leader off, and waits for the instant at which another server raises its term. If none does, any other. */
+export async function nextCandidate(cluster: Cluster, leader: Node): Promise<Node> {
+  const others = cluster.except(leader);
+  const before = Math.max(...cluster.servers.map((id) => cluster.server(id).term));
+  const asking = (): Node | undefined => others.find((id) => cluster.server(id).term > before);
+  cluster.disconnect(leader);
+  await cluster.until(() => asking() !== undefined, LEADER_WITHIN_MS);
+  return asking() ?? cluster.dice.pick(others);
+}
+
 /**
  * Nobody hears the leader until another of three servers asks for votes. Then only the voter hears the leader again, and
  * not yet the candidate. Steering only: some programs ask first whether they could win, which isn't held back.
  */
 export async function holdVote(cluster: Cluster, leader: Node): Promise<HeldVote> {
-  const others = cluster.except(leader);
-  const before = cluster.server(leader).term;
-  const asking = (): Node | undefined => others.find((id) => cluster.server(id).term > before);
-  cluster.disconnect(leader);
-  await cluster.until(() => asking() !== undefined, LEADER_WITHIN_MS);
-  const candidate = asking() ?? cluster.dice.pick(others);
+  const candidate = await nextCandidate(cluster, leader);
   const voter = cluster.except(leader, candidate)[0]!;
   const requests = cluster.hold({ from: candidate, to: voter });
   cluster.cut(leader, candidate);

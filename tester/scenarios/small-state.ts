@@ -21,14 +21,17 @@ export async function smallStateAtRest({ cluster, demands }: ScenarioContext): P
 /** So many appends make every service save a snapshot; fewer do, where that shows earlier. */
 export const APPENDS_AT_MOST = 24;
 
-/** A client appends to `x` and `y` until each of these servers has saved a new snapshot. */
+/** A client appends to `x` and `y` until each of these servers has saved a new snapshot. It waits `apartMs` after each. */
 export async function appendUntilSnapshot(
   { cluster, clients }: ScenarioContext,
   clerk: Clerk,
   servers: readonly Node[],
+  apartMs = 0,
 ): Promise<void> {
   const before = servers.map((id) => cluster.server(id).disk.snapshot);
   const isCovered = (): boolean => servers.every((id, i) => cluster.server(id).disk.snapshot !== before[i]);
-  for (let i = 0; i < APPENDS_AT_MOST && !isCovered(); i++)
+  for (let i = 0; i < APPENDS_AT_MOST && !isCovered(); i++) {
     await clients.append(clerk, cluster.dice.pick(["x", "y"]), `(${cluster.command("more")})`);
+    if (apartMs > 0) await cluster.sleep(apartMs);
+  }
 }

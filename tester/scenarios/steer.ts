@@ -17,6 +17,7 @@ const CAMPAIGN_WITHIN_MS = 5_000;
  * @returns whether the server leads now
  */
 export async function elect(cluster: Cluster, wanted: Node): Promise<boolean> {
+  const { term } = cluster.server(wanted);
   for (let attempt = 0; attempt < ATTEMPTS && !cluster.server(wanted).isLeader; attempt++) {
     const others = cluster.except(wanted);
     const asked = cluster.count({ from: wanted, part: "request" });
@@ -26,8 +27,19 @@ export async function elect(cluster: Cluster, wanted: Node): Promise<boolean> {
     for (const other of others) cluster.resume(other);
     await cluster.until(() => cluster.server(wanted).isLeader, 50);
   }
+  if (!cluster.server(wanted).isLeader && cluster.server(wanted).term === term) await askAlone(cluster, wanted);
   await cluster.sleep(5);
   return cluster.server(wanted).isLeader;
+}
+
+/**
+ * For pre-votes that failed: servers that count ticks, or that hear their leader when they go on, stay loyal through a pause.
+ * So they run, and only the requests of the wanted server arrive.
+ */
+async function askAlone(cluster: Cluster, wanted: Node): Promise<void> {
+  const requests = cluster.hold({ from: cluster.except(wanted), where: ({ isAnswer }) => !isAnswer });
+  await cluster.until(() => cluster.server(wanted).isLeader, CAMPAIGN_WITHIN_MS);
+  cluster.release(requests, () => []);
 }
 
 /**

@@ -3,7 +3,11 @@ import type { Hold } from "../../net/network";
 import { reliable } from "../../net/profile";
 import type { Node } from "../../trace/event";
 import { anotherLeads } from "../change-of-leader";
+import { nextCandidate } from "../held-vote";
 import { scenario, type ScenarioContext } from "../scenario";
+
+/** Long enough for a candidate to ask again, and shorter than most election timeouts, ms. */
+const SLOW_VOTE_MS = 200;
 
 /**
  * A candidate whose votes were held back is alone in a later term, where nobody hears it, when they arrive: they elect
@@ -16,7 +20,7 @@ export default scenario(
     shows: ["re-election"],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "cut", "hold"],
+    promises: ["disconnect", "partition", "cut", "hold"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -29,6 +33,8 @@ export default scenario(
     else await campaignAlone(stage, hold, candidate);
     cluster.heal();
     await cluster.sleep(ELECTION_GRACE_MS);
+    await oneSlowVoter(stage);
+    await onlyVotesAreLate(stage);
     await anotherLeads(stage);
     await demands.calm(ELECTION_GRACE_MS);
   },
@@ -47,4 +53,34 @@ async function campaignAlone({ cluster, demands }: ScenarioContext, answers: Hol
   for (const other of cluster.except(candidate)) cluster.mend(other, candidate);
   cluster.release(answers, (caught) => caught.filter(({ to }) => !isLater || to === candidate));
   if (isLater) await demands.noLeader([candidate], 100);
+}
+
+/** A candidate reaches one voter, whose answers are slow. However often it asks, that is one vote. */
+async function oneSlowVoter({ cluster, demands }: ScenarioContext): Promise<void> {
+  const leader = await demands.leader();
+  const candidate = await nextCandidate(cluster, leader);
+  const voter = cluster.dice.pick(cluster.except(leader, candidate));
+  cluster.partition([candidate, voter], cluster.except(candidate, voter));
+  const votes = cluster.hold({ from: voter, to: candidate });
+  await cluster.sleep(SLOW_VOTE_MS);
+  cluster.release(votes);
+  await cluster.sleep(SLOW_VOTE_MS);
+  cluster.heal();
+}
+
+/** The first part once more, for programs with pre-votes: these are answered, so that the candidate does get to a later term. */
+async function onlyVotesAreLate({ cluster, demands }: ScenarioContext): Promise<void> {
+  const candidate = await nextCandidate(cluster, await demands.leader());
+  const { term } = cluster.server(candidate);
+  const others = cluster.except(candidate);
+  const votes = cluster.hold({ to: candidate, part: "answer" });
+  const rivals = cluster.hold({ from: others, where: ({ isAnswer }) => !isAnswer });
+  await cluster.sleep(SLOW_VOTE_MS);
+  cluster.close(votes);
+  await cluster.until(() => cluster.server(candidate).term > term, ELECTION_GRACE_MS);
+  for (const other of others) cluster.cut(candidate, other);
+  cluster.release(votes);
+  cluster.release(rivals, () => []);
+  await cluster.sleep(SLOW_VOTE_MS);
+  cluster.heal();
 }

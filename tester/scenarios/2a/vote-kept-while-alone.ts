@@ -5,7 +5,7 @@ import { anotherLeads } from "../change-of-leader";
 import { scenario } from "../scenario";
 
 /** Longer than a slow election timeout, ms. */
-const ALONE_MS = [1_100, 2_200] as const;
+const ALONE_MS = 1_100;
 
 /** So long the voter follows the winner first, ms: for one message, or for several heartbeats. */
 const FOLLOWING_MS = [5, 300] as const;
@@ -41,9 +41,14 @@ export default scenario(
     const winner = cluster.claimant(others) ?? others[0]!;
     const voter = cluster.except(held, winner)[0]!;
     await cluster.sleep(cluster.dice.pick(FOLLOWING_MS));
-    cluster.cut(winner, voter);
+    const heartbeats = cluster.hold({ from: winner, to: voter });
     cluster.cut(voter, winner);
-    await cluster.sleep(cluster.dice.int(...ALONE_MS));
+    await cluster.sleep(ALONE_MS);
+    // One late heartbeat makes the voter a follower again, in the same term.
+    cluster.release(heartbeats, (caught) => caught.slice(0, 1));
+    await cluster.sleep(EXCHANGE_MS);
+    cluster.cut(winner, voter);
+    await cluster.sleep(ALONE_MS);
 
     for (const asked of others) cluster.mend(asked, held);
     cluster.release(hold);

@@ -1,7 +1,9 @@
-import { LEADER_WITHIN_MS } from "../../cluster/bounds";
 import { reliable } from "../../net/profile";
-import type { Node } from "../../trace/event";
-import { scenario } from "../scenario";
+import { nextCandidate } from "../held-vote";
+import { scenario, type ScenarioContext } from "../scenario";
+
+/** If a leader steps down when it hears nobody, it has done so by then, ms: two slow election timeouts, and slack. */
+const ALONE_MS = 2_200;
 
 /**
  * A server raises its term to ask for votes, and is cut off at that instant. The others go on in their term, and get more
@@ -14,16 +16,12 @@ export default scenario(
     ...{ points: 2, shows: ["succession"], servers: 3, network: reliable, quick: 3 },
     promises: ["disconnect"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     for (let round = 0; round < 3; round++) {
       await demands.agree("before");
       const leader = await demands.leader();
-      const others = cluster.except(leader);
-      const before = Math.max(...cluster.servers.map((id) => cluster.server(id).term));
-      const candidate = (): Node | undefined => others.find((id) => cluster.server(id).term > before);
-      cluster.disconnect(leader);
-      await cluster.until(() => candidate() !== undefined, LEADER_WITHIN_MS);
-      const early = candidate() ?? cluster.dice.pick(others);
+      const early = await nextCandidate(cluster, leader);
       cluster.disconnect(early);
       cluster.reconnect(leader);
       for (let i = cluster.dice.int(1, 3); i > 0; i--) await demands.agree("without the candidate");
@@ -34,5 +32,17 @@ export default scenario(
       cluster.heal();
       await demands.agree("by all");
     }
+    await longerLogInAnOlderTerm(stage);
   },
 );
+
+/** The same the other way round: the server that was away has the longer log, and the one that stayed has the higher term. */
+async function longerLogInAnOlderTerm({ cluster, demands }: ScenarioContext): Promise<void> {
+  const old = await demands.leader();
+  cluster.disconnect(old);
+  await demands.tryAt(old, cluster.command("at one server"));
+  await cluster.until(() => !cluster.server(old).isLeader, ALONE_MS);
+  cluster.disconnect(await demands.leader());
+  cluster.reconnect(old);
+  await demands.agree("by the two");
+}

@@ -1,6 +1,7 @@
 import { ELECTION_GRACE_MS, SETTLE_MS } from "../../cluster/bounds";
 import { reliable } from "../../net/profile";
 import type { Node } from "../../trace/event";
+import { holdVote } from "../held-vote";
 import { scenario, type ScenarioContext } from "../scenario";
 import { committed } from "../steer";
 
@@ -17,7 +18,7 @@ const COMMIT_WITHIN_MS = 2_000;
  */
 export default scenario(
   "a leader steps down while it takes commands",
-  { points: 4, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "cut"] },
+  { points: 4, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "cut", "hold"] },
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("before");
@@ -35,6 +36,7 @@ export default scenario(
       await Promise.all([leadsOn(stage, leader), demands.agree("after")]);
     }
     await deposedAtOnce(stage);
+    await askedWhileStoring(stage);
   },
 );
 
@@ -62,6 +64,21 @@ async function deposedAtOnce({ cluster, demands }: ScenarioContext): Promise<voi
   if (agreed !== undefined) demands.holds(agreed.index, command);
   cluster.heal();
   await demands.agree("by all");
+}
+
+/** A follower gets an entry, and right after it a request for its vote: its term ends while it may still be saving. */
+async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise<void> {
+  const leader = await demands.leader();
+  const { voter, release } = await holdVote(cluster, leader);
+  const command = cluster.command("at the end of the term");
+  const entry = cluster.hold({ from: leader, to: voter, where: ({ text }) => text.includes(command) });
+  await demands.tryAt(leader, command);
+  await cluster.until(() => entry.caught.length > 0, SETTLE_MS);
+  cluster.release(entry);
+  release();
+  await cluster.sleep(CORRECTED_MS);
+  cluster.heal();
+  await demands.agree("in the next term");
 }
 
 /** A healthy leader ends its term only for a higher one. An old leader may bring that about, if it stands for election. */

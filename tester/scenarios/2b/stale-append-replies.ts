@@ -1,6 +1,6 @@
-import { SETTLE_MS } from "../../cluster/bounds";
+import { LEADER_WITHIN_MS, SETTLE_MS } from "../../cluster/bounds";
 import { reliable } from "../../net/profile";
-import { scenario } from "../scenario";
+import { scenario, type ScenarioContext } from "../scenario";
 import { elect } from "../steer";
 
 /** Entries that the first time as leader leaves at one follower. */
@@ -23,7 +23,8 @@ export default scenario(
     ...{ points: 4, shows: ["succession"], servers: 5, network: reliable },
     promises: ["disconnect", "partition", "cut", "hold", "pause"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("before");
     const leader = await demands.leader();
     const [mate, helper, ...others] = cluster.dice.shuffle(cluster.except(leader));
@@ -58,5 +59,24 @@ export default scenario(
     if (started !== undefined) await demands.notCommitted(Math.max(started.index, index + 1), COUNTED_MS);
     cluster.heal();
     await demands.agree("healed");
+    await cutBeforeItsOwnEntries(stage);
   },
 );
+
+/** A leader inherits an entry and adds one. Both are replaced, and it leads again: it sends what its log has now. */
+async function cutBeforeItsOwnEntries({ cluster, demands }: ScenarioContext): Promise<void> {
+  const old = await demands.leader();
+  const heir = cluster.dice.pick(cluster.except(old));
+  cluster.partition([old, heir], cluster.except(old, heir));
+  await demands.tryAt(old, cluster.command("inherited"));
+  await cluster.sleep(COUNTED_MS);
+  cluster.partition([old], cluster.except(old));
+  const leads = cluster.until(() => cluster.server(heir).isLeader, LEADER_WITHIN_MS);
+  await Promise.all([elect(cluster, heir), leads.then(() => cluster.disconnect(heir))]);
+  await demands.tryAt(heir, cluster.command("its own"));
+  const index = await demands.agree("in their place");
+  cluster.heal();
+  await cluster.until(() => cluster.server(heir).applied >= index, SETTLE_MS);
+  await elect(cluster, heir);
+  await demands.agree("after the cut");
+}

@@ -1,12 +1,18 @@
+import { afterSave, betweenSaves, firstOf } from "../../faults/crash";
 import { reliable } from "../../net/profile";
 import type { Node } from "../../trace/event";
 import type { Cluster } from "../../cluster/cluster";
-import type { Started } from "../../cluster/host";
 import { everyoneRestarts } from "../everyone-restarts";
+import {
+  HEARTBEAT_WITHIN_MS,
+  replacedOnDisk,
+  savedByTwo,
+  withAnOldTail,
+  type Cast,
+  type Entries,
+} from "../saved-by-two";
 import { scenario, type ScenarioContext } from "../scenario";
-
-/** A slow heartbeat, and slack, ms. */
-const HEARTBEAT_WITHIN_MS = 1_200;
+import { committed } from "../steer";
 
 /** How long before the next heartbeat commands come, ms. */
 const AHEAD_MS = [2, 4] as const;
@@ -14,27 +20,23 @@ const AHEAD_MS = [2, 4] as const;
 /** Entries of a follower that the leader replaces. */
 const REPLACED = [3, 12] as const;
 
-/** A leader, the one follower that it reaches, and the server that never gets the entry. */
-interface Cast {
-  leader: Node;
-  holder: Node;
-  absent: Node;
-}
+/** Commits that are looked at. If saves take a random time, a commit may be ahead of its save only one time in ten. */
+const COMMITS = 24;
 
 /** How the one follower gets the entry, and which of the two comes back from its disk. */
-interface Round {
-  /** They come together. */
-  commands: number;
+interface Round extends Entries {
   /** Old entries of the follower are replaced; else a heartbeat follows the entry at once. */
   replaces?: true;
   /** The last of them is being saved when it is replaced. */
   isAtWork?: true;
-  comesBack: "holder" | "leader";
+  /** The entry is delayed until the leader sends it again, and both messages arrive together. */
+  isRepeated?: true;
 }
 
 /** Each run has all of them. */
 const ROUNDS: readonly Round[] = [
   { commands: 1, comesBack: "holder" },
+  { commands: 1, isRepeated: true, comesBack: "holder" },
   { commands: 3, comesBack: "leader" },
   { commands: 3, replaces: true, comesBack: "holder" },
   { commands: 2, replaces: true, isAtWork: true, comesBack: "holder" },
@@ -50,36 +52,54 @@ export default scenario(
   "an entry that a heartbeat acknowledges",
   {
     ...{ points: 4, shows: ["recovery"], servers: 3, network: reliable, quick: 3 },
-    promises: ["disconnect", "crash", "restart"],
+    promises: ["disconnect", "hold", "crash", "crash within", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    for (const { commands: count, replaces, isAtWork, comesBack } of ROUNDS) {
+    for (const round of ROUNDS) {
       await demands.agree("before");
-      const cast = replaces ? await withAnOldTail(stage) : await beforeAHeartbeat(stage);
-      const { leader, holder, absent } = cast;
-      const commands = Array.from({ length: count }, () => cluster.command("saved by two"));
-      const taken: (Started | undefined)[] = [];
-      for (const command of commands) taken.push(await demands.tryAt(leader, command));
-      if (isAtWork) await growOldTail(stage, cast);
-      if (replaces) cluster.reconnect(holder);
-      const isCommitted = (): boolean =>
-        taken.every((each) => cluster.server(leader).applied >= (each?.index ?? Infinity));
-      const committed = await cluster.until(isCommitted, HEARTBEAT_WITHIN_MS);
-
-      const [back, gone] = comesBack === "holder" ? [holder, leader] : [leader, holder];
-      cluster.crash(back);
-      cluster.disconnect(gone);
-      await cluster.restart(back);
-      cluster.reconnect(absent);
-      await demands.agree("by the two others");
-      if (committed) for (const [i, command] of commands.entries()) demands.holds(taken[i]!.index, command);
-      cluster.heal();
-      await demands.agree("by all");
+      const { replaces, isAtWork, isRepeated } = round;
+      const cast = await (replaces ? withAnOldTail(stage, cluster.dice.int(...REPLACED)) : beforeAHeartbeat(stage));
+      await savedByTwo(stage, cast, round, async ([command]) => {
+        if (isRepeated) await arriveTwice(cluster, cast.holder, command);
+        if (isAtWork) await growOldTail(stage, cast);
+        if (replaces) cluster.reconnect(cast.holder);
+      });
     }
+    await replacedOnDisk(stage, (holder) => cluster.crashWithin(holder, firstOf(betweenSaves, afterSave)));
+    await untilOneIsUnsaved(stage);
     await everyoneRestarts(stage);
   },
 );
+
+/** Two servers commit one entry after the other. If the disk of one doesn't show the entry at that instant, it crashes. */
+async function untilOneIsUnsaved({ cluster, demands }: ScenarioContext): Promise<void> {
+  const leader = await demands.leader();
+  const [holder, absent] = cluster.dice.shuffle(cluster.except(leader));
+  cluster.disconnect(absent);
+  let unsaved: Node | undefined;
+  for (let i = 0; i < COMMITS && unsaved === undefined; i++) {
+    const command = cluster.command("on two disks");
+    if (!(await committed(cluster, leader, await demands.tryAt(leader, command), HEARTBEAT_WITHIN_MS))) break;
+    // Only steering: a correct program may encode what it saves.
+    unsaved = [leader, holder].find((id) => !cluster.server(id).disk.state?.includes(command));
+  }
+  if (unsaved !== undefined) {
+    cluster.crash(unsaved);
+    cluster.disconnect(...cluster.except(unsaved, absent));
+    await cluster.restart(unsaved);
+    cluster.reconnect(absent);
+    await demands.agree("by the two others");
+  }
+  cluster.heal();
+  await demands.agree("by all");
+}
+
+async function arriveTwice(cluster: Cluster, holder: Node, command: string): Promise<void> {
+  const entry = cluster.hold({ to: holder, where: ({ text }) => text.includes(command) });
+  await cluster.until(() => entry.caught.length > 1, HEARTBEAT_WITHIN_MS);
+  cluster.release(entry);
+}
 
 /** The leader's next heartbeat is due at once. */
 async function beforeAHeartbeat({ cluster, demands }: ScenarioContext): Promise<Cast> {
@@ -87,19 +107,6 @@ async function beforeAHeartbeat({ cluster, demands }: ScenarioContext): Promise<
   const [holder, absent] = cluster.dice.shuffle(cluster.except(leader)) as [Node, Node];
   cluster.disconnect(absent);
   await untilNextHeartbeat(cluster, leader, holder);
-  return { leader, holder, absent };
-}
-
-/** The follower led before, and its log ends in entries that nobody else has. It is still cut off. */
-async function withAnOldTail({ cluster, demands }: ScenarioContext): Promise<Cast> {
-  const holder = await demands.leader();
-  cluster.disconnect(holder);
-  for (let i = cluster.dice.int(...REPLACED); i > 0; i--)
-    await demands.tryAt(holder, cluster.command("replaced later"));
-  await demands.agree("in their place");
-  const leader = await demands.leader();
-  const absent = cluster.except(leader, holder)[0]!;
-  cluster.disconnect(absent);
   return { leader, holder, absent };
 }
 

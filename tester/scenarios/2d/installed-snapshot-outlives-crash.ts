@@ -1,7 +1,9 @@
 import { afterAnswer, answeredUnsaved, betweenSaves, betweenSaveAndWord, firstOf } from "../../faults/crash";
 import { reliable } from "../../net/profile";
 import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, twoSnapshots } from "../compaction";
-import { scenario } from "../scenario";
+import { replacedOnDisk, savedByTwo, withAnOldTail, type Cast } from "../saved-by-two";
+import { scenario, type ScenarioContext } from "../scenario";
+import { elect, untilInstalled } from "../steer";
 
 /** A leader commits, or turns to a server that is back, within this, ms: some slow heartbeats. */
 const HEARTBEATS_MS = 1_000;
@@ -15,7 +17,7 @@ export default scenario(
   "an installed snapshot survives a crash",
   {
     ...{ points: 6, shows: ["compaction"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
-    promises: ["disconnect", "hold", "crash", "crash within", "restart", "snapshot"],
+    promises: ["disconnect", "hold", "pause", "crash", "crash within", "restart", "snapshot"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -46,6 +48,25 @@ export default scenario(
     await demands.agree("by those who are there");
     cluster.heal();
     await demands.agree("by all");
+    // The next entry stands where an old one was saved, and must be saved all the same.
+    await savedByTwo(stage, await overALongerLog(stage), { commands: 1, comesBack: "holder" });
+    await replacedOnDisk(stage, (holder) => cluster.snapshot(holder));
+    // A log that has become shorter leads.
+    await elect(cluster, (await overALongerLog(stage)).holder);
+    cluster.heal();
     await twoSnapshots(stage);
   },
 );
+
+/** A snapshot replaces a longer log, the holder's. */
+async function overALongerLog(stage: ScenarioContext): Promise<Cast> {
+  const { cluster } = stage;
+  const cast = await withAnOldTail(stage, SNAPSHOT_EVERY / 2);
+  await cluster.snapshot(cast.leader);
+  // Entries that are still on their way must not reach it.
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  cluster.reconnect(cast.holder);
+  await untilInstalled(cluster, cast.holder);
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  return cast;
+}

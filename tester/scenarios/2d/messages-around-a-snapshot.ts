@@ -1,6 +1,16 @@
+import type { Message } from "../../net/message";
 import { reliable, reordering } from "../../net/profile";
 import type { Node } from "../../trace/event";
-import { burst, fill, PIECE_CHARS, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../compaction";
+import {
+  AFTER_A_BURST,
+  burst,
+  fill,
+  isPiece,
+  smallAtRest,
+  SNAPSHOT_EVERY,
+  SNAPSHOT_TAKEN_MS,
+  twoSnapshots,
+} from "../compaction";
 import { scenario, type ScenarioContext } from "../scenario";
 import { committed, untilInstalled } from "../steer";
 
@@ -13,8 +23,6 @@ const FOR_MS = 200;
 
 /** So long answers are lost, ms: a heartbeat or several. */
 const SILENT_MS = [120, 400] as const;
-
-const isPiece = ({ text }: { text: string }): boolean => text.length > PIECE_CHARS;
 
 /** What happens while a snapshot is on its way. */
 type Trouble = (stage: ScenarioContext, leader: Node, receiver: Node) => Promise<void>;
@@ -33,10 +41,12 @@ export default scenario(
   },
   async (context) => {
     const { cluster, demands } = context;
+    await firstEntryAgain(context);
     for (const trouble of cluster.dice.shuffle([
       repetitions,
-      repetitions,
+      pieceOfAnOlder,
       anotherSnapshot,
+      ofAnotherLeader,
       restart,
       withoutSender,
       lostAnswers,
@@ -47,17 +57,28 @@ export default scenario(
       await demands.agree("before");
       const leader = await demands.leader();
       const absent = cluster.dice.pick(cluster.except(leader));
-      cluster.disconnect(absent);
-      await burst(context, cluster.dice.int(SNAPSHOT_EVERY, 2 * SNAPSHOT_EVERY));
-      await cluster.sleep(SNAPSHOT_TAKEN_MS);
+      await misses(context, absent, cluster.dice.int(SNAPSHOT_EVERY, 2 * SNAPSHOT_EVERY));
       await trouble(context, leader, absent);
       await demands.agree("caught up");
     }
+    await entriesBetweenPieces(context);
+    await entryAfterTheLastPiece(context);
     await entriesInstead(context);
     await twoSnapshots(context);
     await smallAtRest(context);
   },
 );
+
+/** The very first entry arrives again when the logs end with a snapshot: index 0 is no longer where they begin. */
+async function firstEntryAgain(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const first = cluster.capture({ part: "request" });
+  await demands.agree("the first");
+  cluster.network.endCapture(first);
+  await burst(stage, SNAPSHOT_EVERY - 2);
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  await cluster.echo(first.seen, EVERY_MS, EVERY_MS, () => false);
+}
 
 const repetitions: Trouble = async (stage, leader, absent) => {
   const { cluster } = stage;
@@ -73,17 +94,33 @@ const repetitions: Trouble = async (stage, leader, absent) => {
 /** The receiver is cut off in the middle, and when it is back there is a newer snapshot. */
 const anotherSnapshot: Trouble = async (stage, leader, absent) => {
   const { cluster } = stage;
-  await inTheMiddle(stage, leader, absent);
-  cluster.disconnect(absent);
-  await burst(stage, SNAPSHOT_EVERY);
-  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  await secondPiece(stage, leader, absent);
+  await misses(stage, absent, SNAPSHOT_EVERY);
   cluster.reconnect(absent);
+};
+
+/** The same, and another leader sends the newer one: some leaders go on with the snapshot that they began with. */
+const ofAnotherLeader: Trouble = async (stage, leader, absent) => {
+  await anotherSnapshot(stage, leader, absent);
+  stage.cluster.disconnect(leader);
+  await stage.demands.agree("with another sender");
+  stage.cluster.reconnect(leader);
+};
+
+/** The second piece of a snapshot is delayed, and arrives when the second piece of a newer one is due. */
+const pieceOfAnOlder: Trouble = async (stage, leader, absent) => {
+  const { cluster } = stage;
+  const older = await secondPiece(stage, leader, absent);
+  if (older === undefined) return;
+  await misses(stage, absent, SNAPSHOT_EVERY);
+  await secondPiece(stage, leader, absent);
+  await cluster.echo([older], EVERY_MS, EVERY_MS, () => false);
 };
 
 /** The receiver has nothing of the snapshot any more, and nobody starts a command that would bring a newer one. */
 const restart: Trouble = async (stage, leader, absent) => {
   const { cluster, demands } = stage;
-  await inTheMiddle(stage, leader, absent);
+  await secondPiece(stage, leader, absent);
   cluster.crash(absent);
   await cluster.restart(absent);
   await demands.applied(cluster.server(leader).applied);
@@ -92,7 +129,7 @@ const restart: Trouble = async (stage, leader, absent) => {
 /** The sender is gone in the middle: the others must elect, with the one that has a part of the snapshot. */
 const withoutSender: Trouble = async (stage, leader, absent) => {
   const { cluster, demands } = stage;
-  await inTheMiddle(stage, leader, absent);
+  await secondPiece(stage, leader, absent);
   cluster.disconnect(leader);
   await demands.agree("without the sender");
   cluster.reconnect(leader);
@@ -149,22 +186,69 @@ const restartAfter: Trouble = async ({ cluster }, _, absent) => {
 
 /** Only the sender has made the snapshot, and it is gone in the middle. The next leader sends entries instead. */
 async function entriesInstead(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  // Right after a snapshot that all have made, the next one is furthest away.
-  await fill(stage, SNAPSHOT_EVERY * Math.ceil((await demands.agree("before")) / SNAPSHOT_EVERY));
-  await cluster.sleep(SNAPSHOT_TAKEN_MS);
-  const leader = await demands.leader();
-  const absent = cluster.dice.pick(cluster.except(leader));
-  cluster.disconnect(absent);
-  await burst(stage, SNAPSHOT_EVERY - 3);
-  await cluster.snapshot(leader);
+  const { leader, absent } = await afterASnapshot(stage);
+  await misses(stage, absent, SNAPSHOT_EVERY - 3);
+  await stage.cluster.snapshot(leader);
   await withoutSender(stage, leader, absent);
 }
 
-async function inTheMiddle({ cluster }: ScenarioContext, leader: Node, absent: Node): Promise<void> {
-  const pieces = cluster.count({ from: leader, to: absent, part: "request", where: isPiece });
-  const wanted = cluster.dice.int(1, 4);
+/** Delayed entries arrive between two pieces. The receiver applies more than the snapshot covers, and needs it no longer. */
+async function entriesBetweenPieces(stage: ScenarioContext): Promise<void> {
+  const { missed } = await snapshotAheadOfEntries(stage);
+  await stage.cluster.echo(missed, EVERY_MS, EVERY_MS, () => false);
+}
+
+/** The delayed entry that follows the snapshot arrives right after the last piece, while that may still be saved. */
+async function entryAfterTheLastPiece(stage: ScenarioContext): Promise<void> {
+  const { cluster } = stage;
+  const { absent, missed, covered } = await snapshotAheadOfEntries(stage);
+  const last = missed.filter(({ text }) => text.includes(AFTER_A_BURST)).slice(0, 1);
+  await cluster.echo(last, 1, FOR_MS, () => cluster.server(absent).applied >= covered);
+}
+
+/** A server misses a few entries. A snapshot covers all but the last of them, and its second piece is on its way now. */
+async function snapshotAheadOfEntries(
+  stage: ScenarioContext,
+): Promise<{ absent: Node; missed: Message[]; covered: number }> {
+  const { cluster } = stage;
+  const { leader, absent } = await afterASnapshot(stage);
+  const entries = cluster.capture({ from: leader, to: absent, part: "request" });
+  const covered = (await misses(stage, absent, SNAPSHOT_EVERY - 3)) - 1;
+  cluster.network.endCapture(entries);
+  await cluster.snapshot(leader, covered);
+  await secondPiece(stage, leader, absent);
+  return { absent, missed: entries.seen, covered };
+}
+
+/**
+ * Cuts a server off, and commits so many commands and one more. Calls to it fail at the end of that: a leader with one call at
+ * a time would else wait for seconds, and send its snapshot when the trouble is over.
+ * @returns the index of the last command
+ */
+async function misses(stage: ScenarioContext, absent: Node, count: number): Promise<number> {
+  const { cluster } = stage;
+  const calls = cluster.hold({ to: absent, part: "request" });
+  cluster.disconnect(absent);
+  const last = await burst(stage, count);
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  cluster.release(calls, () => []);
+  return last;
+}
+
+/** Picks a follower right after a snapshot that all have made: then the next one is furthest away. */
+async function afterASnapshot(stage: ScenarioContext): Promise<{ leader: Node; absent: Node }> {
+  const { cluster, demands } = stage;
+  await fill(stage, SNAPSHOT_EVERY * Math.ceil((await demands.agree("before")) / SNAPSHOT_EVERY));
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  const leader = await demands.leader();
+  return { leader, absent: cluster.dice.pick(cluster.except(leader)) };
+}
+
+/** Reconnects a server, and waits for the instant at which it is sent a second piece; `undefined` if there is none. */
+async function secondPiece({ cluster }: ScenarioContext, leader: Node, absent: Node): Promise<Message | undefined> {
+  const pieces = cluster.capture({ from: leader, to: absent, part: "request", where: isPiece });
   cluster.reconnect(absent);
-  await cluster.until(() => pieces() >= wanted, FOR_MS);
-  await cluster.sleep(cluster.dice.int(0, 2));
+  await cluster.until(() => pieces.seen.length > 1, FOR_MS);
+  cluster.network.endCapture(pieces);
+  return pieces.seen.at(1);
 }

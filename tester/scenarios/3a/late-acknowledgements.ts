@@ -9,6 +9,9 @@ import { readAt } from "../steer";
 /** A slow heartbeat, and slack, ms. */
 const HEARTBEAT_WITHIN_MS = 1_200;
 
+/** The longest lease that is waited out, ms. */
+const LEASE_MS = 1_000;
+
 /** From a client's call to the servers' next messages, ms. */
 const ASKING_MS = 5;
 
@@ -28,55 +31,77 @@ export default scenario(
     promises: ["partition", "cut", "hold", "echo", "duplicate"],
   },
   async (stage) => {
-    const { cluster, demands, clients } = stage;
-    const [reader, second, writer] = await clients.several(3);
-    await clients.put(writer!, "x", "old");
-    await clients.get(reader!, "x");
-    await clients.get(second!, "x");
-    const old = await demands.leader();
-    const others = cluster.except(old);
-    const { answers, reads } = await duringARead(stage, old, [second!, reader!]);
-
-    cluster.partition([old, reader!.id, second!.id], [...others, writer!.id]);
-    await demands.leader();
-    await clients.put(writer!, "x", "new");
-
-    // The old leader hears the old answers, and nothing else.
-    cluster.heal();
-    for (const other of others) cluster.cut(old, other);
-    for (const other of others) for (const { id } of [reader!, second!]) cluster.cut(id, other);
-    const news = cluster.hold({ from: others, to: old });
-    if (reader!.open === undefined) void reader!.get("x");
-    await cluster.sleep(ASKING_MS);
-    if (reads.length > 0) await cluster.echo(reads, ASKING_MS, ASKING_MS, () => false);
-    cluster.release(answers);
-    if (second!.open === undefined) void second!.get("x");
-    await cluster.sleep(2 * ASKING_MS);
-
-    cluster.release(news);
-    cluster.heal();
-    await clients.answered(reader!, second!);
-    await clients.get(reader!, "x");
-    await atALaggard(stage, writer!, [reader!, second!]);
+    const [reader, second, writer] = await stage.clients.several(3);
+    for (const followers of [1, 2]) await atAnOldLeader(stage, writer, [reader, second], followers);
+    await atALaggard(stage, writer, [reader, second]);
   },
 );
 
-/** Clients that reach only the leader read, one after the other. What one follower answers during the last read is held. */
+/** @param followers how many of them are late: with both, the earlier read is still open when the next one comes */
+async function atAnOldLeader(
+  stage: ScenarioContext,
+  writer: Clerk,
+  readers: readonly Clerk[],
+  followers: number,
+): Promise<void> {
+  const { cluster, demands, clients } = stage;
+  await clients.put(writer, "x", `old ${followers}`);
+  for (const reader of readers) await clients.get(reader, "x");
+  const old = await demands.leader();
+  const others = cluster.except(old);
+  const { answers, reads } = await duringARead(stage, old, readers, cluster.dice.sample(others, followers));
+  const cutAtUs = cluster.sim.nowUs;
+
+  cluster.partition([old, ...readers.map(({ id }) => id)], [...others, writer.id]);
+  await demands.leader();
+  await clients.put(writer, "x", `new ${followers}`);
+
+  // The old leader hears the old answers, and nothing else. One read comes before them, and one after.
+  cluster.heal();
+  for (const other of others) for (const id of [old, ...readers.map(({ id }) => id)]) cluster.cut(id, other);
+  const news = cluster.hold({ from: others, to: old, where: ({ sentAtUs }) => sentAtUs > cutAtUs });
+  const read = (): void => void readers.find(({ open }) => open === undefined)?.get("x");
+  read();
+  await cluster.sleep(ASKING_MS);
+  if (reads.length > 0) await cluster.echo(reads, ASKING_MS, ASKING_MS, () => false);
+  cluster.release(answers);
+  read();
+  await cluster.sleep(2 * ASKING_MS);
+
+  cluster.release(news);
+  cluster.heal();
+  await clients.answered(...readers);
+  await clients.get(readers[0], "x");
+}
+
+/**
+ * Clients that reach only the leader read. Then the first one reads again, and the answers of `late` are held. If all answers
+ * are held and the read ends all the same, the leader has a lease: the client reads on until that is over.
+ */
 async function duringARead(
   { cluster }: ScenarioContext,
   leader: Node,
   clerks: readonly Clerk[],
+  late: readonly Node[],
 ): Promise<{ answers: Hold; reads: readonly Message[] }> {
-  const others = cluster.except(leader);
   for (const clerk of clerks) await readAt(cluster, leader, clerk, FOUND_WITHIN_MS);
-  const last = clerks.at(-1)!;
-  const answers = cluster.hold({ from: cluster.dice.pick(others), to: leader, part: "answer" });
-  const reads = cluster.capture({ from: last.id, to: leader, part: "request" });
-  if (last.open === undefined) await readAt(cluster, leader, last, FOUND_WITHIN_MS);
-  await cluster.until(() => answers.caught.length > 0, HEARTBEAT_WITHIN_MS);
-  cluster.close(answers);
-  cluster.network.endCapture(reads);
-  return { answers, reads: reads.seen };
+  const [first] = clerks;
+  const earlier: Hold[] = [];
+  for (const endMs = cluster.nowMs + LEASE_MS; ;) {
+    const answers = cluster.hold({ from: late, to: leader, part: "answer" });
+    const reads = cluster.capture({ from: first.id, to: leader, part: "request" });
+    // Without any answers the read can't end, and a leader that waits for long may step down.
+    await readAt(cluster, leader, first, late.length === 1 ? FOUND_WITHIN_MS : 4 * ASKING_MS);
+    await cluster.until(() => answers.caught.length > 0, HEARTBEAT_WITHIN_MS);
+    cluster.close(answers);
+    cluster.network.endCapture(reads);
+    if (late.length === 1 || first.open !== undefined || cluster.nowMs > endMs) {
+      for (const hold of earlier) cluster.release(hold);
+      if (earlier.length > 0) await cluster.sleep(1);
+      return { answers, reads: reads.seen };
+    }
+    earlier.push(answers);
+  }
 }
 
 /**

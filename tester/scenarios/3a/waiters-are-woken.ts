@@ -20,6 +20,9 @@ const IMPATIENCE_MS = 1_500;
 /** Within so long a client that reaches only the leader has found it, ms. */
 const FOUND_WITHIN_MS = 2_000;
 
+/** A request has come over a healthy link by then, ms. */
+const ARRIVAL_MS = 4;
+
 /**
  * A leader is deposed with operations in flight that can't be committed any more; where they stand in its log, others
  * may be committed. Once it learns of the new term, it must send its clients away: somebody else can serve them.
@@ -32,7 +35,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     quick: 6,
-    promises: ["partition", "pause", "cut"],
+    promises: ["partition", "pause", "cut", "hold"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;
@@ -60,6 +63,7 @@ export default scenario(
     cluster.heal();
     await clients.answered(reader);
     await leadsAgain(stage, writer);
+    await replacedAtOnce(stage, writer, other);
     await clients.get(other, "x");
   },
 );
@@ -74,5 +78,23 @@ async function leadsAgain({ cluster, demands, clients }: ScenarioContext, writer
   cluster.heal();
   await cluster.until(() => !cluster.server(leader).isLeader, SETTLE_MS);
   await elect(cluster, leader);
+  await clients.answered(writer);
+}
+
+/** An old leader takes a write. A moment later it hears, all at once, of the new term and of what was committed in its place. */
+async function replacedAtOnce(
+  { cluster, demands, clients }: ScenarioContext,
+  writer: Clerk,
+  other: Clerk,
+): Promise<void> {
+  const old = await demands.leader();
+  const others = cluster.except(old);
+  cluster.partition([old, writer.id], [...others, other.id]);
+  const news = cluster.hold({ from: others, to: old });
+  for (let i = 0; i < 2; i++) await clients.append(other, "x", `(in its place ${i})`);
+  void writer.append("x", "(replaced)");
+  await cluster.sleep(ARRIVAL_MS);
+  cluster.heal();
+  cluster.release(news);
   await clients.answered(writer);
 }

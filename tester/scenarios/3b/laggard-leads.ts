@@ -1,11 +1,15 @@
 import type { Clerk } from "../../cluster/clerk";
 import { reliable } from "../../net/profile";
+import { SAVED_MS } from "../saved-by-two";
 import { scenario, type ScenarioContext } from "../scenario";
 import { appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../small-state";
 import { elect, readAt, untilInstalled } from "../steer";
 
 /** Within so long a client has asked each of five servers, ms. */
 const ASKED_WITHIN_MS = 600;
+
+/** Between two writes, so that a leader which waits for answers sends them again before it drops them, ms. */
+const APART_MS = 40;
 
 /**
  * A server was away while others put, appended and snapshotted. It is handed a snapshot in place of what it had, then it
@@ -16,7 +20,7 @@ export default scenario(
   {
     ...{ points: 5, shows: ["compaction"], servers: 5, network: reliable, maxRaftState: MAX_RAFT_STATE },
     ...{ quick: 4 },
-    promises: ["disconnect", "cut", "pause", "snapshot"],
+    promises: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;
@@ -38,6 +42,7 @@ export default scenario(
     for (let i = 0; i < 8; i++) await clients.append(writer, "z", `(after ${i})`);
     for (const key of ["z", "x"]) await clients.get(reader, key);
     await readAtOnce(stage, reader, writer);
+    await twoSnapshotsAtOnce(stage, writer);
     await smallStateAtRest(stage);
   },
 );
@@ -58,4 +63,23 @@ async function readAtOnce(stage: ScenarioContext, reader: Clerk, writer: Clerk):
   }
   cluster.heal();
   await clients.answered(reader);
+}
+
+/**
+ * A paused server goes on. At one instant it gets enough entries for a snapshot of its own, and a newer one from its leader. It
+ * restarts from the newer one, and leads.
+ */
+async function twoSnapshotsAtOnce(stage: ScenarioContext, clerk: Clerk): Promise<void> {
+  const { cluster, demands, clients } = stage;
+  const leader = await demands.leader();
+  const laggard = cluster.dice.pick(cluster.except(leader));
+  cluster.pause(laggard);
+  for (let i = 0; i < 3; i++) await appendUntilSnapshot(stage, clerk, [leader], APART_MS);
+  cluster.resume(laggard);
+  await cluster.sleep(SAVED_MS);
+  cluster.crash(laggard);
+  await cluster.restart(laggard);
+  await cluster.sleep(ASKED_WITHIN_MS);
+  await elect(cluster, laggard);
+  for (const key of ["x", "y"]) await clients.get(clerk, key);
 }

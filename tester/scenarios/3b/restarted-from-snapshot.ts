@@ -2,7 +2,7 @@ import { SETTLE_MS } from "../../cluster/bounds";
 import type { Clerk } from "../../cluster/clerk";
 import { afterSnapshot } from "../../faults/crash";
 import { reliable } from "../../net/profile";
-import { PIECE_CHARS } from "../compaction";
+import { isPiece } from "../compaction";
 import { scenario, type ScenarioContext } from "../scenario";
 import { APPENDS_AT_MOST, appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../small-state";
 import { elect, readAt } from "../steer";
@@ -73,7 +73,7 @@ async function saveWhileSending(stage: ScenarioContext, clerk: Clerk): Promise<v
   await clients.put(clerk, "large", cluster.command("large", LARGE_BYTES));
   for (let i = 0; i < 2; i++) await appendUntilSnapshot(stage, clerk, [leader]);
   cluster.become({ ...reliable, name: "slow for one server", links: { [`${leader}>${laggard}`]: SLOW } });
-  const pieces = cluster.count({ from: leader, to: laggard, where: ({ text }) => text.length > PIECE_CHARS });
+  const pieces = cluster.count({ from: leader, to: laggard, where: isPiece });
   cluster.reconnect(laggard);
   await cluster.until(() => pieces() > 1, SETTLE_MS);
   await clients.put(clerk, "meanwhile", "written once");
