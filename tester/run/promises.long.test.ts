@@ -1,5 +1,5 @@
 /**
- * Scenarios do what they promise: the faults that each names happen in its quick runs, on a Raft that gets that far, and
+ * Scenarios do what they promise: the faults that each names happen in its runs, on a Raft that gets that far, and
  * it names all that happen in most of them.
  *
  * The reference lies in the private folder, which may be deleted: without it there is nothing to run, and this says so.
@@ -15,7 +15,7 @@ import { DEFAULT_PROTOCOL, labs, scenariosOf } from "./registry";
 import type { Scenario } from "../scenarios/scenario";
 import { labPart } from "./registry";
 import { runOnce } from "./run";
-import { seedsFor } from "./tiers";
+import { seedsFor, type SeedChoice } from "./tiers";
 
 const SOLUTIONS = join(kitRoot(), "solutions-private");
 const REFERENCE = join(SOLUTIONS, "reference");
@@ -25,6 +25,9 @@ const all = labs.flatMap((lab) => scenariosOf(lab));
 /** What comes less often than in half of the runs may be chance, and is promised or not. */
 const OFTEN = 0.5;
 
+/** A random schedule draws its kinds of faults, and the few quick runs may all lack one. */
+const MORE_SEEDS: SeedChoice = { kind: "count", count: 20 };
+
 async function loadReference(role: Role, protocol: string): Promise<LoadedProgram> {
   const folder = protocol === DEFAULT_PROTOCOL ? REFERENCE : join(SOLUTIONS, protocol, "reference");
   const compiled = await compile(folder, role, protocol);
@@ -32,10 +35,14 @@ async function loadReference(role: Role, protocol: string): Promise<LoadedProgra
   return new LoadedProgram(compiled.program);
 }
 
-/** Of a scenario's quick runs, the part in which each kind happened. */
-async function ratesOf(scenario: Scenario, reference: LoadedProgram): Promise<Map<FaultKind, number>> {
+/** The share of a scenario's runs in which each kind happened. */
+async function ratesOf(
+  scenario: Scenario,
+  reference: LoadedProgram,
+  choice: SeedChoice = { kind: "tier", tier: "quick" },
+): Promise<Map<FaultKind, number>> {
   const rates = new Map<FaultKind, number>();
-  const seeds = seedsFor({ kind: "tier", tier: "quick" }, 1, scenario);
+  const seeds = seedsFor(choice, 1, scenario);
   for (const seed of seeds) {
     const { trace, outcome } = await runOnce(reference, scenario, seed, "");
     expect(outcome.violation).toBeUndefined();
@@ -66,7 +73,11 @@ if (!existsSync(REFERENCE)) {
     async (_, scenario) => {
       const { promises = [], lab } = scenario;
       const rates = await ratesOf(scenario, await referenceFor(lab));
-      const broken = promises.filter((kind) => !rates.has(kind));
+      // A test that another protocol borrows may find nothing there to hold or repeat.
+      const isBorrowed = all.find(({ body }) => body === scenario.body) !== scenario;
+      const missing = isBorrowed ? [] : promises.filter((kind) => !rates.has(kind));
+      const later = missing.length > 0 ? await ratesOf(scenario, await referenceFor(lab), MORE_SEEDS) : rates;
+      const broken = missing.filter((kind) => !later.has(kind));
       const forgotten = [...rates].filter(([kind, rate]) => rate > OFTEN && !promises.includes(kind));
       expect({ broken, forgotten: forgotten.map(([kind]) => kind) }).toEqual({ broken: [], forgotten: [] });
     },

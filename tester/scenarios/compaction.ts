@@ -1,4 +1,5 @@
 import { ENTRY_OVERHEAD_BYTES, SETTLE_MS, STATE_OVERHEAD_BYTES } from "../cluster/bounds";
+import type { Cluster } from "../cluster/cluster";
 import type { Selector } from "../net/message";
 import type { Node } from "../trace/event";
 import type { ScenarioContext } from "./scenario";
@@ -11,9 +12,6 @@ export const SNAPSHOT_TAKEN_MS = 6;
 
 /** A request of so many characters carries a snapshot or a piece of one, and not entries. */
 const PIECE_CHARS = 500;
-
-/** Whether a request carries a snapshot or a piece of one, judged by its length. */
-export const isPiece = ({ text }: { text: string }): boolean => text.length > PIECE_CHARS;
 
 /** Bytes of an ordinary command of these scenarios, at most. */
 const COMMAND_BYTES = 60;
@@ -54,12 +52,27 @@ export async function smallAtRest({ cluster, demands }: ScenarioContext, command
   demands.smallState(limit, `there is a snapshot every ${SNAPSHOT_EVERY} entries, and ${entries} entries may be left`);
 }
 
-/** Requests that carry a snapshot, whatever they are called and however they are built. */
+/** Requests that complete a snapshot, whatever they are called: they carry all of it, or its last piece. */
 export function snapshots({ cluster }: ScenarioContext, from?: Node, to?: Node): Selector {
+  const completes = (text: string, snapshot: string): boolean =>
+    text.includes(snapshot) || textsIn(text).some((piece) => snapshot.endsWith(piece));
+  return { from, to, part: "request", where: ({ text }) => saved(cluster).some((each) => completes(text, each)) };
+}
+
+/** Requests that carry a snapshot or any piece of one. A long request counts, too: a program may encode its pieces. */
+export function pieces({ cluster }: ScenarioContext, from?: Node, to?: Node): Selector {
+  const carries = (text: string, snapshot: string): boolean =>
+    text.includes(snapshot) || textsIn(text).some((piece) => snapshot.includes(piece));
   const where: Selector["where"] = ({ text }) =>
-    cluster.servers.some((id) => {
-      const { snapshot } = cluster.server(id).disk;
-      return snapshot !== undefined && text.includes(snapshot);
-    });
+    text.length > PIECE_CHARS || saved(cluster).some((each) => carries(text, each));
   return { from, to, part: "request", where };
+}
+
+function saved(cluster: Cluster): string[] {
+  return cluster.servers.flatMap((id) => cluster.server(id).disk.snapshot ?? []);
+}
+
+/** The strings in a message, but for those that may be names or ids. */
+function textsIn(json: string): string[] {
+  return json.split('"').filter((text, i) => i % 2 === 1 && text.length > 3 && /[^a-zA-Z]/.test(text));
 }

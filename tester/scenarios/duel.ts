@@ -2,13 +2,10 @@ import type { Cluster } from "../cluster/cluster";
 import type { Message } from "../net/message";
 import type { Hold } from "../net/network";
 import type { Node } from "../trace/event";
-import { latestOfEachLink } from "./steer";
+import { ARRIVAL_MS, isUnasked, latestOfEachLink, SAVED_MS, untilItAsks } from "./steer";
 
 /** How long a candidate may take to raise its term, ms: a few elections. */
 const STANDS_WITHIN_MS = 3_000;
-
-/** A message's way over a healthy link, and slack, ms. */
-const ARRIVAL_MS = 4;
 
 /**
  * Two candidates of one term in a cluster of three that stand still, their requests for votes caught on the way, and a
@@ -20,10 +17,14 @@ export class Duel {
   readonly second: Node;
   /** What each of them asks. */
   private readonly holds: Map<Node, Hold>;
+  /** The same, with what they asked before they raised their term. */
+  private readonly asked: readonly Message[];
   /** Those that have raised their term, in this order. */
   private readonly standing: Node[] = [];
   /** From then on, candidates may answer. Some programs answer by requests. */
   private answersFromUs = Infinity;
+  /** Whether a candidate asked the others before it raised its term. */
+  private hasPreVotes = false;
 
   private constructor(
     private readonly cluster: Cluster,
@@ -39,6 +40,7 @@ export class Duel {
     const where = ({ from, sentAtUs, isAnswer }: Message): boolean =>
       sentAtUs >= beganUs && this.stands(from) && !(isAnswer && sentAtUs >= this.answersFromUs);
     this.holds = new Map(candidates.map((from) => [from, cluster.hold({ from, part: "request", where })]));
+    this.asked = cluster.capture({ from: candidates, where: isUnasked }).seen;
   }
 
   private stands(id: Node): boolean {
@@ -51,12 +53,13 @@ export class Duel {
     // A program that saves in the background asks a little later than it raises its term.
     const hasAsked = (id: Node): boolean => this.holds.get(id)!.caught.length > 0;
     const next = (): Node | undefined => [first, second].find((id) => hasAsked(id) && !standing.includes(id));
-    const isThere = await cluster.until(() => next() !== undefined, STANDS_WITHIN_MS);
-    if (isThere) {
-      standing.push(next()!);
-      cluster.pause(standing.at(-1)!);
-    }
-    return isThere;
+    if (!(await cluster.until(() => next() !== undefined, STANDS_WITHIN_MS))) return false;
+    const candidate = next()!;
+    const [request] = this.holds.get(candidate)!.caught;
+    this.hasPreVotes ||= this.asked.some(({ from, sentAtUs }) => from === candidate && sentAtUs < request.sentAtUs);
+    standing.push(candidate);
+    cluster.pause(candidate);
+    return true;
   }
 
   /**
@@ -70,8 +73,8 @@ export class Duel {
     cluster.crash(voter);
     const duel = new Duel(cluster, voter, before, loser);
     await duel.oneStands();
-    if (!(await duel.oneStands())) {
-      const unheard = cluster.hold({ from: voter, part: "request" });
+    if (duel.hasPreVotes || !(await duel.oneStands())) {
+      const unheard = cluster.hold({ from: voter, where: isUnasked });
       await cluster.restart(voter);
       await duel.oneStands();
       cluster.crash(voter);
@@ -79,7 +82,21 @@ export class Duel {
     }
     await cluster.sleep(ARRIVAL_MS);
     await cluster.restart(voter);
+    await duel.untilReadyToVote(voter);
     return duel;
+  }
+
+  /**
+   * A program with pre-votes may refuse all votes for one timeout after it has started or heard a leader (Ongaro's thesis
+   * §4.2.3). Waiting does no harm there: a server can't raise its term alone.
+   */
+  private async untilReadyToVote(id: Node): Promise<void> {
+    const { cluster } = this;
+    if (!this.hasPreVotes) return;
+    const unheard = cluster.hold({ from: id, where: isUnasked });
+    await untilItAsks(cluster, id);
+    await cluster.sleep(ARRIVAL_MS);
+    cluster.release(unheard, () => []);
   }
 
   /**
@@ -102,11 +119,14 @@ export class Duel {
 
   /** What a candidate asked last reaches `to`; its answer waits for the candidate. */
   async ask(candidate: Node, to: Node): Promise<void> {
+    const { cluster } = this;
     const latest = (caught: Message[]): Message[] => latestOfEachLink(caught.filter((message) => message.to === to));
     const hold = this.holds.get(candidate);
     this.holds.delete(candidate);
-    if (hold !== undefined) this.cluster.release(hold, latest);
-    await this.cluster.sleep(ARRIVAL_MS);
+    const answers = cluster.count({ from: to, to: candidate });
+    if (hold !== undefined) cluster.release(hold, latest);
+    await cluster.until(() => answers() > 0 || !cluster.server(to).isUp, SAVED_MS);
+    await cluster.sleep(ARRIVAL_MS);
   }
 
   /** The same, and a copy arrives with it: the vote may not be saved yet when the copy is answered. */
@@ -120,11 +140,12 @@ export class Duel {
     const { cluster, first } = this;
     cluster.disconnect(first);
     cluster.resume(first);
-    return cluster.until(() => cluster.server(first).isLeader, ARRIVAL_MS);
+    return cluster.until(() => cluster.server(first).isLeader, SAVED_MS);
   }
 
   /** The second candidate asks a server that has voted for the first: it must not win. */
   async tryAgain(server: Node): Promise<void> {
+    await this.untilReadyToVote(server);
     await this.ask(this.second, server);
     this.cluster.resume(this.second);
     await this.cluster.sleep(ARRIVAL_MS);

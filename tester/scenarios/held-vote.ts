@@ -1,6 +1,7 @@
 /** Holds back what a candidate asks, while its voter still hears the leader of the term before. */
 import { LEADER_WITHIN_MS } from "../cluster/bounds";
 import type { Cluster } from "../cluster/cluster";
+import type { Message } from "../net/message";
 import type { Node } from "../trace/event";
 
 /** Within so long a server that is reachable again hears its leader, ms: a heartbeat of 200 ms, and slack. */
@@ -10,6 +11,8 @@ const HEARD_WITHIN_MS = 250;
 export interface HeldVote {
   candidate: Node;
   voter: Node;
+  /** The requests, until they are released. */
+  requests: readonly Message[];
   /** Lets the requests arrive. */
   release: () => void;
 }
@@ -37,5 +40,5 @@ export async function holdVote(cluster: Cluster, leader: Node): Promise<HeldVote
   cluster.reconnect(leader);
   const answers = cluster.count({ from: voter, to: leader });
   await cluster.until(() => answers() > 0, HEARD_WITHIN_MS);
-  return { candidate, voter, release: () => cluster.release(requests) };
+  return { candidate, voter, requests: requests.caught, release: () => cluster.release(requests) };
 }

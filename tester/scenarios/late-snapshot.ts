@@ -1,6 +1,8 @@
 import type { Message } from "../net/message";
-import { fill, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, twoSnapshots } from "./compaction";
+import type { Node } from "../trace/event";
+import { fill, pieces, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, twoSnapshots } from "./compaction";
 import type { ScenarioContext } from "./scenario";
+import { ARRIVAL_MS, committed, SAVED_MS, untilInstalled, USUAL_HEARTBEAT_MS } from "./steer";
 
 /** From start to commit over healthy links, ms: two slow heartbeats, and slack. */
 const COMMIT_WITHIN_MS = 1_500;
@@ -8,8 +10,8 @@ const COMMIT_WITHIN_MS = 1_500;
 /** Within so long a leader has told what it has committed, ms: a slow heartbeat, and slack. */
 const TOLD_WITHIN_MS = 300;
 
-/** A message's way over a healthy link, and slack, ms. */
-const ARRIVAL_MS = 4;
+/** A leader that gathers commands has sent them by then, ms. */
+const SENT_WITHIN_MS = 12;
 
 /** What the receiver of a late snapshot knows of the entries that the snapshot covers. */
 export type Knowledge = "stored" | "committed";
@@ -40,11 +42,15 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   const entries = cluster.hold({ ...toLate, where: carriesOneOf(commands) });
   const after = cluster.hold({ ...toLate, to: other, where: carriesOneOf(commands.slice(within)) });
   const snapshot = cluster.hold(snapshots(stage, leader, late));
+  const answers = cluster.hold({ from: other, to: leader });
   for (const [i, command] of commands.entries()) {
-    if (i < within) await cluster.sleep(3); // none overtakes another
+    if (i <= within) await cluster.sleep(i < within ? ARRIVAL_MS : SENT_WITHIN_MS); // none overtakes another
     await demands.tryAt(leader, command);
   }
+  // All are on their way before the first is committed.
+  await cluster.sleep(SENT_WITHIN_MS);
   const startedUs = cluster.sim.nowUs;
+  cluster.release(answers);
   await cluster.until(() => snapshot.caught.length > 0, COMMIT_WITHIN_MS);
   await cluster.sleep(covered === "committed" ? TOLD_WITHIN_MS : SNAPSHOT_TAKEN_MS);
   cluster.disconnect(other);
@@ -55,8 +61,12 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   cluster.release(entries, (caught) => caught.filter(arriving).sort((a, b) => a.call - b.call));
   await cluster.sleep(0.1);
   cluster.release(snapshot);
-  await cluster.until(() => cluster.server(leader).applied >= last + commands.length, 20);
+  // Nothing repairs its log after that.
+  const { nowUs } = cluster.sim;
+  const repairs = cluster.hold({ ...toLate, where: ({ sentAtUs }) => sentAtUs > nowUs });
+  await cluster.until(() => cluster.server(leader).applied >= last + commands.length, SAVED_MS);
   cluster.disconnect(leader);
+  cluster.release(repairs);
   cluster.reconnect(other);
   await demands.agree("without the leader");
   cluster.heal();
@@ -119,6 +129,31 @@ export async function snapshotBehindEntries(stage: ScenarioContext): Promise<voi
   await demands.agree("without the leader");
   cluster.heal();
   await demands.agree("by all");
+}
+
+/**
+ * A server comes back and gets a snapshot. Its leader hears of that only after it has made the next one, and has perhaps
+ * begun to send it, in vain. The answer confirms the first snapshot alone.
+ */
+export async function lateAnswer(stage: ScenarioContext, leader: Node, absent: Node): Promise<void> {
+  const { cluster, demands } = stage;
+  cluster.reconnect(absent);
+  await untilInstalled(cluster, absent);
+  const answers = cluster.hold({ from: absent, to: leader });
+  cluster.cut(leader, absent);
+  await committed(
+    cluster,
+    leader,
+    await demands.tryAt(leader, cluster.command("in the next snapshot")),
+    TOLD_WITHIN_MS,
+  );
+  await cluster.snapshot(leader);
+  const sent = cluster.capture(pieces(stage, leader, absent));
+  await cluster.until(() => sent.seen.length > 0, cluster.dice.pick([0, USUAL_HEARTBEAT_MS, USUAL_HEARTBEAT_MS]));
+  cluster.network.endCapture(sent);
+  await cluster.sleep(ARRIVAL_MS);
+  cluster.mend(leader, absent);
+  cluster.release(answers);
 }
 
 function carriesOneOf(some: readonly string[]): (message: Message) => boolean {

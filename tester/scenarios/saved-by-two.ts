@@ -2,15 +2,13 @@
 import type { Started } from "../cluster/host";
 import type { Node } from "../trace/event";
 import type { ScenarioContext } from "./scenario";
+import { SAVED_MS } from "./steer";
 
 /** A slow heartbeat, and slack, ms. */
 export const HEARTBEAT_WITHIN_MS = 1_200;
 
 /** The label of the command that stands where the first entry of an old tail stood. */
 const REPLACING = "in their place";
-
-/** By then a server has saved what it was about to save, ms. */
-export const SAVED_MS = 50;
 
 /** A leader, the one follower that it reaches, and the server that never gets the entries. */
 export interface Cast {

@@ -11,35 +11,71 @@ const ATTEMPTS = 4;
 /** How long a server may take to hold an election of its own while nobody speaks to it. */
 const CAMPAIGN_WITHIN_MS = 5_000;
 
+/** Within so long the others have elected and brought a server up to date, even with timeouts of 1 to 2 s, ms. */
+const CATCH_UP_MS = 2_500;
+
+/** A message's way over a healthy link, and slack, ms. */
+export const ARRIVAL_MS = 4;
+
+/** A usual heartbeat comes within this time, and no election yet, ms. */
+export const USUAL_HEARTBEAT_MS = 140;
+
+/** By then a server has saved what it was about to save, ms. */
+export const SAVED_MS = 50;
+
+/** Whether a server sent a message by itself, and not as an answer. */
+export const isUnasked = ({ isAnswer }: Message): boolean => !isAnswer;
+
 /**
  * Makes a given server leader, by letting its election timer expire while the others stand still. Steering only: a
  * submission that can't be steered makes a scenario less sharp, never a failure.
  * @returns whether the server leads now
  */
 export async function elect(cluster: Cluster, wanted: Node): Promise<boolean> {
-  const { term } = cluster.server(wanted);
-  for (let attempt = 0; attempt < ATTEMPTS && !cluster.server(wanted).isLeader; attempt++) {
-    const others = cluster.except(wanted);
-    const asked = cluster.count({ from: wanted, part: "request" });
+  const others = cluster.except(wanted);
+  await untilNotDeposed(cluster, wanted);
+  let isPreVote = false;
+  for (let attempt = 0; attempt < ATTEMPTS && !isPreVote && !cluster.server(wanted).isLeader; attempt++) {
+    const { term } = cluster.server(wanted);
     for (const other of others) cluster.pause(other);
-    await cluster.until(() => asked() > 0, CAMPAIGN_WITHIN_MS);
-    await cluster.sleep(3);
+    await untilItAsks(cluster, wanted);
+    await cluster.sleep(ARRIVAL_MS);
     for (const other of others) cluster.resume(other);
-    await cluster.until(() => cluster.server(wanted).isLeader, 50);
+    isPreVote = cluster.server(wanted).term === term;
+    await (isPreVote ? askAlone(cluster, wanted) : cluster.until(() => cluster.server(wanted).isLeader, SAVED_MS));
   }
-  if (!cluster.server(wanted).isLeader && cluster.server(wanted).term === term) await askAlone(cluster, wanted);
   await cluster.sleep(5);
   return cluster.server(wanted).isLeader;
 }
 
 /**
- * For pre-votes that failed: servers that count ticks, or that hear their leader when they go on, stay loyal through a pause.
- * So they run, and only the requests of the wanted server arrive.
+ * For a server that asks first whether it could win. The others may stay loyal to their leader through a pause, and then win
+ * themselves. So they run, and only the requests of the wanted server arrive. If it lacks entries, it gets time to catch up.
  */
 async function askAlone(cluster: Cluster, wanted: Node): Promise<void> {
-  const requests = cluster.hold({ from: cluster.except(wanted), where: ({ isAnswer }) => !isAnswer });
-  await cluster.until(() => cluster.server(wanted).isLeader, CAMPAIGN_WITHIN_MS);
-  cluster.release(requests, () => []);
+  const leads = (): boolean => cluster.server(wanted).isLeader;
+  for (const catchUpMs of [0, CATCH_UP_MS]) {
+    if (await cluster.until(leads, catchUpMs)) return;
+    const requests = cluster.hold({ from: cluster.except(wanted), where: isUnasked });
+    await cluster.until(leads, CAMPAIGN_WITHIN_MS);
+    cluster.release(requests, () => []);
+  }
+}
+
+/** A leader that was cut off still says that it leads. This waits a while until it has heard of the later term, if there is one. */
+export async function untilNotDeposed(cluster: Cluster, id: Node): Promise<void> {
+  const { term } = cluster.server(id);
+  const isDeposed = (): boolean =>
+    cluster.server(id).isLeader &&
+    cluster.server(id).term === term &&
+    cluster.servers.some((other) => cluster.server(other).term > term);
+  await cluster.until(() => !isDeposed(), SETTLE_MS);
+}
+
+/** Waits for the instant at which a server's election timer has expired. By then it is loyal to no leader. */
+export async function untilItAsks(cluster: Cluster, id: Node): Promise<void> {
+  const asked = cluster.count({ from: id, to: cluster.except(id), where: isUnasked });
+  await cluster.until(() => asked() > 0, CAMPAIGN_WITHIN_MS);
 }
 
 /**

@@ -2,10 +2,9 @@ import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, SETTLE_MS } from "../../cluster/bo
 import type { Cluster } from "../../cluster/cluster";
 import { reliable } from "../../net/profile";
 import type { Node } from "../../trace/event";
+import { nextCandidate } from "../held-vote";
 import { scenario, type ScenarioContext } from "../scenario";
-
-/** The voters' answers are there by then, ms. */
-const ANSWERED_MS = 8;
+import { SAVED_MS } from "../steer";
 
 /** Long enough for a candidate that has found its votes to lead, ms. */
 const COUNTED_MS = 5;
@@ -35,14 +34,13 @@ export default scenario(
 async function askLate({ cluster, demands }: ScenarioContext, { isTermOver }: { isTermOver: boolean }): Promise<void> {
   const first = await demands.leader();
   await isFollowed(cluster, first);
-  const candidate = cluster.dice.pick(cluster.except(first));
+  const candidate = await nextCandidate(cluster, first);
   for (const other of cluster.except(candidate)) cluster.cut(other, candidate);
   const hold = cluster.hold({ from: candidate, part: "request" });
   await cluster.until(() => hold.caught.length >= cluster.size - 1, ELECTION_GRACE_MS);
   cluster.pause(candidate);
 
   // The others elect a leader in the candidate's term. The one before hasn't voted in it.
-  cluster.disconnect(first);
   let leader = await demands.leader();
   await isFollowed(cluster, leader, first, candidate);
   if (isTermOver) {
@@ -59,7 +57,7 @@ async function askLate({ cluster, demands }: ScenarioContext, { isTermOver }: { 
   cluster.heal();
   const silence = cluster.hold({ from: leader, to: candidate, part: "request" });
   cluster.release(hold);
-  await cluster.sleep(ANSWERED_MS);
+  await cluster.sleep(SAVED_MS);
   cluster.resume(candidate);
   await cluster.sleep(COUNTED_MS);
   cluster.release(silence);

@@ -1,10 +1,11 @@
-import { ELECTION_GRACE_MS } from "../../cluster/bounds";
+import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, SETTLE_MS } from "../../cluster/bounds";
 import type { Hold } from "../../net/network";
 import { reliable } from "../../net/profile";
 import type { Node } from "../../trace/event";
 import { anotherLeads } from "../change-of-leader";
 import { nextCandidate } from "../held-vote";
 import { scenario, type ScenarioContext } from "../scenario";
+import { isUnasked, untilNotDeposed } from "../steer";
 
 /** Long enough for a candidate to ask again, and shorter than most election timeouts, ms. */
 const SLOW_VOTE_MS = 200;
@@ -20,7 +21,7 @@ export default scenario(
     shows: ["re-election"],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "partition", "cut", "hold"],
+    promises: ["disconnect", "partition", "cut", "hold", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -62,7 +63,9 @@ async function oneSlowVoter({ cluster, demands }: ScenarioContext): Promise<void
   const voter = cluster.dice.pick(cluster.except(leader, candidate));
   cluster.partition([candidate, voter], cluster.except(candidate, voter));
   const votes = cluster.hold({ from: voter, to: candidate });
+  const { term } = cluster.server(candidate);
   await cluster.sleep(SLOW_VOTE_MS);
+  await cluster.until(() => votes.caught.length > 1 || cluster.server(candidate).term > term, SETTLE_MS);
   cluster.release(votes);
   await cluster.sleep(SLOW_VOTE_MS);
   cluster.heal();
@@ -70,14 +73,21 @@ async function oneSlowVoter({ cluster, demands }: ScenarioContext): Promise<void
 
 /** The first part once more, for programs with pre-votes: these are answered, so that the candidate does get to a later term. */
 async function onlyVotesAreLate({ cluster, demands }: ScenarioContext): Promise<void> {
+  await untilNotDeposed(cluster, await demands.leader());
+  const sent = cluster.capture({ part: "request" });
   const candidate = await nextCandidate(cluster, await demands.leader());
   const { term } = cluster.server(candidate);
+  const stoodAtUs = cluster.sim.nowUs;
   const others = cluster.except(candidate);
   const votes = cluster.hold({ to: candidate, part: "answer" });
-  const rivals = cluster.hold({ from: others, where: ({ isAnswer }) => !isAnswer });
+  const rivals = cluster.hold({ from: others, where: isUnasked });
   await cluster.sleep(SLOW_VOTE_MS);
   cluster.close(votes);
-  await cluster.until(() => cluster.server(candidate).term > term, ELECTION_GRACE_MS);
+  // One that asks again in the same term would win.
+  const asked = sent.seen.find(({ from, sentAtUs }) => from === candidate && sentAtUs >= stoodAtUs);
+  const repeated = cluster.hold({ from: candidate, where: ({ text }) => text === asked?.text });
+  await cluster.until(() => cluster.server(candidate).term > term, LEADER_WITHIN_MS);
+  cluster.release(repeated, () => []);
   for (const other of others) cluster.cut(candidate, other);
   cluster.release(votes);
   cluster.release(rivals, () => []);

@@ -3,6 +3,7 @@ import { reliable } from "../../net/profile";
 import type { Node } from "../../trace/event";
 import { anotherLeads } from "../change-of-leader";
 import { scenario } from "../scenario";
+import { SAVED_MS } from "../steer";
 
 /** Longer than a slow election timeout, ms. */
 const ALONE_MS = 1_100;
@@ -23,7 +24,7 @@ export default scenario(
   "a vote is kept while its server is alone",
   {
     ...{ points: 4, shows: ["re-election"], servers: 3, network: reliable, quick: 3 },
-    promises: ["disconnect", "cut", "hold", "pause"],
+    promises: ["disconnect", "cut", "hold", "pause", "lose"],
   },
   async (context) => {
     const { cluster, demands } = context;
@@ -33,6 +34,7 @@ export default scenario(
     await cluster.until(() => candidate() !== undefined, LEADER_WITHIN_MS);
     const held = candidate() ?? cluster.dice.pick(cluster.servers);
     const hold = cluster.hold({ from: held, part: "request" });
+    await cluster.until(() => hold.caught.length > 0, SAVED_MS);
     cluster.pause(held);
 
     const others = cluster.except(held);
@@ -52,7 +54,7 @@ export default scenario(
 
     for (const asked of others) cluster.mend(asked, held);
     cluster.release(hold);
-    await cluster.sleep(EXCHANGE_MS);
+    await cluster.sleep(SAVED_MS);
     cluster.resume(held);
     await cluster.sleep(EXCHANGE_MS);
 

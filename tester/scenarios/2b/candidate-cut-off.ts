@@ -1,6 +1,7 @@
 import { reliable } from "../../net/profile";
 import { nextCandidate } from "../held-vote";
 import { scenario, type ScenarioContext } from "../scenario";
+import { elect } from "../steer";
 
 /** If a leader steps down when it hears nobody, it has done so by then, ms: two slow election timeouts, and slack. */
 const ALONE_MS = 2_200;
@@ -14,7 +15,7 @@ export default scenario(
   "a candidate is cut off at once",
   {
     ...{ points: 2, shows: ["succession"], servers: 3, network: reliable, quick: 3 },
-    promises: ["disconnect"],
+    promises: ["disconnect", "pause"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -33,6 +34,7 @@ export default scenario(
       await demands.agree("by all");
     }
     await longerLogInAnOlderTerm(stage);
+    await severalTermsBehind(stage);
   },
 );
 
@@ -45,4 +47,18 @@ async function longerLogInAnOlderTerm({ cluster, demands }: ScenarioContext): Pr
   cluster.disconnect(await demands.leader());
   cluster.reconnect(old);
   await demands.agree("by the two");
+}
+
+/** A server misses several terms, and then its vote is needed. It must learn the present term from somebody (Raft §5.1). */
+async function severalTermsBehind({ cluster, demands }: ScenarioContext): Promise<void> {
+  cluster.heal();
+  await demands.agree("by all");
+  const leader = await demands.leader();
+  const [behind, other] = cluster.dice.shuffle(cluster.except(leader));
+  cluster.disconnect(behind);
+  for (const id of [other, leader]) await elect(cluster, id);
+  await demands.agree("terms later");
+  cluster.disconnect(await demands.leader());
+  cluster.reconnect(behind);
+  await demands.agree("with the one that was behind");
 }

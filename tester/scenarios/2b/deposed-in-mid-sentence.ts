@@ -3,7 +3,7 @@ import { reliable } from "../../net/profile";
 import type { Node } from "../../trace/event";
 import { holdVote } from "../held-vote";
 import { scenario, type ScenarioContext } from "../scenario";
-import { committed } from "../steer";
+import { committed, isUnasked } from "../steer";
 
 /** By then the old leader has done what it was about to do, ms. */
 const CORRECTED_MS = 20;
@@ -18,7 +18,13 @@ const COMMIT_WITHIN_MS = 2_000;
  */
 export default scenario(
   "a leader steps down while it takes commands",
-  { points: 4, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "cut", "hold"] },
+  {
+    points: 4,
+    shows: ["succession"],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect", "cut", "hold", "echo", "duplicate", "lose"],
+  },
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("before");
@@ -30,7 +36,7 @@ export default scenario(
       await demands.agree("committed");
       const leader = await demands.leader();
       cluster.heal();
-      await demands.tryAt(old, cluster.command("too late"));
+      await (round === 0 ? takenAsItIsRefused(stage, old) : demands.tryAt(old, cluster.command("too late")));
       await cluster.sleep(cluster.dice.int(0, 1));
       await demands.tryAt(leader, cluster.command("in time"));
       await Promise.all([leadsOn(stage, leader), demands.agree("after")]);
@@ -39,6 +45,16 @@ export default scenario(
     await askedWhileStoring(stage);
   },
 );
+
+/** The old leader takes a command, and half a millisecond later it gets the refusal of its last heartbeat. */
+async function takenAsItIsRefused({ cluster, demands }: ScenarioContext, old: Node): Promise<void> {
+  const news = cluster.hold({ to: old, where: isUnasked });
+  const refusals = cluster.hold({ to: old });
+  await cluster.until(() => refusals.caught.length > 0 || !cluster.server(old).isLeader, SETTLE_MS);
+  await demands.tryAt(old, cluster.command("too late"));
+  cluster.release(refusals);
+  cluster.release(news, () => []);
+}
 
 /**
  * A new leader has what is committed, and doesn't know that yet. Nobody hears it, and so another server, which lacks it,
@@ -66,17 +82,18 @@ async function deposedAtOnce({ cluster, demands }: ScenarioContext): Promise<voi
   await demands.agree("by all");
 }
 
-/** A follower gets an entry, and right after it a request for its vote: its term ends while it may still be saving. */
+/** A follower gets an entry, and right after it a request for its vote, twice: its term ends while it may still be saving. */
 async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
-  const { voter, release } = await holdVote(cluster, leader);
+  const { voter, requests, release } = await holdVote(cluster, leader);
   const command = cluster.command("at the end of the term");
   const entry = cluster.hold({ from: leader, to: voter, where: ({ text }) => text.includes(command) });
   await demands.tryAt(leader, command);
   await cluster.until(() => entry.caught.length > 0, SETTLE_MS);
   cluster.release(entry);
+  const again = [...requests];
   release();
-  await cluster.sleep(CORRECTED_MS);
+  await cluster.echo(again, CORRECTED_MS, CORRECTED_MS, () => false);
   cluster.heal();
   await demands.agree("in the next term");
 }

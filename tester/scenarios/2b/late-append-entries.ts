@@ -20,7 +20,13 @@ const ARRIVAL_MS = 5;
  */
 export default scenario(
   "a late AppendEntries",
-  { points: 3, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "hold", "pause"] },
+  {
+    points: 3,
+    shows: ["succession"],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect", "hold", "pause", "lose"],
+  },
   async (stage) => {
     const { cluster, demands } = stage;
     await toAnEmptyLog(stage);

@@ -1,6 +1,7 @@
 import { AGREE_WITHIN_MS, ELECTION_GRACE_MS } from "../../cluster/bounds";
 import { reliable } from "../../net/profile";
 import { scenario, type ScenarioContext } from "../scenario";
+import { ARRIVAL_MS, untilItAsks } from "../steer";
 
 /**
  * A server with an older log asks for votes again and again: it must get none, and must not keep the others from
@@ -13,7 +14,7 @@ export default scenario(
     shows: ["succession"],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "echo", "duplicate"],
+    promises: ["disconnect", "echo", "duplicate", "pause"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -29,9 +30,12 @@ export default scenario(
     cluster.reconnect(behind);
     const capture = cluster.capture({ from: behind, to: current, part: "request" });
     const led = (): boolean => cluster.server(current).isLeader;
-    const echoing = cluster
-      .until(() => capture.seen.length > 0 || led(), ELECTION_GRACE_MS)
-      .then(() => cluster.echo(capture.seen, 50, 2 * AGREE_WITHIN_MS, led));
+    // The one with the older log asks first.
+    cluster.pause(current);
+    await untilItAsks(cluster, behind);
+    await cluster.sleep(ARRIVAL_MS);
+    cluster.resume(current);
+    const echoing = cluster.echo(capture.seen, 50, 2 * AGREE_WITHIN_MS, led);
     await demands.leader();
     await demands.agree("by the two");
     cluster.heal();

@@ -1,7 +1,7 @@
 import { LEADER_WITHIN_MS, SETTLE_MS } from "../../cluster/bounds";
 import { reliable } from "../../net/profile";
 import { scenario, type ScenarioContext } from "../scenario";
-import { elect } from "../steer";
+import { elect, SAVED_MS } from "../steer";
 
 /** Entries that the first time as leader leaves at one follower. */
 const STORED = 7;
@@ -9,8 +9,8 @@ const STORED = 7;
 /** Between two of them, ms: none overtakes another, and each is answered. */
 const APART_MS = 10;
 
-/** By then a leader has committed what it thinks it may, ms. */
-const COUNTED_MS = 20;
+/** By then a leader has committed what it thinks it may, also if everybody saves in the background, ms. */
+const COUNTED_MS = 60;
 
 /**
  * A leader that was deposed and elected again gets an answer to what it sent in its first term: that says nothing about
@@ -35,10 +35,13 @@ export default scenario(
       await demands.tryAt(leader, cluster.command("replaced later"));
       await cluster.sleep(APART_MS);
     }
+    await cluster.sleep(SAVED_MS);
     const hold = cluster.hold({ from: mate, to: leader, part: "answer" });
+    const requests = cluster.hold({ from: leader, to: helper, part: "request" });
     const last = await demands.tryAt(leader, cluster.command("replaced later"));
     await cluster.until(() => hold.caught.length > 0, SETTLE_MS);
     cluster.close(hold);
+    cluster.close(requests);
 
     // The others commit something else there, two entries less, and everybody takes it over.
     cluster.disconnect(leader, mate);
@@ -47,7 +50,11 @@ export default scenario(
     while (last !== undefined && index < last.index - 2) index = await demands.agree("by all");
 
     // The same server leads again. It has two entries more, on two of five; then the old answer comes.
-    if (!(await elect(cluster, leader))) return;
+    const leadsAgain = await elect(cluster, leader);
+    // What it sent in its first term is refused now, and that says nothing about a log either.
+    cluster.release(requests);
+    if (!leadsAgain) return;
+    await cluster.sleep(APART_MS);
     cluster.partition([leader, helper], [mate, ...others]);
     const started = await demands.tryAt(leader, cluster.command("on two of five"));
     await demands.tryAt(leader, cluster.command("on two of five"));

@@ -1,4 +1,5 @@
 import { afterSave, betweenSaves, firstOf } from "../../faults/crash";
+import type { Hold } from "../../net/network";
 import { reliable } from "../../net/profile";
 import type { Node } from "../../trace/event";
 import type { Cluster } from "../../cluster/cluster";
@@ -12,7 +13,7 @@ import {
   type Entries,
 } from "../saved-by-two";
 import { scenario, type ScenarioContext } from "../scenario";
-import { committed } from "../steer";
+import { committed, SAVED_MS } from "../steer";
 
 /** How long before the next heartbeat commands come, ms. */
 const AHEAD_MS = [2, 4] as const;
@@ -29,14 +30,15 @@ interface Round extends Entries {
   replaces?: true;
   /** The last of them is being saved when it is replaced. */
   isAtWork?: true;
-  /** The entry is delayed until the leader sends it again, and both messages arrive together. */
-  isRepeated?: true;
+  /** The entry is delayed until the leader sends this, and both messages arrive together. */
+  arrivesWith?: "the entry again" | "the next message";
 }
 
 /** Each run has all of them. */
 const ROUNDS: readonly Round[] = [
   { commands: 1, comesBack: "holder" },
-  { commands: 1, isRepeated: true, comesBack: "holder" },
+  { commands: 1, arrivesWith: "the entry again", comesBack: "holder" },
+  { commands: 1, arrivesWith: "the next message", comesBack: "holder" },
   { commands: 3, comesBack: "leader" },
   { commands: 3, replaces: true, comesBack: "holder" },
   { commands: 2, replaces: true, isAtWork: true, comesBack: "holder" },
@@ -52,16 +54,16 @@ export default scenario(
   "an entry that a heartbeat acknowledges",
   {
     ...{ points: 4, shows: ["recovery"], servers: 3, network: reliable, quick: 3 },
-    promises: ["disconnect", "hold", "crash", "crash within", "restart"],
+    promises: ["disconnect", "hold", "pause", "crash", "crash within", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
     for (const round of ROUNDS) {
       await demands.agree("before");
-      const { replaces, isAtWork, isRepeated } = round;
+      const { replaces, isAtWork, arrivesWith } = round;
       const cast = await (replaces ? withAnOldTail(stage, cluster.dice.int(...REPLACED)) : beforeAHeartbeat(stage));
       await savedByTwo(stage, cast, round, async ([command]) => {
-        if (isRepeated) await arriveTwice(cluster, cast.holder, command);
+        if (arrivesWith) await arriveTogether(cluster, cast, command, arrivesWith);
         if (isAtWork) await growOldTail(stage, cast);
         if (replaces) cluster.reconnect(cast.holder);
       });
@@ -95,10 +97,27 @@ async function untilOneIsUnsaved({ cluster, demands }: ScenarioContext): Promise
   await demands.agree("by all");
 }
 
-async function arriveTwice(cluster: Cluster, holder: Node, command: string): Promise<void> {
-  const entry = cluster.hold({ to: holder, where: ({ text }) => text.includes(command) });
+/** The holder stands still right after both messages, so no save in the background ends. It has answered what it would. */
+async function arriveTogether(
+  cluster: Cluster,
+  { leader, holder }: Cast,
+  command: string,
+  arrivesWith: Round["arrivesWith"],
+): Promise<void> {
+  const isNext = (): boolean => arrivesWith === "the next message" && entry.caught.length > 0;
+  const entry: Hold = cluster.hold({
+    from: leader,
+    to: holder,
+    where: ({ text }) => text.includes(command) || isNext(),
+  });
   await cluster.until(() => entry.caught.length > 1, HEARTBEAT_WITHIN_MS);
+  const { applied } = cluster.server(leader);
   cluster.release(entry);
+  await cluster.sleep(1);
+  cluster.pause(holder);
+  if (await cluster.until(() => cluster.server(leader).applied > applied, SAVED_MS)) cluster.crash(holder);
+  cluster.resume(holder);
+  await cluster.restart(holder);
 }
 
 /** The leader's next heartbeat is due at once. */

@@ -1,50 +1,68 @@
-import { betweenSaves } from "../../faults/crash";
+import { LEADER_WITHIN_MS } from "../../cluster/bounds";
+import type { Cluster } from "../../cluster/cluster";
+import { afterSave, betweenSaves, firstOf } from "../../faults/crash";
 import type { Hold } from "../../net/network";
 import { reliable } from "../../net/profile";
 import { Duel } from "../duel";
 import { everyoneRestarts } from "../everyone-restarts";
 import { scenario, type ScenarioContext } from "../scenario";
-import { committed } from "../steer";
+import { ARRIVAL_MS, committed, isUnasked, SAVED_MS, USUAL_HEARTBEAT_MS } from "../steer";
 
 /** A voter that hears nobody campaigns itself within this time, ms. */
 const CAMPAIGN_WITHIN_MS = 1_500;
 
-/** A slow heartbeat and slack; and the time that a message takes to arrive and be saved, ms. */
+/** A slow heartbeat, and slack, ms. */
 const HEARTBEAT_WITHIN_MS = 1_200;
-const ARRIVAL_MS = 10;
-
-/** A usual heartbeat comes within this time, and no election yet, ms. */
-const REPEATED_WITHIN_MS = 140;
 
 /**
  * A server that has voted goes on to the next term and crashes in the middle of it, with some of what it saves saved:
  * back again it is asked by another candidate of the term in which it voted (Raft §5.2). Then a follower crashes in the
- * middle of an AppendEntries. The schedule is steered; a server that saves but once an event isn't hit.
+ * middle of an AppendEntries. The schedule is steered.
  */
 export default scenario(
   "a crash between two saves",
   {
     ...{ points: 5, shows: ["recovery"], servers: 3, network: reliable },
-    promises: ["disconnect", "hold", "pause", "crash", "restart"],
+    promises: ["disconnect", "cut", "hold", "pause", "crash", "crash within", "restart", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("before");
-    const duel = await Duel.begin(cluster, await demands.leader());
-    const { first, voter } = duel;
-    await duel.ask(first, voter);
-    if (await duel.win()) {
-      cluster.crashWithin(voter, betweenSaves);
-      await cluster.until(() => !cluster.server(voter).isUp, CAMPAIGN_WITHIN_MS);
-      await cluster.restart(voter);
-      await duel.tryAgain(voter);
+    for (const crashInTheNextTerm of [asACandidate, whenAsked]) {
+      const duel = await Duel.begin(cluster, await demands.leader());
+      await duel.ask(duel.first, duel.voter);
+      if (await duel.win()) {
+        await crashInTheNextTerm(cluster, duel);
+        await cluster.restart(duel.voter);
+        await duel.tryAgain(duel.voter);
+      }
+      await duel.end();
+      await demands.agree("after the duel");
     }
-    await duel.end();
-    await demands.agree("after the duel");
     await whileAppending(stage);
     await everyoneRestarts(stage);
   },
 );
+
+/** The voter hears nobody, and begins the next term itself. */
+async function asACandidate(cluster: Cluster, { voter }: Duel): Promise<void> {
+  cluster.crashWithin(voter, betweenSaves);
+  await cluster.until(() => !cluster.server(voter).isUp, CAMPAIGN_WITHIN_MS);
+}
+
+/** The winner restarts, and asks for the voter's vote in the next term. The voter crashes after its first save. */
+async function whenAsked(cluster: Cluster, { first, second, voter }: Duel): Promise<void> {
+  const unheard = cluster.hold({ from: voter, where: isUnasked });
+  cluster.crash(first);
+  await cluster.sleep(ARRIVAL_MS);
+  await cluster.restart(first);
+  cluster.cut(first, second);
+  cluster.reconnect(first);
+  cluster.crashWithin(voter, firstOf(betweenSaves, afterSave));
+  await cluster.until(() => !cluster.server(voter).isUp, LEADER_WITHIN_MS);
+  cluster.disconnect(first);
+  cluster.release(unheard, () => []);
+}
 
 /** A message repeats an entry that is committed by now, and brings a new one. The first must be on the disk at any instant. */
 async function whileAppending({ cluster, demands }: ScenarioContext): Promise<void> {
@@ -57,15 +75,15 @@ async function whileAppending({ cluster, demands }: ScenarioContext): Promise<vo
     cluster.hold({ to: holder, where: ({ text }) => text.includes(first) && text.includes(second) === hasSecond });
   const [alone, both] = [withFirst(false), withFirst(true)];
   const taken = await demands.tryAt(leader, first);
-  await cluster.until(() => alone.caught.length > 0, REPEATED_WITHIN_MS);
+  await cluster.until(() => alone.caught.length > 0, USUAL_HEARTBEAT_MS);
   await demands.tryAt(leader, second);
-  await cluster.until(() => both.caught.length > 0, REPEATED_WITHIN_MS);
+  await cluster.until(() => both.caught.length > 0, USUAL_HEARTBEAT_MS);
   cluster.release(alone);
   const agreed = await committed(cluster, leader, taken, HEARTBEAT_WITHIN_MS);
 
   cluster.crashWithin(holder, betweenSaves);
   cluster.release(both);
-  await cluster.sleep(ARRIVAL_MS);
+  await cluster.sleep(SAVED_MS);
   cluster.callOffCrashes();
   cluster.disconnect(leader);
   await cluster.restart(holder);

@@ -13,7 +13,7 @@ export default scenario(
   "a candidate's own vote survives its crash",
   {
     ...{ points: 7, shows: ["recovery"], servers: 3, network: reliable },
-    promises: ["disconnect", "hold", "pause", "crash", "restart"],
+    promises: ["disconnect", "hold", "pause", "crash", "restart", "lose"],
   },
   async ({ cluster, demands }) => {
     for (const isLeader of [true, true, false]) {

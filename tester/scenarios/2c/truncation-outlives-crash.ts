@@ -1,8 +1,11 @@
 import { reliable } from "../../net/profile";
-import { scenario } from "../scenario";
+import { scenario, type ScenarioContext } from "../scenario";
 
 /** From start to commit over healthy links, ms: two slow heartbeats, and slack. */
 const COMMIT_WITHIN_MS = 2_000;
+
+/** More entries than most programs put into one message, if they have a limit. */
+const MANY = 140;
 
 /**
  * A follower's old tail is replaced by entries that are committed with its help, and it crashes: the old tail must not
@@ -18,7 +21,8 @@ export default scenario(
     network: reliable,
     promises: ["disconnect", "crash", "restart"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("before");
     const former = await demands.leader();
     const [one, other] = cluster.except(former);
@@ -45,5 +49,26 @@ export default scenario(
     await demands.agree("by the two others");
     cluster.heal();
     await demands.agree("by all");
+    await afterALongTerm(stage);
   },
 );
+
+/**
+ * The tail ends a long run of entries of one term, and its server has forgotten what is committed. A leader may send that
+ * whole run again, in several messages: each vouches only for its own entries (Raft Figure 2, AppendEntries 5).
+ */
+async function afterALongTerm({ cluster, demands }: ScenarioContext): Promise<void> {
+  const former = await demands.leader();
+  for (let i = 0; i < MANY; i++) await demands.tryAt(former, cluster.command("long"));
+  await demands.agree("at its end");
+  cluster.disconnect(former);
+  await demands.tryAt(former, cluster.command("replaced later"));
+  await demands.agree("in its place");
+  // The next leader begins at the end of its log, where the terms differ.
+  const leader = await demands.leader();
+  for (const id of [former, leader]) cluster.crash(id);
+  await cluster.restart(former, leader);
+  await demands.agree("in a later term");
+  cluster.reconnect(former);
+  await demands.agree("by all");
+}

@@ -1,5 +1,5 @@
 import { ELECTION_GRACE_MS } from "../../cluster/bounds";
-import { betweenSaves } from "../../faults/crash";
+import { afterSave, betweenSaves, firstOf } from "../../faults/crash";
 import { reliable } from "../../net/profile";
 import { everyoneRestarts } from "../everyone-restarts";
 import { scenario, type ScenarioContext } from "../scenario";
@@ -49,7 +49,7 @@ async function halfReplaced(stage: ScenarioContext): Promise<void> {
   cluster.partition([leader, companion], [former], others);
   // The new term is saved, and what comes next is the tail's end.
   await cluster.until(() => cluster.server(companion).term === cluster.server(leader).term, SAVED_WITHIN_MS);
-  cluster.crashWithin(companion, betweenSaves);
+  cluster.crashWithin(companion, firstOf(betweenSaves, afterSave));
   await demands.tryAt(leader, cluster.command("in its place"));
   await cluster.until(() => !cluster.server(companion).isUp, SAVED_WITHIN_MS);
   cluster.callOffCrashes();

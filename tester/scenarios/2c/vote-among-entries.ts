@@ -18,7 +18,7 @@ export default scenario(
   "a vote right after entries",
   {
     ...{ points: 5, shows: ["recovery"], servers: 3, network: reliable, quick: 3 },
-    promises: ["disconnect", "hold", "pause", "crash", "restart"],
+    promises: ["disconnect", "hold", "pause", "crash", "restart", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

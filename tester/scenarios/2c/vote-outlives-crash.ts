@@ -12,7 +12,7 @@ export default scenario(
   "one vote per term, even after a crash",
   {
     ...{ points: 8, shows: ["recovery"], servers: 3, network: reliable },
-    promises: ["disconnect", "hold", "echo", "duplicate", "pause", "crash", "crash within", "restart"],
+    promises: ["disconnect", "hold", "echo", "duplicate", "pause", "crash", "crash within", "restart", "lose"],
   },
   async ({ cluster, demands }) => {
     // The new term comes with the request for the vote, or has been saved before.

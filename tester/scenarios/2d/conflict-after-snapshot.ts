@@ -11,7 +11,7 @@ export default scenario(
   "conflicting entries right after a snapshot",
   {
     ...{ points: 5, shows: ["compaction"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
-    promises: ["disconnect", "pause", "snapshot"],
+    promises: ["disconnect", "pause"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

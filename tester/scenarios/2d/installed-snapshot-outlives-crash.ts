@@ -3,7 +3,7 @@ import { reliable } from "../../net/profile";
 import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, twoSnapshots } from "../compaction";
 import { replacedOnDisk, savedByTwo, withAnOldTail, type Cast } from "../saved-by-two";
 import { scenario, type ScenarioContext } from "../scenario";
-import { elect, untilInstalled } from "../steer";
+import { elect, SAVED_MS, untilInstalled } from "../steer";
 
 /** A leader commits, or turns to a server that is back, within this, ms: some slow heartbeats. */
 const HEARTBEATS_MS = 1_000;
@@ -39,7 +39,7 @@ export default scenario(
     const plan = firstOf(betweenSaves, answeredUnsaved, dice.pick([afterAnswer, betweenSaveAndWord]));
     cluster.crashWithin(absent, plan);
     cluster.release(hold);
-    await cluster.until(() => !cluster.server(absent).isUp, 20);
+    await cluster.until(() => !cluster.server(absent).isUp, SAVED_MS);
     cluster.callOffCrashes();
     await cluster.sleep(dice.int(2, 100));
     // With the snapshot it goes on without the leader. Without it the leader must find out that it isn't there.
@@ -51,12 +51,31 @@ export default scenario(
     // The next entry stands where an old one was saved, and must be saved all the same.
     await savedByTwo(stage, await overALongerLog(stage), { commands: 1, comesBack: "holder" });
     await replacedOnDisk(stage, (holder) => cluster.snapshot(holder));
-    // A log that has become shorter leads.
-    await elect(cluster, (await overALongerLog(stage)).holder);
-    cluster.heal();
+    await shortenedLogLeads(stage);
+    await snapshotWhileSaving(stage);
     await twoSnapshots(stage);
   },
 );
+
+/** A log that has become shorter leads. Its first entry as a leader stands where an old one was saved, too. */
+async function shortenedLogLeads(stage: ScenarioContext): Promise<void> {
+  const { leader, holder, absent } = await overALongerLog(stage);
+  const cast = { leader: holder, holder: leader, absent };
+  if (await elect(stage.cluster, holder)) await savedByTwo(stage, cast, { commands: 1, comesBack: "leader" });
+  stage.cluster.heal();
+}
+
+/** The leader makes a snapshot while it may still be saving an entry. That save must not bring the old log back. */
+async function snapshotWhileSaving({ cluster, demands }: ScenarioContext): Promise<void> {
+  await demands.agree("before");
+  const leader = await demands.leader();
+  await demands.tryAt(leader, cluster.command("being saved"));
+  await cluster.snapshot(leader);
+  await cluster.sleep(SAVED_MS);
+  cluster.crash(leader);
+  await cluster.restart(leader);
+  await demands.agree("by all");
+}
 
 /** A snapshot replaces a longer log, the holder's. */
 async function overALongerLog(stage: ScenarioContext): Promise<Cast> {

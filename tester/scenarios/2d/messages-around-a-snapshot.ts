@@ -5,14 +5,15 @@ import {
   AFTER_A_BURST,
   burst,
   fill,
-  isPiece,
+  pieces,
   smallAtRest,
   SNAPSHOT_EVERY,
   SNAPSHOT_TAKEN_MS,
   twoSnapshots,
 } from "../compaction";
+import { lateAnswer } from "../late-snapshot";
 import { scenario, type ScenarioContext } from "../scenario";
-import { committed, untilInstalled } from "../steer";
+import { untilInstalled } from "../steer";
 
 /** Several pieces, however large a program makes them: the usual sizes are 1 to 4 KB. */
 const SNAPSHOT_BYTES = 12_000;
@@ -37,7 +38,7 @@ export default scenario(
   {
     ...{ points: 10, shows: ["compaction"], servers: 3, network: reliable, quick: 3 },
     ...{ snapshotEvery: SNAPSHOT_EVERY, snapshotBytes: SNAPSHOT_BYTES },
-    promises: ["disconnect", "cut", "hold", "delay", "echo", "duplicate", "crash", "restart", "snapshot"],
+    promises: ["disconnect", "cut", "hold", "delay", "echo", "duplicate", "crash", "restart", "snapshot", "lose"],
   },
   async (context) => {
     const { cluster, demands } = context;
@@ -45,6 +46,7 @@ export default scenario(
     for (const trouble of cluster.dice.shuffle([
       repetitions,
       pieceOfAnOlder,
+      beginningOfAnOlder,
       anotherSnapshot,
       ofAnotherLeader,
       restart,
@@ -117,6 +119,19 @@ const pieceOfAnOlder: Trouble = async (stage, leader, absent) => {
   await cluster.echo([older], EVERY_MS, EVERY_MS, () => false);
 };
 
+/** The first piece of a snapshot is delayed, and arrives right after the first piece of a newer one. */
+const beginningOfAnOlder: Trouble = async (stage, leader, absent) => {
+  const { cluster } = stage;
+  const delayed = cluster.hold(pieces(stage, leader, absent));
+  cluster.reconnect(absent);
+  await cluster.until(() => delayed.caught.length > 0, FOR_MS);
+  const older = delayed.caught.slice(0, 1);
+  cluster.release(delayed, () => []);
+  await misses(stage, absent, SNAPSHOT_EVERY);
+  await secondPiece(stage, leader, absent);
+  await cluster.echo(older, EVERY_MS, EVERY_MS, () => false);
+};
+
 /** The receiver has nothing of the snapshot any more, and nobody starts a command that would bring a newer one. */
 const restart: Trouble = async (stage, leader, absent) => {
   const { cluster, demands } = stage;
@@ -156,24 +171,12 @@ const lostAnswers: Trouble = async ({ cluster, demands }, leader, absent) => {
 };
 
 /** The first tries to send the snapshot are lost, while small messages get through. */
-const lostSnapshot: Trouble = async ({ cluster }, _, absent) => {
-  const pieces = cluster.hold({ to: absent, part: "request", where: isPiece });
+const lostSnapshot: Trouble = async (stage, leader, absent) => {
+  const { cluster } = stage;
+  const lost = cluster.hold(pieces(stage, leader, absent));
   cluster.reconnect(absent);
-  await cluster.until(() => pieces.caught.length > 2, SILENT_MS[1]);
-  cluster.release(pieces, () => []);
-};
-
-/** The leader hears that its snapshot has arrived only after it has made the next one, whose last entry got lost. */
-const lateAnswer: Trouble = async ({ cluster, demands }, leader, absent) => {
-  cluster.reconnect(absent);
-  await untilInstalled(cluster, absent);
-  const answers = cluster.hold({ from: absent, to: leader });
-  cluster.cut(leader, absent);
-  const taken = await demands.tryAt(leader, cluster.command("in the next snapshot"));
-  await committed(cluster, leader, taken, FOR_MS);
-  await cluster.snapshot(leader);
-  cluster.mend(leader, absent);
-  cluster.release(answers);
+  await cluster.until(() => lost.caught.length > 2, SILENT_MS[1]);
+  cluster.release(lost, () => []);
 };
 
 /** The receiver restarts from what it has put together, before it makes a snapshot of its own. */
@@ -245,10 +248,11 @@ async function afterASnapshot(stage: ScenarioContext): Promise<{ leader: Node; a
 }
 
 /** Reconnects a server, and waits for the instant at which it is sent a second piece; `undefined` if there is none. */
-async function secondPiece({ cluster }: ScenarioContext, leader: Node, absent: Node): Promise<Message | undefined> {
-  const pieces = cluster.capture({ from: leader, to: absent, part: "request", where: isPiece });
+async function secondPiece(stage: ScenarioContext, leader: Node, absent: Node): Promise<Message | undefined> {
+  const { cluster } = stage;
+  const sent = cluster.capture(pieces(stage, leader, absent));
   cluster.reconnect(absent);
-  await cluster.until(() => pieces.seen.length > 1, FOR_MS);
-  cluster.network.endCapture(pieces);
-  return pieces.seen.at(1);
+  await cluster.until(() => sent.seen.length > 1, FOR_MS);
+  cluster.network.endCapture(sent);
+  return sent.seen.at(1);
 }

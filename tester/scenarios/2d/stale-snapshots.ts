@@ -1,5 +1,6 @@
 import { reliable } from "../../net/profile";
-import { burst, smallAtRest, SNAPSHOT_EVERY, snapshots, twoSnapshots } from "../compaction";
+import { burst, pieces, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../compaction";
+import { lateAnswer } from "../late-snapshot";
 import { scenario } from "../scenario";
 import { elect } from "../steer";
 
@@ -15,17 +16,18 @@ export default scenario(
   "a stale snapshot, late and often",
   {
     ...{ points: 5, shows: ["compaction"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
-    promises: ["disconnect", "echo", "duplicate", "pause", "snapshot"],
+    promises: ["disconnect", "cut", "hold", "echo", "duplicate", "pause", "snapshot"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("before");
     const leader = await demands.leader();
     const [absent, other] = cluster.dice.shuffle(cluster.except(leader));
-    const sent = cluster.capture(snapshots(stage, leader, absent));
+    const sent = cluster.capture(pieces(stage, leader, absent));
     cluster.disconnect(absent);
     await burst(stage, cluster.dice.int(SNAPSHOT_EVERY, 2 * SNAPSHOT_EVERY));
-    cluster.reconnect(absent);
+    await cluster.sleep(SNAPSHOT_TAKEN_MS);
+    await lateAnswer(stage, leader, absent);
     await demands.agree("caught up");
 
     const again = (): Promise<void> => cluster.echo(sent.seen, EVERY_MS, FOR_MS, () => false);

@@ -2,6 +2,7 @@ import { reliable } from "../../net/profile";
 import { SNAPSHOT_EVERY, twoSnapshots } from "../compaction";
 import { Duel } from "../duel";
 import { scenario } from "../scenario";
+import { SAVED_MS } from "../steer";
 
 /** How long the new leader may take to bring its voter up to date, ms: a few heartbeats. */
 const TOLD_WITHIN_MS = 500;
@@ -15,7 +16,7 @@ export default scenario(
   "one vote per term, with a snapshot in between",
   {
     ...{ points: 4, shows: ["recovery"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
-    promises: ["disconnect", "hold", "pause", "crash", "restart", "snapshot"],
+    promises: ["disconnect", "hold", "pause", "crash", "restart", "snapshot", "cut", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -39,8 +40,10 @@ export default scenario(
         cluster.cut(first, second);
         cluster.reconnect(first);
         await cluster.until(() => cluster.server(voter).applied > restored, TOLD_WITHIN_MS);
+        cluster.disconnect(first);
         if (voter === leader) {
           await cluster.snapshot(voter);
+          await cluster.sleep(SAVED_MS);
           cluster.crash(voter);
           await cluster.restart(voter);
         }

@@ -1,10 +1,11 @@
 import type { Clerk } from "../../cluster/clerk";
+import type { Cluster } from "../../cluster/cluster";
 import type { Hold } from "../../net/network";
 import type { Message } from "../../net/message";
 import { reliable } from "../../net/profile";
 import type { Node } from "../../trace/event";
 import { scenario, type ScenarioContext } from "../scenario";
-import { readAt } from "../steer";
+import { readAt, USUAL_HEARTBEAT_MS } from "../steer";
 
 /** A slow heartbeat, and slack, ms. */
 const HEARTBEAT_WITHIN_MS = 1_200;
@@ -17,6 +18,19 @@ const ASKING_MS = 5;
 
 /** Within so long a client that reaches only the leader has found it, ms. */
 const FOUND_WITHIN_MS = 2_000;
+
+/** Within so long a client has asked each of three servers, ms. */
+const ASKED_WITHIN_MS = 600;
+
+/** A client that writes, and two that read: one before that write is acknowledged, and one after it. */
+interface Clerks {
+  writer: Clerk;
+  early: Clerk;
+  late: Clerk;
+}
+
+/** Makes both reads and the write at a follower that gets no entries. */
+type Lag = (cluster: Cluster, leader: Node, laggard: Node, clerks: Clerks) => Promise<void>;
 
 /**
  * A follower's answers to its leader are held back, from a read on. The leader is cut off, another one takes a write, and
@@ -33,7 +47,8 @@ export default scenario(
   async (stage) => {
     const [reader, second, writer] = await stage.clients.several(3);
     for (const followers of [1, 2]) await atAnOldLeader(stage, writer, [reader, second], followers);
-    await atALaggard(stage, writer, [reader, second]);
+    for (const lag of [slowToConfirm, slowToAnswer])
+      await atALaggard(stage, { writer, early: reader, late: second }, lag);
   },
 );
 
@@ -62,7 +77,10 @@ async function atAnOldLeader(
   const news = cluster.hold({ from: others, to: old, where: ({ sentAtUs }) => sentAtUs > cutAtUs });
   const read = (): void => void readers.find(({ open }) => open === undefined)?.get("x");
   read();
+  const asked = cluster.count({ from: old, to: others, part: "request" });
   await cluster.sleep(ASKING_MS);
+  // Some leaders let a read wait for their next heartbeat.
+  await cluster.until(() => asked() > 0, USUAL_HEARTBEAT_MS);
   if (reads.length > 0) await cluster.echo(reads, ASKING_MS, ASKING_MS, () => false);
   cluster.release(answers);
   read();
@@ -108,32 +126,46 @@ async function duringARead(
  * A follower gets no entries, but it can still ask its leader. One client reads there before a write is acknowledged, and
  * one after it. A follower may answer reads, but the second one only with that write (Ongaro's thesis §6.4).
  */
-async function atALaggard(
-  { cluster, demands, clients }: ScenarioContext,
-  writer: Clerk,
-  [early, late]: readonly Clerk[],
-): Promise<void> {
-  await clients.put(writer, "x", "before the lag");
+async function atALaggard({ cluster, demands, clients }: ScenarioContext, clerks: Clerks, lag: Lag): Promise<void> {
+  const { writer, early, late } = clerks;
+  await clients.put(writer, "x", cluster.command("before the lag"));
   const leader = await demands.leader();
-  const [laggard, other] = cluster.dice.shuffle(cluster.except(leader));
-  await Promise.all([early, late].map((clerk) => readAt(cluster, laggard, clerk, FOUND_WITHIN_MS)));
+  const laggard = cluster.dice.pick(cluster.except(leader));
+  await Promise.all([early, late].map((clerk) => readAt(cluster, laggard, clerk, ASKED_WITHIN_MS)));
   if (early.open === undefined) {
     const entries = cluster.hold({ from: leader, to: laggard, part: "request" });
-    const ofTheWrite = cluster.hold({ from: other, to: leader });
-    void writer.put("x", "during the lag");
-    await cluster.sleep(2 * ASKING_MS);
-    cluster.close(ofTheWrite);
-    const { nowUs } = cluster.sim;
-    const ofTheReads = cluster.hold({ from: other, to: leader, where: ({ sentAtUs }) => sentAtUs > nowUs });
-    await readAt(cluster, laggard, early, ASKING_MS);
-    cluster.release(ofTheWrite);
-    await cluster.until(() => writer.open === undefined, 2 * ASKING_MS);
-    await cluster.sleep(1);
-    await readAt(cluster, laggard, late, ASKING_MS);
-    cluster.release(ofTheReads);
+    await lag(cluster, leader, laggard, clerks);
     await cluster.until(() => late.open === undefined, FOUND_WITHIN_MS);
     cluster.release(entries);
   }
   cluster.heal();
   await clients.answered();
 }
+
+/** The first read waits at the leader, which hasn't heard from a majority yet. */
+const slowToConfirm: Lag = async (cluster, leader, laggard, { writer, early, late }) => {
+  const other = cluster.except(leader, laggard);
+  const ofTheWrite = cluster.hold({ from: other, to: leader });
+  void writer.put("x", cluster.command("during the lag"));
+  await cluster.sleep(2 * ASKING_MS);
+  cluster.close(ofTheWrite);
+  const { nowUs } = cluster.sim;
+  const ofTheReads = cluster.hold({ from: other, to: leader, where: ({ sentAtUs }) => sentAtUs > nowUs });
+  await readAt(cluster, laggard, early, ASKING_MS);
+  cluster.release(ofTheWrite);
+  await cluster.until(() => writer.open === undefined, 2 * ASKING_MS);
+  await cluster.sleep(1);
+  await readAt(cluster, laggard, late, ASKING_MS);
+  cluster.release(ofTheReads);
+};
+
+/** The leader's answer to the first read is on its way. */
+const slowToAnswer: Lag = async (cluster, leader, laggard, { writer, early, late }) => {
+  const answers = cluster.hold({ from: leader, to: laggard, part: "reply" });
+  await readAt(cluster, laggard, early, 2 * ASKING_MS);
+  void writer.put("x", cluster.command("during the lag"));
+  await cluster.until(() => writer.open === undefined, ASKED_WITHIN_MS);
+  await cluster.sleep(1);
+  await readAt(cluster, laggard, late, ASKING_MS);
+  cluster.release(answers);
+};

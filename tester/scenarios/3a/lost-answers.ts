@@ -8,8 +8,8 @@ const ROUNDS = 3;
 /** Answers get lost for so long: time for several tries, and each of them is committed. */
 const SILENT_MS = 400;
 
-/** A client that is cut off for so long, ms, is still the same when it asks again. */
-const AWAY_MS = 12_000;
+/** A client that is cut off for so long, ms, is still the same when it asks again. Caches often expire after a minute. */
+const AWAY_MS = 65_000;
 
 /**
  * Every word of the servers to two clients is lost for a while: what these ask for is done, and they can't know. They

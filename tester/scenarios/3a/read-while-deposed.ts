@@ -1,12 +1,21 @@
-import { LEADER_WITHIN_MS } from "../../cluster/bounds";
+import { LEADER_WITHIN_MS, SETTLE_MS } from "../../cluster/bounds";
+import type { Clerk } from "../../cluster/clerk";
 import type { Cluster } from "../../cluster/cluster";
+import type { Message } from "../../net/message";
 import { reliable } from "../../net/profile";
 import type { Node } from "../../trace/event";
 import { holdVote } from "../held-vote";
-import { scenario } from "../scenario";
+import { scenario, type ScenarioContext } from "../scenario";
+import { readAt, SAVED_MS } from "../steer";
 
 /** How long the old leader is read from after the write, ms. */
 const READING_MS = [20, 300] as const;
+
+/** A request that is so much longer than the shortest one carries an entry. */
+const ENTRY_CHARS = 15;
+
+/** The first leader answers more reads than the next one will: a counter from its term must confirm nothing in the next. */
+const FIRST_READS = 20;
 
 /**
  * A leader is cut off with a few clients, and as soon as another leader has taken a write, they read. A leader may answer
@@ -22,6 +31,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands, clients } = stage;
     const [reader, second, writer] = await clients.several(3);
+    for (let i = 0; i < FIRST_READS; i++) await clients.get(reader, "x");
     for (const [round, aboutToVote] of cluster.dice.shuffle([afterHearing, afterRestart]).entries()) {
       await clients.put(writer, "x", `old ${round}`);
       for (const clerk of [reader, second, writer]) await clients.get(clerk, "x");
@@ -40,8 +50,37 @@ export default scenario(
       await clients.answered();
       await clients.get(reader, "x");
     }
+    await beforeItsFirstCommit(stage, writer, [reader, second]);
   },
 );
+
+/**
+ * A new leader has a write that was answered, and doesn't know yet that it is committed. Its heartbeats get through, and its
+ * entries don't. Clients read there (Raft §8: it must first commit an entry of its own).
+ */
+async function beforeItsFirstCommit(
+  { cluster, demands, clients }: ScenarioContext,
+  writer: Clerk,
+  readers: readonly Clerk[],
+): Promise<void> {
+  await clients.put(writer, "x", "known to all");
+  const old = await demands.leader();
+  const others = cluster.except(old);
+  const { applied } = cluster.server(old);
+  void writer.put("x", "known to the old leader");
+  await cluster.until(() => cluster.server(old).applied > applied, SETTLE_MS);
+  cluster.partition([old], others);
+  const leader = await demands.leader();
+  let shortest = Infinity;
+  const hasEntries = ({ text }: Message): boolean =>
+    text.length > (shortest = Math.min(shortest, text.length)) + ENTRY_CHARS;
+  const entries = cluster.hold({ from: leader, to: others, part: "request", where: hasEntries });
+  await cluster.sleep(SAVED_MS);
+  await Promise.all(readers.map((clerk) => readAt(cluster, leader, clerk, READING_MS[1])));
+  cluster.release(entries);
+  cluster.heal();
+  await clients.answered();
+}
 
 /** Lets votes arrive that were on their way. */
 type Release = () => void;

@@ -2,7 +2,7 @@ import { SETTLE_MS } from "../../cluster/bounds";
 import type { Clerk } from "../../cluster/clerk";
 import { reliable } from "../../net/profile";
 import { scenario, type ScenarioContext } from "../scenario";
-import { elect, readAt } from "../steer";
+import { ARRIVAL_MS, elect, readAt } from "../steer";
 
 /**
  * From the instant at which a deposed leader is reachable again: it hears of the new term within a heartbeat, at most a
@@ -19,9 +19,6 @@ const IMPATIENCE_MS = 1_500;
 
 /** Within so long a client that reaches only the leader has found it, ms. */
 const FOUND_WITHIN_MS = 2_000;
-
-/** A request has come over a healthy link by then, ms. */
-const ARRIVAL_MS = 4;
 
 /**
  * A leader is deposed with operations in flight that can't be committed any more; where they stand in its log, others
@@ -63,6 +60,7 @@ export default scenario(
     cluster.heal();
     await clients.answered(reader);
     await leadsAgain(stage, writer);
+    await replacedAndLeadsAgain(stage, writer, other);
     await replacedAtOnce(stage, writer, other);
     await clients.get(other, "x");
   },
@@ -78,6 +76,25 @@ async function leadsAgain({ cluster, demands, clients }: ScenarioContext, writer
   cluster.heal();
   await cluster.until(() => !cluster.server(leader).isLeader, SETTLE_MS);
   await elect(cluster, leader);
+  await clients.answered(writer);
+}
+
+/** The same, but another leader has replaced the entry meanwhile. Only the retry can bring it back. */
+async function replacedAndLeadsAgain(
+  { cluster, demands, clients }: ScenarioContext,
+  writer: Clerk,
+  other: Clerk,
+): Promise<void> {
+  const old = await demands.leader();
+  const others = cluster.except(old);
+  cluster.partition([old, writer.id], [...others, other.id]);
+  void writer.append("x", "(replaced, and asked again)");
+  await clients.append(other, "x", "(in its place)");
+  cluster.heal();
+  for (const id of others) cluster.cut(writer.id, id);
+  await clients.append(other, "x", "(at all servers)");
+  await elect(cluster, old);
+  cluster.heal();
   await clients.answered(writer);
 }
 

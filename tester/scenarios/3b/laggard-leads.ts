@@ -1,9 +1,8 @@
 import type { Clerk } from "../../cluster/clerk";
 import { reliable } from "../../net/profile";
-import { SAVED_MS } from "../saved-by-two";
 import { scenario, type ScenarioContext } from "../scenario";
 import { appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../small-state";
-import { elect, readAt, untilInstalled } from "../steer";
+import { elect, readAt, SAVED_MS, untilInstalled } from "../steer";
 
 /** Within so long a client has asked each of five servers, ms. */
 const ASKED_WITHIN_MS = 600;

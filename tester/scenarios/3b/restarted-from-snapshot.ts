@@ -2,7 +2,7 @@ import { SETTLE_MS } from "../../cluster/bounds";
 import type { Clerk } from "../../cluster/clerk";
 import { afterSnapshot } from "../../faults/crash";
 import { reliable } from "../../net/profile";
-import { isPiece } from "../compaction";
+import { pieces } from "../compaction";
 import { scenario, type ScenarioContext } from "../scenario";
 import { APPENDS_AT_MOST, appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../small-state";
 import { elect, readAt } from "../steer";
@@ -22,7 +22,7 @@ export default scenario(
   {
     ...{ points: 6, shows: ["compaction"], servers: 3, network: reliable, maxRaftState: MAX_RAFT_STATE },
     ...{ quick: 4 },
-    promises: ["disconnect", "cut", "pause", "crash", "crash within", "restart", "snapshot"],
+    promises: ["disconnect", "cut", "pause", "crash", "crash within", "restart", "snapshot", "delay"],
   },
   async (stage) => {
     const { cluster, clients } = stage;
@@ -73,9 +73,9 @@ async function saveWhileSending(stage: ScenarioContext, clerk: Clerk): Promise<v
   await clients.put(clerk, "large", cluster.command("large", LARGE_BYTES));
   for (let i = 0; i < 2; i++) await appendUntilSnapshot(stage, clerk, [leader]);
   cluster.become({ ...reliable, name: "slow for one server", links: { [`${leader}>${laggard}`]: SLOW } });
-  const pieces = cluster.count({ from: leader, to: laggard, where: isPiece });
+  const sent = cluster.count(pieces(stage, leader, laggard));
   cluster.reconnect(laggard);
-  await cluster.until(() => pieces() > 1, SETTLE_MS);
+  await cluster.until(() => sent() > 1, SETTLE_MS);
   await clients.put(clerk, "meanwhile", "written once");
   await appendUntilSnapshot(stage, clerk, [leader]);
   cluster.become(reliable);

@@ -1,3 +1,4 @@
+import { SETTLE_MS } from "../../cluster/bounds";
 import type { Clerk } from "../../cluster/clerk";
 import { reliable } from "../../net/profile";
 import { scenario } from "../scenario";
@@ -51,8 +52,11 @@ export default scenario(
     for (const key of ["x", "y"]) await clients.get(second, key);
 
     async function answeredNow(clerk: Clerk): Promise<void> {
-      for (const server of cluster.servers) cluster.mend(server, clerk.id);
+      // Any server may answer a retry from what it remembers. So the client hears the laggard first.
+      cluster.mend(laggard, clerk.id);
       cluster.reconnect(clerk.id);
+      await cluster.until(() => clerk.open === undefined, SETTLE_MS);
+      for (const server of cluster.except(laggard)) cluster.mend(server, clerk.id);
       await clients.answered(clerk);
     }
   },

@@ -19,7 +19,7 @@ export default scenario(
       classic: true,
     },
     ...{ quick: 2 },
-    promises: ["disconnect", "crash", "restart"],
+    promises: ["disconnect", "crash", "restart", "snapshot"],
   },
   async (stage) => {
     await workload(stage, { clerks: 1, operations: 50, keys: "own", thinkMs: 60 }, () => blackouts(stage.cluster, 2));

@@ -12,7 +12,7 @@ export default scenario(
   "a candidate that has missed forgotten slots",
   {
     ...{ points: 6, shows: ["succession"], servers: 3, network: reliable, snapshotEvery: 10 },
-    promises: ["disconnect", "pause"],
+    promises: ["disconnect", "pause", "snapshot"],
   },
   async ({ cluster, demands }) => {
     await demands.agree("before");

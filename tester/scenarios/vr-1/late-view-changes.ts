@@ -13,7 +13,7 @@ export default scenario(
   "messages of an old view change",
   {
     ...{ points: 5, shows: ["succession"], servers: 5, network: reliable, quick: 6 },
-    promises: ["disconnect", "hold", "delay"],
+    promises: ["disconnect", "hold", "cut"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

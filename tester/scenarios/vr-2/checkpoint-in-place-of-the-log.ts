@@ -17,7 +17,7 @@ export default scenario(
   "a checkpoint in place of the log",
   {
     ...{ points: 6, shows: ["compaction", "recovery"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
-    ...{ quick: 4, promises: ["crash", "restart", "snapshot"] },
+    ...{ quick: 4, promises: ["crash", "restart"] },
   },
   async (stage) => {
     const { cluster, demands } = stage;

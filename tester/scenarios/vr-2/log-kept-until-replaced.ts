@@ -24,7 +24,7 @@ export default scenario(
   "a log is needed until the new one is there",
   {
     ...{ points: 8, shows: ["succession"], servers: 3, network: reliable },
-    promises: ["disconnect", "hold"],
+    promises: ["disconnect", "hold", "lose"],
   },
   async ({ cluster, demands }) => {
     await demands.agree("before");

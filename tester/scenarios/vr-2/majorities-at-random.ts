@@ -25,7 +25,7 @@ export default scenario(
   "majorities take turns at random",
   {
     ...{ points: 4, shows: ["recovery", "succession"], servers: 3, network: reliable, quick: 6 },
-    promises: ["disconnect", "hold", "crash", "restart"],
+    promises: ["disconnect", "hold", "crash", "restart", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -23,7 +23,7 @@ export default scenario(
   "a view asked for before a crash",
   {
     ...{ points: 8, shows: ["recovery", "succession"], servers: 3, network: reliable },
-    promises: ["disconnect", "hold", "crash", "restart"],
+    promises: ["disconnect", "hold", "crash", "restart", "lose"],
   },
   async ({ cluster, demands }) => {
     await demands.agree("before");
