@@ -14,6 +14,7 @@ import { secondOrder } from "../mutants/second-order";
 import { service } from "../mutants/service";
 import { sessionsAndPieces } from "../mutants/sessions-and-pieces";
 import { snapshots } from "../mutants/snapshots";
+import { transplanted } from "../mutants/transplanted";
 import { unforeseen1 } from "../mutants/unforeseen-1";
 import { unforeseen2 } from "../mutants/unforeseen-2";
 import { unforeseen3 } from "../mutants/unforeseen-3";
@@ -22,6 +23,10 @@ import { unforeseen5 } from "../mutants/unforeseen-5";
 import { unforeseen6 } from "../mutants/unforeseen-6";
 import { unforeseen7 } from "../mutants/unforeseen-7";
 import { unforeseen8 } from "../mutants/unforeseen-8";
+import { unforeseen9 } from "../mutants/unforeseen-9";
+import { unforeseen10 } from "../mutants/unforeseen-10";
+import { unforeseen11 } from "../mutants/unforeseen-11";
+import { unforeseen12 } from "../mutants/unforeseen-12";
 import { serviceVariants } from "../variants/service";
 import { styles } from "../variants/styles";
 import { variants } from "../variants/variants";
@@ -53,6 +58,11 @@ export const allMutants: readonly Mutant[] = [
   ...unforeseen6,
   ...unforeseen7,
   ...unforeseen8,
+  ...unforeseen9,
+  ...unforeseen10,
+  ...unforeseen11,
+  ...unforeseen12,
+  ...transplanted,
 ];
 
 /** Every right program that isn't the reference. */

@@ -68,6 +68,46 @@ export const styles: readonly Variant[] = [
     changes: [],
   },
   {
+    name: "actor",
+    way:
+      "One loop empties a mailbox, and a slow disk works off a queue of writes. Elections after 150 to 300 ms, " +
+      "pre-votes, pipelining, ReadIndex in rounds, and snapshots in chunks.",
+    folder: "variants/actor",
+    changes: [],
+  },
+  {
+    name: "role-objects",
+    way:
+      "An object for each role, elections after 1 to 2 s, pre-votes, a lease, reads at followers, an applier of its own, " +
+      "snapshots in chunks, and sessions.",
+    folder: "variants/role-objects",
+    changes: [],
+  },
+  {
+    name: "flusher",
+    way:
+      "A ticker with deadlines, and a flusher that saves entries 10 to 20 ms later. Pipelining, pre-votes, a lease, " +
+      "ReadIndex, and snapshots in chunks.",
+    folder: "variants/flusher",
+    changes: [],
+  },
+  {
+    name: "message-ids",
+    way:
+      "Built like the C libraries: one-way messages with ids, a tick every 20 ms, pre-votes, reads that wait for a quorum " +
+      "of ids, and snapshots in chunks. Followers forward requests to their leader.",
+    folder: "variants/message-ids",
+    changes: [],
+  },
+  {
+    name: "signals",
+    way:
+      "A task for each follower that waits on a signal, heartbeats of their own, and a writer that saves 2 to 8 ms later. " +
+      "Pre-votes, a lease, ReadIndex, and snapshots in pieces.",
+    folder: "variants/signals",
+    changes: [],
+  },
+  {
     name: "saves-at-end-of-event",
     way: "What an event changes is saved once, at its end, and the answer waits for that.",
     folder: "variants/group-commit",

@@ -92,6 +92,14 @@ export const variants: readonly Variant[] = [
     ],
   },
   {
+    name: "production-timers",
+    way: "The defaults of etcd: elections after 1 to 2 s, and a heartbeat every 100 ms.",
+    changes: [
+      { find: `const ELECTION_TIMEOUT_MIN_MS = 250;`, replace: `const ELECTION_TIMEOUT_MIN_MS = 1_000;` },
+      { find: `const ELECTION_TIMEOUT_MAX_MS = 500;`, replace: `const ELECTION_TIMEOUT_MAX_MS = 2_000;` },
+    ],
+  },
+  {
     name: "quick-heartbeats",
     way: "A heartbeat every 34 ms: hardly any more would be more than the 30 a second that lab 2A allows.",
     changes: [{ find: `const HEARTBEAT_MS = 100;`, replace: `const HEARTBEAT_MS = 34;` }],
