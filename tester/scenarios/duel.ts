@@ -19,7 +19,8 @@ export class Duel {
   private readonly holds: Map<Node, Hold>;
   /** The same, with what they asked before they raised their term. */
   private readonly asked: readonly Message[];
-  /** Those that have raised their term, in this order. */
+  private readonly stoodAtUs = new Map<Node, number>();
+  /** Those that have asked for votes, in this order. */
   private readonly standing: Node[] = [];
   /** From then on, candidates may answer. Some programs answer by requests. */
   private answersFromUs = Infinity;
@@ -36,27 +37,29 @@ export class Duel {
     if (candidates[0] === loser) candidates.reverse();
     [this.first, this.second] = candidates as [Node, Node];
     // What was sent before may still arrive.
-    const beganUs = cluster.sim.nowUs;
     const where = ({ from, sentAtUs, isAnswer }: Message): boolean =>
-      sentAtUs >= beganUs && this.stands(from) && !(isAnswer && sentAtUs >= this.answersFromUs);
+      sentAtUs >= this.standsSinceUs(from) && !(isAnswer && sentAtUs >= this.answersFromUs);
     this.holds = new Map(candidates.map((from) => [from, cluster.hold({ from, part: "request", where })]));
     this.asked = cluster.capture({ from: candidates, where: isUnasked }).seen;
   }
 
-  private stands(id: Node): boolean {
-    return this.cluster.server(id).term > this.termBefore;
+  /** When a candidate raised its term; infinite if it hasn't. {@link oneStands} looks after every event. */
+  private standsSinceUs(id: Node): number {
+    const { cluster, stoodAtUs } = this;
+    if (!stoodAtUs.has(id) && cluster.server(id).term > this.termBefore) stoodAtUs.set(id, cluster.sim.nowUs);
+    return stoodAtUs.get(id) ?? Infinity;
   }
 
   /** Waits until a further candidate has asked for votes, and lets it stand still; whether there was one. */
   private async oneStands(): Promise<boolean> {
     const { cluster, first, second, standing } = this;
     // A program that saves in the background asks a little later than it raises its term.
-    const hasAsked = (id: Node): boolean => this.holds.get(id)!.caught.length > 0;
+    const hasAsked = (id: Node): boolean => this.standsSinceUs(id) < Infinity && this.holds.get(id)!.caught.length > 0;
     const next = (): Node | undefined => [first, second].find((id) => hasAsked(id) && !standing.includes(id));
     if (!(await cluster.until(() => next() !== undefined, STANDS_WITHIN_MS))) return false;
     const candidate = next()!;
-    const [request] = this.holds.get(candidate)!.caught;
-    this.hasPreVotes ||= this.asked.some(({ from, sentAtUs }) => from === candidate && sentAtUs < request.sentAtUs);
+    const sinceUs = this.standsSinceUs(candidate);
+    this.hasPreVotes ||= this.asked.some(({ from, sentAtUs }) => from === candidate && sentAtUs < sinceUs);
     standing.push(candidate);
     cluster.pause(candidate);
     return true;
