@@ -2,7 +2,7 @@ import type { Message } from "../net/message";
 import type { Node } from "../trace/event";
 import { fill, pieces, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, twoSnapshots } from "./compaction";
 import type { ScenarioContext } from "./scenario";
-import { ARRIVAL_MS, committed, SAVED_MS, untilInstalled, USUAL_HEARTBEAT_MS } from "./steer";
+import { ARRIVAL_MS, committed, SAVED_MS, untilInstalled } from "./steer";
 
 /** From start to commit over healthy links, ms: two slow heartbeats, and slack. */
 const COMMIT_WITHIN_MS = 1_500;
@@ -132,10 +132,11 @@ export async function snapshotBehindEntries(stage: ScenarioContext): Promise<voi
 }
 
 /**
- * A server comes back and gets a snapshot. Its leader hears of that only after it has made the next one, and has perhaps
- * begun to send it, in vain. The answer confirms the first snapshot alone.
+ * A server comes back and gets a snapshot. Its leader hears of that only after it has made the next one. The answer confirms
+ * the first snapshot alone.
+ * @param waitMs so long the leader may take to begin sending the next one, in vain
  */
-export async function lateAnswer(stage: ScenarioContext, leader: Node, absent: Node): Promise<void> {
+export async function lateAnswer(stage: ScenarioContext, leader: Node, absent: Node, waitMs = 0): Promise<void> {
   const { cluster, demands } = stage;
   cluster.reconnect(absent);
   await untilInstalled(cluster, absent);
@@ -149,7 +150,7 @@ export async function lateAnswer(stage: ScenarioContext, leader: Node, absent: N
   );
   await cluster.snapshot(leader);
   const sent = cluster.capture(pieces(stage, leader, absent));
-  await cluster.until(() => sent.seen.length > 0, cluster.dice.pick([0, USUAL_HEARTBEAT_MS, USUAL_HEARTBEAT_MS]));
+  await cluster.until(() => sent.seen.length > 0, waitMs);
   cluster.network.endCapture(sent);
   await cluster.sleep(ARRIVAL_MS);
   cluster.mend(leader, absent);

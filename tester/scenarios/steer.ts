@@ -4,6 +4,7 @@ import type { Cluster } from "../cluster/cluster";
 import type { Started } from "../cluster/host";
 import type { Message } from "../net/message";
 import type { Node } from "../trace/event";
+import type { ScenarioContext } from "./scenario";
 
 /** Attempts at steering before a scenario goes on without. */
 const ATTEMPTS = 4;
@@ -102,6 +103,23 @@ export async function readAt(cluster: Cluster, server: Node, clerk: Clerk, withi
   for (const other of cluster.except(server)) cluster.cut(clerk.id, other);
   if (clerk.open === undefined) void clerk.get("x");
   await cluster.until(() => clerk.open === undefined, withinMs);
+}
+
+/** A client reads these keys, at this server if it answers. Where any server may answer a read, it would seldom come by there. */
+export async function getAt(
+  { cluster, clients }: ScenarioContext,
+  server: Node,
+  clerk: Clerk,
+  keys: readonly string[],
+): Promise<void> {
+  const others = cluster.except(server);
+  for (const key of keys) {
+    for (const other of others) cluster.cut(clerk.id, other);
+    void clerk.get(key);
+    await cluster.until(() => clerk.open === undefined, SETTLE_MS);
+    for (const other of others) cluster.mend(clerk.id, other);
+    await clients.answered(clerk);
+  }
 }
 
 /** Waits a while for the instant at which a server passes up its leader's snapshot. */

@@ -4,7 +4,7 @@ import { reliable } from "../../net/profile";
 import type { Node } from "../../trace/event";
 import { nextCandidate } from "../held-vote";
 import { scenario, type ScenarioContext } from "../scenario";
-import { SAVED_MS } from "../steer";
+import { isUnasked, SAVED_MS } from "../steer";
 
 /** Long enough for a candidate that has found its votes to lead, ms. */
 const COUNTED_MS = 5;
@@ -55,7 +55,7 @@ async function askLate({ cluster, demands }: ScenarioContext, { isTermOver }: { 
   }
 
   cluster.heal();
-  const silence = cluster.hold({ from: leader, to: candidate, part: "request" });
+  const silence = cluster.hold({ from: leader, to: candidate, where: isUnasked });
   cluster.release(hold);
   await cluster.sleep(SAVED_MS);
   cluster.resume(candidate);

@@ -70,7 +70,7 @@ export default scenario(
   },
 );
 
-/** A leader inherits an entry and adds one. Both are replaced, and it leads again: it sends what its log has now. */
+/** A leader inherits an entry and adds two. They are replaced, and it leads again: a laggard gets what its log has now. */
 async function cutBeforeItsOwnEntries({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();
   const heir = cluster.dice.pick(cluster.except(old));
@@ -80,10 +80,13 @@ async function cutBeforeItsOwnEntries({ cluster, demands }: ScenarioContext): Pr
   cluster.partition([old], cluster.except(old));
   const leads = cluster.until(() => cluster.server(heir).isLeader, LEADER_WITHIN_MS);
   await Promise.all([elect(cluster, heir), leads.then(() => cluster.disconnect(heir))]);
-  await demands.tryAt(heir, cluster.command("its own"));
+  for (let i = 0; i < 2; i++) await demands.tryAt(heir, cluster.command("its own"));
+  await demands.agree("in their place");
   const index = await demands.agree("in their place");
   cluster.heal();
+  cluster.disconnect(old);
   await cluster.until(() => cluster.server(heir).applied >= index, SETTLE_MS);
   await elect(cluster, heir);
+  cluster.reconnect(old);
   await demands.agree("after the cut");
 }

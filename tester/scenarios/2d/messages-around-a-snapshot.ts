@@ -9,6 +9,7 @@ import {
   smallAtRest,
   SNAPSHOT_EVERY,
   SNAPSHOT_TAKEN_MS,
+  snapshots,
   twoSnapshots,
 } from "../compaction";
 import { lateAnswer } from "../late-snapshot";
@@ -52,7 +53,8 @@ export default scenario(
       restart,
       withoutSender,
       lostAnswers,
-      lostSnapshot,
+      lost(pieces, 3),
+      lost(snapshots, 1),
       lateAnswer,
       restartAfter,
     ])) {
@@ -170,14 +172,16 @@ const lostAnswers: Trouble = async ({ cluster, demands }, leader, absent) => {
   }
 };
 
-/** The first tries to send the snapshot are lost, while small messages get through. */
-const lostSnapshot: Trouble = async (stage, leader, absent) => {
-  const { cluster } = stage;
-  const lost = cluster.hold(pieces(stage, leader, absent));
-  cluster.reconnect(absent);
-  await cluster.until(() => lost.caught.length > 2, SILENT_MS[1]);
-  cluster.release(lost, () => []);
-};
+/** So many tries to send the first piece, or the last one, are lost. Other messages get through. */
+function lost(which: typeof pieces, tries: number): Trouble {
+  return async (stage, leader, absent) => {
+    const { cluster } = stage;
+    const hold = cluster.hold(which(stage, leader, absent));
+    cluster.reconnect(absent);
+    await cluster.until(() => hold.caught.length >= tries, SILENT_MS[1]);
+    cluster.release(hold, () => []);
+  };
+}
 
 /** The receiver restarts from what it has put together, before it makes a snapshot of its own. */
 const restartAfter: Trouble = async ({ cluster }, _, absent) => {

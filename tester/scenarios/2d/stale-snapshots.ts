@@ -2,7 +2,7 @@ import { reliable } from "../../net/profile";
 import { burst, pieces, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../compaction";
 import { lateAnswer } from "../late-snapshot";
 import { scenario } from "../scenario";
-import { elect } from "../steer";
+import { elect, USUAL_HEARTBEAT_MS } from "../steer";
 
 /** How often and how long old snapshots come again, ms. */
 const EVERY_MS = 30;
@@ -27,7 +27,7 @@ export default scenario(
     cluster.disconnect(absent);
     await burst(stage, cluster.dice.int(SNAPSHOT_EVERY, 2 * SNAPSHOT_EVERY));
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
-    await lateAnswer(stage, leader, absent);
+    await lateAnswer(stage, leader, absent, USUAL_HEARTBEAT_MS);
     await demands.agree("caught up");
 
     const again = (): Promise<void> => cluster.echo(sent.seen, EVERY_MS, FOR_MS, () => false);

@@ -14,8 +14,8 @@ const READING_MS = [20, 300] as const;
 /** A request that is so much longer than the shortest one carries an entry. */
 const ENTRY_CHARS = 15;
 
-/** The first leader answers more reads than the next one will: a counter from its term must confirm nothing in the next. */
-const FIRST_READS = 20;
+/** One leader answers more reads than the next one will: a counter from its term must confirm nothing in the next. */
+const MANY_READS = 20;
 
 /**
  * A leader is cut off with a few clients, and as soon as another leader has taken a write, they read. A leader may answer
@@ -31,7 +31,8 @@ export default scenario(
   async (stage) => {
     const { cluster, demands, clients } = stage;
     const [reader, second, writer] = await clients.several(3);
-    for (let i = 0; i < FIRST_READS; i++) await clients.get(reader, "x");
+    await beforeItsFirstCommit(stage, writer, [reader, second]);
+    for (let i = 0; i < MANY_READS; i++) await clients.get(reader, "x");
     for (const [round, aboutToVote] of cluster.dice.shuffle([afterHearing, afterRestart]).entries()) {
       await clients.put(writer, "x", `old ${round}`);
       for (const clerk of [reader, second, writer]) await clients.get(clerk, "x");
@@ -50,7 +51,6 @@ export default scenario(
       await clients.answered();
       await clients.get(reader, "x");
     }
-    await beforeItsFirstCommit(stage, writer, [reader, second]);
   },
 );
 

@@ -2,7 +2,7 @@ import type { Clerk } from "../../cluster/clerk";
 import { reliable } from "../../net/profile";
 import { scenario, type ScenarioContext } from "../scenario";
 import { appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../small-state";
-import { elect, readAt, SAVED_MS, untilInstalled } from "../steer";
+import { elect, getAt, readAt, SAVED_MS, untilInstalled } from "../steer";
 
 /** Within so long a client has asked each of five servers, ms. */
 const ASKED_WITHIN_MS = 600;
@@ -37,7 +37,7 @@ export default scenario(
     await clients.append(writer, "z", "(again together)");
     await cluster.sleep(600);
     await elect(cluster, laggard);
-    for (const key of ["x", "y", "z"]) await clients.get(reader, key);
+    await getAt(stage, laggard, reader, ["x", "y", "z"]);
     for (let i = 0; i < 8; i++) await clients.append(writer, "z", `(after ${i})`);
     for (const key of ["z", "x"]) await clients.get(reader, key);
     await readAtOnce(stage, reader, writer);
@@ -69,7 +69,7 @@ async function readAtOnce(stage: ScenarioContext, reader: Clerk, writer: Clerk):
  * restarts from the newer one, and leads.
  */
 async function twoSnapshotsAtOnce(stage: ScenarioContext, clerk: Clerk): Promise<void> {
-  const { cluster, demands, clients } = stage;
+  const { cluster, demands } = stage;
   const leader = await demands.leader();
   const laggard = cluster.dice.pick(cluster.except(leader));
   cluster.pause(laggard);
@@ -80,5 +80,5 @@ async function twoSnapshotsAtOnce(stage: ScenarioContext, clerk: Clerk): Promise
   await cluster.restart(laggard);
   await cluster.sleep(ASKED_WITHIN_MS);
   await elect(cluster, laggard);
-  for (const key of ["x", "y"]) await clients.get(clerk, key);
+  await getAt(stage, laggard, clerk, ["x", "y"]);
 }

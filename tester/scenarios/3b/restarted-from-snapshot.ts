@@ -5,7 +5,7 @@ import { reliable } from "../../net/profile";
 import { pieces } from "../compaction";
 import { scenario, type ScenarioContext } from "../scenario";
 import { APPENDS_AT_MOST, appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../small-state";
-import { elect, readAt } from "../steer";
+import { elect, getAt, readAt } from "../steer";
 
 /** A value that makes a snapshot several pieces long, for programs that send it in pieces. */
 const LARGE_BYTES = 3_000;
@@ -36,7 +36,7 @@ export default scenario(
       if (cluster.dice.chance(500_000)) await clients.append(writer, "x", `(without S${restarted})`);
       await cluster.restart(restarted);
       await elect(cluster, restarted);
-      for (const key of ["x", "y"]) await clients.get(reader, key);
+      await getAt(stage, restarted, reader, ["x", "y"]);
     }
     await crashWhileSaving(stage, writer);
     await saveWhileSending(stage, writer);
@@ -84,5 +84,5 @@ async function saveWhileSending(stage: ScenarioContext, clerk: Clerk): Promise<v
   cluster.crash(leader);
   await cluster.restart(leader);
   await elect(cluster, leader);
-  for (const key of ["meanwhile", "large"]) await clients.get(clerk, key);
+  await getAt(stage, leader, clerk, ["meanwhile", "large"]);
 }

@@ -3,7 +3,7 @@ import type { Clerk } from "../../cluster/clerk";
 import { reliable } from "../../net/profile";
 import { scenario } from "../scenario";
 import { appendUntilSnapshot, MAX_RAFT_STATE } from "../small-state";
-import { elect } from "../steer";
+import { elect, getAt } from "../steer";
 
 /** Within so long a server that is back has its leader's snapshot, ms: two slow heartbeats. */
 const TOGETHER_MS = 400;
@@ -43,13 +43,13 @@ export default scenario(
     await cluster.sleep(TOGETHER_MS);
     await elect(cluster, laggard);
     await answeredNow(first);
-    await clients.get(first, "x");
+    await getAt(stage, laggard, first, ["x"]);
 
     cluster.crash(laggard);
     await cluster.restart(laggard);
     await elect(cluster, laggard);
     for (const clerk of [second, reader]) await answeredNow(clerk);
-    for (const key of ["x", "y"]) await clients.get(second, key);
+    await getAt(stage, laggard, second, ["x", "y"]);
 
     async function answeredNow(clerk: Clerk): Promise<void> {
       // Any server may answer a retry from what it remembers. So the client hears the laggard first.
