@@ -10,7 +10,7 @@ afterAll(() => rmSync(join(folder, ".."), { recursive: true }));
 
 test("a class has three hundred submissions, each with a name of its own", () => {
   const count = writeClass(folder);
-  expect(count).toBeGreaterThanOrEqual(300);
+  expect(count).toBe(303);
   expect(readdirSync(folder)).toHaveLength(count);
 });
 

@@ -10,6 +10,9 @@ import { REFERENCE } from "../bank/bank";
 import { beasts, folderOf } from "../hostile/zoo";
 import { starter, unfinished } from "./unfinished";
 
+/** The first wrong programs of the bank fill the class up to this size. So its cost doesn't grow with the bank. */
+const CLASS_SIZE = 303;
+
 function write(folder: string, sources: Sources): void {
   mkdirSync(folder, { recursive: true });
   for (const [file, text] of Object.entries(sources)) writeFileSync(join(folder, file), text);
@@ -18,9 +21,8 @@ function write(folder: string, sources: Sources): void {
 /** Writes the class into a folder, a folder a submission. @returns how many there are */
 export function writeClass(folder: string): number {
   const reference = sourcesOf(REFERENCE);
-  const programs = [REFERENCE, ...allVariants, ...allMutants];
   const plain: [name: string, sources: Sources][] = [
-    ...programs.map((changed): [string, Sources] => [changed.name, sourcesOf(changed)]),
+    ...[REFERENCE, ...allVariants].map((changed): [string, Sources] => [changed.name, sourcesOf(changed)]),
     ...unfinished(reference).map(({ name, sources }): [string, Sources] => [name, sources]),
     ["starter-untouched", starter],
     ["raft-alone", { "raft.ts": reference["raft.ts"] }],
@@ -36,5 +38,8 @@ export function writeClass(folder: string): number {
   for (const beast of hostile) {
     cpSync(folderOf(beast), join(folder, `hostile-${beast.name}`), { recursive: true, verbatimSymlinks: true });
   }
-  return plain.length + 1 + hostile.length;
+  const others = plain.length + 1 + hostile.length;
+  const wrong = allMutants.slice(0, CLASS_SIZE - others);
+  for (const mutant of wrong) write(join(folder, mutant.name), sourcesOf(mutant));
+  return others + wrong.length;
 }
