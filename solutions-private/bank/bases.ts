@@ -27,6 +27,16 @@ import { resumed } from "./resumed";
 import { Player, type Played } from "./runner";
 import { tally } from "./tally";
 
+/** Tests whose kills cost at most so many times as much as the cheapest come first. */
+const DEARER = 4;
+
+function cheapKillers(cells: readonly Cell[]): string[] {
+  const killers = cells.filter(({ kills }) => kills > 0);
+  const costOf = ({ cpuMs, kills }: Cell): number => cpuMs / kills;
+  const least = Math.min(...killers.map(costOf));
+  return killers.filter((cell) => costOf(cell) <= DEARER * least).map(nameOfCell);
+}
+
 /** A result for each base; `undefined` when it was given up. */
 async function onAllBases(mutant: Mutant, known: readonly Cell[], signal: AbortSignal): Promise<Played[] | undefined> {
   const program = await buildProgram(mutant, labPart(mutant.lab).role);
@@ -34,8 +44,7 @@ async function onAllBases(mutant: Mutant, known: readonly Cell[], signal: AbortS
   const all: Played[] = [];
   try {
     for (const base of BASES) {
-      const killers = (all.at(-1)?.cells ?? known).filter(({ kill }) => kill).map(nameOfCell);
-      const likely = new Map([[mutant.name, killers]]);
+      const likely = new Map([[mutant.name, cheapKillers([...known, ...all.flatMap(({ cells }) => cells)])]]);
       const field: Field = { seeds: { kind: "tier", tier: "grade" }, base, isIn: () => true, likely };
       const played = await player.play(partsOfMutant(mutant, field).flatMap(({ runs }) => runs));
       if (played === undefined) return undefined;

@@ -18,6 +18,12 @@ export const BASES = Array.from({ length: 10 }, (_, i) => 1 + 1_000 * i);
 
 const WRONG = "--no-variants --owed";
 
+/** The correct programs that are least like the reference, and so the likeliest to meet an unfair demand. */
+const PRODUCTION_LIKE = [
+  ...["lease-reads", "background-saves", "sessions-and-pieces", "ready-loop", "replicators"],
+  ...["actor", "role-objects", "flusher", "message-ids", "signals", "production-timers"],
+];
+
 function mutants(name: string, minutes: number, options: string): Campaign {
   return { name, minutes, command: `npx raftlab mutants ${options} --json ${RESULTS}/${name}.json` };
 }
@@ -36,6 +42,7 @@ function ofWrongRafts(): Campaign[] {
 function ofRightRafts(): Campaign[] {
   return [
     mutants("right-sample", 10, "--variants --seeds 900001..900003"),
+    mutants("right-production", 15, `${PRODUCTION_LIKE.join(" ")} --variants --seeds 900004..900023`),
     mutants("right-service", 15, "reference --variants --scenario 3a,3b --seeds 201..500"),
     ...defaultLabs.flatMap((lab) => {
       const [all, reference, minutes] = labPart(lab).role === "kv" ? [25, 200, 30] : [200, 2_000, 80];
@@ -59,6 +66,7 @@ function ofProtocol(protocol: string): Campaign[] {
       own(`${protocol}-grade-${base}`, 1, `${WRONG} --tier grade --base ${base} --until first`),
     ),
     own(`${protocol}-quick`, 5, `${WRONG} --tier quick --until first --canaries`),
+    own(`${protocol}-sample`, 3, "--variants --seeds 900001..900005"),
     ...labsAbout(protocol).flatMap((lab) =>
       labPart(lab).role === "kv"
         ? [own(`${protocol}-${lab}-reference`, 6, `reference --variants --lab ${lab} --seeds 1..200`)]

@@ -45,6 +45,16 @@ it.each([{ kill }, { unknown: 1 }])("claims no bound where there was an alarm: %
   expect(row(page, "2a")).toEqual(["1", "none", "1", "3", "3", "1", ""]);
 });
 
+it("counts the runs of the present kit once more, by themselves", () => {
+  const old = { ...campaign("one", [{ lab: "2a", scenario: "a", runs: 900 }]), kit: "old" };
+  const page = rightSection([old, campaign("one", [{ lab: "2a", scenario: "a", runs: 30 }])], ways, "0");
+  const [all, fresh] = page.split("This kit alone:");
+  expect([all, fresh].map((part) => row(part, "2a")?.slice(-3))).toEqual([
+    ["930", "0", "1 in 310"],
+    ["30", "0", "1 in 10"],
+  ]);
+});
+
 it("says when nothing was measured", () => {
   expect(rightSection([], ways)).toBe("## Right programs\n\nNot measured yet.");
 });

@@ -68,11 +68,18 @@ function alarmLines(held: readonly Held[]): string[] {
     .flatMap(({ program, test }) => [`**${program}** failed \`${test}\`.`, ""]);
 }
 
-/** The section. `ways`: how each program differs from the reference. */
-export function rightSection(campaigns: readonly Evidence[], ways: ReadonlyMap<string, string>): string {
+const byLab = (held: readonly Held[]): Held[][] =>
+  allLabs.map((lab) => held.filter((each) => each.lab === lab)).filter((own) => own.length > 0);
+
+/**
+ * The section.
+ * @param ways how each program differs from the reference
+ * @param kit the present kit, whose own runs are counted once more
+ */
+export function rightSection(campaigns: readonly Evidence[], ways: ReadonlyMap<string, string>, kit?: string): string {
   const held = heldOf(campaigns);
   if (held.length === 0) return ["## Right programs", "", "Not measured yet."].join("\n");
-  const labs = allLabs.map((lab) => held.filter((each) => each.lab === lab)).filter((own) => own.length > 0);
+  const fresh = heldOf(campaigns.filter((each) => each.kit === kit));
   const programs = [...new Set(held.map(({ program }) => program))].map((program) =>
     held.filter((each) => each.program === program),
   );
@@ -88,10 +95,18 @@ export function rightSection(campaigns: readonly Evidence[], ways: ReadonlyMap<s
       ? [`So fewer than ${bound(held)} runs of programs like these fail, with 95 % confidence (3/n).`]
       : []),
     "",
-    table(head, labs.map(labRow)),
+    table(head, byLab(held).map(labRow)),
     "",
     "The columns of seeds show the fewest that any test had. Older tests and programs had more.",
     "",
+    ...(fresh.length > 0 && runsIn(fresh) < runsIn(held)
+      ? [
+          "Tests change, so earlier runs say less about the present ones. This kit alone:",
+          "",
+          table(head, byLab(fresh).map(labRow)),
+          "",
+        ]
+      : []),
     ...alarmLines(held),
     "Programs that differ from the reference in server or clerk alone are run in lab 3 alone: in lab 2 they are the reference.",
     "A test that a program says it is exempt from (a slow one from the tests of speed) isn't run with it.",

@@ -69,7 +69,7 @@ function canarySection(evidence: EvidenceFolder): string {
 function unforeseenSection(evidence: EvidenceFolder): string {
   const rows = evidence
     .all("unforeseen-")
-    .flatMap((campaign) => caughtRows(campaign).map((row) => [campaign.kit, ...row]));
+    .flatMap((campaign, i) => caughtRows(campaign).map((row) => [i + 1, campaign.kit, ...row]));
   if (rows.length === 0) return "";
   return [
     "## Bugs that the tests had never met",
@@ -78,12 +78,16 @@ function unforeseenSection(evidence: EvidenceFolder): string {
     "somebody who didn't look at the tests, and were run once. These rates are the best estimate for a subtle bug that",
     "is new to the kit. The tests were improved after each set, and all of these programs are in the bank now.",
     "",
-    "The fourth and the fifth set were written together, and split by a hash of each name. The fifth stayed unopened until the",
-    "tests caught all of the fourth. The seventh and the eighth were each planted in a new Raft, which no test had met either.",
-    "One survivor of the sixth was harmless as first written. It counts, because it also survived once it was really wrong.",
-    "The reports were mostly read in excerpts, and some mistakes only resemble their report.",
+    "- Sets 4 and 5 were written together, and split by a hash of each name. Set 5 stayed unopened until the tests caught all of set 4.",
+    "- One survivor of set 6 was harmless as first written. It counts, because it also survived once it was really wrong.",
+    "- Sets 7, 8 and 12 were each planted in a new Raft, which no test had met either.",
+    "- Sets 9 to 11 were planted in four more new Rafts, and split by a hash, too. Sets 9 and 10 are the first half, and set 11 is",
+    "  the half that was opened last. By then the tests had been improved with these four Rafts and with 152 known mistakes planted",
+    "  in them, some of which are in set 11 as well. So set 12 is the better estimate for a Raft that the kit has never met.",
+    "- The reports were mostly read in excerpts, and some mistakes only resemble their report. Later sets repeat some mistakes of",
+    "  earlier ones, in another Raft.",
     "",
-    table(["kit", "seeds", "caught", "let through"], rows),
+    table(["set", "kit", "seeds", "caught", "let through"], rows),
   ].join("\n");
 }
 
@@ -149,7 +153,7 @@ export function trustPage(evidence: EvidenceFolder, kit: string, date: string): 
   const sections = [
     ...[head, wrongSection(evidence), unforeseenSection(evidence)],
     classicSection(evidence.all("classic-"), evidence.all("quick")[0], labs),
-    ...[canarySection(evidence), rightSection(evidence.all("right"), ways), protocolsSection(evidence)],
+    ...[canarySection(evidence), rightSection(evidence.all("right"), ways, kit), protocolsSection(evidence)],
     ifThere(evidence.report("fakes"), fakesSection),
     ifThere(evidence.report("oracle"), oracleSection),
     ifThere(evidence.report("engines"), enginesSection),
