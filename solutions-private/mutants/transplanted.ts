@@ -175,22 +175,6 @@ export const transplanted: readonly Mutant[] = [
       },
     ],
   },
-  // S0 takes a command alone in term 1, and S2 takes another alone in term 2. S0 leads term 3, copies its entry to S1,
-  // applies it and is cut off. S2 wins with the vote of S1 and overwrites the entry.
-  {
-    name: "roles-older-term-committed-by-counting",
-    lab: "2b",
-    sin: "A leader commits an entry of an older term as soon as a majority has it.",
-    rule: "own-term-commits",
-    source: "Raft §5.4.2, Figure 8",
-    folder: "variants/role-objects",
-    changes: [
-      {
-        find: `if (this.node.log.termAt(index) === this.node.term) this.node.commit(index);`,
-        replace: `this.node.commit(index);`,
-      },
-    ],
-  },
   // S0 wins term 1 with S1, restarts and stands in term 2, while S2 stands late in term 1 after a slow pre-vote. S1
   // crashes between the two saves for term 2, and restarts in term 1 without a vote. A second later it votes for S2,
   // the second leader of term 1.

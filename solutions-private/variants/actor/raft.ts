@@ -99,10 +99,10 @@ class Disk {
 
   submit(write: Write): void {
     this.submitted++;
-    if (this.queue.push(write) === 1) void this.work();
+    if (this.queue.push(write) === 1) void this.emptyQueue();
   }
 
-  private async work(): Promise<void> {
+  private async emptyQueue(): Promise<void> {
     while (this.queue.length > 0) {
       const count = this.submitted;
       const size = this.queue.length;
@@ -214,7 +214,7 @@ export class Raft {
     this.snapshotData = persister.readSnapshot() ?? "";
     this.disk = new Disk(persister, (written) => this.post(() => this.onWritten(written)));
     this.resetElectionTimer();
-    void this.run();
+    void this.emptyMailbox();
   }
 
   getState(): RaftState {
@@ -264,9 +264,9 @@ export class Raft {
     this.wake();
   }
 
-  private async run(): Promise<void> {
+  private async emptyMailbox(): Promise<void> {
     while (!this.killed) {
-      const message = this.mailbox.shift();
+      const [message] = this.mailbox.splice(0, 1);
       if (message) message();
       else await new Promise<void>((resolve) => (this.wake = resolve));
     }

@@ -519,8 +519,8 @@ class Leader extends Role {
 export class Raft {
   private readonly node: Node;
 
-  constructor(peers: readonly Peer[], me: number, persister: Persister, applyCh: ApplyCh) {
-    this.node = new Node(peers, me, persister, applyCh);
+  constructor(peers: readonly Peer[], ownId: number, persister: Persister, applyCh: ApplyCh) {
+    this.node = new Node(peers, ownId, persister, applyCh);
   }
 
   getState(): RaftState {

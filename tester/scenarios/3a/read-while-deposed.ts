@@ -15,7 +15,7 @@ const READING_MS = [20, 300] as const;
 const ENTRY_CHARS = 15;
 
 /** One leader answers more reads than the next one will: a counter from its term must confirm nothing in the next. */
-const MANY_READS = 20;
+const MANY_READS = 40;
 
 /**
  * A leader is cut off with a few clients, and as soon as another leader has taken a write, they read. A leader may answer
