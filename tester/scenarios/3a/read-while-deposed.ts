@@ -8,8 +8,8 @@ import { holdVote } from "../held-vote";
 import { scenario, type ScenarioContext } from "../scenario";
 import { readAt, SAVED_MS } from "../steer";
 
-/** How long the old leader is read from after the write, ms. */
-const READING_MS = [20, 300] as const;
+/** How long a leader is read from, ms. A client may ask the other servers first. */
+const READING_MS = 300;
 
 /** A request that is so much longer than the shortest one carries an entry. */
 const ENTRY_CHARS = 15;
@@ -45,7 +45,7 @@ export default scenario(
       void writer.put("x", `new ${round}`);
       await cluster.until(() => writer.open === undefined, 2 * LEADER_WITHIN_MS);
       for (const clerk of [reader, second]) if (clerk.open === undefined) void clerk.get("x");
-      await cluster.sleep(cluster.dice.int(...READING_MS));
+      await cluster.sleep(READING_MS);
 
       cluster.heal();
       await clients.answered();
@@ -76,7 +76,7 @@ async function beforeItsFirstCommit(
     text.length > (shortest = Math.min(shortest, text.length)) + ENTRY_CHARS;
   const entries = cluster.hold({ from: leader, to: others, part: "request", where: hasEntries });
   await cluster.sleep(SAVED_MS);
-  await Promise.all(readers.map((clerk) => readAt(cluster, leader, clerk, READING_MS[1])));
+  await Promise.all(readers.map((clerk) => readAt(cluster, leader, clerk, READING_MS)));
   cluster.release(entries);
   cluster.heal();
   await clients.answered();
