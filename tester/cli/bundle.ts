@@ -3,7 +3,8 @@ import { gradescopeBundle } from "../grade/gradescope-bundle";
 import { EXIT } from "../run/outcome";
 import { joined, line, shown, shownLine } from "../text/shown";
 import { visibilityFrom, writeWhole, type HiddenAsked } from "./formats";
-import { planFrom, secondsFrom, type PlanOptions } from "./grade";
+import { secondsFrom } from "./executor";
+import { planFrom, type PlanOptions } from "./grade";
 import { say } from "./say";
 import { UsageError } from "./usage";
 

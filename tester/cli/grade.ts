@@ -1,16 +1,13 @@
 import { existsSync, statSync } from "node:fs";
-import { hostname } from "node:os";
 import { join, resolve } from "node:path";
 import { attribute } from "../grade/attribution";
 import { compare } from "../grade/comparison";
-import { ANEW, doneBefore, gradeAll, groundHashOf, type Candidate, type Means } from "../grade/grader";
+import { doneBefore, gradeAll, groundHashOf, type Candidate, type Means } from "../grade/grader";
 import { Journal } from "../grade/journal";
-import { LocalExecutor } from "../grade/local";
 import { Lock, LockedError } from "../grade/lock";
 import { shardOf } from "../grade/merge";
 import { planFor, planLabs, type Credit, type Plan } from "../grade/plan";
 import { provenanceOf, waysToDiffer, type Provenance } from "../grade/provenance";
-import { QueueError, QueueExecutor } from "../grade/queue";
 import { isGraded, type Grade, type LabGrade, type Unit } from "../grade/result";
 import { showName } from "../grade/file-name";
 import { withoutNames } from "../grade/report/anonymous";
@@ -32,6 +29,7 @@ import { labs, protocolBuiltIn } from "../run/registry";
 import { writeTyped } from "./as-typed";
 import { chooseJobs, chooseScenarios } from "./choose";
 import { withDialects } from "./dialects";
+import { executorFor, type ExecutorOptions } from "./executor";
 import { courseSettings } from "./settings";
 import { gradesFileIn, tellGrades } from "./grades-file";
 import { assignmentFrom } from "./hunt";
@@ -46,14 +44,11 @@ import { drawTimelines, timelinesFrom, type PagesAsked } from "./timelines";
 import { nearest, UsageError } from "./usage";
 
 /** Options of `raftlab grade`, as typed. */
-export interface GradeOptions extends HiddenAsked, PagesAsked, RosterAsked {
-  out: string;
+export interface GradeOptions extends ExecutorOptions, HiddenAsked, PagesAsked, RosterAsked {
   labs?: string;
   salt?: string | undefined;
   seeds?: string;
   credit: string;
-  jobs?: string;
-  timeout: string;
   sandbox: string;
   memory?: string;
   force?: boolean;
@@ -62,7 +57,6 @@ export interface GradeOptions extends HiddenAsked, PagesAsked, RosterAsked {
   runAll?: boolean;
   compare?: string;
   shard?: string;
-  queue?: string | undefined;
   verify?: string;
   format?: string;
   gradebook?: string;
@@ -172,40 +166,6 @@ function meansFrom(
   };
 }
 
-/** Who grades lab parts, and how many submissions at a time. */
-type Executor = Pick<Means, "atOnce" | "execute"> & { close(): Promise<void> };
-
-async function executorFor(
-  candidates: number,
-  options: GradeOptions,
-  confinement: Confinement,
-  signal: AbortSignal,
-): Promise<Executor> {
-  if (options.queue !== undefined) return queueExecutor(options.queue, options.out, signal);
-  const atOnce = chooseJobs(options.jobs);
-  // Of few submissions each gets several children, so that no core waits for the last one.
-  const jobs = Math.max(1, Math.floor(atOnce / candidates));
-  const local = new LocalExecutor({ jobs, timeoutMs: secondsFrom(options.timeout) * 1_000, confinement, signal });
-  const execute: Means["execute"] = (candidate, lab, key) => local.execute(candidate, lab, key !== ANEW);
-  return { atOnce, execute, close: async () => local.close() };
-}
-
-async function queueExecutor(url: string, out: string, signal: AbortSignal): Promise<Executor> {
-  try {
-    const queue = await QueueExecutor.open(url, graderKit(), signal);
-    if (await queue.isAlone())
-      sayAside(line`No worker with this kit and Node major is there yet. Start one: raftlab worker --queue URL`);
-    // A result is taken once: two graders of one class each have their own jobs, which they find again by their folder.
-    const grader = `${hostname()}\n${resolve(out)}`;
-    const execute: Means["execute"] = (candidate, lab, key) => queue.execute(candidate, lab, `${grader}\n${key}`);
-    // All are handed out at once: how many are graded at a time is the workers' affair.
-    return { atOnce: Infinity, execute, close: () => queue.close() };
-  } catch (error) {
-    if (error instanceof QueueError) throw new UsageError(error.message);
-    throw error;
-  }
-}
-
 /** A bar on a terminal, a line a lab part elsewhere. */
 class GradingProgress {
   private readonly progress = progressOn(process.stderr, "lab parts");
@@ -281,12 +241,6 @@ function countFrom(text: string, option: string): number {
   const count = /^\d{1,6}$/.test(text) ? Number(text) : 0;
   if (count < 1) throw new UsageError(`${option} takes a number, such as 20, not "${text}".`);
   return count;
-}
-
-export function secondsFrom(text: string): number {
-  const seconds = /^\d{1,6}$/.test(text) ? Number(text) : 0;
-  if (seconds < 1) throw new UsageError(`--timeout takes a number of seconds for each lab part, not "${text}".`);
-  return seconds;
 }
 
 /** @throws UsageError when another grader holds it */

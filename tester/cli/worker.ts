@@ -4,7 +4,7 @@ import { EXIT } from "../run/outcome";
 import { line, shown, shownLine } from "../text/shown";
 import { chooseJobs } from "./choose";
 import { confinementFrom } from "./confine";
-import { secondsFrom } from "./grade";
+import { secondsFrom } from "./executor";
 import { interruptSignal } from "./interrupt";
 import { say } from "./say";
 import { UsageError } from "./usage";
