@@ -25,7 +25,7 @@ export const ARROWS: Readonly<Record<Room, readonly Room[] | typeof ALL>> = {
   // Types of raftlab.config.ts, which lies beside tester/: every room may read what a course has set.
   settings: [],
   // All that the rooms which run anywhere need of Node.
-  platform: [],
+  platform: ["text/decode"],
   sim: [],
   // Who tells people something goes through here; it knows of nothing else.
   text: [],
@@ -90,7 +90,7 @@ const ANYWHERE = [
   ...["labs/labs", "realm/entries", "realm/inside", "realm/near-name", ...MAILBOX, "report/timeline"],
 ];
 /** Packages that need nothing of Node. */
-const PACKAGES_ANYWHERE = ["@noble/hashes", "fast-check", "object-inspect", "pure-rand", "zod"];
+const PACKAGES_ANYWHERE = ["@noble/hashes", "fast-check", "object-inspect", "pure-rand", "windows-1252", "zod"];
 
 /** One import that isn't allowed, in a sentence. */
 export type Breach = string;

@@ -1,0 +1,26 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { readTextFile } from "./text-file";
+
+const folder = mkdtempSync(join(tmpdir(), "raftlab-text-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function saved(content: string | Buffer): string {
+  const path = join(folder, "file");
+  writeFileSync(path, content);
+  return path;
+}
+
+test("a file is decoded, up to exactly its limit", () => {
+  expect(readTextFile(saved(Buffer.from([0x80, 0x0d, 0x0a])), 3)).toEqual({ text: "€\r\n", encoding: "windows-1252" });
+});
+
+test("what is too large, no text or no file is refused in one sentence", () => {
+  expect(() => readTextFile(saved("x".repeat(2_049)), 2_048)).toThrow(/file is too large: the limit is 2 KB\.$/);
+  expect(() => readTextFile(saved("PK\x03\x04\0\0\0"), 99)).toThrow(
+    /file is no text file: save it as text in UTF-8\.$/,
+  );
+  expect(() => readTextFile(join(folder, "none"), 99)).toThrow(/none can't be read: there is no such file\.$/);
+  expect(() => readTextFile(folder, 99)).toThrow(/can't be read: it is a folder\.$/);
+});

@@ -1,0 +1,41 @@
+import fc from "fast-check";
+import { decodeText, withPlainLineEnds } from "./decode";
+
+const TEXT = "name,note\r\nŠárka O’Žák,5 €\nBœuf,…\n";
+const little = (text: string): Buffer => Buffer.from(text, "utf16le");
+
+test.each([
+  ["utf-8", Buffer.from(TEXT)],
+  ["utf-8", Buffer.from(`\uFEFF${TEXT}`)],
+  ["utf-16le", little(TEXT)],
+  ["utf-16le", little(`\uFEFF${TEXT}`)],
+  ["utf-16be", little(TEXT).swap16()],
+  ["utf-16be", little(`\uFEFF${TEXT}`).swap16()],
+  ["windows-1252", Buffer.from("name,note\r\n\x8a\xe1rka O\x92\x8e\xe1k,5 \x80\nB\x9cuf,\x85\n", "latin1")],
+])("%s is read, with or without a mark (%#)", (encoding, bytes) => {
+  expect(decodeText(bytes)).toEqual({ text: TEXT, encoding });
+});
+
+test("UTF-16 without a mark may start with other scripts, and a stray zero doesn't make UTF-16", () => {
+  expect(decodeText(little("姓名,学号\n一二三,17\n")).text).toBe("姓名,学号\n一二三,17\n");
+  expect(decodeText(Buffer.from("const separator = '\0'; // a zero")).encoding).toBe("utf-8");
+  expect(decodeText(new Uint8Array())).toEqual({ text: "", encoding: "utf-8" });
+});
+
+test("each byte of Windows-1252 has a character of its own", () => {
+  const { text } = decodeText(Uint8Array.from({ length: 255 }, (_, at) => at + 1));
+  expect(new Set(text).size).toBe(255);
+});
+
+test("UTF-16 keeps every code unit, half pairs included", () => {
+  fc.assert(
+    fc.property(fc.uint16Array(), (units) => {
+      const text = String.fromCharCode(...units);
+      expect(decodeText(little(`\uFEFF${text}`)).text).toBe(text);
+    }),
+  );
+});
+
+test("mixed line ends become one kind", () => {
+  expect(withPlainLineEnds("a\r\nb\nc\rd\r\r\ne\r\rf")).toBe("a\nb\nc\nd\ne\n\nf");
+});

@@ -1,0 +1,81 @@
+/** Turns the bytes of a file that somebody saved into text. It needs nothing of Node, so it runs in a browser, too. */
+// @ts-expect-error The package's last CommonJS release has no types.
+import { decode } from "windows-1252";
+
+type Encoding = "utf-8" | "utf-16le" | "utf-16be" | "windows-1252";
+
+export interface Decoded {
+  readonly text: string;
+  readonly encoding: Encoding;
+}
+
+const UTF8_MARK = [0xef, 0xbb, 0xbf];
+const UTF16_MARKS = { "utf-16le": [0xff, 0xfe], "utf-16be": [0xfe, 0xff] };
+
+/** UTF-16 without a byte order mark is recognized by this many bytes at the start. */
+const SAMPLE_BYTES = 4_096;
+/** One call of `String.fromCharCode` takes this many arguments on every engine. */
+const UNITS_IN_A_CALL = 8_192;
+
+function startsWith(bytes: Uint8Array, mark: readonly number[]): boolean {
+  return mark.every((byte, at) => bytes[at] === byte);
+}
+
+/** Returns the characters of these code units. Half a surrogate pair stays what it is. */
+function textOf(units: Uint8Array | Uint16Array): string {
+  let text = "";
+  for (let at = 0; at < units.length; at += UNITS_IN_A_CALL)
+    text += String.fromCharCode(...units.subarray(at, at + UNITS_IN_A_CALL));
+  return text;
+}
+
+/**
+ * Returns the byte order if the bytes are UTF-16. Without a mark, the zeros tell: each ASCII character has one, always on the
+ * same side, and text in the other encodings has none.
+ */
+function byteOrderOf(bytes: Uint8Array): keyof typeof UTF16_MARKS | undefined {
+  if (bytes.length % 2 === 1) return undefined;
+  if (startsWith(bytes, UTF16_MARKS["utf-16le"])) return "utf-16le";
+  if (startsWith(bytes, UTF16_MARKS["utf-16be"])) return "utf-16be";
+  const sample = bytes.subarray(0, SAMPLE_BYTES);
+  const zerosAt = (side: number): number => sample.filter((byte, at) => byte === 0 && at % 2 === side).length;
+  const [first, second] = [zerosAt(0), zerosAt(1)];
+  // At least a tenth of the characters must be ASCII, so that a stray zero in UTF-8 doesn't count.
+  if (Math.abs(first - second) <= sample.length / 20) return undefined;
+  return second > first ? "utf-16le" : "utf-16be";
+}
+
+function fromUtf16(bytes: Uint8Array, order: keyof typeof UTF16_MARKS): string {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const units = new Uint16Array(bytes.length / 2).map((_, at) => view.getUint16(2 * at, order === "utf-16le"));
+  return textOf(units.subarray(startsWith(bytes, UTF16_MARKS[order]) ? 1 : 0));
+}
+
+/** Asks the package once for the character of each byte: it would keep a string for each byte of a large file. */
+function fromWindows1252(bytes: Uint8Array): string {
+  const allBytes = textOf(new Uint8Array(256).map((_, byte) => byte));
+  const characters = (decode as (latin1: string) => string)(allBytes);
+  return textOf(new Uint16Array(bytes).map((byte) => characters.charCodeAt(byte)));
+}
+
+/**
+ * Decodes UTF-8 and UTF-16, with or without a byte order mark, and drops the mark. Anything else is Windows-1252, which
+ * Windows writes in Western Europe and America. No byte becomes a replacement character, so different bytes in one encoding
+ * give different texts. Line ends stay as they are.
+ */
+export function decodeText(bytes: Uint8Array): Decoded {
+  const order = byteOrderOf(bytes);
+  if (order !== undefined) return { text: fromUtf16(bytes, order), encoding: order };
+  const body = bytes.subarray(startsWith(bytes, UTF8_MARK) ? UTF8_MARK.length : 0);
+  try {
+    return { text: new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(body), encoding: "utf-8" };
+  } catch {
+    // The bytes are not UTF-8. Node 20's own decoder would take Windows-1252 for Latin-1.
+    return { text: fromWindows1252(body), encoding: "windows-1252" };
+  }
+}
+
+/** Makes every line end `\n`: those of Windows, of old Macs, and the `\r\r\n` of a file that was converted twice. */
+export function withPlainLineEnds(text: string): string {
+  return text.replace(/\r\r\n|\r\n?/g, "\n");
+}
