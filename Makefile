@@ -42,7 +42,7 @@ help: ## show this list
 	@sed -n 's/^#   \([A-Z]*=.*\)/  \1/p' Makefile
 
 $(PARTS:%=test-%): test-%: build
-	@$(LABS) labs/$*
+	@$(LABS) ./labs/$*
 
 replay: build ## repeat a run exactly: TOKEN=2a/x/7
 	@$(RAFTLAB) replay "$(TOKEN)" $(IMPL_OPTION) $(if $(VERBOSE),--verbose)

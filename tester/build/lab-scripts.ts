@@ -14,10 +14,13 @@ export function labParts(root: string): string[] {
   return names.filter((name) => existsSync(join(root, "labs", name, "README.md")));
 }
 
-/** Tests for each part and for each whole lab, then the tests that are repeated after each change. */
+/**
+ * Tests for each part and for each whole lab, then the tests that are repeated after each change. Without `./`, jest would
+ * also look for the pattern in the folders above the kit.
+ */
 function scriptsOf(parts: readonly string[]): Scripts {
   const labs = [...new Set(parts.map((part) => part.replace(/-?.$/, "")))];
-  const tests = [...parts, ...labs].sort().map((name) => [`test-${name}`, `npm run --silent lab -- labs/${name}`]);
+  const tests = [...parts, ...labs].sort().map((name) => [`test-${name}`, `npm run --silent lab -- ./labs/${name}`]);
   const watches = parts.map((part) => [`watch-${part}`, `npm run --silent watch -- ${part}`]);
   return Object.fromEntries([...tests, ...watches]) as Scripts;
 }

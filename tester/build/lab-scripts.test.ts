@@ -1,0 +1,21 @@
+import { readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { TestPathPatterns } from "@jest/pattern";
+import { kitRoot } from "../realm/kit-root";
+import { labParts, withLabScripts } from "./lab-scripts";
+
+/** The lab parts that jest chooses by a pattern, in a kit that lies below a folder with a lab part's name. */
+function partsChosenBy(pattern: string): string[] {
+  const rootDir = resolve("/course/labs/2a/raft-labs");
+  const patterns = new TestPathPatterns([pattern]).toExecutor({ rootDir });
+  return labParts(kitRoot()).filter((part) => patterns.isMatch(join(rootDir, "labs", part, `${part}.test.ts`)));
+}
+
+test.each([
+  ["2a", ["2a"]],
+  ["2", ["2a", "2b", "2c", "2d"]],
+])("test-%s runs its own parts alone, wherever the kit lies", (name, parts) => {
+  const ofNpm = withLabScripts(kitRoot(), {})[`test-${name}`].split(" ").at(-1)!;
+  const ofMake = /\$\(LABS\) (\S+)/.exec(readFileSync(join(kitRoot(), "Makefile"), "utf8"))![1].replace("$*", name);
+  expect([partsChosenBy(ofNpm), partsChosenBy(ofMake)]).toEqual([parts, parts]);
+});
