@@ -52,6 +52,18 @@ test("what is there already is spared, unless forced", async () => {
   expect(await raftlab(["handout", out, "--force"])).toEqual({ stdout, stderr: "", code: 0 });
 });
 
+test("--force keeps a starter that somebody filled in, and says so", async () => {
+  const file = join(out, "starter/raft.ts");
+  const starter = readFileSync(file);
+  writeFileSync(file, "// a week of work\n");
+  const forced = await raftlab(["handout", out, "--force"]);
+  const after = readFileSync(file, "utf8");
+  writeFileSync(file, starter);
+  expect(after).toBe("// a week of work\n");
+  expect(forced.stdout).toContain("so they stay as they are:\n  starter/raft.ts\nLook at starter/ before you hand");
+  expect(forced.code).toBe(0);
+});
+
 test("the same kit gives the same bytes, wherever it lies; one with a solution in starter/ gives none", async () => {
   const kit = join(scratch, "kit");
   const isTaken = (path: string) => !/node_modules|\.git$|\.raftlab$|solutions-private/.test(path);
