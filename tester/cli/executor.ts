@@ -4,9 +4,10 @@ import { resolve } from "node:path";
 import { ANEW, type Means } from "../grade/grader";
 import { graderKit } from "../grade/grader-kit";
 import { LocalExecutor } from "../grade/local";
-import { QueueError, QueueExecutor } from "../grade/queue";
+import { QueueError, queueAddress } from "../grade/queue/address";
+import { QueueExecutor } from "../grade/queue/executor";
 import type { Confinement } from "../run/sandbox/sandbox";
-import { line } from "../text/shown";
+import { shownLine } from "../text/shown";
 import { chooseJobs } from "./choose";
 import { sayAside } from "./say";
 import { UsageError } from "./usage";
@@ -39,9 +40,8 @@ export async function executorFor(
 
 async function queueExecutor(url: string, out: string, signal: AbortSignal): Promise<Executor> {
   try {
-    const queue = await QueueExecutor.open(url, graderKit(), signal);
-    if (await queue.isAlone())
-      sayAside(line`No worker with this kit and Node major is there yet. Start one: raftlab worker --queue URL`);
+    const address = queueAddress(url, process.env.RAFTLAB_QUEUE_PASSWORD);
+    const queue = await QueueExecutor.open(address, graderKit(), signal, (sentence) => sayAside(shownLine(sentence)));
     // A result is taken once: two graders of one class each have their own jobs, which they find again by their folder.
     const grader = `${hostname()}\n${resolve(out)}`;
     const execute: Means["execute"] = (candidate, lab, key) => queue.execute(candidate, lab, `${grader}\n${key}`);

@@ -1,12 +1,12 @@
 /** Grading over a queue, with a real redis-server on loopback that this test starts. Skipped where there is none. */
 import { builtPath } from "../build/outputs";
 import { spawn, type ChildProcess } from "node:child_process";
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../realm/kit-root";
 import { raftlab } from "./command.fixture";
-import { freePort, HAS_REDIS, startRedis } from "./redis.fixture";
+import { ended, freePort, HAS_REDIS, startRedis, until } from "./redis.fixture";
 
 jest.setTimeout(240_000);
 
@@ -27,13 +27,6 @@ function started(child: ChildProcess): ChildProcess {
 const start = (args: readonly string[]): ChildProcess =>
   started(spawn(process.execPath, [builtPath("cli.js"), ...args], { cwd: kitRoot(), stdio: "ignore" }));
 const redisHere = async (): Promise<ChildProcess> => started(await startRedis(port, join(folder, "redis")));
-
-function ended(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
-  return new Promise((resolve) => {
-    child.on("close", () => resolve());
-    child.kill(signal);
-  });
-}
 
 const url = (): string => `redis://127.0.0.1:${port}`;
 const startWorker = (): ChildProcess => start(["worker", "--queue", url(), "--jobs", "1"]);
@@ -57,8 +50,7 @@ beforeAll(async () => {
   if (HAS_REDIS) await raftlab(argsFor("calm"));
 });
 afterEach(async () => {
-  const running = children.splice(0).filter(({ exitCode, signalCode }) => exitCode === null && signalCode === null);
-  await Promise.all(running.map((child) => ended(child, "SIGKILL")));
+  await Promise.all(children.splice(0).map((child) => ended(child, "SIGKILL")));
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -76,6 +68,41 @@ withRedis("workers grade as one machine does, one of them killed in the middle, 
   expect((await graded).code).toBe(0);
   expect(filesOf("queue")).toEqual(filesOf("calm"));
 });
+
+withRedis(
+  "Redis killed three times without its data gives the same bytes, and nothing shows its password",
+  async () => {
+    const password = "s3cret-of-redis";
+    const forgetful = async (): Promise<ChildProcess> => started(await startRedis(port, undefined, password));
+    const journal = join(folder, "forgetful", "journal.jsonl");
+    const partsDone = (): number => (existsSync(journal) ? readFileSync(journal, "utf8").split("\n").length - 1 : 0);
+    let redis = await forgetful();
+    const env = { RAFTLAB_QUEUE_PASSWORD: password };
+    const worker = started(
+      spawn(process.execPath, [builtPath("cli.js"), "worker", "--queue", url(), "--jobs", "2"], {
+        cwd: kitRoot(),
+        env: { ...process.env, ...env },
+      }),
+    );
+    let said = "";
+    for (const stream of [worker.stdout!, worker.stderr!]) stream.on("data", (text) => (said += String(text)));
+    const graded = raftlab(argsFor("forgetful", "--queue", `redis://:${password}@127.0.0.1:${port}`));
+    for (let kills = 0; kills < 3; kills++) {
+      const before = partsDone();
+      await until(() => partsDone() > before);
+      await ended(redis, "SIGKILL");
+      redis = await forgetful();
+    }
+    const { code, stdout, stderr } = await graded;
+    expect(code).toBe(0);
+    expect(stderr.match(/has gone/g)).toHaveLength(3);
+    expect(filesOf("forgetful")).toEqual(filesOf("calm"));
+    const written = readdirSync(join(folder, "forgetful"), { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map(({ parentPath, name }) => readFileSync(join(parentPath, name), "utf8"));
+    expect([said, stdout, stderr, ...written].filter((text) => text.includes(password))).toEqual([]);
+  },
+);
 
 withRedis("a grader killed in the middle finds what the workers did meanwhile", async () => {
   await redisHere();
@@ -119,7 +146,7 @@ withRedis("a grader whose Redis has gone ends when it is told to", async () => {
 });
 
 test("without a Redis it says so at once", async () => {
-  const { code, stderr } = await raftlab(argsFor("none", "--queue", "redis://127.0.0.1:1"));
+  const { code, stderr } = await raftlab(argsFor("none", "--queue", url()));
   expect(code).toBe(1);
-  expect(stderr).toContain("raftlab: There is no Redis at redis://127.0.0.1:1: Connection is closed.\n");
+  expect(stderr).toContain(`raftlab: There is no Redis at ${url()} (ECONNREFUSED).\n`);
 });

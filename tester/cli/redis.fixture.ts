@@ -16,13 +16,16 @@ export function freePort(): Promise<number> {
   });
 }
 
-/** Answers by the time it is given back. Keeps in `data` what it is told, written at every command. */
-export async function startRedis(port: number, data: string): Promise<ChildProcess> {
-  mkdirSync(data, { recursive: true });
-  const kept = ["--appendonly", "yes", "--appendfsync", "always", "--dir", data, "--save", ""];
-  const args = ["--port", String(port), "--bind", "127.0.0.1", ...kept];
+/**
+ * Answers by the time it is given back.
+ * @param data the folder in which it keeps every command; without one, its data end with it
+ */
+export async function startRedis(port: number, data?: string, password = ""): Promise<ChildProcess> {
+  if (data !== undefined) mkdirSync(data, { recursive: true });
+  const kept = data === undefined ? [] : ["--appendonly", "yes", "--appendfsync", "always", "--dir", data];
+  const args = ["--port", String(port), "--bind", "127.0.0.1", "--save", "", "--requirepass", password, ...kept];
   const server = spawn("redis-server", args, { stdio: "ignore" });
-  while (!(await answers(port))) await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+  await until(() => answers(port));
   return server;
 }
 
@@ -31,4 +34,18 @@ function answers(port: number): Promise<boolean> {
     const socket = connect(port, "127.0.0.1", () => (socket.destroy(), resolve(true)));
     socket.on("error", () => resolve(false));
   });
+}
+
+/** Resolves when the process has ended. */
+export function ended(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
+  if (child.exitCode !== null || child.signalCode !== null) return Promise.resolve();
+  return new Promise((resolve) => {
+    child.on("close", () => resolve());
+    child.kill(signal);
+  });
+}
+
+/** Resolves when `isSo` returns true. */
+export async function until(isSo: () => boolean | Promise<boolean>): Promise<void> {
+  while (!(await isSo())) await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
 }

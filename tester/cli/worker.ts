@@ -1,7 +1,9 @@
-import { QueueError, work } from "../grade/queue";
 import { graderKit } from "../grade/grader-kit";
+import { LocalExecutor } from "../grade/local";
+import { QueueError, queueAddress } from "../grade/queue/address";
+import { work } from "../grade/queue/worker";
 import { EXIT } from "../run/outcome";
-import { line, shown, shownLine } from "../text/shown";
+import { shown, shownLine } from "../text/shown";
 import { chooseJobs } from "./choose";
 import { confinementFrom } from "./confine";
 import { secondsFrom } from "./executor";
@@ -22,12 +24,16 @@ export interface WorkerOptions {
 export async function worker({ queue, jobs, timeout, sandbox, memory }: WorkerOptions): Promise<number> {
   const atOnce = chooseJobs(jobs);
   const { confinement, notice } = confinementFrom(sandbox, memory);
-  const signal = interruptSignal();
-  say(line`Waiting for lab parts from ${shownLine(queue)}, ${atOnce} at a time. Ctrl-C ends this.`);
+  const timeoutMs = secondsFrom(timeout) * 1_000;
   if (notice !== undefined) say(shown(notice));
-  const conditions = { jobs: 1, timeoutMs: secondsFrom(timeout) * 1_000, confinement, signal };
   try {
-    await work(queue, graderKit(), atOnce, conditions, (text) => say(shown(text)));
+    await work(queueAddress(queue, process.env.RAFTLAB_QUEUE_PASSWORD), {
+      kit: graderKit(),
+      atOnce,
+      executorFor: (signal) => new LocalExecutor({ jobs: 1, timeoutMs, confinement, signal }),
+      signal: interruptSignal(),
+      tell: (sentence) => say(shownLine(sentence)),
+    });
   } catch (error) {
     if (error instanceof QueueError) throw new UsageError(error.message);
     throw error;

@@ -1,0 +1,58 @@
+/** The address of a queue's Redis, and what may be shown of it: never the password. */
+
+/** A Redis that can't be used, or a package that isn't installed: one sentence, without the password. */
+export class QueueError extends Error {
+  override readonly name = "QueueError";
+}
+
+export interface QueueAddress {
+  /** As typed, for the connection alone. */
+  url: string;
+  password: string | undefined;
+  /** For messages: the scheme, host and port, or the path of a socket. */
+  shown: string;
+}
+
+const UNREADABLE =
+  "--queue takes an address such as redis://host:6379 or redis://:PASSWORD@host:6379. " +
+  "In a password, write # as %23, % as %25, / as %2F and ? as %3F.";
+
+/**
+ * Takes every form that ioredis takes: a URL, one without its scheme, a port, and the path of a socket.
+ * @param password counts if the address has none
+ * @throws QueueError, which doesn't repeat the address: any part of it may be the password
+ */
+export function queueAddress(url: string, password?: string): QueueAddress {
+  if (/^(\d+$|\/(?!\/))/.test(url)) {
+    const [place, query] = url.split("?");
+    return { url, password: new URLSearchParams(query).get("password") ?? password, shown: place };
+  }
+  const parsed = parsedUrl(url);
+  const own = decoded(parsed.password) || parsed.searchParams.get("password");
+  return { url, password: own || password, shown: `${parsed.protocol}//${parsed.host}` };
+}
+
+/** A Redis may repeat a command that it refuses, and so the password. */
+export function withoutPassword(text: string, { password }: QueueAddress): string {
+  return password ? text.replaceAll(password, "…") : text;
+}
+
+function parsedUrl(url: string): URL {
+  const whole = /^rediss?:\/\//i.test(url) ? url : `redis://${url.replace(/^\/\//, "")}`;
+  if (!URL.canParse(whole)) throw new QueueError(UNREADABLE);
+  const parsed = new URL(whole);
+  const others = [...parsed.searchParams].filter(([name]) => name !== "password" && name !== "username");
+  // A #, / or ? in a password ends the host early. The start of the password would then be taken for the host.
+  const isCut = [parsed.pathname, parsed.hash, ...others.flat()].some((part) => part.includes("@"));
+  if (isCut || parsed.hostname === "") throw new QueueError(UNREADABLE);
+  decoded(parsed.username);
+  return parsed;
+}
+
+function decoded(part: string): string {
+  try {
+    return decodeURIComponent(part);
+  } catch {
+    throw new QueueError(UNREADABLE);
+  }
+}

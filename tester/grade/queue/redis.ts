@@ -1,0 +1,112 @@
+/** The connection to a queue's Redis, and the optional packages that talk to it. */
+import type { Redis, RedisOptions } from "ioredis";
+import { QueueError, withoutPassword, type QueueAddress } from "./address";
+
+/** How long the first connection may take, ms. */
+const CONNECT_MS = 5_000;
+/** The pause before another try to reach a Redis that has gone, ms. */
+const RETRY_MS = 500;
+/** How long a closed connection may keep the process alive, ms. */
+const DISCONNECT_MS = 200;
+/** How long to wait for an answer that isn't needed, ms. */
+const ANSWER_MS = 2_000;
+
+/** Says a sentence to the person who started the command. */
+export type Tell = (sentence: string) => void;
+
+/** @throws QueueError if the packages aren't installed */
+export function packages(): { bull: typeof import("bullmq"); redis: typeof import("ioredis") } {
+  try {
+    // eslint-disable-next-line @typescript-eslint/no-require-imports -- optional: loaded where a queue is asked for
+    return { bull: require("bullmq") as never, redis: require("ioredis") as never };
+  } catch {
+    throw new QueueError("The packages bullmq and ioredis aren't installed: npm install bullmq ioredis.");
+  }
+}
+
+/**
+ * Returns a connection that waits for a Redis that has gone, as long as it takes, and says so.
+ * @throws QueueError if the first try fails
+ */
+export async function connect(address: QueueAddress, tell: Tell): Promise<Redis> {
+  await tryOnce(address);
+  const redis = client(address, { maxRetriesPerRequest: null, retryStrategy: () => RETRY_MS });
+  const refused = refusalTeller(address, tell);
+  let isAway = false;
+  redis.on("error", refused);
+  redis.on("reconnecting", () => {
+    if (!isAway) tell(`Redis at ${address.shown} has gone. The command waits for it.`);
+    isAway = true;
+  });
+  redis.on("ready", () => {
+    if (isAway) tell(`Redis at ${address.shown} is back.`);
+    isAway = false;
+  });
+  return redis;
+}
+
+/** Returns a listener that tells each error that Redis answers with once, such as a full memory. */
+export function refusalTeller(address: QueueAddress, tell: Tell): (error: unknown) => void {
+  const told = new Set<string>();
+  return (error) => {
+    if (!isRefusal(error)) return;
+    // The first word is the kind of error. The rest may name a line of a script.
+    const [kind] = error.message.split(" ");
+    if (!told.has(kind)) tell(`${refusalSentence(error, address)} The command keeps trying.`);
+    told.add(kind);
+  };
+}
+
+/** Waits for work that needs Redis, but not for ever: a Redis that has gone answers nothing. */
+export async function briefly<T>(work: Promise<T>): Promise<T | undefined> {
+  let timer: NodeJS.Timeout | undefined;
+  const tired = new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), ANSWER_MS)));
+  const answer = await Promise.race([work.catch(() => undefined), tired]);
+  clearTimeout(timer);
+  return answer;
+}
+
+type Patience = Omit<RedisOptions, "replyMapping">;
+
+function client({ url, password }: QueueAddress, options: Patience): Redis {
+  const redis = new (packages().redis.Redis)(url, { ...options, lazyConnect: true, disconnectTimeout: DISCONNECT_MS });
+  // A URL with a user's name and no password sets an empty one.
+  if (password !== undefined) redis.options.password = password;
+  return redis;
+}
+
+async function tryOnce(address: QueueAddress): Promise<void> {
+  const redis = client(address, { retryStrategy: () => null, connectTimeout: CONNECT_MS, commandTimeout: CONNECT_MS });
+  // The event has the cause. The promise says only that the connection is closed.
+  let cause: unknown;
+  redis.on("error", (error) => (cause ??= error));
+  try {
+    await redis.connect();
+    await redis.ping();
+  } catch (error) {
+    throw new QueueError(failureSentence((cause ?? error) as Error, address));
+  } finally {
+    redis.disconnect();
+  }
+}
+
+function failureSentence(error: Error, address: QueueAddress): string {
+  if (isRefusal(error)) return refusalSentence(error, address);
+  const why = (error as NodeJS.ErrnoException).code ?? clauseOf(error, address);
+  return `There is no Redis at ${address.shown} (${why}).`;
+}
+
+function isRefusal(error: unknown): error is Error {
+  return (error as Error | undefined)?.name === "ReplyError";
+}
+
+function refusalSentence(error: Error, address: QueueAddress): string {
+  const redis = `Redis at ${address.shown}`;
+  if (error.message.startsWith("WRONGPASS")) return `${redis} refuses the password.`;
+  if (error.message.startsWith("NOAUTH")) return `${redis} needs a password: set RAFTLAB_QUEUE_PASSWORD.`;
+  return `${redis} answers: ${clauseOf(error, address)}.`;
+}
+
+function clauseOf({ message }: Error, address: QueueAddress): string {
+  return withoutPassword(message, address).replace(/\.?( script: .*)?$/s, "");
+}
