@@ -100,6 +100,7 @@ export const EXTERNALS: Readonly<Record<string, readonly Place[]>> = {
   bullmq: [],
   "fs-native-extensions": [],
   ioredis: [],
+  "node-xlsx": [],
   "playwright-core": [],
   prettier: [],
   "quickjs-wasi/quickjs.wasm": [],
