@@ -26,6 +26,7 @@ export type RaftRules =
 
 /** What differs from a test's own file. */
 export interface TestSettings {
+  /** A test with 0 points is run and reported, and counts for nothing. */
   points?: number;
   /** Seeds while one works. */
   quick?: number;

@@ -1,4 +1,5 @@
 import { bounds, grading, playground, raft, tests } from "../../raftlab.config";
+import { scenariosOf } from "../run/registry";
 import { objectionToSettings, withSettings } from "./settings";
 
 const SETTINGS = { bounds, raft, tests, grading, playground };
@@ -25,6 +26,19 @@ test.each([
   [{ ...SETTINGS, bounds: { ...bounds, leaderWithinMs: { is: 0, because: "now" } } }, /^bounds\.leaderWithinMs\.is: /],
 ])("settings that make none are refused, and the place is named", (settings, clause) => {
   expect(objectionToSettings(settings)).toMatch(clause);
+});
+
+test("a test may have 0 points, but no fewer", () => {
+  const [first, second] = scenariosOf("2a");
+  const moved = (points: number): unknown => ({
+    ...SETTINGS,
+    tests: {
+      [`2a/${first.name}`]: { points },
+      [`2a/${second.name}`]: { points: first.points + second.points - points },
+    },
+  });
+  expect(objectionToSettings(moved(0))).toBeUndefined();
+  expect(objectionToSettings(moved(-1))).toMatch(/\.points: /);
 });
 
 test("what is typed counts before the settings", () => {

@@ -40,7 +40,7 @@ const settingsSchema: z.ZodType<Settings> = z.object({
   tests: z.record(
     z.string(),
     z.strictObject({
-      points: whole.optional(),
+      points: z.number().int().nonnegative().optional(),
       quick: whole.optional(),
       grade: whole.optional(),
     }) as z.ZodType<TestSettings>,

@@ -1,5 +1,5 @@
 import { compare } from "./comparison";
-import { gradeOf, labWith, LOST_TEST, testWith } from "./grade.fixture";
+import { FAULT_LAB, gradeOf, labWith, LOST_TEST, testWith } from "./grade.fixture";
 
 test("says whose grade changed, and why", () => {
   const before = [gradeOf("ada"), gradeOf("bob"), gradeOf("gone")];
@@ -17,10 +17,13 @@ test("says whose grade changed, and why", () => {
 
 test("tells other files, other tests and other states apart", () => {
   const before = gradeOf("ada");
-  const moved = { ...gradeOf("ada", [labWith([testWith(), LOST_TEST])]), submissionHash: "ef56" };
+  const moved = {
+    ...gradeOf("ada", [labWith([testWith(), testWith({ scenario: "re-election" })])]),
+    submissionHash: "ef56",
+  };
   expect(compare([before], [moved])[0].because).toEqual([
     "Its files are others.",
-    "2a/re-election is a new test: fail.",
+    "2a/re-election is a new test: pass.",
   ]);
   const rejected = gradeOf("ada", [labWith([], { status: "rejected", because: "The code has errors." })]);
   expect(compare([before], [rejected])[0].because).toEqual([
@@ -30,16 +33,41 @@ test("tells other files, other tests and other states apart", () => {
 
 test("a new kit's tests: other points, and tests that are gone", () => {
   const before = gradeOf("ada", [labWith([testWith(), testWith({ scenario: "heartbeats", points: 5, earned: 5 })])]);
-  const after = gradeOf("ada", [labWith([testWith({ points: 25, earned: 25 })])]);
+  const after = gradeOf("ada", [labWith([testWith({ points: 24, earned: 24 })])]);
   expect(compare([before], [after])).toMatchObject([
     {
-      ...{ before: 25, after: 25 },
+      ...{ before: 25, after: 24 },
       because: [
-        "2a/initial-election was pass with 20 points, and is pass with 25. Its points were 20, and are 25.",
+        "2a/initial-election was pass with 20 points, and is pass with 24. Its points were 20, and are 24.",
         "2a/heartbeats is gone, with the 5 points that it had earned.",
       ],
     },
   ]);
+});
+
+test("a total that stays is no change, whatever else differs", () => {
+  const lateForFree = { ...gradeOf("ada"), lateness: { days: 1, percent: 0 } };
+  const oneMoreTest = gradeOf("bob", [labWith([testWith(), LOST_TEST])]);
+  expect(compare([gradeOf("ada"), gradeOf("bob")], [lateForFree, oneMoreTest])).toEqual([]);
+});
+
+test("an adjustment, a weight and a lab part that is left out change a total", () => {
+  const ada = gradeOf("ada");
+  const adjusted = { ...ada, adjustments: [{ kind: "add" as const, points: -2.5, reason: "no report" }] };
+  expect(compare([ada], [adjusted])).toMatchObject([
+    { before: 20, after: 17.5, because: ["The instructor took off 2.5 points: no report."] },
+  ]);
+  expect(compare([adjusted], [ada])[0].because).toEqual(["It isn't adjusted any more."]);
+  expect(compare([ada], [{ ...ada, worth: { "2a": 50 } }])).toMatchObject([
+    { after: 10, because: ["Lab 2A counted 100 points, and counts 50."] },
+  ]);
+  const both = gradeOf("ada", [...ada.labs, labWith([testWith()], { lab: "2b" })]);
+  expect(compare([both], [ada])).toMatchObject([{ before: 40, because: ["Lab 2B isn't graded any more."] }]);
+});
+
+test("a submission without a grade has no total", () => {
+  const faulty = gradeOf("ada", [{ ...FAULT_LAB, lab: "2a" }]);
+  expect(compare([gradeOf("ada")], [faulty])).toMatchObject([{ before: 20, after: undefined }]);
 });
 
 test("a deadline that moved is a reason", () => {

@@ -1,44 +1,61 @@
+/** Whose total differs between two gradings, and why. */
+import { adjustmentInWords } from "./adjustment";
 import { latenessInWords } from "./lateness";
-import { pointsOf, type Grade, type LabGrade, type TestGrade } from "./result";
+import { isGraded, LAB_POINTS, pointsOf, type Grade, type LabGrade, type TestGrade } from "./result";
 
-/** Why a submission's grade is another than before, in sentences. */
+/** A total that changed; `undefined` stands for no grade. */
 export interface Change {
   submission: string;
   before: number | undefined;
   after: number | undefined;
+  /** In sentences. */
   because: string[];
 }
 
-/** Whose grade changed, and why. In the order of `after`, then those that are gone. */
+/** Returns the totals that changed, in the order of `after`, and then those that are gone. */
 export function compare(before: readonly Grade[], after: readonly Grade[]): Change[] {
-  const old = new Map(before.map((grade) => [grade.submission, grade]));
-  const now = new Set(after.map(({ submission }) => submission));
-  const changed = after.flatMap((grade) => changeOf(old.get(grade.submission), grade) ?? []);
-  const gone = before.filter(({ submission }) => !now.has(submission));
+  const [old, now] = [before, after].map((grades) => new Map(grades.map((grade) => [grade.submission, grade])));
+  return [...new Set([...now.keys(), ...old.keys()])].flatMap((submission) => {
+    const [was, is] = [old.get(submission), now.get(submission)];
+    if (totalOf(was) === totalOf(is)) return [];
+    return [{ submission, before: totalOf(was), after: totalOf(is), because: reasonsOf(was, is) }];
+  });
+}
+
+function totalOf(grade: Grade | undefined): number | undefined {
+  return grade !== undefined && isGraded(grade) ? pointsOf(grade).earned : undefined;
+}
+
+function reasonsOf(before: Grade | undefined, after: Grade | undefined): string[] {
+  if (before === undefined) return ["It is new."];
+  if (after === undefined) return ["It isn't among the submissions any more."];
+  const [was, is] = [before, after].map(({ lateness }) => lateness && latenessInWords(lateness));
   return [
-    ...changed,
-    ...gone.map((grade) => ({
-      ...{ submission: grade.submission, before: pointsOf(grade).earned, after: undefined },
-      because: ["It isn't among the submissions any more."],
-    })),
+    ...(before.submissionHash === after.submissionHash ? [] : ["Its files are others."]),
+    ...labChanges(before, after),
+    ...(was === is ? [] : [is ?? "It doesn't count as late any more."]),
+    ...adjustmentChanges(before, after),
   ];
 }
 
-function changeOf(before: Grade | undefined, after: Grade): Change | undefined {
-  const { submission } = after;
-  const points = pointsOf(after).earned;
-  if (before === undefined) return { submission, before: undefined, after: points, because: ["It is new."] };
-  const because = after.labs.flatMap((lab) =>
-    labChange(
-      before.labs.find((each) => each.lab === lab.lab),
-      lab,
-    ),
-  );
-  const [was, is] = [before, after].map(({ lateness }) => lateness && latenessInWords(lateness));
-  if (was !== is) because.push(is ?? "It doesn't count as late any more.");
-  if (because.length === 0) return undefined;
-  if (before.submissionHash !== after.submissionHash) because.unshift("Its files are others.");
-  return { submission, before: pointsOf(before).earned, after: points, because };
+function labChanges(before: Grade, after: Grade): string[] {
+  const old = new Map(before.labs.map((lab) => [lab.lab, lab]));
+  const gone = before.labs.filter(({ lab }) => !after.labs.some((each) => each.lab === lab));
+  const weighed = after.labs.flatMap(({ lab }) => {
+    const [was, is] = [before, after].map(({ worth }) => worth?.[lab] ?? LAB_POINTS);
+    return was === is || !old.has(lab) ? [] : [`Lab ${lab.toUpperCase()} counted ${was} points, and counts ${is}.`];
+  });
+  return [
+    ...after.labs.flatMap((lab) => labChange(old.get(lab.lab), lab)),
+    ...gone.map(({ lab }) => `Lab ${lab.toUpperCase()} isn't graded any more.`),
+    ...weighed,
+  ];
+}
+
+function adjustmentChanges(before: Grade, after: Grade): string[] {
+  const [was, is] = [before, after].map(({ adjustments = [] }) => adjustments.map(adjustmentInWords));
+  if (was.join("\n") === is.join("\n")) return [];
+  return is.length === 0 ? ["It isn't adjusted any more."] : is;
 }
 
 function labChange(before: LabGrade | undefined, after: LabGrade): string[] {

@@ -2,7 +2,7 @@ import { stringify } from "csv-stringify/sync";
 import { problemLine } from "../report/problems";
 import { shownLine } from "../text/shown";
 import { TOGETHER } from "./gradescope-export";
-import { isGraded, pointsOf, type Grade, type LabGrade } from "./result";
+import { isGraded, pointsOf, rounded, type Grade, type LabGrade } from "./result";
 import type { Student } from "./roster";
 import { shortHash } from "./submission";
 
@@ -54,6 +54,16 @@ function lateCell({ lateness }: Grade): string {
   return lateness === undefined ? "" : String(lateness.days ?? "late");
 }
 
+/** Columns that are there only if somebody's total was adjusted. */
+const ADJUSTED = ["adjustment", "adjusted because"];
+
+/** The points by which adjustments changed the total, and their reasons. */
+function adjustmentCells(grade: Grade): (string | number)[] {
+  if (grade.adjustments === undefined) return ["", ""];
+  const by = rounded(pointsOf(grade).earned - pointsOf({ ...grade, adjustments: [] }).earned);
+  return [isGraded(grade) ? by : "", grade.adjustments.map(({ reason }) => shownLine(reason)).join("; ")];
+}
+
 /**
  * grades.csv: a line a submission, in the order given, and then one for each student who handed in nothing; nothing in it
  * differs from run to run. Cells that a spreadsheet would take for a formula are defused.
@@ -62,13 +72,24 @@ export function gradesCsv(grades: readonly Grade[], absent: readonly Student[] =
   const labs = grades[0]?.labs.map(({ lab }) => lab) ?? [];
   const hasStudents = absent.length > 0 || grades.some(({ students }) => students !== undefined);
   const isLate = grades.some(({ lateness }) => lateness !== undefined);
+  const isAdjusted = grades.some(({ adjustments }) => adjustments !== undefined);
   const rowOf = (
     submission: string,
     students: readonly Student[] | undefined,
     late: string,
     cells: readonly unknown[],
   ) => [...[submission, ...(hasStudents ? studentCells(students) : []), ...(isLate ? [late] : [])], ...cells];
-  const head = ["status", "points", "of", ...labs, "failed", "unknown", "reason", "hash"];
+  const head = [
+    "status",
+    "points",
+    "of",
+    ...labs,
+    "failed",
+    "unknown",
+    "reason",
+    "hash",
+    ...(isAdjusted ? ADJUSTED : []),
+  ];
   const rows = grades.map((grade) => {
     const { earned, points } = pointsOf(grade);
     return rowOf(shownLine(grade.submission), grade.students, lateCell(grade), [
@@ -80,6 +101,7 @@ export function gradesCsv(grades: readonly Grade[], absent: readonly Student[] =
       grade.labs.flatMap(unknownIn).join(" "),
       reasonsIn(grade),
       shortHash(grade.submissionHash),
+      ...(isAdjusted ? adjustmentCells(grade) : []),
     ]);
   });
   const without = absent.map((student) =>

@@ -4,7 +4,8 @@
  */
 import * as z from "zod";
 import { problemSchema, thoroughnessSchema, violationSchema } from "../report/json";
-import { latenessSchema } from "./lateness";
+import { adjustedTotal, adjustmentInWords, adjustmentSchema } from "./adjustment";
+import { latenessInWords, latenessSchema } from "./lateness";
 import { provenanceSchema } from "./provenance";
 import { studentSchema } from "./roster";
 
@@ -137,6 +138,8 @@ const gradeSchema = z.strictObject({
   students: z.array(studentSchema).optional(),
   /** Absent for what came in time. */
   lateness: latenessSchema.optional(),
+  /** What the instructor changed of the total; absent for nothing. */
+  adjustments: z.array(adjustmentSchema).optional(),
   /** What whole lab parts count in the total, where that isn't {@link LAB_POINTS}. */
   worth: z.record(z.string(), z.number().positive()).optional(),
 });
@@ -160,15 +163,29 @@ export function isGraded({ labs }: Pick<Grade, "labs">): boolean {
   return labs.every(({ status, tests }) => status !== "fault" && tests.every(({ verdict }) => verdict !== "unknown"));
 }
 
-/** Points of all labs, as they count in the total, without what lateness costs; and what was to be had. */
-export function pointsOf({ labs, lateness, worth = {} }: Pick<Grade, "labs" | "lateness" | "worth">): {
+/** All that a total depends on. */
+type Counted = Pick<Grade, "labs" | "lateness" | "worth" | "adjustments">;
+
+/** Returns the total (the weighted points of all labs, less the late penalty, then adjusted), and what was to be had. */
+export function pointsOf({ labs, lateness, worth = {}, adjustments = [] }: Counted): {
   earned: number;
   points: number;
 } {
   const weightOf = ({ lab }: LabGrade): number => (worth[lab] ?? LAB_POINTS) / LAB_POINTS;
   const sum = (of: "earned" | "points"): number => labs.reduce((total, lab) => total + lab[of] * weightOf(lab), 0);
   const share = 1 - (lateness?.percent ?? 0) / 100;
-  return { earned: rounded(sum("earned") * share), points: rounded(sum("points")) };
+  return { earned: rounded(adjustedTotal(sum("earned") * share, adjustments)), points: rounded(sum("points")) };
+}
+
+/** Whether there is a grade, and it has all points or more. */
+export function hasAllPoints(grade: Counted): boolean {
+  const { earned, points } = pointsOf(grade);
+  return isGraded(grade) && earned >= points;
+}
+
+/** Returns the sentences that say why a total differs from what the tests earned. */
+export function correctionsInWords({ lateness, adjustments = [] }: Counted): string[] {
+  return [...(lateness?.percent ? [latenessInWords(lateness)] : []), ...adjustments.map(adjustmentInWords)];
 }
 
 /** To a hundredth: what fractions of seeds leave behind it is nobody's grade. */

@@ -2,13 +2,14 @@
 import { line, paragraph, shown, trimmed, type Shown } from "../../text/shown";
 import type { Grade } from "../result";
 import { itemsOf, labName } from "./item";
+import { labScores } from "./lab-scores";
 
 /**
  * Feedback for people, and then, as the last line, the scores. A problem of the assessment is a lab part, by its name (2a).
  * Feedback is indented: no line of it can be taken for scores.
  */
 export function autolab(grade: Grade): Shown {
-  const scores = Object.fromEntries(grade.labs.map(({ lab, earned }) => [lab, earned]));
+  const scores = Object.fromEntries(labScores(grade).map((score, i) => [grade.labs[i].lab, score]));
   const feedback = grade.labs.flatMap((lab) => [
     line`${labName(lab.lab)}: ${lab.earned} of ${lab.points} points`,
     ...itemsOf({ labs: [lab] }).flatMap(({ name, status, earned, points, message }) => [

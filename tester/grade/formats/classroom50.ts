@@ -1,6 +1,8 @@
 /** Classroom 50's result.json (`classroom50/result/v1`, its wiki's «Advanced Autograding»). */
-import type { Grade } from "../result";
+import { correctionsInWords, rounded, type Grade } from "../result";
 import { itemsOf, type Item } from "./item";
+import { correctionOf } from "./lab-scores";
+import { shown } from "../../text/shown";
 import { jsonFile } from "../../text/json";
 
 /** Whose result it is. Its runner says so in the environment, and stamps owner, assignment_type and datetime itself. */
@@ -20,14 +22,22 @@ export interface Classroom50Context {
 
 /** Integers only, as its collector refuses others: points that a fraction of the seeds has earned are rounded down. */
 export function classroom50(grade: Grade, context: Classroom50Context): string {
-  const tests = itemsOf(grade).map(testOf);
+  const tests = [...itemsOf(grade).map(testOf), ...correctionsInWords(grade).map(remarkOf)];
   const sum = (of: "score" | "max-score"): number => tests.reduce((total, test) => total + test[of], 0);
+  const correction = correctionOf(grade);
+  const corrected = Math.floor(rounded(grade.labs.reduce((total, { earned }) => total + earned, correction)));
+  const score = correction === 0 ? sum("score") : Math.min(corrected, sum("max-score"));
   const { classroom, assignment, assignmentType, owner, submission, commit, release, review, datetime } = context;
   const result = {
     ...{ schema: "classroom50/result/v1", classroom, assignment, assignment_type: assignmentType, owner },
-    ...{ submission, commit, release, review, datetime, score: sum("score"), "max-score": sum("max-score"), tests },
+    ...{ submission, commit, release, review, datetime, score, "max-score": sum("max-score"), tests },
   };
   return jsonFile(result);
+}
+
+/** The format has no place for a remark but a test without points. */
+function remarkOf(sentence: string): ReturnType<typeof testOf> {
+  return { "test-name": shown(sentence), passed: true, score: 0, "max-score": 0, message: shown(sentence) };
 }
 
 function testOf({ name, status, earned, points, message }: Item) {

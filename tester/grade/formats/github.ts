@@ -1,7 +1,7 @@
 /** What GitHub Actions shows of a run: a summary in Markdown, and annotations beside lines of code. */
 import { displayed, type Displayed } from "../../text/displayed";
 import { dressed, joined, line, shown, shownLines, type Shown } from "../../text/shown";
-import { isGraded, pointsOf, type Grade, type LabGrade, type TestGrade } from "../result";
+import { correctionsInWords, isGraded, pointsOf, type Grade, type LabGrade, type TestGrade } from "../result";
 import { itemsOf, labName, type Item } from "./item";
 import { cut, oneLine } from "./plain";
 
@@ -48,10 +48,9 @@ function details({ name, message }: Item): Shown[] {
 
 /** Where a submission lies in its repository, so that annotations find its files: `starter`, or `""`. */
 export function githubAnnotations(grade: Grade, folder: string): Shown {
-  return joined(
-    displayed(grade.labs).flatMap((lab) => [...problemsOf(lab, folder), ...failuresOf(lab, folder)]),
-    "",
-  );
+  const found = displayed(grade.labs).flatMap((lab) => [...problemsOf(lab, folder), ...failuresOf(lab, folder)]);
+  const notices = correctionsInWords(grade).map((text) => annotation("notice", { title: "Total" }, shown(text)));
+  return joined([...found, ...notices], "");
 }
 
 function problemsOf({ lab, status, because = line``, problems }: Displayed<LabGrade>, folder: string): Shown[] {
@@ -94,7 +93,7 @@ function within(folder: string, file: string | undefined): string | undefined {
 type Properties = Readonly<Record<string, string | number | undefined>>;
 
 /** The one place where a command is meant: what is said in it is data. */
-function annotation(level: "error" | "warning", properties: Properties, message: Shown): Shown {
+function annotation(level: "error" | "warning" | "notice", properties: Properties, message: Shown): Shown {
   const texts = Object.entries(properties)
     .filter(([, value]) => value !== undefined)
     .map(([key, value]) => line`${shown(key)}=${property(oneLine(String(value)))}`);

@@ -1,8 +1,9 @@
 /** Gradescope's results.json (gradescope-autograders.readthedocs.io, «Autograder Specifications»). */
 import { displayed } from "../../text/displayed";
 import { line, paragraph, type Shown } from "../../text/shown";
-import { pointsOf, type Grade } from "../result";
+import { correctionsInWords, pointsOf, type Grade } from "../result";
 import { itemsOf, labName, type Item } from "./item";
+import { correctionOf } from "./lab-scores";
 import { jsonFile } from "../../text/json";
 
 export const VISIBILITIES = ["visible", "hidden", "after_due_date", "after_published"] as const;
@@ -26,7 +27,7 @@ export function gradescope(grade: Grade, { executionSeconds, hidden }: Gradescop
   const isSplit = hidden !== undefined && hidden.visibility !== "visible";
   const numbered = numberedItems(grade);
   const tests = isSplit
-    ? numbered.flatMap(([number, item]) => splitTest(number, item, hidden))
+    ? [...numbered.flatMap(([number, item]) => splitTest(number, item, hidden)), ...correctionTest(grade, hidden)]
     : numbered.map(([number, item]) => wholeTest(number, item));
   const results = {
     ...(isSplit ? {} : { score: pointsOf(grade).earned }),
@@ -84,6 +85,17 @@ function openTest(number: string, item: Item) {
 
 function hiddenTest(number: string, item: Item, { visibility }: Hidden) {
   return { ...scored(`${number}.2`, item), name: `${item.name} (all seeds)`, visibility };
+}
+
+/** Gradescope adds up the tests, so a late penalty and an adjustment must be one of them. */
+function correctionTest(grade: Grade, { visibility }: Hidden): object[] {
+  const score = correctionOf(grade);
+  if (score === 0) return [];
+  const output = paragraph(displayed(correctionsInWords(grade)));
+  const number = String(grade.labs.length + 1);
+  return [
+    { name: "Late penalty and adjustments", number, score, max_score: 0, output, output_format: "text", visibility },
+  ];
 }
 
 function summary(grade: Grade, what: "all" | "open"): Shown {

@@ -1,7 +1,7 @@
 /** JUnit's XML, as CI servers read it: an element testsuite for each lab part of each submission. */
 import { displayed } from "../../text/displayed";
 import { dressed, joined, line, shown, shownLines, type Shown } from "../../text/shown";
-import type { Grade } from "../result";
+import { correctionsInWords, type Grade } from "../result";
 import { itemsOf, labName, type Item, type Status } from "./item";
 import { oneLine } from "./plain";
 
@@ -13,8 +13,9 @@ const ELEMENT: Readonly<Record<Exclude<Status, "passed">, string>> = {
 export function junit(grades: readonly Grade[]): Shown {
   const suites = grades.flatMap((grade) => {
     const { submission } = displayed({ submission: grade.submission });
-    return grade.labs.map((lab) =>
-      suite(line`${submission}: ${labName(lab.lab)}`, submission, itemsOf({ labs: [lab] })),
+    const remarks = displayed(correctionsInWords(grade));
+    return grade.labs.map((lab, i) =>
+      suite(line`${submission}: ${labName(lab.lab)}`, submission, itemsOf({ labs: [lab] }), i === 0 ? remarks : []),
     );
   });
   const all = grades.flatMap(itemsOf);
@@ -30,9 +31,10 @@ function counts(items: readonly Item[]): Record<"tests" | "failures" | "errors" 
   return { tests: items.length, failures: of("failure"), errors: of("error"), skipped: of("skipped") };
 }
 
-function suite(name: Shown, submission: Shown, items: readonly Item[]): Shown[] {
+function suite(name: Shown, submission: Shown, items: readonly Item[], remarks: readonly Shown[]): Shown[] {
   const open = element("testsuite", { name, ...counts(items) });
-  return [line`  ${open}>`, ...items.flatMap((item) => testcase(submission, item)), line`  </testsuite>`];
+  const output = remarks.length === 0 ? [] : [line`    <system-out>${escaped(joined(remarks, " "))}</system-out>`];
+  return [line`  ${open}>`, ...items.flatMap((item) => testcase(submission, item)), ...output, line`  </testsuite>`];
 }
 
 function testcase(submission: Shown, { lab, key, name, status, message, law }: Item): Shown[] {

@@ -1,6 +1,9 @@
 import { documentOf, escape, type PageParts } from "../../report/markup";
 import { displayed } from "../../text/displayed";
 import type { Grade } from "../result";
+import type { Student } from "../roster";
+import { absentSection } from "./absent-section";
+import { adjustmentsSection } from "./adjustments-section";
 import { causesSection } from "./causes-section";
 import { clustersOf, lawsOf } from "./cluster";
 import { headlineOf } from "./headline";
@@ -20,11 +23,15 @@ export interface ClassPageOptions extends PageParts {
   implOf: (submission: string) => string | undefined;
   /** Anybody may see it. */
   isAnonymous?: boolean;
+  /** Who of the roster handed in nothing. A page without names only counts them. */
+  absent?: readonly Student[] | undefined;
 }
 
 const SECTIONS = {
   points: "Points",
   submissions: "Submissions",
+  absent: "Nothing handed in",
+  adjustments: "Adjustments",
   heat: "Tests × submissions",
   causes: "Causes",
   tests: "Tests",
@@ -36,13 +43,15 @@ const SECTIONS = {
 /** report.html: a class at a glance, for its instructor. One file that loads nothing; the submissions' pages lie beside it. */
 export function classPage(
   grades: readonly Grade[],
-  { script, style, implOf, isAnonymous = false }: ClassPageOptions,
+  { script, style, implOf, isAnonymous = false, absent = [] }: ClassPageOptions,
 ): string {
   const tests = columnsOf(grades);
   const clusters = clustersOf(grades);
-  const { title, sentences } = headlineOf(grades);
+  const { title, sentences } = headlineOf(grades, absent.length);
   const sections = [
     ...(grades.length === 0 ? [] : [pointsSection(grades), submissionsSection(grades)]),
+    isAnonymous ? "" : absentSection(absent),
+    adjustmentsSection(grades),
     heatSection(grades.length, tests),
     causesSection(clusters, { grades, implOf }),
     testsSection(tests),

@@ -1,6 +1,6 @@
 import { count } from "../../report/history/words";
 import { statusOf } from "../grades-csv";
-import { isGraded, pointsOf, rounded, type Grade } from "../result";
+import { hasAllPoints, isGraded, pointsOf, rounded, type Grade } from "../result";
 import { medianOf } from "./distribution";
 
 /** What an instructor wants to know first. */
@@ -9,19 +9,18 @@ export interface Headline {
   sentences: string[];
 }
 
-/** `grades` may be empty. */
-export function headlineOf(grades: readonly Grade[]): Headline {
+/** `grades` may be empty. @param absent how many students handed in nothing */
+export function headlineOf(grades: readonly Grade[], absent = 0): Headline {
   const graded = grades.filter(isGraded);
   const median = medianOf(graded.map((grade) => pointsOf(grade).earned));
   const said =
     median === undefined ? "no grade yet" : `median ${rounded(median)} of ${pointsOf(grades[0]).points} points`;
-  const full = graded.filter(
-    (grade) => pointsOf(grade).earned === pointsOf(grade).points && statusOf(grade) === "graded",
-  );
-  const rejected = graded.filter((grade) => statusOf(grade) === "rejected");
+  const full = graded.filter((grade) => hasAllPoints(grade) && statusOf(grade) === "graded");
+  const rejected = graded.filter((grade) => statusOf(grade) === "rejected" && pointsOf(grade).earned === 0);
   const sentences = [`${count(full.length, "submission has", "submissions have")} all points.`];
   if (rejected.length > 0) sentences.push(`${count(rejected.length, "is", "are")} rejected, with 0 points.`);
   if (graded.length < grades.length) sentences.push(ungradedSentence(grades));
+  if (absent > 0) sentences.push(`${count(absent, "student")} handed in nothing.`);
   return { title: `${count(grades.length, "submission")}: ${said}`, sentences };
 }
 

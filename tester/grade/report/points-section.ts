@@ -29,7 +29,9 @@ function panelsOf(grades: readonly Grade[]): Panel[] {
     const values = own.filter((each) => isGraded({ labs: [each] })).map(({ earned }) => earned);
     return { title: `Lab ${lab.toUpperCase()}`, values, most: points, idle };
   });
-  return labs.length === 1 ? labs : [total, ...labs];
+  if (labs.length > 1) return [total, ...labs];
+  // The total of one lab part differs from its points only by weights, late penalties and adjustments.
+  return total.values.join() === labs[0].values.join() ? labs : [{ ...total, title: "Total" }, ...labs];
 }
 
 /** Of fewer submissions the table says it all. */

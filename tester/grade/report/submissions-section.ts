@@ -2,7 +2,7 @@
 import { escape, table } from "../../report/markup";
 import { statusOf } from "../grades-csv";
 import { TOGETHER } from "../gradescope-export";
-import { isGraded, pointsOf, type Grade, type LabGrade } from "../result";
+import { hasAllPoints, isGraded, pointsOf, type Grade, type LabGrade } from "../result";
 import { nameLink } from "./name";
 import { visibleName } from "./visible-name";
 
@@ -51,10 +51,13 @@ function filterOptions(grades: readonly Grade[]): string {
 
 /** What a submission can be chosen by. */
 function kindsOf(grade: Grade): string[] {
-  const { earned, points } = pointsOf(grade);
-  const isFull = isGraded(grade) && earned === points;
   const isPartlyRun = grade.labs.some(({ status }) => status === "not-run");
-  return [STATUS_WORDS[statusOf(grade)], ...(isFull ? ["all points"] : []), ...(isPartlyRun ? ["labs not run"] : [])];
+  return [
+    STATUS_WORDS[statusOf(grade)],
+    ...(hasAllPoints(grade) ? ["all points"] : []),
+    ...(isPartlyRun ? ["labs not run"] : []),
+    ...(grade.adjustments === undefined ? [] : ["adjusted"]),
+  ];
 }
 
 /** Names in the roster, where a platform or a student called the submission something else. */
@@ -72,13 +75,13 @@ function lateCell({ lateness }: Grade): string {
 
 function rowOf(grade: Grade, more: readonly ((grade: Grade) => string)[]): string {
   const kinds = kindsOf(grade);
-  const { earned, points } = pointsOf(grade);
+  const { earned } = pointsOf(grade);
   const total = isGraded(grade)
-    ? numberCell(earned, earned === points ? `<b>${earned}</b> ✓` : String(earned))
+    ? numberCell(earned, hasAllPoints(grade) ? `<b>${earned}</b> ✓` : String(earned))
     : numberCell(-1, "?");
   const student = studentsOf(grade);
   const name = `<td class="name" data-value="${escape(`${visibleName(grade.submission)} ${student}`.trim())}">${nameLink(grade.submission)}${student === "" ? "" : ` <span class="faint">${escape(student)}</span>`}</td>`;
-  return `<tr data-kinds="${kinds.join(",")}">${name}${total}${grade.labs.map(labCell).join("")}<td>${kinds[0]}</td>${more.map((cell) => cell(grade)).join("")}</tr>`;
+  return `<tr data-kinds="${kinds.join(",")}">${name}${total}${grade.labs.map(labCell).join("")}<td>${kinds[0]}${grade.adjustments === undefined ? "" : ", adjusted"}</td>${more.map((cell) => cell(grade)).join("")}</tr>`;
 }
 
 function labCell(lab: LabGrade): string {

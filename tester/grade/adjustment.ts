@@ -1,0 +1,25 @@
+/** An instructor's change to a total, with its reason. */
+import * as z from "zod";
+
+export const adjustmentSchema = z.object({
+  /** `add`: the points are added to the total; `total`: they replace it. */
+  kind: z.enum(["add", "total"]),
+  points: z.number(),
+  /** The student reads it. It is empty in a report without names. */
+  reason: z.string(),
+});
+
+export type Adjustment = z.infer<typeof adjustmentSchema>;
+
+/** Returns a total after its adjustments. It may exceed the points of the labs, and is never negative. */
+export function adjustedTotal(earned: number, adjustments: readonly Adjustment[]): number {
+  const total = adjustments.reduce((sum, { kind, points }) => (kind === "add" ? sum + points : points), earned);
+  return Math.max(0, total);
+}
+
+/** Returns a sentence for the student. */
+export function adjustmentInWords({ kind, points, reason }: Adjustment): string {
+  const amount = `${Math.abs(points)} ${Math.abs(points) === 1 ? "point" : "points"}`;
+  const what = kind === "total" ? `set the total to ${amount}` : points < 0 ? `took off ${amount}` : `added ${amount}`;
+  return reason === "" ? `The instructor ${what}.` : `The instructor ${what}: ${reason.replace(/[^.!?]$/, "$&.")}`;
+}

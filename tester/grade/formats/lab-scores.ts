@@ -1,0 +1,25 @@
+/** Scores for platforms that add up parts themselves, and so can't be told a total. */
+import { pointsOf, rounded, type Grade } from "../result";
+
+/**
+ * Returns the points of each lab part, with the late penalty and the adjustments shared out among them. A deduction takes the
+ * same share of what each part earned. An addition gives back the same share of what each part lost.
+ */
+export function labScores(grade: Grade): number[] {
+  const { earned: total, points: most } = pointsOf(grade);
+  const tested = pointsOf({ labs: grade.labs, worth: grade.worth }).earned;
+  if (total === tested) return grade.labs.map(({ earned }) => earned);
+  const exact = grade.labs.map(({ earned, points }) => {
+    if (total < tested) return (earned * total) / tested;
+    if (total <= most) return earned + ((points - earned) * (total - tested)) / (most - tested);
+    return most === 0 ? total / grade.labs.length : (points * total) / most;
+  });
+  // Rounding the running sum keeps the sum of the parts exact.
+  const upTo = (count: number): number => rounded(exact.slice(0, count).reduce((sum, each) => sum + each, 0));
+  return exact.map((_, i) => rounded(upTo(i + 1) - upTo(i)));
+}
+
+/** Returns how much the late penalty and the adjustments change the sum of the tests' points. */
+export function correctionOf(grade: Grade): number {
+  return rounded(labScores(grade).reduce((sum, score, i) => sum + score - grade.labs[i].earned, 0));
+}
