@@ -29,6 +29,7 @@ class NodeProcess {
   private readonly nodes = new Map<Node, LiveNode>();
   private readonly waiting: (() => Promise<void>)[] = [];
   private isBusy = false;
+  private isPaused = false;
   private record: RecordWriter | undefined;
 
   constructor(
@@ -42,6 +43,7 @@ class NodeProcess {
   hear(message: ToNode): void {
     if (message.kind === "boot") return this.boot(message);
     if (message.kind === "mark") return this.queue(() => this.tellMark());
+    if (message.kind === "pause" || message.kind === "resume") return this.setPaused(message.kind === "pause");
     if (message.kind === "trap") return this.nodes.get(message.node)?.trap(message.trap);
     const { node, event, sentAtUs, call } = message;
     if (sentAtUs !== undefined) this.clock.see(sentAtUs);
@@ -68,6 +70,11 @@ class NodeProcess {
     if (!this.isBusy) void this.work();
   }
 
+  private setPaused(isPaused: boolean): void {
+    this.isPaused = isPaused;
+    if (!this.isBusy) void this.work();
+  }
+
   private tell(told: FromNode): void {
     this.socket.write(`${JSON.stringify(told)}\n`);
   }
@@ -80,7 +87,7 @@ class NodeProcess {
 
   private async work(): Promise<void> {
     this.isBusy = true;
-    for (let turn = this.waiting.shift(); turn !== undefined; turn = this.waiting.shift()) await turn();
+    while (!this.isPaused && this.waiting.length > 0) await this.waiting.shift()!();
     this.isBusy = false;
   }
 }

@@ -1,5 +1,6 @@
 /** What a file that is always whole needs of a disk, and a disk that forgets as much as it may. */
 import { closeSync, fdatasyncSync, fsyncSync, openSync, renameSync, writeFileSync } from "node:fs";
+import { system } from "../platform/system";
 
 export interface FileStore {
   write(file: string, text: string): void;
@@ -25,7 +26,7 @@ export const realStore: FileStore = {
   rename: renameSync,
   syncFolder(folder) {
     // Windows opens no folders, and keeps names by itself.
-    if (process.platform !== "win32") synced(folder, "r", fsyncSync);
+    if (system.syncsFolders) synced(folder, "r", fsyncSync);
   },
 };
 

@@ -20,6 +20,9 @@ export type ToNode =
   | { kind: "trap"; node: Node; trap: Trap }
   /** It shall say something once all that it was given before is done. */
   | { kind: "mark" }
+  /** In place of SIGSTOP and SIGCONT: between these two, its events wait. */
+  | { kind: "pause" }
+  | { kind: "resume" }
   | { kind: "boot"; node: Node; incarnation: number; told: Omit<Boot, "state" | "snapshot"> }
   /** `sentAtUs` and `call` are those of the message that it comes from. */
   | { kind: "event"; node: Node; event: EventIn; sentAtUs?: number | undefined; call?: string | undefined };

@@ -3,6 +3,7 @@ import { mkdirSync } from "node:fs";
 import type { Socket } from "node:net";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
+import { system } from "../platform/system";
 import { kitRoot } from "../realm/kit-root";
 import { limitsOf, MEMORY_LIMIT_MB } from "../run/limits";
 import { liveCommand } from "../run/sandbox/child-command";
@@ -85,13 +86,15 @@ export class LiveProcess implements ServerProcess {
     this.group.kill();
   }
 
-  /** SIGSTOP: it stands still, and knows nothing of that. */
+  /** SIGSTOP: it stands still, and knows nothing of that. Where there is no such signal, it is asked to hold its events back. */
   pause(): void {
-    if (this.pid !== undefined) process.kill(this.pid, "SIGSTOP");
+    if (!system.canStopProcesses) this.write({ kind: "pause" });
+    else if (this.pid !== undefined) process.kill(this.pid, "SIGSTOP");
   }
 
   resume(): void {
-    if (this.pid !== undefined) process.kill(this.pid, "SIGCONT");
+    if (!system.canStopProcesses) this.write({ kind: "resume" });
+    else if (this.pid !== undefined) process.kill(this.pid, "SIGCONT");
   }
 
   private async whenHeard(end: ProcessEnd): Promise<string> {

@@ -5,6 +5,7 @@ import { RUN_CPU_LIMIT_MS, WATCH_INTERVAL_MS } from "./limits";
 import { readLines } from "./lines";
 import { MESSAGE_FD, MESSAGE_MAX_BYTES, SIGHTING_FD, SIGHTING_MAX_BYTES } from "./message";
 import type { Mode, RunReply, RunRequest, Sighting, ToChild } from "./message";
+import { Meter } from "./meter";
 import { runCommand } from "./sandbox/child-command";
 import { launchOf } from "./sandbox/launch";
 import { endInWords, isFromOutside, signalOf, type ProcessEnd } from "./sandbox/process-end";
@@ -12,7 +13,6 @@ import { ProcessGroup } from "./sandbox/process-group";
 import { UNCONFINED, type Confinement } from "./sandbox/sandbox";
 import { Distrusted, messageFrom, sightingFrom } from "./trusted";
 import { Standstill, STOOD_STILL } from "./standstill";
-import { usageOf } from "./usage";
 
 /** How a run ended in a child. */
 export type Ending =
@@ -66,8 +66,7 @@ export class ChildRunner {
   /** Why we are ending it. */
   private verdict: Reason | undefined;
   private complaint = "";
-  /** CPU time at the first look at the run under way. */
-  private cpuBeforeMs: number | undefined;
+  private meter = new Meter();
   /** CPU time of the run under way at the last look, ms. */
   private runMs = 0;
   /** Resident memory at the last look that found any, MB. */
@@ -85,11 +84,7 @@ export class ChildRunner {
     this.confinement = confinement;
     this.cpuLimitMs = cpuLimitMs;
     const launch = launchOf(runCommand(kit, [mode], confinement.limits), confinement.sandbox);
-    // "overlapped" is "pipe", but for Windows, where Node's sockets need it.
-    this.group = new ProcessGroup(launch, [
-      ...(["ignore", "ignore", "pipe", "overlapped"] as const),
-      mode === "plain" ? "ignore" : "pipe",
-    ]);
+    this.group = new ProcessGroup(launch, ["ignore", "ignore", "pipe", "pipe", mode === "plain" ? "ignore" : "pipe"]);
     void this.group.ended.then((end) => this.onGone(end));
     // Where nothing could be started there are no pipes; its end tells.
     if (this.group.isStarted) this.listen();
@@ -109,7 +104,7 @@ export class ChildRunner {
       this.settle = resolve;
       // The child's answer names what the program speaks.
       this.request = { protocol: this.program.protocol, ...request };
-      this.cpuBeforeMs = undefined;
+      this.meter = new Meter();
       this.runMs = 0;
       this.standstill = new Standstill();
       this.tell({ kind: "run", request: this.request });
@@ -203,13 +198,11 @@ export class ChildRunner {
 
   /** The watchdog. What the child used up to its first look isn't counted: at most one interval. */
   private look(): void {
-    const { worker } = this.group;
-    const usage = this.settle === undefined || worker === undefined ? undefined : usageOf(worker);
-    if (usage === undefined) return;
+    if (this.settle === undefined) return;
+    const usage = this.meter.look(this.group.worker);
     // One that has just ended has no memory any more.
     this.residentMb = usage.residentMb || this.residentMb;
-    this.cpuBeforeMs ??= usage.cpuMs;
-    this.runMs = usage.cpuMs - this.cpuBeforeMs;
+    this.runMs = usage.cpuMs;
     if (this.sighting !== this.lastSeen) [this.lastSeen, this.sightedAtMs] = [this.sighting, this.runMs];
     if (this.runMs > this.cpuLimitMs) this.end("cpu");
     else if (usage.residentMb !== undefined && usage.residentMb > this.confinement.limits.memoryMb) this.end("memory");

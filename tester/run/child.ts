@@ -2,11 +2,9 @@
  * A child process: runs what its parent asks, one run at a time, and answers with the outcome.
  *
  * `node child.js plain|watched|announced`: the latter two repeat a run that took too much, and say on a pipe of its own
- * where it is. `node child.js self-test` only says that it works, and ends.
+ * where it is. `node child.js self-test` only shows that a sandbox can start it, and ends.
  */
-import { writeSync } from "node:fs";
 import { builtPath } from "../build/outputs";
-import { Socket } from "node:net";
 import { join } from "node:path";
 import { getHeapStatistics } from "node:v8";
 import { Worker } from "node:worker_threads";
@@ -15,7 +13,7 @@ import { kitRoot } from "../realm/kit-root";
 import { endIfOrphaned } from "../realm/orphan";
 import { LoadedProgram } from "../realm/realm";
 import { Announcer } from "./announcer";
-import { readLines } from "./lines";
+import { linesOf, writeLine } from "./blocking-pipe";
 import { MESSAGE_FD, type FromChild, type Mode, type RunRequest, type ToChild } from "./message";
 import { perform } from "./perform";
 import { Watch } from "./watch";
@@ -23,10 +21,7 @@ import { Watch } from "./watch";
 endIfOrphaned();
 chooseStackWriters();
 const mode = process.argv[2] as Mode | "self-test";
-if (mode === "self-test") {
-  writeSync(1, "works\n");
-  process.exit();
-}
+if (mode === "self-test") process.exit();
 const watch = mode === "watched" ? new Watch() : mode === "announced" ? new Announcer() : undefined;
 let loaded: LoadedProgram | { unloadable: string } | undefined;
 
@@ -50,21 +45,23 @@ function load(message: ToChild & { kind: "load" }): LoadedProgram | { unloadable
   }
 }
 
-const parent = new Socket({ fd: MESSAGE_FD, readable: true, writable: true });
-
-function hear(line: string): void {
-  const message = JSON.parse(line) as ToChild;
-  if (message.kind === "load") loaded = load(message);
-  else void answer(message.request).then((reply) => parent.write(`${JSON.stringify(reply)}\n`));
+async function serve(): Promise<void> {
+  for (const line of linesOf(MESSAGE_FD)) {
+    const message = JSON.parse(line) as ToChild;
+    if (message.kind === "load") loaded = load(message);
+    else writeLine(MESSAGE_FD, JSON.stringify(await answer(message.request)));
+    // What is left of a run ends before the next one begins.
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+  process.exit();
 }
 
-readLines(parent, Infinity, hear, () => undefined);
 // On Windows Ctrl-C reaches children too: the parent decides when they end, and says what is done so far.
 process.on("SIGINT", () => undefined);
-parent.on("close", () => process.exit());
-parent.on("end", () => process.exit());
 
 if (watch instanceof Watch) {
   const heapMb = getHeapStatistics().heap_size_limit / 1_048_576;
   new Worker(join(kitRoot(), builtPath("watcher.js")), { workerData: { memory: watch.memory, heapMb } }).unref();
 }
+
+void serve();

@@ -1,13 +1,13 @@
 import type { Readable } from "node:stream";
 import pLimit from "p-limit";
 import { WATCH_INTERVAL_MS } from "./limits";
+import { Meter } from "./meter";
 import { GATE_MEMORY_MB, type ChildCommand } from "./sandbox/child-command";
 import { launchOf } from "./sandbox/launch";
 import { endInWords, isFromOutside, type ProcessEnd } from "./sandbox/process-end";
 import { ProcessGroup } from "./sandbox/process-group";
 import type { Sandbox } from "./sandbox/sandbox";
 import { Standstill, STOOD_STILL } from "./standstill";
-import { familyUsage } from "./usage";
 
 /** CPU time for the type check or the compilation of one submission: some twenty times what they need. */
 export const GATE_CPU_LIMIT_MS = 20_000;
@@ -34,11 +34,16 @@ class Attempt {
   private readonly parts: Buffer[] = [];
   private bytes = 0;
   private errors = "";
+  private readonly meter = new Meter();
   private readonly standstill = new Standstill();
   private verdict: Reason | undefined;
   readonly ended: Promise<Ended>;
 
-  constructor(command: ChildCommand, sandbox: Sandbox) {
+  constructor(
+    command: ChildCommand,
+    sandbox: Sandbox,
+    private readonly cpuLimitMs: number,
+  ) {
     this.group = new ProcessGroup(launchOf(command, sandbox), ["ignore", "pipe", "pipe"]);
     if (this.group.isStarted) this.listen();
     this.timer = setInterval(() => this.look(), WATCH_INTERVAL_MS);
@@ -65,10 +70,8 @@ class Attempt {
   }
 
   private look(): void {
-    const { worker } = this.group;
-    const usage = worker === undefined ? undefined : familyUsage(worker);
-    if (usage === undefined) return;
-    if (usage.cpuMs > GATE_CPU_LIMIT_MS) this.end("cpu");
+    const usage = this.meter.look(this.group.worker);
+    if (usage.cpuMs > this.cpuLimitMs) this.end("cpu");
     else if (usage.residentMb !== undefined && usage.residentMb > GATE_MEMORY_MB) this.end("memory");
     else if (this.standstill.isSeen(usage.cpuMs)) this.end("still");
   }
@@ -91,7 +94,11 @@ export class GateChild {
   private isStopped = false;
   readonly ended: Promise<Ended>;
 
-  constructor(command: ChildCommand, sandbox: Sandbox) {
+  constructor(
+    command: ChildCommand,
+    sandbox: Sandbox,
+    private readonly cpuLimitMs = GATE_CPU_LIMIT_MS,
+  ) {
     this.ended = this.run(command, sandbox);
   }
 
@@ -109,7 +116,7 @@ export class GateChild {
 
   private async once(command: ChildCommand, sandbox: Sandbox): Promise<Ended> {
     if (this.isStopped) return { kind: "stopped" };
-    this.attempt = new Attempt(command, sandbox);
+    this.attempt = new Attempt(command, sandbox, this.cpuLimitMs);
     return this.attempt.ended;
   }
 }

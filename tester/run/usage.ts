@@ -1,3 +1,5 @@
+/** Asks the operating system what a process has used. */
+import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 
 /** What a process has used so far. */
@@ -11,16 +13,11 @@ export interface Usage {
 /** Linux counts CPU time for programs in hundredths of a second, whatever the kernel's own tick is. */
 const TICK_MS = 10;
 const PAGE_MB = 4_096 / 1_048_576;
+/** Far more than ps takes, ms. */
+const PS_LIMIT_MS = 2_000;
 
-/**
- * Usage of the process `pid`, `undefined` once it is gone.
- *
- * Linux tells in /proc. Elsewhere wall time stands in for CPU time, and only the heap's own limit bounds memory: an
- * endless loop still ends, but a machine that is very busy may end a run that did nothing wrong (its repetition then
- * makes it `unknown`, never `fail`).
- */
+/** Usage of the process `pid` by /proc; `undefined` once it is gone, and where there is no /proc. */
 export function usageOf(pid: number): Usage | undefined {
-  if (process.platform !== "linux") return { cpuMs: performance.now(), residentMb: undefined };
   try {
     return parseUsage(readFileSync(`/proc/${pid}/stat`, "latin1"));
   } catch {
@@ -35,17 +32,29 @@ export function parseUsage(stat: string): Usage {
   return { cpuMs: (Number(fields[11]) + Number(fields[12])) * TICK_MS, residentMb: Number(fields[21]) * PAGE_MB };
 }
 
-/** Usage of a process and of what it has started itself. */
+/** Usage of a process and of what it has started itself, by /proc. */
 export function familyUsage(pid: number): Usage | undefined {
-  const own = usageOf(pid);
-  if (own === undefined || process.platform !== "linux") return own;
-  for (const child of childrenOf(pid)) {
-    const usage = usageOf(child);
-    if (usage === undefined) continue;
-    own.cpuMs += usage.cpuMs;
-    own.residentMb! += usage.residentMb!;
-  }
-  return own;
+  return sumOf([pid, ...childrenOf(pid)].flatMap((each) => usageOf(each) ?? []));
+}
+
+/** Usage of the process group that `leader` leads, by ps; `undefined` once it is gone, and where ps doesn't work. */
+export function groupUsage(leader: number): Usage | undefined {
+  const options = { encoding: "latin1", env: { LC_ALL: "C" }, timeout: PS_LIMIT_MS } as const;
+  const { stdout } = spawnSync("/bin/ps", ["-A", "-o", "pgid=", "-o", "rss=", "-o", "time="], options);
+  return parseGroupUsage(stdout ?? "", leader);
+}
+
+/** Reads lines of group, KiB and time. The time is `1:02.50` on macOS, and `00:01:02` elsewhere. */
+export function parseGroupUsage(table: string, leader: number): Usage | undefined {
+  const rows = [...table.matchAll(/^ *(\d+) +(\d+) +([\d:.]+) *$/gm)].filter(([, group]) => Number(group) === leader);
+  const secondsIn = (time: string): number => time.split(":").reduce((sum, part) => sum * 60 + Number(part), 0);
+  return sumOf(rows.map(([, , kib, time]) => ({ cpuMs: secondsIn(time) * 1_000, residentMb: Number(kib) / 1_024 })));
+}
+
+function sumOf(all: readonly Usage[]): Usage | undefined {
+  if (all.length === 0) return undefined;
+  const sum = (of: keyof Usage): number => all.reduce((total, usage) => total + (usage[of] ?? 0), 0);
+  return { cpuMs: sum("cpuMs"), residentMb: sum("residentMb") };
 }
 
 /** The processes that a process has started itself and that are there. */

@@ -1,4 +1,5 @@
 import { BUILT, builtPath, type OutputName } from "../../build/outputs";
+import { esbuildProgram } from "../../platform/system";
 
 /** A program of the kit's own that handles student text, and all that it needs for that. */
 export interface ChildCommand {
@@ -77,16 +78,10 @@ const COMPILE_THREADS = 160;
 /** The compilation of a submission. */
 export function compileCommand(kit: string, args: readonly string[], folder: string): ChildCommand {
   // esbuild looks around for its program, and from Node 22 on the permission model doesn't let it.
-  const starts = { path: esbuildIn(), variable: "ESBUILD_BINARY_PATH" };
+  const starts = { path: `node_modules/${esbuildProgram()}`, variable: "ESBUILD_BINARY_PATH" };
   const reads = [builtPath("compile-child.js"), "node_modules/esbuild/", "tester/api.ts", starts.path];
   return {
     ...{ script: "compile-child.js", args, kit, folder, reads: [...reads, ...MANIFESTS], starts },
     ...{ heapMb: GATE_HEAP_MB, dataMb: GATE_MEMORY_MB + SPARE_MB, threads: COMPILE_THREADS },
   };
-}
-
-/** esbuild's own program for this machine, in the kit. */
-function esbuildIn(): string {
-  const file = process.platform === "win32" ? "esbuild.exe" : "bin/esbuild";
-  return `node_modules/@esbuild/${process.platform}-${process.arch}/${file}`;
 }

@@ -1,4 +1,5 @@
 import { spawnSync } from "node:child_process";
+import { system } from "../../platform/system";
 import { commandIn } from "./command-in";
 
 /** Far more than a command that does nothing takes, ms. */
@@ -17,7 +18,7 @@ export function lifeline(): readonly string[] {
 }
 
 function find(): readonly string[] {
-  const setpriv = process.platform === "linux" ? commandIn("setpriv", process.env) : undefined;
+  const setpriv = system.hasNamespaces ? commandIn("setpriv", process.env) : undefined;
   if (setpriv === undefined) return [];
   const line = [setpriv, "--pdeathsig", "KILL", "--"];
   // busybox has a setpriv too, which doesn't know the option.

@@ -6,6 +6,7 @@ import {
   type StdioOptions,
 } from "node:child_process";
 import type { Duplex, Readable } from "node:stream";
+import { system } from "../../platform/system";
 import { childrenOf } from "../usage";
 import type { Launch } from "./launch";
 import type { ProcessEnd } from "./process-end";
@@ -37,8 +38,7 @@ export class ProcessGroup {
   ) {
     const { command, args, env } = launch;
     // On Windows there are no groups, and "detached" would open a console.
-    const detached = process.platform !== "win32";
-    this.child = spawn(command, args, { env, stdio, detached, windowsHide: true });
+    this.child = spawn(command, args, { env, stdio, detached: system.hasProcessGroups, windowsHide: true });
     if (running.size === 0) process.on("exit", killAll);
     running.add(this);
     this.ended = this.end();
@@ -66,8 +66,8 @@ export class ProcessGroup {
   kill(): void {
     const { pid } = this.child;
     if (pid === undefined) return;
-    if (process.platform === "win32") this.child.kill("SIGKILL");
-    else killGroup(pid);
+    if (system.hasProcessGroups) killGroup(pid);
+    else this.child.kill("SIGKILL");
   }
 
   private end(): Promise<ProcessEnd> {
@@ -99,7 +99,7 @@ export class ProcessGroup {
 export function runToEnd({ command, args, env }: Launch, limitMs: number): ProcessEnd & { said: string } {
   const options: SpawnSyncOptionsWithStringEncoding & { detached: boolean } = {
     ...{ env, stdio: ["ignore", "ignore", "pipe"], encoding: "utf8", windowsHide: true },
-    ...{ timeout: limitMs, killSignal: "SIGKILL", detached: process.platform !== "win32" },
+    ...{ timeout: limitMs, killSignal: "SIGKILL", detached: system.hasProcessGroups },
   };
   const { pid, status, signal, stderr, error } = spawnSync(command, args, options);
   if (pid > 0 && options.detached) killGroup(pid);

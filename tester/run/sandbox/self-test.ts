@@ -1,3 +1,4 @@
+import { system } from "../../platform/system";
 import { kitRoot } from "../../realm/kit-root";
 import { limitsOf, MEMORY_LIMIT_MB } from "../limits";
 import { commandIn } from "./command-in";
@@ -12,7 +13,7 @@ export type Strict = { sandbox: Sandbox & { kind: "strict" } } | { missing: stri
 const SELF_TEST_LIMIT_MS = 60_000;
 
 function toolsHere(): Tools | { missing: string } {
-  if (process.platform !== "linux") return { missing: "it takes Linux" };
+  if (!system.hasNamespaces) return { missing: "it takes Linux" };
   const [bwrap, prlimit, setpriv] = ["bwrap", "prlimit", "setpriv"].map((name) => commandIn(name, process.env));
   if (bwrap === undefined) return { missing: "bubblewrap (bwrap) is not installed" };
   if (prlimit === undefined) return { missing: "prlimit (util-linux) is not installed" };
