@@ -1,4 +1,5 @@
 import { limitsOf, MEMORY_LIMIT_MB } from "../run/limits";
+import { abilities, promisesLacking } from "../run/sandbox/node-abilities";
 import type { Confinement, Sandbox } from "../run/sandbox/sandbox";
 import { findStrict } from "../run/sandbox/self-test";
 import { UsageError } from "./usage";
@@ -7,7 +8,7 @@ import { UsageError } from "./usage";
 const MEMORY_MIN_MB = 256;
 const MEMORY_MAX_MB = 65_536;
 
-/** What `--sandbox` and `--memory` come to; `notice` is one line for whoever has asked for `auto`. */
+/** What `--sandbox` and `--memory` come to; `notice` says what `auto` chose, and what this Node can't promise. */
 export interface Confined {
   confinement: Confinement;
   notice?: string | undefined;
@@ -15,7 +16,9 @@ export interface Confined {
 
 /** @throws UsageError when `strict` is asked for and isn't to be had: there is no silent falling back */
 export function confinementFrom(kind: string, memory?: string): Confined {
-  const { sandbox, notice } = sandboxFrom(kind);
+  const { sandbox, notice: chosen } = sandboxFrom(kind);
+  const lacking = kind === "none" ? [] : promisesLacking(abilities());
+  const notice = [...(chosen === undefined ? [] : [chosen]), ...lacking].join("\n") || undefined;
   return { confinement: { sandbox, limits: limitsOf(memoryFrom(memory)) }, notice };
 }
 

@@ -13,23 +13,28 @@ export type StackWriter = (realm: unknown, error: unknown, frames: readonly unkn
 /** Node lets its callers choose the function only with this option. */
 export const EXPOSE_STACK_WRITER = "--expose-internals";
 
+const INTERNALS = "internal/test/binding";
+
 /** The part of Node that is used here. It is the same from Node 20 to 26. */
 interface NodeInternals {
-  internalBinding(name: "errors"): { setPrepareStackTraceCallback?(writer: StackWriter): void };
+  internalBinding(name: "errors"): { setPrepareStackTraceCallback(writer: StackWriter): void };
 }
 
 const writeHostStack: StackWriter = (_realm, error, frames) => [String(error), ...frames].join("\n    at ");
 
 let setWriter: ((writer: StackWriter) => void) | undefined;
 
+/** An expression that is true in a Node in which {@link chooseStackWriters} works. */
+export const STACK_WRITER_PROBE = `typeof require("${INTERNALS}").internalBinding("errors").setPrepareStackTraceCallback === "function"`;
+
 /**
- * From now on, {@link lendStackWriter} has an effect. Whoever runs strangers' code calls this first.
- * @throws Error if this process can't choose: it must not run a submission then
+ * From now on, {@link lendStackWriter} has an effect. Whoever runs strangers' code calls this first. A process without
+ * {@link EXPOSE_STACK_WRITER} keeps Node's function: its parent found that this Node can't choose, and a grader says so.
  */
 export function chooseStackWriters(): void {
-  const internals = createRequire(process.execPath)("internal/test/binding") as NodeInternals;
+  if (!process.execArgv.includes(EXPOSE_STACK_WRITER)) return;
+  const internals = createRequire(process.execPath)(INTERNALS) as NodeInternals;
   setWriter = internals.internalBinding("errors").setPrepareStackTraceCallback;
-  if (setWriter === undefined) throw new Error(`raftlab can't isolate programs on Node ${process.version}`);
   setWriter(writeHostStack);
 }
 

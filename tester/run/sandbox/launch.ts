@@ -1,9 +1,10 @@
 /** From an command and a sandbox to what is started, as data. */
 import { join } from "node:path";
 import { builtPath } from "../../build/outputs";
-import { EXPOSE_STACK_WRITER } from "../../platform/stack-writer";
+import { neededVariables } from "../../platform/system";
 import type { ChildCommand } from "./child-command";
 import { lifeline } from "./lifeline";
+import { abilities, engineOptions, permissionOption } from "./node-abilities";
 import type { Sandbox, Tools } from "./sandbox";
 
 /** What `spawn` takes. */
@@ -23,72 +24,31 @@ const INNER_NODE = "/node";
 /** Who strict children are: nobody, on every Linux. */
 const NOBODY = 65_534;
 
-/** Nothing of the host's may reach a run. Windows needs its own to start. `kit` is where the child sees the kit. */
+/** Nothing of the host's may reach a run, apart from what Node needs to start. `kit` is where the child sees the kit. */
 function environment({ starts }: ChildCommand, kit: string): NodeJS.ProcessEnv {
-  const settled = { TZ: "UTC", LC_ALL: "en_US.UTF-8", ...(starts && { [starts.variable]: join(kit, starts.path) }) };
-  return process.platform === "win32" ? { ...settled, SystemRoot: process.env.SystemRoot } : settled;
-}
-
-/** Node's own version. */
-const [major, minor] = process.versions.node.split(".").map(Number);
-
-/** Its name until 22.13. */
-function permissionFlag(): string {
-  return major > 22 || (major === 22 && minor >= 13) ? "--permission" : "--experimental-permission";
+  const program = starts && { [starts.variable]: join(kit, starts.path) };
+  return { TZ: "UTC", LC_ALL: "en_US.UTF-8", ...program, ...neededVariables() };
 }
 
 /** Node's permission model: these paths are read, and nothing else is. */
 function permissions({ reads, folder, starts }: ChildCommand, kit: string): string[] {
+  const option = permissionOption(abilities());
+  if (option === undefined) return [];
   // A folder stands for all that is in it.
   const paths = reads.map((path) => join(kit, path));
   const shown = folder === undefined ? paths : [...paths, folder];
   return [
-    permissionFlag(),
+    option,
     ...shown.map((path) => `--allow-fs-read=${path}`),
     ...(starts === undefined ? [] : ["--allow-child-process"]),
   ];
 }
 
-/**
- * V8 without threads of its own, and without its middle compiler: a run's servers live for milliseconds, and what that
- * compiles for one is of no use to the next. (A third of the CPU time on Node 24, a tenth on 22, nothing on 20.)
- */
-const FOR_RUNS = ["--single-threaded", "--no-maglev"];
-
-/**
- * V8 optimizes a function that has run for a while. For a server's functions that is wasted, as they go with the server: it
- * took a sixth of a run's CPU time. So it was for the TypeScript compiler's, which looks at one submission and ends: there it
- * took a fifth. With this a function has to run five to ten times as long. Those that matter soon have.
- */
-function optimizingLate(): string[] {
-  if (major === 20) return ["--interrupt-budget=700000"];
-  // Node refuses an option that it doesn't know, so only tested majors get these.
-  return [22, 24].includes(major) ? ["--invocation-count-for-turbofan=15000", "--invocation-count-for-osr=8000"] : [];
-}
-
-/**
- * The share of its heap that a child fills before V8 collects old garbage. Each server's realm is born old. By itself V8
- * collects after every few runs, which takes a tenth of their CPU time.
- */
-const UNCOLLECTED_SHARE = 0.25;
-
-/**
- * All functions are compiled before a run begins, and stay so. Servers share the compiled code, and near the end of its stack
- * a server could tell which functions another has called.
- */
-const COMPILED_AHEAD = ["--no-lazy", "--no-flush-bytecode"];
-
-/** For the host's own code, which makes no functions from text: what gets out of a realm can't either. */
-const NO_CODE_FROM_TEXT = "--disallow-code-generation-from-strings";
-
 function nodeArguments(command: ChildCommand, kit: string, folder: string | undefined, isOpen: boolean): string[] {
-  const { script, args, heapMb, isForRuns } = command;
+  const { script, args } = command;
   return [
-    `--max-old-space-size=${heapMb}`,
-    `--initial-old-space-size=${Math.floor(heapMb * UNCOLLECTED_SHARE)}`,
     "--no-warnings",
-    ...optimizingLate(),
-    ...(isForRuns ? [...FOR_RUNS, ...COMPILED_AHEAD, NO_CODE_FROM_TEXT, EXPOSE_STACK_WRITER] : []),
+    ...engineOptions(command, abilities()),
     ...(isOpen ? [] : permissions({ ...command, folder }, kit)),
     ...[join(kit, builtPath(script)), ...args],
     ...(folder === undefined ? [] : [folder]),
