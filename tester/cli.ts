@@ -48,6 +48,7 @@ const load = {
   explore: () => require("./cli/explore") as typeof import("./cli/explore"),
   checkHistory: () => require("./cli/check-history") as typeof import("./cli/check-history"),
   submitCheck: () => require("./cli/submit-check") as typeof import("./cli/submit-check"),
+  doctor: () => require("./cli/doctor") as typeof import("./cli/doctor"),
   list: () => require("./cli/list") as typeof import("./cli/list"),
   live: () => require("./cli/live") as typeof import("./cli/live"),
   liveCommands: () => require("./cli/live-commands") as typeof import("./cli/live-commands"),
@@ -451,6 +452,16 @@ function addSubmitCheckCommand(raftlab: Command): void {
     });
 }
 
+function addDoctorCommand(raftlab: Command): void {
+  raftlab
+    .command("doctor")
+    .description("check that this machine can test and grade, for a bug report")
+    .addHelpText("after", "\nExit codes: 0 the control run passes in each sandbox; 2 interrupted; 3 it fails in one.")
+    .action(async () => {
+      process.exitCode = await load.doctor().doctor();
+    });
+}
+
 export function program(): Command {
   const raftlab = new Command("raftlab")
     .description("Tests the Raft labs in virtual time: every run can be replayed.")
@@ -472,6 +483,7 @@ export function program(): Command {
   addListCommand(raftlab);
   addCheckHistoryCommand(raftlab);
   addSubmitCheckCommand(raftlab);
+  addDoctorCommand(raftlab);
 
   addInstructors(raftlab);
   return raftlab;

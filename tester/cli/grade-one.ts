@@ -8,10 +8,11 @@ import { LocalExecutor } from "../grade/local";
 import type { Plan } from "../grade/plan";
 import { isGraded, pointsOf, type Grade } from "../grade/result";
 import { candidateOf } from "../grade/candidates";
-import type { UnitConditions } from "../grade/unit";
+import { faultGrade, type UnitConditions } from "../grade/unit";
 import { inScratchFolder } from "../platform/scratch-folder";
 import type { Confinement } from "../run/sandbox/sandbox";
 import { graderKit } from "../grade/grader-kit";
+import { machineSentence } from "../run/machine-error";
 import { EXIT } from "../run/outcome";
 import { protocolBuiltIn } from "../run/registry";
 import { line, shown, shownLine } from "../text/shown";
@@ -99,21 +100,36 @@ class Session {
     const signal = AbortSignal.any([interruptSignal(), this.unwritable.signal]);
     const local = new LocalExecutor(this.conditions(jobs, timeoutMs, confinement, signal));
     this.write(this.draft.grade());
-    const [grade = this.draft.grade()] = await gradeAll([this.candidate], this.plan, {
-      ...{ kit: graderKit(), journal: new Journal(join(this.scratch, "journal.jsonl")), atOnce: 1, signal },
-      execute: (candidate, lab) => local.execute(candidate, lab),
-      counts: () => true,
-      done: (unit) => {
-        sayAside(lineOf(unit));
-        this.draft.addLab(unit.result);
-        this.writeDraft();
-      },
-    });
-    local.close();
+    const { grade, fault } = await this.graded(local, signal).finally(() => local.close());
     this.write(grade);
+    if (fault !== undefined) sayAside(line`raftlab: ${shown(fault)}`);
     this.print(grade);
     const hasFault = grade.labs.some(({ status }) => status === "fault");
     return hasFault ? EXIT.testerError : isGraded(grade) ? EXIT.pass : EXIT.unknown;
+  }
+
+  /** Where the machine failed, its sentence, and a grade that tells the platform so. */
+  private async graded(local: LocalExecutor, signal: AbortSignal): Promise<{ grade: Grade; fault?: string }> {
+    try {
+      const [grade = this.draft.grade()] = await gradeAll([this.candidate], this.plan, {
+        kit: graderKit(),
+        journal: new Journal(join(this.scratch, "journal.jsonl")),
+        atOnce: 1,
+        signal,
+        execute: (candidate, lab) => local.execute(candidate, lab),
+        counts: () => true,
+        done: (unit) => {
+          sayAside(lineOf(unit));
+          this.draft.addLab(unit.result);
+          this.writeDraft();
+        },
+      });
+      return { grade };
+    } catch (error) {
+      const fault = machineSentence(error);
+      if (fault === undefined) throw error;
+      return { grade: { ...this.draft.grade(), labs: this.plan.labs.map((lab) => faultGrade(lab, fault)) }, fault };
+    }
   }
 
   /** The time is for everything: each lab part has what is left of it. */
@@ -147,7 +163,8 @@ class Session {
   /** Autolab takes the last line: nothing is printed after it. */
   private print(grade: Grade): void {
     const { earned, points } = pointsOf(grade);
-    sayAside(line`${shownLine(grade.submission)}: ${earned} of ${points} points`);
+    const total = isGraded(grade) ? line`${earned} of ${points} points` : line`no grade yet`;
+    sayAside(line`${shownLine(grade.submission)}: ${total}`);
     for (const { format, file } of this.targets) if (file === "-") printData(this.text(format, grade));
   }
 

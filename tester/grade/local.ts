@@ -1,4 +1,6 @@
 /** Grades lab parts on this machine. */
+import { tmpdir } from "node:os";
+import { dirname } from "node:path";
 import { Pool } from "../run/pool";
 import { labPart, protocolOfLab } from "../run/registry";
 import { faultText, gate, type Gated, type Program } from "../run/suite";
@@ -7,6 +9,7 @@ import { planHash, type LabPlan } from "./plan";
 import type { LabGrade } from "./result";
 import { faultGrade, runUnit, ungraded, type UnitConditions } from "./unit";
 import { WaitingPools } from "./waiting-pools";
+import { doubtAboutProblems, Witness } from "./witness";
 
 type LabPart = ReturnType<typeof labPart>;
 
@@ -33,10 +36,20 @@ export class LocalExecutor {
   private readonly results = new Map<string, LabGrade>();
 
   private readonly pools: WaitingPools;
+  private readonly witness: Witness;
 
   /** To be closed at the end: children wait for the next lab part. */
   constructor(private readonly conditions: UnitConditions) {
     this.pools = new WaitingPools((program) => new Pool(program, conditions.jobs, conditions.confinement));
+    this.witness = new Witness(conditions);
+  }
+
+  /**
+   * Makes sure that this machine can grade, by a control run in `staging`. {@link execute} does so by itself.
+   * @throws MachineFault
+   */
+  check(staging = tmpdir()): Promise<void> {
+    return this.witness.check(staging);
   }
 
   close(): void {
@@ -46,8 +59,17 @@ export class LocalExecutor {
   /**
    * @param runsOnce what is known of the same program counts: members of a group hand in the same files
    * @returns `undefined` when it was given up
+   * @throws MachineFault when a control run fails, before the first lab part or as the witness of any
    */
   async execute(candidate: Candidate, lab: LabPlan, runsOnce = false): Promise<Done | undefined> {
+    await this.check(dirname(candidate.impl));
+    const done = await this.grade(candidate, lab, runsOnce);
+    // The witness of another lab part may have failed meanwhile.
+    await this.check(dirname(candidate.impl));
+    return done;
+  }
+
+  private async grade(candidate: Candidate, lab: LabPlan, runsOnce: boolean): Promise<Done | undefined> {
     const gated = await this.passed(candidate, lab);
     if (this.conditions.signal.aborted) return undefined;
     if (!("program" in gated)) return { result: gated, cost: NO_COST };
@@ -55,9 +77,13 @@ export class LocalExecutor {
     const known = runsOnce ? this.results.get(key) : undefined;
     if (known !== undefined) return { result: known, cost: NO_COST };
     const done = await runUnit(candidate.impl, gated.program, lab, this.conditions, this.pools);
-    if (done !== undefined && isFinal(done.result)) this.results.set(key, done.result);
+    if (done?.doubt !== undefined) await this.witness.vouch(done.doubt, dirname(candidate.impl));
+    // A witness that was given up has vouched for nothing.
+    if (done === undefined || this.conditions.signal.aborted) return undefined;
+    const { result, cost } = done;
+    if (isFinal(result)) this.results.set(key, result);
     keepNewest(this.results, RESULTS_KEPT);
-    return done;
+    return { result, cost };
   }
 
   /** The program; or the grade of what can't be run. What goes wrong here is nobody's grade, and ends nobody else's. */
@@ -73,13 +99,19 @@ export class LocalExecutor {
   }
 
   /** What didn't work isn't kept: the machine may be well again by the next time. */
-  private gate({ impl, hash }: Candidate, { role }: LabPart, protocol: string): Promise<Gated> {
-    const { confinement, signal } = this.conditions;
-    const key = `${role} ${protocol} ${hash}`;
-    const known = this.gates.get(key) ?? gate(impl, role, confinement, { protocol, seal: hash, signal });
+  private gate(candidate: Candidate, { role }: LabPart, protocol: string): Promise<Gated> {
+    const key = `${role} ${protocol} ${candidate.hash}`;
+    const known = this.gates.get(key) ?? this.witnessed(candidate, role, protocol);
     this.gates.set(key, known);
     known.catch(() => this.gates.delete(key));
     keepNewest(this.gates, GATES_KEPT);
     return known;
+  }
+
+  private async witnessed({ impl, hash }: Candidate, role: LabPart["role"], protocol: string): Promise<Gated> {
+    const { confinement, signal } = this.conditions;
+    const gated = await gate(impl, role, confinement, { protocol, seal: hash, signal });
+    if ("problems" in gated) await this.witness.vouch(doubtAboutProblems(gated.problems), dirname(impl));
+    return gated;
   }
 }

@@ -10,6 +10,7 @@ import type { LabPlan, PlannedTest } from "./plan";
 import { asMachinesMatter, freshRuns, repeatSome, type Repetition } from "./repetition";
 import { rounded, type LabGrade, type TestGrade } from "./result";
 import type { WaitingPools } from "./waiting-pools";
+import { doubtAboutTests, type Doubt } from "./witness";
 
 /** How often a unit is tried that the machine or the kit itself spoiled, before it is called a fault. */
 const ATTEMPTS_MAX = 3;
@@ -23,13 +24,15 @@ export interface UnitConditions {
   /** How children are kept. */
   confinement: Confinement;
   signal: AbortSignal;
-  /** Called with each test as it ends; once more where the lab part is tried again. */
+  /** Called with each test as it ends, unless it needs a witness; once more where the lab part is tried again. */
   heard?(lab: string, test: TestGrade): void;
 }
 
 export interface UnitRun {
   result: LabGrade;
   cost: { cpuMs: number; wallMs: number; attempts: number };
+  /** It loses points that the machine may have cost it: the result counts only with a witness. */
+  doubt?: Doubt | undefined;
 }
 
 /**
@@ -53,7 +56,8 @@ export async function runUnit(
     cpuMs += cpuOf(suite) + repetition.cpuMs;
     if (suite.fault !== undefined && attempts < ATTEMPTS_MAX) continue;
     const result = await labGrade(suite, lab, repetition);
-    return { result, cost: { cpuMs, wallMs: performance.now() - beganAtMs, attempts } };
+    const doubt = doubtAboutTests(suite.scenarios) ?? (repetition.otherwise.size > 0 ? "other" : undefined);
+    return { result, cost: { cpuMs, wallMs: performance.now() - beganAtMs, attempts }, doubt };
   }
 }
 
@@ -74,7 +78,10 @@ async function runOnce(
       signal: AbortSignal.any([conditions.signal, timeout.signal]),
     };
     return await runSuite(options, {
-      scenario: (result) => conditions.heard?.(lab.lab, testGrade(result, lab, failureOf(result, options.impl))),
+      scenario: (result) => {
+        if (doubtAboutTests([result]) !== undefined) return;
+        conditions.heard?.(lab.lab, testGrade(result, lab, failureOf(result, options.impl)));
+      },
     });
   } finally {
     clearTimeout(timer);

@@ -16,20 +16,26 @@ afterAll(() => rmSync(root, { recursive: true }));
 const PASSED = outcomeWith({ ...NAMED, verdict: "pass" });
 const CONFINEMENT = { sandbox: { kind: "none" }, limits: limitsOf(512) } as const;
 
-/** A kit whose child runs `code` when it is asked for a run, and `selfTest` when it is to show that it works. */
-function kitWith(code: string, selfTest = "console.log('works'); return;"): string {
+const ANSWERS_CONTROL = `say(${JSON.stringify({
+  kind: "reply",
+  reply: { outcome: { ...PASSED, lab: "control", scenario: "control", token: "control/control/1" } },
+  residentMb: 50,
+})});`;
+
+/** A kit whose child runs `code` when it is asked for a run, and `selfTest` when that run is without the submission. */
+function kitWith(code: string, selfTest = ANSWERS_CONTROL): string {
   const kit = mkdtempSync(join(root, "kit-"));
   mkdirSync(join(kit, BUILT));
   writeFileSync(join(kit, "package.json"), "{}");
   writeFileSync(
     join(kit, builtPath("child.js")),
-    `if (process.argv[2] === "self-test") { ${selfTest} }
-     const parent = new (require("net").Socket)({ fd: 3 });
+    `const parent = new (require("net").Socket)({ fd: 3 });
      const say = (message) => parent.write(JSON.stringify(message) + "\\n");
      let text = "";
      parent.on("data", (chunk) => {
        text += chunk;
-       if (text.split("\\n").length > 2) { text = ""; ${code} }
+       if (text.split("\\n").length <= 2) return;
+       if (text.includes('"lab":"control"')) { ${selfTest} } else { text = ""; ${code} }
      });`,
   );
   return kit;
@@ -114,7 +120,7 @@ test("closing a pool whose child breaks down gives the run up", async () => {
     PROGRAM,
     1,
     CONFINEMENT,
-    kitWith("process.abort();", "setTimeout(() => process.exit(0), 2_000); return;"),
+    kitWith("process.abort();", "setTimeout(() => process.exit(0), 2_000);"),
   );
   const run = pool.run(REQUEST);
   setTimeout(() => pool.close(), 500);

@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import type { Unsealed } from "../realm/seal";
 import { GateChild, GATE_CPU_LIMIT_MS, type Ended } from "./gate-child";
 import { KitFault } from "./fault";
+import type { Problem } from "./result";
 import { GATE_MEMORY_MB, type ChildCommand } from "./sandbox/child-command";
 import type { Sandbox } from "./sandbox/sandbox";
 import { answerUnderSeal, checkSeal } from "./seal";
@@ -15,6 +16,8 @@ export interface StepOptions {
   seal?: string;
   /** Gives it up. */
   signal?: AbortSignal | undefined;
+  /** CPU time for the step, ms; {@link GATE_CPU_LIMIT_MS} if absent. */
+  cpuLimitMs?: number;
 }
 
 /** The result of a step: its answer, or why the submission has none. */
@@ -23,9 +26,16 @@ export type StepResult<T> = { answer: T } | { excess: string } | { breakdown: st
 /** The word with which a step's program only shows that it works, in the same sandbox and on the same folder. */
 const SELF_TEST = "self-test";
 
+const TOO_LONG = `took too long: more than ${GATE_CPU_LIMIT_MS / 1_000} s of CPU time, twice.`;
+
+/** Whether the gate ran out of time, and found nothing in the code. */
+export function isOutOfTime({ file, text }: Problem): boolean {
+  return file === undefined && text.endsWith(TOO_LONG);
+}
+
 /** What took too much, in the words of a problem. */
 function excessOf(what: string, kind: "cpu" | "memory" | "output"): string {
-  if (kind === "cpu") return `${what} took too long: more than ${GATE_CPU_LIMIT_MS / 1_000} s of CPU time, twice.`;
+  if (kind === "cpu") return `${what} ${TOO_LONG}`;
   return `${what} took too much memory: more than ${GATE_MEMORY_MB} MB, twice.`;
 }
 
@@ -51,7 +61,7 @@ export class GateStep<T extends object> {
   ) {
     const command = commandFor(role);
     const { signal } = options;
-    this.apart = new GateChild(command, sandbox);
+    this.apart = new GateChild(command, sandbox, options.cpuLimitMs);
     const stop = (): void => this.stop();
     signal?.addEventListener("abort", stop);
     if (signal?.aborted) stop();

@@ -1,6 +1,7 @@
 import type { Bootable } from "../realm/mailbox";
 import type { Inspected } from "../trace/inspected";
 import { choicesIn } from "./choices";
+import { CONTROL } from "./control/scenario";
 import { extentOf } from "./extent";
 import type { RunReply, RunRequest } from "./message";
 import { findScenario } from "./registry";
@@ -13,7 +14,7 @@ type Watched = RunOptions["watch"] & { begin(): void };
 /** Does one run that was asked for, and answers all that was asked about it. */
 export async function perform(program: Bootable, request: RunRequest, watch?: Watched): Promise<RunReply> {
   const { lab, scenario: name, seed, edits, trace: wish, choices: asked, without, inspects } = request;
-  const scenario = findScenario(lab, name);
+  const scenario = lab === CONTROL.lab ? CONTROL : findScenario(lab, name);
   if (scenario === undefined) throw new Error(`asked for ${lab}/${name}, which isn't there`);
   watch?.begin();
   const states: Inspected[] | undefined = inspects && [];

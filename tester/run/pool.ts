@@ -2,11 +2,10 @@ import pLimit from "p-limit";
 import type { Program } from "../realm/compile";
 import { kitRoot } from "../realm/kit-root";
 import { Positions } from "../realm/source-map";
-import { GateChild } from "./gate-child";
+import { CONTROL_REQUEST } from "./control/scenario";
 import { GivenUp, KitFault } from "./fault";
 import type { Mode, RunReply, RunRequest } from "./message";
 import { brokenDownOutcome, runawayOutcome, unknownOutcome, unloadableOutcome } from "./runaway";
-import { runCommand } from "./sandbox/child-command";
 import { UNCONFINED, type Confinement } from "./sandbox/sandbox";
 import { ChildRunner, type Ending } from "./child-runner";
 
@@ -30,7 +29,6 @@ export class Pool {
   private readonly positions: Positions;
   private readonly idle: ChildRunner[] = [];
   private readonly all = new Set<ChildRunner>();
-  private readonly tests = new Set<GateChild>();
   private hasClosed = false;
   /** Whether the run that ended last took too much, also alone: the next one most likely does, too. */
   private ranAway = false;
@@ -75,7 +73,6 @@ export class Pool {
     this.hasClosed = true;
     for (const runner of this.all) runner.stop();
     this.all.clear();
-    for (const test of this.tests) test.stop();
   }
 
   private async judge(request: RunRequest): Promise<RunReply> {
@@ -150,19 +147,17 @@ export class Pool {
     throw new KitFault(`its process ended twice without an answer (${before})`);
   }
 
-  /** Whether a child that has no submission works here: then it was the submission that broke the others. */
+  /** Whether a child does a whole run here without the submission's code: then it was that code that broke the others. */
   private async works(): Promise<boolean> {
-    const { sandbox, limits } = this.confinement;
-    const test = new GateChild(runCommand(this.kit, ["self-test"], limits), sandbox);
-    this.tests.add(test);
-    const { kind } = await test.ended;
-    this.tests.delete(test);
-    return kind === "printed";
+    const runner = this.hire("plain", { ...this.program, script: "" });
+    const { kind } = await runner.run(CONTROL_REQUEST);
+    this.dismiss(runner);
+    return kind === "reply";
   }
 
-  private hire(mode: Mode): ChildRunner {
+  private hire(mode: Mode, program = this.program): ChildRunner {
     if (this.hasClosed) throw new GivenUp();
-    const runner = new ChildRunner(this.program, mode, { kit: this.kit, confinement: this.confinement });
+    const runner = new ChildRunner(program, mode, { kit: this.kit, confinement: this.confinement });
     this.all.add(runner);
     return runner;
   }

@@ -51,11 +51,11 @@ export function firstEvent(
     shows,
     snapshotEvery,
     maxRaftState,
-  }: Pick<Scenario, "lab" | "name" | "shows" | "snapshotEvery" | "maxRaftState">,
+    role = labPart(lab).role,
+  }: Pick<Scenario, "lab" | "name" | "shows" | "snapshotEvery" | "maxRaftState" | "role">,
   { seed, edits, servers }: Pick<EventOf<"run">, "seed" | "edits" | "servers">,
   { protocol, isHunt }: Bootable["program"],
 ): Happening {
-  const { role } = labPart(lab);
   // In the order in which the trace's hash takes them.
   return {
     ...{ kind: "run", format: TRACE_FORMAT, lab, scenario: name, seed, edits, servers, shows },
@@ -76,10 +76,9 @@ export async function runOnce(
 ): Promise<{ outcome: RunOutcome; trace: Trace; edited: Edits }> {
   const before = cpuMs();
   const trace = new Trace();
-  const { lab, name } = scenario;
+  const { lab, name, role = labPart(lab).role } = scenario;
   const edited = new Edits(edits);
   const servers = edited.servers ?? scenario.servers;
-  const { role } = labPart(lab);
   const { protocol, isHunt } = loaded.program;
   const told = firstEvent(scenario, { seed, edits, servers }, loaded.program);
   const run = trace.record(0, told) as EventOf<"run">;

@@ -33,6 +33,16 @@ function unfinished(request: RunRequest, verdict: Verdict): RunOutcome {
   return { token: tokenOf(request), lab, scenario, seed, edits, verdict, ...rest };
 }
 
+/** Whether it failed without coming to an end of its own: by a limit of time or memory, or in a process that broke down. */
+export function isEndedFromOutside({ verdict, traceHash }: RunOutcome): boolean {
+  return verdict === "fail" && traceHash === "";
+}
+
+/** Whether the watchdog ended it for the time that it took. */
+export function isTimedOut(outcome: RunOutcome): boolean {
+  return isEndedFromOutside(outcome) && outcome.violation?.law === ENDLESS_EVENT;
+}
+
 /** Where in its line a loop is seen is chance, and a result mustn't hang on that. */
 function withoutColumn(frame: string): string {
   return frame.replace(/:\d+(\)?)$/, "$1");

@@ -17,8 +17,8 @@ export class Typecheck {
   readonly warnings: Promise<Problem[]>;
 
   constructor(dir: string, role: Role, sandbox: Sandbox, options: StepOptions = {}) {
-    // What strangers have written is checked anew: no answer of theirs is kept for others.
-    const store = sandbox.kind === "none" ? "kept" : "fresh";
+    // What is graded or comes from strangers is checked anew: a kept answer may be one of a machine that was broken then.
+    const store = sandbox.kind === "none" && options.seal === undefined ? "kept" : "fresh";
     const demanded = JSON.stringify(interfaceOf(options.protocol));
     const seal = wordOfSeal(options.seal);
     const commandFor = (word: string) => typecheckCommand(kitRoot(), [store, word, demanded, seal], folderAt(dir));

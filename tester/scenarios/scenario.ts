@@ -3,6 +3,7 @@ import type { Clients } from "../cluster/clients";
 import type { Cluster, ClusterSetting } from "../cluster/cluster";
 import type { Demands } from "../cluster/demands";
 import type { FaultKind } from "../faults/fault-kind";
+import type { Role } from "../trace/event";
 
 /** What a scenario is, apart from its story: lists, score sheets and tables come from here. */
 export interface ScenarioData extends ClusterSetting {
@@ -44,6 +45,8 @@ export interface Scenario extends ScenarioDefinition {
   lab: string;
   /** Its name in that lab part's list: the middle of a replay token. */
   name: string;
+  /** The role of the program, in a run that belongs to no lab part. */
+  role?: Role;
   /** Seeds of the grade tier, where they aren't the kit's default. */
   grade?: number;
 }
