@@ -9,7 +9,7 @@ TRUST := .raftlab/trust
 BUILD := node $(BIN)/ts-node/dist/bin.js --transpile-only tester/build/build.ts
 BUILD_BANK := $(BUILD) trust.js seeds.js search-bank.js shrink-bank.js fixed-bank.js live-bank.js oracle.js
 
-.PHONY: check test suites sources test-long oracle search-gain engines bench-site diagnosis shrink-bank fixed-bank live-bank class pictures reading site site-serve mutants matrix compare weights seeds fakes variants zoo fuzz docs messages trust trust-bases trust-left search-bank trust-classic trust-weekend trust-page bench format types lint format-check handout
+.PHONY: systems windows check test suites sources test-long oracle search-gain engines bench-site diagnosis shrink-bank fixed-bank live-bank class pictures reading site site-serve mutants matrix compare weights seeds fakes variants zoo fuzz docs messages trust trust-bases trust-left search-bank trust-classic trust-weekend trust-page bench format types lint format-check handout
 
 check: sources ## check types, lint and format, and run the fast tests of the kit
 	@$(KIT) --maxWorkers=2 --testPathIgnorePatterns '\.(slow|long)\.test\.ts$$'
@@ -150,6 +150,12 @@ zoo: build ## run the cheats and bombs in every sandbox, under every Node that `
 	    WHOLE=1 SANDBOX=$$sandbox $$node $(BIN)/jest/bin/jest.js --config tester/jest.config.json --watchman=false \
 	      --testPathIgnorePatterns /node_modules/ --testPathPatterns 'hostile/zoo\..*test' || code=1; \
 	  done; done; exit $$code
+
+systems: build ## try test, watch, replay, submit-check, handout, live and grade on this machine (ARGS="grade --copies 12")
+	@$(BUILD) systems.js && node .raftlab/systems.js $(ARGS)
+
+windows: build ## do the same with Node for Windows, under Wine (NODE_MAJOR=24)
+	@$(BUILD) systems.js && bash solutions-private/systems/wine.sh $(or $(NODE_MAJOR),24) .raftlab/systems.js $(ARGS)
 
 fuzz: build ## send forged and damaged input to every boundary: CASES=100000, SEED=1, ONLY=effects, FRESH=1 (it resumes)
 	@$(BUILD) fuzz.js

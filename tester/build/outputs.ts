@@ -79,6 +79,7 @@ const TABLE = {
   "bases.js": { entry: "solutions-private/bank/bases.ts", runner: "node", shippedIn: [] },
   "search-gain.js": { entry: "solutions-private/bank/search-gain.ts", runner: "node", shippedIn: [] },
   "engines.js": { entry: "solutions-private/engines/main.ts", runner: "node", shippedIn: [] },
+  "systems.js": { entry: "solutions-private/systems/main.ts", runner: "node", shippedIn: [] },
   "bench-site.js": { entry: "solutions-private/engines/speed.ts", runner: "node", shippedIn: [] },
   "classroom.js": { entry: "solutions-private/classroom/main.ts", runner: "node", shippedIn: [] },
   "pictures.js": { entry: "solutions-private/pictures/main.ts", runner: "node", shippedIn: [] },

@@ -86,7 +86,7 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
   });
 
   // Skipped where `npm run nodes` hasn't installed them. determinism.long.test.ts has the other sandboxes.
-  for (const major of [22, 24]) {
+  for (const major of [22, 24, 26]) {
     const node = otherNode(major);
     (existsSync(node) ? test : test.skip)(`Node ${major}, sandboxed`, () => expectTheSame({ node, sandbox: "auto" }));
   }
