@@ -1,6 +1,6 @@
 /** The files for platforms that grade and grade-one write. */
 import { join } from "node:path";
-import { fillGradebook, GradebookError } from "../grade/formats/gradebook";
+import { fillGradebook, type Filled } from "../grade/formats/gradebook";
 import type { Classroom50Context } from "../grade/formats/classroom50";
 import { classFiles, FORMAT_NAMES, type FormatContext, type FormatName } from "../grade/formats/formats";
 import { VISIBILITIES, type Visibility } from "../grade/formats/gradescope";
@@ -9,7 +9,7 @@ import type { Grade } from "../grade/result";
 import { writeWholeFile } from "../grade/whole-file";
 import { DEFAULT_IMPL } from "../report/command";
 import { line, shown, shownLine } from "../text/shown";
-import { readTable } from "./roster";
+import { readTable, tellAccount } from "./roster";
 import { say } from "./say";
 import { writeTyped } from "./as-typed";
 import { UsageError } from "./usage";
@@ -90,26 +90,23 @@ export interface GradebookAsked {
 
 /** Whether a gradebook can be filled is known before anything is graded. @throws UsageError */
 export function checkGradebook(exported: string, asked: GradebookAsked): void {
-  filled(exported, [], asked);
+  tellAccount(line`Gradebook ${shownLine(exported)}:`, filled(exported, [], asked).account);
 }
 
 /** Fills a gradebook that a platform exported, and says who is missing on either side. */
 export function writeGradebook(exported: string, grades: readonly Grade[], asked: GradebookAsked): void {
   const file = join(asked.out, "gradebook.csv");
-  const { csv, notes, filled: count } = filled(exported, grades, asked);
+  const { csv, notes, filled: count } = filled(exported, grades, asked).table;
   writeWhole(file, csv);
   for (const note of notes) say(line`gradebook: ${shown(note)}`);
   say(line`gradebook: ${count} of ${grades.length} grades filled in: ${shownLine(file)}`);
 }
 
-function filled(exported: string, grades: readonly Grade[], asked: GradebookAsked): ReturnType<typeof fillGradebook> {
-  try {
-    return fillGradebook(readTable(exported), grades, {
-      assignment: asked.gradebookColumn,
-      student: asked.gradebookStudent,
-    });
-  } catch (error) {
-    if (error instanceof GradebookError) throw new UsageError(`${exported} is not a gradebook: ${error.message}.`);
-    throw error;
-  }
+function filled(
+  exported: string,
+  grades: readonly Grade[],
+  asked: GradebookAsked,
+): { table: Filled; account: string[] } {
+  const options = { assignment: asked.gradebookColumn, student: asked.gradebookStudent };
+  return readTable(exported, "gradebook", (source) => fillGradebook(source, grades, options));
 }

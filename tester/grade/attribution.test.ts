@@ -62,3 +62,29 @@ test("a lab part may count for more or less than its points", () => {
   expect(pointsOf(weighed({ "2a": 50, "2b": 20 }))).toEqual({ earned: 10, points: 14 });
   expect(weighed({ "2a": 100 })).toEqual(gradeOf("mallory", labs));
 });
+
+test("a student with two submissions is said to have two, in every shard", () => {
+  const both = [held("al1"), held("Ada Lovelace")];
+  const { grades, doubles, untimed } = attribute([gradeOf("al1")], both, { late: RULE, roster: ROSTER });
+  expect(doubles).toMatchObject([{ student: { login: "al1" }, submissions: ["al1", "Ada Lovelace"] }]);
+  expect(grades[0].students).toMatchObject([{ login: "al1", submissions: 2 }]);
+  expect(grades[0].notes).toEqual([
+    "Ada Lovelace has 2 submissions, and no grade until it is settled which one counts.",
+  ]);
+  expect(untimed).toEqual(["al1", "Ada Lovelace"]);
+});
+
+test("Moodle's worksheet says when a student or a team handed in", () => {
+  const worksheet = `Identifier,Full name,Group,Last modified (submission),Last modified (grade)
+Participant 1,Ada Lovelace,Kites,"Monday, 7 December 2026, 9:00 PM",-
+Participant 2,Alan Turing,Kites,"Wednesday, 9 December 2026, 1:15 AM",-
+Participant 3,Kim Lee,Swifts,-,-
+`;
+  const roster = new Roster(worksheet, RULE);
+  const { grades, absent } = attribute([gradeOf("Kites_3")], [held("Kites_3")], { late: RULE, roster });
+  expect(grades[0]).toMatchObject({
+    lateness: { days: 2 },
+    students: [{ name: "Ada Lovelace" }, { name: "Alan Turing" }],
+  });
+  expect(absent).toMatchObject([{ name: "Kim Lee" }]);
+});

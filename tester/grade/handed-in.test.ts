@@ -98,3 +98,108 @@ submission_903:
   expect(ada.submittedAtMs).toBe(Date.UTC(2026, 11, 8, 2, 12, 5));
   expect(grace.submittedAtMs).toBeUndefined();
 });
+
+const UUID = "7d1f02aa-3c55-4e0b-9a41-5be2c8d90f13";
+
+test.each([
+  [[`leekim_14_905_raft-${UUID}.ts`], [["leekim_14", "raft.ts"]]],
+  [["leekim_14_905_raft.ts", "leekim_14_906_raft-12.ts"], [["leekim_14", "raft.ts"]]],
+  [["group_12_5014_90005_raft.ts"], [["group_12_5014", "raft.ts"]]],
+  [["group_12_LATE_5014_90005_raft.ts"], [["group_12_5014", "raft.ts"]]],
+  [["leekim_5014_90005_2026_12_raft.zip"], [["leekim_5014", "leekim_5014_90005_2026_12_raft.zip"]]],
+  [
+    ["cs_4510_5014_90005_raft.ts", "leekim_15_90001_raft.ts", "wu_16_90002_20261207_a.ts"],
+    [
+      ["cs_4510_5014", "raft.ts"],
+      ["leekim_15", "raft.ts"],
+      ["wu_16", "20261207_a.ts"],
+    ],
+  ],
+  [
+    ["anon_Qx7pL_905_raft-1.ts", "LATE_anon_Qx7pL_906_server.ts", "anon_40213_907_raft.ts"],
+    [
+      ["anon_40213", "raft.ts"],
+      ["anon_Qx7pL", "raft.ts server.ts"],
+    ],
+  ],
+])("Canvas: %j", (names, submissions) => {
+  put(...names);
+  expect(counted()).toEqual(submissions);
+});
+
+test("Canvas: the imports tell a version from a file's own name", () => {
+  put(...["2_step-3.ts", "3_log-1.ts", `4_part-2-${UUID}.ts`, "5_spare-4.ts"].map((name) => `leekim_14_900${name}`));
+  const imports = `import "./step-3"; import { a } from './log.js'; export * from "./part-2.ts";`;
+  writeFileSync(join(folder, "leekim_14_9001_raft-2.ts"), imports);
+  expect(counted()).toEqual([["leekim_14", "raft.ts step-3.ts log.ts part-2.ts spare-4.ts"]]);
+});
+
+test("online text is no submission, and Moodle's default team has no number", () => {
+  const texts = [
+    "Kites_8_assignsubmission_onlinetext",
+    "Swifts_9_assignsubmission_onlinetext_",
+    "leekim_LATE_14_text.html",
+  ];
+  put(`${texts[0]}/onlinetext.html`, `${texts[1]}/onlinetext.html`, texts[2]);
+  put("Kites_8_assignsubmission_file/raft.ts", "Default group_assignsubmission_file/raft.ts");
+  expect(counted().map(([name]) => name)).toEqual(["Default group", "Kites_8"]);
+  expect(handedIn(folder)).toMatchObject({ texts, strays: [] });
+});
+
+const LIST = `---
+submission_901:
+  :submitters:
+  - :name: Ada Lovelace
+    :sid: 0201
+  :created_at: 2026-12-07 21:12:05.123456000 -05:00
+  :results:
+    output: |+
+      done
+
+...
+submission_902:
+  :results:
+    output: 'one
+
+'
+  :submitters:
+  - :name: Kim Lee
+  :created_at: !ruby/object:ActiveSupport::TimeWithZone
+    utc: 2026-12-08 10:00:00.000000000 Z
+`;
+
+function listed(list: string | Buffer): unknown {
+  put("submission_901/raft.ts", "submission_902/raft.ts");
+  writeFileSync(join(folder, "submission_metadata.yml"), list);
+  return handedIn(folder).submissions.map(({ name, submittedAtMs }) => [name, submittedAtMs]);
+}
+
+test.each([
+  ["as it is", LIST],
+  ["with a new document", LIST.replace("...", "...\n---")],
+  ["in UTF-16 with CR LF", Buffer.from(`\uFEFF${LIST.replaceAll("\n", "\r\n")}`, "utf16le")],
+  ["indented further", LIST.replace(/^ +/gm, "$&  ")],
+])("Gradescope: the end of a document ends nothing, %s", (_how, list) => {
+  expect(listed(list)).toEqual([
+    ["Ada Lovelace_0201", Date.UTC(2026, 11, 8, 2, 12, 5)],
+    ["Kim Lee_902", Date.UTC(2026, 11, 8, 10)],
+  ]);
+});
+
+test.each([
+  [
+    LIST.replace("- :name: Kim Lee", "- :name: Kim: Lee"),
+    /submission_metadata\.yml, line 18: .+ Export the submissions/,
+  ],
+  [LIST.replace("2026-12-07 21", "2026-12-37 21"), /submission_metadata\.yml, submission_901: ".+" is not a time/],
+  [LIST.replace(":submitters:", ":people:"), /submission_901: Its submitters can't be read/],
+  ["", /It lists no submissions/],
+])("Gradescope: a list that can't be read stops the command (%#)", (list, sentence) => {
+  expect(() => listed(list)).toThrow(sentence);
+});
+
+test("Gradescope: a folder that the list doesn't have is named", () => {
+  put("submission_903/raft.ts");
+  listed(LIST);
+  expect(handedIn(folder).unlisted).toEqual(["submission_903"]);
+});

@@ -1,13 +1,15 @@
 /** What lies in a folder of submissions: whose it is, and which of several counts. */
 import { readdirSync, type Dirent } from "node:fs";
 import { join } from "node:path";
+import { ownNames } from "./canvas-versions";
 import { archiveEnding, isZip, showName } from "./file-name";
-import { gradescopeExport, type Exported } from "./gradescope-export";
-import { platformName, type PlatformName } from "./platform-name";
+import { gradescopeExport, METADATA_FILE, type Exported } from "./gradescope-export";
+import type { Clues } from "./owners";
+import { platformNames, type PlatformName } from "./platform-name";
 import { isEntryFile } from "./submission";
 
 /** What one student handed in. */
-export interface HandedIn {
+export interface HandedIn extends Clues {
   /** Of an archive without its ending. */
   name: string;
   /** A folder or a file; or files that were handed in one by one, by their own names. */
@@ -24,6 +26,10 @@ export interface Holdings {
   submissions: HandedIn[];
   /** What doesn't count, as its owner has handed in something else. */
   strays: string[];
+  /** Texts and links that were typed into the platform. They are no submissions. */
+  texts: string[];
+  /** Folders of Gradescope's that its list doesn't have, so that nobody knows whose they are. */
+  unlisted: string[];
 }
 
 /** Two submissions of one name: nobody but their owner can tell which one counts. */
@@ -32,59 +38,86 @@ export class DoubleError extends Error {
 }
 
 /** What systems leave in folders, and is nobody's. */
-const LITTER = ["__MACOSX", "Thumbs.db", "desktop.ini", "submission_metadata.yml"];
+const LITTER = ["__MACOSX", "Thumbs.db", "desktop.ini", METADATA_FILE];
 
 /** One name in the folder. */
-interface Entry extends PlatformName, Omit<Exported, "owner"> {
+interface Entry extends Omit<PlatformName, "platform">, Partial<Omit<Exported, "owner">> {
+  platform?: PlatformName["platform"];
   name: string;
   path: string;
   /** A folder or a zip. */
   isWhole: boolean;
 }
 
-function entryOf(folder: string, entry: Dirent, exported: Exported | undefined): Entry {
+function entryOf(folder: string, entry: Dirent, said: Exported | PlatformName | undefined): Entry {
   const { name } = entry;
   const ending = entry.isFile() ? (archiveEnding(name) ?? "") : "";
-  const plain = { owner: name.slice(0, name.length - ending.length), file: "", isLate: false, order: 0 };
+  const plain = { owner: name.slice(0, name.length - ending.length), file: "", isLate: false, order: 0, isText: false };
   const isWhole = entry.isDirectory() || (entry.isFile() && isZip(name));
-  return { ...plain, ...(exported ?? platformName(name)), name, path: join(folder, name), isWhole };
+  return { ...plain, ...said, name, path: join(folder, name), isWhole };
 }
 
-/** Everything in a folder of submissions. @throws DoubleError when a name is there as a folder and as a zip */
+/**
+ * Returns everything in a folder of submissions.
+ * @throws DoubleError if somebody has two folders or zips, and neither is newer
+ * @throws FileError if Gradescope's list can't be read
+ */
 export function handedIn(folder: string): Holdings {
-  const owners = new Map<string, Entry[]>();
+  const found = readdirSync(folder, { withFileTypes: true }).filter(
+    ({ name }) => !name.startsWith(".") && !LITTER.includes(name),
+  );
   const exported = gradescopeExport(folder);
-  for (const found of readdirSync(folder, { withFileTypes: true })) {
-    if (found.name.startsWith(".") || LITTER.includes(found.name)) continue;
-    const entry = entryOf(folder, found, exported.get(found.name));
+  const named = platformNames(found.map(({ name }) => name));
+  const all = found.map((each) => entryOf(folder, each, exported.get(each.name) ?? named.get(each.name)));
+  const owners = new Map<string, Entry[]>();
+  for (const entry of all.filter(({ isText }) => !isText))
     owners.set(entry.owner, [...(owners.get(entry.owner) ?? []), entry]);
-  }
-  const chosen = [...owners].map(([name, entries]) => ({ name, entries, used: newestOf(name, entries) }));
-  const submissions = chosen.map(({ name, used }) => submissionOf(name, used));
-  const strays = chosen.flatMap(({ entries, used }) => entries.filter((each) => !used.includes(each)));
+  const chosen = [...owners].map(([name, entries]) => ({ name, used: newestOf(name, entries) }));
+  const used = new Set(chosen.flatMap((each) => each.used.map(({ name }) => name)));
+  const namesOf = (isWanted: (entry: Entry) => boolean): string[] =>
+    all
+      .filter(isWanted)
+      .map(({ name }) => name)
+      .sort();
   return {
-    submissions: submissions.sort((a, b) => (a.name < b.name ? -1 : 1)),
-    strays: strays.map(({ name }) => name).sort(),
+    submissions: chosen.map(({ name, used }) => submissionOf(name, used)).sort((a, b) => (a.name < b.name ? -1 : 1)),
+    strays: namesOf(({ name, isText }) => !isText && !used.has(name)),
+    texts: namesOf(({ isText }) => isText),
+    unlisted: namesOf(({ name, owner }) => name === owner && /^submission_\d+$/.test(name)),
   };
 }
 
-/** The newest folder or zip, or the files that were handed in one by one after it. In the order of handing in. */
+/** Returns the newest folder or zip, or the files that were handed in one by one after it, the oldest first. */
 function newestOf(owner: string, entries: readonly Entry[]): Entry[] {
   const inOrder = [...entries].sort((a, b) => a.order - b.order || (a.name < b.name ? -1 : 1));
   const [whole, other] = inOrder.filter(({ isWhole }) => isWhole).reverse();
-  if (other !== undefined && other.order === whole.order)
-    throw new DoubleError(`There are two submissions ${showName(owner)}, a folder and a zip: remove one of them`);
+  if (other !== undefined && other.order === whole.order) {
+    const isPair = isZip(whole.name) !== isZip(other.name);
+    const which = isPair ? "a folder and a zip" : `${showName(other.name)} and ${showName(whole.name)}`;
+    throw new DoubleError(`There are two submissions ${showName(owner)}, ${which}: remove one of them`);
+  }
   const loose = inOrder.filter(({ isWhole, file }) => !isWhole && file !== "");
-  const later = whole === undefined ? loose : loose.filter(({ order }) => order > whole.order);
-  if (whole !== undefined && !later.some(({ file }) => isEntryFile(file))) return [whole];
+  const later = newestFiles(whole === undefined ? loose : loose.filter(({ order }) => order > whole.order));
+  if (whole !== undefined && !later.some(({ file }) => isEntryFile(file.toLowerCase()))) return [whole];
   return later.length > 0 ? later : inOrder.slice(0, 1);
 }
 
+/** Returns the newest upload of each file, under the name that its student gave it. */
+function newestFiles(uploads: readonly Entry[]): Entry[] {
+  if (uploads[0]?.platform !== "Canvas") return [...uploads];
+  const names = ownNames(uploads);
+  return [...new Map(uploads.map((entry, i) => [names[i], { ...entry, file: names[i] }])).values()];
+}
+
 function submissionOf(name: string, used: readonly Entry[]): HandedIn {
-  const [{ file, isWhole, path, submittedAtMs }] = used;
+  const [{ file, isWhole, path, submittedAtMs, emails, platform }] = used;
   const isLoose = !isWhole && file !== "";
   return {
-    ...{ name, path: isLoose ? new Map(used.map((each) => [each.file, each.path])) : path },
-    ...{ isLate: used.some(({ isLate }) => isLate), submittedAtMs },
+    name,
+    path: isLoose ? new Map(used.map((each) => [each.file, each.path])) : path,
+    isLate: used.some(({ isLate }) => isLate),
+    submittedAtMs,
+    emails,
+    isFromMoodle: platform === "Moodle",
   };
 }

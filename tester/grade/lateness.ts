@@ -1,8 +1,8 @@
 /** How late a submission is, and what that costs. */
 import * as z from "zod";
-import { daysAfter, momentFrom } from "./moment";
+import type { DateOrder } from "./time/day";
 
-export const latenessSchema = z.strictObject({
+export const latenessSchema = z.object({
   /** Begun days after the student's own deadline; absent where nobody knows the time. */
   days: z.number().int().positive().optional(),
   /** The share of the points that this costs, in percent. */
@@ -17,38 +17,8 @@ export interface LateRule {
   dueMs?: number | undefined;
   /** Points that each begun day costs, in percent of those earned: 0 for none. */
   percentADay: number;
-}
-
-/** An extension is neither days nor a time. */
-export class ExtensionError extends Error {
-  override readonly name = "ExtensionError";
-}
-
-/** A student's own deadline. @throws ExtensionError */
-export function deadlineWith(extension: string, dueMs: number): number {
-  if (extension === "") return dueMs;
-  const days = /^(\d{1,3})( days?)?$/i.exec(extension)?.[1];
-  const moment = days === undefined ? momentFrom(extension) : daysAfter(dueMs, Number(days));
-  if (moment === undefined)
-    throw new ExtensionError(`"${extension}" is neither a number of days nor a time such as 2026-12-07 23:59`);
-  return Math.max(dueMs, moment);
-}
-
-/** What is known of the time at which something was handed in. */
-export interface Submitted {
-  /** The platform says that it was late. */
-  isLate: boolean;
-  submittedAtMs?: number | undefined;
-  extension: string;
-}
-
-/** `undefined` for what came in time. */
-export function latenessOf({ isLate, submittedAtMs, extension }: Submitted, rule: LateRule): Lateness | undefined {
-  if (submittedAtMs === undefined || rule.dueMs === undefined) return isLate ? { percent: 0 } : undefined;
-  const deadline = deadlineWith(extension, rule.dueMs);
-  let days = 0;
-  while (daysAfter(deadline, days) < submittedAtMs) days++;
-  return days === 0 ? undefined : { days, percent: Math.min(100, days * rule.percentADay) };
+  /** How to read `12/9/2026` if nothing else decides it. */
+  dateOrder?: DateOrder | undefined;
 }
 
 /** For its student, in a sentence. */

@@ -1,14 +1,20 @@
-/** Times as people and platforms write them: `2026-12-07 23:59`, `2026-12-07T23:59:30+01:00`, `2026-12-07 22:59:30.5 UTC`. */
+/** Deadlines as people write them: `2026-12-07 23:59`, `2026-12-07T23:59+01:00`, `7 December 2026, 11:59 PM PST`. */
+import type { DateOrder } from "./time/day";
+import { deadlineOf, readingsOf, TimeError } from "./time/readings";
 
-const MOMENT = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::(\d\d)(?:\.\d+)?)?\s*(Z|UTC|[+-]\d\d:?\d\d)?$/;
-
-/** Milliseconds since 1970; `undefined` for any other text. Without a zone it is the machine's own. */
-export function momentFrom(text: string): number | undefined {
-  const [, date, minutes, seconds = "00", zone = ""] = MOMENT.exec(text.trim()) ?? [];
-  if (date === undefined) return undefined;
-  const offset = zone === "UTC" ? "Z" : zone.replace(/^(...)(\d\d)$/, "$1:$2");
-  const ms = Date.parse(`${date}T${minutes}:${seconds}${offset}`);
-  return Number.isNaN(ms) ? undefined : ms;
+/**
+ * Returns milliseconds since 1970, or undefined for a text that is no time or that can mean two. Without a zone the machine's
+ * own counts, and a day without a time counts until it ends.
+ */
+export function momentFrom(text: string, order?: DateOrder): number | undefined {
+  try {
+    const all = readingsOf(text).filter(({ isShort }) => !isShort);
+    const readings = all.length > 1 ? all.filter((reading) => reading.order === order) : all;
+    return readings.length === 1 ? deadlineOf(readings[0]).toMillis() : undefined;
+  } catch (error) {
+    if (error instanceof TimeError) return undefined;
+    throw error;
+  }
 }
 
 /** The same time of day so many days later, although a day may have 23 hours or 25. */

@@ -1,4 +1,3 @@
-import { TableError } from "./spreadsheet";
 import { Roster } from "./roster";
 
 const OWN = `name,id,login,section,extension
@@ -17,6 +16,8 @@ test.each([
   ["al1", ["al1"]],
   ["AL1", ["al1"]],
   ["201", ["al1"]],
+  ["00201", ["al1"]],
+  ["anon_201", []],
   ["Ada Lovelace", ["al1"]],
   ["lovelaceada_5012", ["al1"]],
   ["hopper-murraygrace_5013", ["gh2"]],
@@ -32,14 +33,28 @@ test.each([
 ])("the submission %j is %j's", (submission, owners) => expect(ownersIn(OWN, submission)).toEqual(owners));
 
 test("a row says all of a student", () => {
-  expect(new Roster(OWN).students[1]).toEqual({
-    ...{ name: "Hopper-Murray, Grace", id: "202", login: "gh2", section: "A", extension: "2 days" },
-    dialect: "",
-    submittedAtMs: undefined,
+  expect(new Roster(OWN).students[1]).toMatchObject({
+    name: "Hopper-Murray, Grace",
+    id: "202",
+    login: "gh2",
+    section: "A",
+    extension: "2 days",
   });
 });
 
 const TABLES: [platform: string, table: string, submission: string][] = [
+  [
+    "Canvas's gradebook with split names",
+    `LastName,FirstName,ID,SIS Login ID,Raft (17)\n    Points Possible,,,,100\nLovelace,Ada,5012,al1,\nStudent,Test,99,x7f,\n`,
+    "lovelaceada_5012",
+  ],
+  ["a table with E-Mail", "Student ID,Last name,First name,E-Mail\n201,Lovelace,Ada,al1\n", "al1"],
+  ["a German table", "NAME;VORNAME;Matrikel-Nr.;Benutzername\nLovelace;Ada;201;al1\n", "Ada Lovelace"],
+  [
+    "Moodle's French worksheet",
+    `Identifiant,"Nom complet","Adresse de courriel",Note\n"Participant 40213","Ada Lovelace",al1,\n`,
+    "Participant_40213",
+  ],
   [
     "Canvas's gradebook",
     `Student,ID,SIS User ID,SIS Login ID,Section,Raft (17)\n    Points Possible,,,,,100\n"Lovelace, Ada",5012,u12,al1,A,\n"Student, Test",99,,x7f,A,\n`,
@@ -78,14 +93,58 @@ raft,al1,ada,raft-team-1,2026-12-07T21:12:05Z
 raft,gh2,grace,raft-team-1,2026-12-07T21:12:05Z
 `;
   expect(ownersIn(table, "raft-team-1")).toEqual(["al1", "gh2"]);
-  expect(new Roster(table).students[0].submittedAtMs).toBe(Date.UTC(2026, 11, 7, 21, 12, 5));
+  expect(new Roster(table, { dueMs: 0 }).students[0].submittedAtMs).toBe(Date.UTC(2026, 11, 7, 21, 12, 5));
+});
+
+const TEAMS = `Identifier,Full name,Email address,Group
+Participant 21,Ada Lovelace,al1,Red_Kites
+Participant 22,Grace Hopper,gh2,Team 4
+Participant 23,Alan Turing,at3,Red_Kites
+Participant 24,Kim Lee,kl4,Default group
+`;
+
+test.each([
+  ["Red Kites_22", ["al1", "at3"]],
+  ["Team 4_21", ["gh2"]],
+  ["team_4_7003", ["gh2"]],
+  ["Default group", ["kl4"]],
+  ["Swifts_23", []],
+])("a team's number is no student's: %j is %j's", (submission, owners) => {
+  expect(ownersIn(TEAMS, submission)).toEqual(owners);
+});
+
+test("what a download says besides the name counts", () => {
+  const roster = new Roster("name,id,email\nAda Lovelace,12,ada@example.org\n");
+  expect(roster.ownersOf("Swifts_12", { isFromMoodle: true })).toEqual([]);
+  expect(roster.ownersOf("A. King_901", { emails: ["Ada@example.org"] })).toHaveLength(1);
+});
+
+test("Canvas's number counts before a name, which somebody who has left the course may share", () => {
+  const table = `Student,ID,SIS User ID,SIS Login ID\n"Lee, Kim",50,51,kl4\n"Hopper, Grace",51,52,gh2\n`;
+  expect(["leekim_50", "leekim_77", "swifts_51"].map((name) => ownersIn(table, name))).toEqual([["kl4"], [], ["gh2"]]);
+});
+
+test("a student who is listed twice is one student, and staff are none", () => {
+  const roster = new Roster("name,id,section,role,shoe\nAda,7,A,Hörer,38\nAda,7,B,,38\nAlan,1,,Teacher,\n");
+  expect(roster.students).toMatchObject([{ name: "Ada", section: "A, B" }]);
+  expect(roster.account).toEqual([
+    'Columns used: "name", "id", "section", "role".',
+    'Columns ignored: "shoe".',
+    'Left out as staff: "Alan".',
+  ]);
 });
 
 test.each([
   ["", "it has no students in it"],
   ["name,id\n", "it has no students in it"],
-  ["first,second\nada,1\n", 'it has no column "name", "id" or "login", but "first", "second"'],
-  ["name,id\nAda,7\nAlan,7\n", 'Ada and Alan have the same id, "7"'],
+  ["one,two\nada,1\n", 'it has no column "name", "id" or "login", but "one", "two"'],
+  ["name,id\nAda,7\n\nAlan,7\n", 'rows 2 and 4: they have the same id, "7", and another name'],
+  ["id,extension\n7,1\n7,\n", 'rows 2 and 3: they have the same id, "7", and another extension'],
+  ["name,id,id\nAda,7,8\n", 'row 2, cell C2 ("id"): "8" differs from "7" in cell B2'],
+  ["name,id\nAda,2.01E+11\n", 'row 2, cell B2 ("id"): "2.01E+11" has lost digits'],
+  ["name,id\nAda,#N/A\n", 'row 2, cell B2 ("id"): "#N/A" is a spreadsheet\'s error'],
+  ["name,extension\nAda,\n,3\n", 'row 3, cell B3 ("extension"): "3" is in a row without a student'],
+  ['name,id\n"Ada,7\nAlan",8\n', "runs over several rows"],
 ])("the roster %j is refused in a clause", (text, clause) => {
-  expect(() => new Roster(text)).toThrow(new TableError(clause));
+  expect(() => new Roster(text)).toThrow(clause);
 });

@@ -1,27 +1,28 @@
 /** The roster of a class, and whose a submission is. */
 import * as z from "zod";
-import { TOGETHER } from "./gradescope-export";
-import { momentFrom } from "./moment";
-import { rowsIn, TableError, type Row } from "./spreadsheet";
+import { handleOf, Owners, type Clues } from "./owners";
+import { PERSONAL, personIn, type Person } from "./table/person";
+import { inQuotes, RowError, TableError, type Row } from "./table/sheet";
+import { listOf, Table, type Source } from "./table/table";
+import type { TimeOptions } from "./table/time-column";
+import { RosterTimes, type Times } from "./table/times";
 
-export const studentSchema = z.strictObject({
+export const studentSchema = z.object({
   name: z.string(),
   id: z.string(),
   login: z.string(),
   section: z.string(),
+  /** How many submissions are this student's, if there are several. None of them is then the student's grade. */
+  submissions: z.number().int().min(2).optional(),
 });
 
 /** As the roster has it; what it doesn't have is empty. */
 export type Student = z.infer<typeof studentSchema>;
 
-/** One row of the roster. */
-export interface Enrolled extends Student {
-  /** As typed: days, or a time; empty for none. */
-  extension: string;
+/** One student of the roster. */
+export interface Enrolled extends Person, Times {
   /** The dialect of Raft that this student has; empty for the course's own. */
   dialect: string;
-  /** When something was handed in: milliseconds since 1970. */
-  submittedAtMs?: number | undefined;
 }
 
 /** What tells a student from the others of a class, as far as the roster has it. */
@@ -29,140 +30,94 @@ export function studentKey({ login, id, name }: Student): string {
   return login || id || name;
 }
 
-/** Names of columns, in the order in which they are looked for: ours, and those of the platforms' own tables. */
-const COLUMNS = {
-  name: ["name", "student", "student name", "full name"],
-  first: ["first name", "given name"],
-  last: ["last name", "surname", "family name"],
-  id: ["id", "student id", "sid", "sis user id", "id number", "identifier", "roster identifier"],
-  login: ["login", "username", "sis login id", "github username", "email", "email address"],
-  section: ["section", "sections", "section name", "group", "groups", "group name"],
-  extension: ["extension"],
-  dialect: ["dialect"],
-  submitted: ["submitted", "submission time", "submission timestamp"],
-} as const;
+/** The roles of those who hand in nothing. Any other role is a student's. */
+const STAFF =
+  /^(ta$|teach|instruct|tutor|grader|reader|observer|designer|admin|manager|staff|non-editing|trainer|dozent|enseignant|profes)/i;
 
-/** Columns by which a submission is known besides: a group may have one between them. */
-const OF_GROUPS = ["submission id", "student repository name"];
-
-/** Rows of Canvas's own: the points to be had, and a student who doesn't exist. */
-const NOBODY = ["", "points possible", "student, test"];
-
-/** The first of these columns that a row has something in. */
-function cell(row: Row, names: readonly string[]): string {
-  return names.map((name) => row[name]).find((text) => text) ?? "";
-}
-
-/** Logins and numbers are compared without regard to case. Moodle writes `Participant 40213`. */
-function handleOf(text: string): string {
-  return text.toLowerCase().replace(/^participant (?=\d+$)/, "");
-}
-
-/** Letters and digits alone, in any script. */
-function squeezed(text: string): string {
-  return text
-    .normalize("NFC")
-    .toLowerCase()
-    .replace(/[^\p{L}\p{M}\p{N}]/gu, "");
-}
-
-/** A name whichever of its words comes first: platforms write `Ada Lovelace`, `Lovelace, Ada` and `lovelaceada`. */
-function turnsOf(name: string): string[] {
-  const words = name.split(/[\s,]+/);
-  return [...new Set(words.map((_, i) => squeezed([...words.slice(i), ...words.slice(0, i)].join(""))))];
-}
-
-function enrolledIn(row: Row): Enrolled {
-  const name = cell(row, COLUMNS.name) || `${cell(row, COLUMNS.first)} ${cell(row, COLUMNS.last)}`.trim();
-  return {
-    ...{ name, id: cell(row, COLUMNS.id), login: cell(row, COLUMNS.login), section: cell(row, COLUMNS.section) },
-    ...{ extension: cell(row, COLUMNS.extension), dialect: cell(row, COLUMNS.dialect) },
-    ...{ submittedAtMs: momentFrom(cell(row, COLUMNS.submitted)) },
-  };
+/** A student, and the row that has them. */
+interface Listed {
+  row: Row;
+  student: Enrolled;
 }
 
 /** Finds students by what platforms and people call their submissions. */
 export class Roster {
   readonly students: readonly Enrolled[];
-  /** By login, number or e-mail address. Two students may have the same number, in different columns. */
-  private readonly byHandle = new Map<string, Enrolled[]>();
-  /** By what a group has in common. */
-  private readonly byGroup = new Map<string, Enrolled[]>();
-  private readonly byName = new Map<string, Enrolled[]>();
+  /** Sentences that say what was read of the file, and what wasn't. */
+  readonly account: readonly string[];
+  private readonly owners: Owners<Enrolled>;
 
-  /** @param text of a CSV file. @throws TableError */
-  constructor(text: string) {
-    const rows = rowsIn(text).filter((row) => /^(student|learner)?$/i.test(row.role ?? ""));
-    const known = rows.map((row) => ({ row, student: enrolledIn(row) })).filter(({ student }) => isSomebody(student));
-    if (known.length === 0) throw new TableError(whyEmpty(rows));
-    checkIds(known.map(({ student }) => student));
-    for (const { row, student } of known) this.add(row, student);
-    this.students = known.map(({ student }) => student);
+  /** @throws TableError */
+  constructor(source: Source, options: TimeOptions = {}) {
+    const table = new Table(source);
+    const times = new RosterTimes(table, options);
+    const isStaff = (row: Row): boolean => STAFF.test(table.value(row, "role"));
+    const listed = table.rows.filter((row) => !isStaff(row)).flatMap((row) => listedIn(table, row, times));
+    if (listed.length === 0) throw new TableError("it has no students in it");
+    const students = withoutRepeats(listed).map(({ student }) => student);
+    this.students = students;
+    this.owners = new Owners(students);
+    const used = [...PERSONAL, "role" as const, "dialect" as const].flatMap((meaning) => table.columnsOf(meaning));
+    const staff = table.rows.filter(isStaff).flatMap((row) => personIn(table, row) ?? []);
+    this.account = [
+      ...table.account([...used, ...times.columns]),
+      ...(staff.length === 0 ? [] : [`Left out as staff: ${listOf(staff.map((each) => each.name || each.login))}.`]),
+      ...times.notes,
+    ];
   }
 
-  private add(row: Row, student: Enrolled): void {
-    const handles = [...COLUMNS.id, ...COLUMNS.login].map((column) => handleOf(row[column] ?? ""));
-    for (const handle of new Set(handles)) addTo(this.byHandle, handle, student);
-    for (const column of OF_GROUPS) addTo(this.byGroup, handleOf(row[column] ?? ""), student);
-    for (const name of turnsOf(student.name)) addTo(this.byName, name, student);
+  /** Whose a submission of this name is: one student, a team, or nobody whom the roster tells for certain. */
+  ownersOf(submission: string, clues?: Clues): readonly Enrolled[] {
+    return this.owners.of(submission, clues);
   }
+}
 
-  /** Whose a submission of this name is: one student, a group, or nobody whom the roster tells for certain. */
-  ownersOf(submission: string): readonly Enrolled[] {
-    return submission.split(TOGETHER).flatMap((each) => this.ownerOf(each));
+/** @throws RowError */
+function listedIn(table: Table, row: Row, times: RosterTimes): Listed[] {
+  const person = personIn(table, row);
+  if (person === undefined) {
+    const lost = times.columns.find((column) => /\d/.test(table.peek(row, column)));
+    if (lost !== undefined) throw table.errorAt(row, lost, "is in a row without a student: add name, id or login");
+    return [];
   }
+  const isMerged = (text: string): boolean => /[\r\n]/.test(text) && text.includes(table.sheet.layout.separator);
+  const merged = table.columns.find((column) => column.meaning !== undefined && isMerged(table.peek(row, column)));
+  if (merged !== undefined)
+    throw table.errorAt(row, merged, "runs over several rows: look for a quotation mark that is missing");
+  return [{ row, student: { ...person, ...times.of(row), dialect: table.value(row, "dialect").toLowerCase() } }];
+}
 
-  private ownerOf(submission: string): readonly Enrolled[] {
-    const [, name = submission, number = ""] = /^(.+)_([^_\s]+)$/.exec(submission) ?? [];
-    // A platform's number may be another student's in the roster, so a name that only one has comes first.
-    return (
-      this.byGroup.get(handleOf(submission)) ??
-      only(this.byHandle.get(handleOf(submission))) ??
-      only(this.byName.get(squeezed(submission))) ??
-      only(this.byName.get(squeezed(name))) ??
-      only(this.byHandle.get(handleOf(number))) ??
-      this.ownerOfRepository(handleOf(submission))
+/**
+ * A student may be listed twice, or once for each section. Rows that have only a name can be namesakes, and stay.
+ * @throws RowError if two rows with one number or login differ in anything else
+ */
+function withoutRepeats(listed: readonly Listed[]): Listed[] {
+  const seen = new Map<string, Listed>();
+  return listed.filter((next) => {
+    for (const column of ["id", "login"] as const) {
+      if (next.student[column] === "") continue;
+      const key = `${column} ${handleOf(next.student[column])}`;
+      const first = seen.get(key) ?? next;
+      seen.set(key, first);
+      if (first === next) continue;
+      merge(first, next, `${column}, ${inQuotes(next.student[column])}`);
+      return false;
+    }
+    return true;
+  });
+}
+
+/** Adds the section of a repeated row to the first. @throws RowError if the rows differ in anything else */
+function merge(first: Listed, next: Listed, shared: string): void {
+  const fields = ["name", "id", "login", "team", "dialect", "extension", "submittedAtMs"] as const;
+  const said = ({ student }: Listed, field: (typeof fields)[number]): string => handleOf(String(student[field]));
+  const field = fields.find((each) => said(first, each) !== said(next, each));
+  if (field !== undefined) {
+    const what = field === "submittedAtMs" ? "time of handing in" : field;
+    throw new RowError(
+      `rows ${first.row.number} and ${next.row.number}: they have the same ${shared}, and another ${what}: keep one row for each student`,
     );
   }
-
-  /** GitHub Classroom names a repository after the assignment and the login, `raft-labs-ada-l`. */
-  private ownerOfRepository(name: string): readonly Enrolled[] {
-    const parts = name.split("-");
-    const ends = parts.slice(1).map((_, i) => parts.slice(i + 1).join("-"));
-    const owners = ends.map((end) => only(this.byHandle.get(end))).find((found) => found !== undefined);
-    return owners ?? [];
-  }
-}
-
-/** Nobody can tell which of several it is. */
-function only<T>(found: readonly T[] | undefined): readonly T[] | undefined {
-  return found?.length === 1 ? found : undefined;
-}
-
-function isSomebody({ name, id, login }: Student): boolean {
-  return name === "" ? id + login !== "" : !NOBODY.includes(name.toLowerCase());
-}
-
-/** @throws TableError where two students have one number or login */
-function checkIds(students: readonly Enrolled[]): void {
-  for (const column of ["id", "login"] as const) {
-    const seen = new Map<string, Enrolled>();
-    for (const student of students) {
-      const handle = handleOf(student[column]);
-      const other = seen.get(handle);
-      if (other !== undefined && handle !== "")
-        throw new TableError(`${other.name} and ${student.name} have the same ${column}, "${student[column]}"`);
-      seen.set(handle, student);
-    }
-  }
-}
-
-function whyEmpty([first]: readonly Row[]): string {
-  if (first === undefined) return "it has no students in it";
-  const names = Object.keys(first).map((name) => `"${name}"`);
-  return `it has no column "name", "id" or "login", but ${names.join(", ")}`;
-}
-
-function addTo(map: Map<string, Enrolled[]>, key: string, student: Enrolled): void {
-  if (key !== "") map.set(key, [...(map.get(key) ?? []), student]);
+  const sections = [...first.student.section.split(", "), next.student.section].filter(Boolean);
+  first.student.section = [...new Set(sections)].join(", ");
 }

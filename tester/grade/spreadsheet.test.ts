@@ -1,52 +1,146 @@
-import fc from "fast-check";
+import { mkdtempSync, rmSync, truncateSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { deflateRawSync } from "node:zlib";
 import { stringify } from "csv-stringify/sync";
-import { rowsIn, separatorIn, tableText, TableError } from "./spreadsheet";
+import fc from "fast-check";
+import { zipSync } from "fflate";
+import { build } from "node-xlsx";
+import { spreadsheetIn } from "./spreadsheet";
+import { Table } from "./table/table";
 
-const TEXT = 'Name;Student_ID \r\n"Müller, Zoë";007\r\n\r\n;\r\n';
-const ROWS = [{ name: "Müller, Zoë", "student id": "007" }];
+const folder = mkdtempSync(join(tmpdir(), "spreadsheet-"));
+const file = join(folder, "table");
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function rowsOf(table: Table): string[][] {
+  return table.rows.map((row) => table.columns.map((column) => table.peek(row, column)));
+}
+
+function rowsIn(content: string | Uint8Array): string[][] {
+  writeFileSync(file, content);
+  return rowsOf(new Table(spreadsheetIn(file).source));
+}
+
+const TEXT = 'Name;Student_ID \r\n"D’Œuf, Žofie";007\r\n\r\n;\r\nKim;8\r\n';
+const ROWS = [
+  ["D’Œuf, Žofie", "007"],
+  ["Kim", "8"],
+];
 
 const utf16 = (text: string): Buffer => Buffer.from(text, "utf16le");
-/** How spreadsheets save a table. */
-const SAVED: Record<string, Buffer> = {
-  "UTF-8": Buffer.from(TEXT),
-  "UTF-8 with a mark, as Excel's “CSV UTF-8”": Buffer.from(`\uFEFF${TEXT}`),
-  "UTF-16, as Excel's “Unicode Text”": utf16(`\uFEFF${TEXT.replaceAll(";", "\t")}`),
-  "UTF-16 without a mark": utf16(TEXT),
-  "UTF-16 with its bytes the other way": utf16(`\uFEFF${TEXT}`).swap16(),
-  "Windows-1252, as Excel's “CSV”": Buffer.from(TEXT, "latin1"),
-  "with Excel's line for the separator": Buffer.from(`\uFEFFsep=;\r\n${TEXT}`),
-  "without CR": Buffer.from(TEXT.replaceAll("\r", "")),
-};
+const WINDOWS = Buffer.from(TEXT.replace("’Œ", "\x92\x8c").replace("Ž", "\x8e"), "latin1");
 
-test.each(Object.entries(SAVED))("%s", (_how, bytes) => {
-  expect(rowsIn(tableText(bytes).text)).toEqual(ROWS);
-});
+test.each<[string, string | Buffer]>([
+  ["UTF-8", TEXT],
+  ["UTF-8 with a mark, as Excel's “CSV UTF-8”", `\uFEFF${TEXT}`],
+  ["UTF-16, as Excel's “Unicode Text”", utf16(`\uFEFF${TEXT.replaceAll(";", "\t")}`)],
+  ["UTF-16 without a mark", utf16(TEXT)],
+  ["UTF-16 with its bytes the other way", utf16(`\uFEFF${TEXT}`).swap16()],
+  ["Windows-1252, as Excel's “CSV”", WINDOWS],
+  ["with Excel's line for the separator", `\uFEFFsep=^\r\n${TEXT.replaceAll(";", "^")}`],
+  ["with CR LF at first, and then LF", TEXT.replace(/(?<!ID )\r/g, "")],
+  ["with CR alone", TEXT.replaceAll("\n", "")],
+  ["with titles", `Systems, autumn, 2026\n\nSection;A\n${TEXT}`],
+  ["with a footer, and the header once more", `${TEXT}Name;Student_ID\nTotal: 2;\n`],
+  ["with blanks around the cells", TEXT.replaceAll(";", " | ").replace('"D', ' "D')],
+  ["with a separator behind each row", TEXT.replace(/(007|8)\r/g, "$1;\r")],
+  ["with a formula that keeps the zeros", TEXT.replace("007", '="007"')],
+  [
+    "a workbook",
+    build([
+      { name: "Notes", data: [["hello"]], options: {} },
+      { name: "Class", data: [["Systems"], [], ["name", "id"], ...ROWS], options: {} },
+    ]),
+  ],
+])("%s", (_how, content) => expect(rowsIn(content)).toEqual(ROWS));
 
 test("only a guess at the encoding is called one", () => {
-  const guessed = Object.keys(SAVED).filter((how) => tableText(SAVED[how]).isLegacy);
-  expect(guessed).toEqual(["Windows-1252, as Excel's “CSV”"]);
+  const isLegacy = (content: string | Buffer): boolean => (writeFileSync(file, content), spreadsheetIn(file).isLegacy);
+  expect([WINDOWS, TEXT, utf16(TEXT)].map(isLegacy)).toEqual([true, false, false]);
 });
 
-test("a separator within quotes separates nothing", () => {
-  expect(separatorIn('"a;b;c;d",e')).toBe(",");
-  expect(separatorIn("name")).toBe(",");
+const MAIN = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"';
+const RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+
+/** The least that a workbook has. Style 1 is a day, 2 a day with a time, and 3 a number with four digits. */
+function workbook(sheet: string, properties = ""): Uint8Array {
+  const parts = {
+    "[Content_Types].xml": `<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Override PartName="/xl/workbook.xml" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.main+xml"/><Override PartName="/xl/styles.xml" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.styles+xml"/></Types>`,
+    "xl/workbook.xml": `<workbook ${MAIN} xmlns:r="${RELATIONS}">${properties}<sheets><sheet name="A" sheetId="1" r:id="a"/></sheets></workbook>`,
+    "xl/_rels/workbook.xml.rels": `<Relationships><Relationship Id="a" Type="${RELATIONS}/worksheet" Target="worksheets/sheet1.xml"/></Relationships>`,
+    "xl/styles.xml": `<styleSheet ${MAIN}><numFmts><numFmt numFmtId="164" formatCode="0000"/></numFmts><cellXfs><xf numFmtId="0"/><xf numFmtId="14"/><xf numFmtId="22"/><xf numFmtId="164"/></cellXfs></styleSheet>`,
+    "xl/worksheets/sheet1.xml": `<worksheet ${MAIN}><dimension ref="A1:XFD1048576"/>${sheet}</worksheet>`,
+  };
+  return zipSync(Object.fromEntries(Object.entries(parts).map(([name, xml]) => [name, new TextEncoder().encode(xml)])));
+}
+
+const column = (...cells: string[]): string =>
+  `<sheetData>${['<c t="inlineStr"><is><t>id</t></is></c>', ...cells].map((cell) => `<row>${cell}</row>`).join("")}</sheetData>`;
+
+test("a workbook's days, times, numbers, errors and formulas keep their meaning", () => {
+  const cells = {
+    '<c s="1"><v>46365</v></c>': "2026-12-09",
+    '<c s="2"><v>46365</v></c>': "2026-12-09 00:00:00",
+    '<c s="1"><v>46365.999305555</v></c>': "2026-12-09 23:59:00",
+    '<c s="3"><v>7</v></c>': "0007",
+    "<c><v>201000000017</v></c>": "201000000017",
+    '<c t="e"><v>#N/A</v></c>': "#N/A",
+    "<c><f>1+2</f><v>3</v></c>": "3",
+    "<c><f>1+2</f></c>": "=1+2",
+  };
+  expect(rowsIn(workbook(column(...Object.keys(cells)))).flat()).toEqual(Object.values(cells));
+  expect(rowsIn(workbook(column('<c s="1"><v>44903</v></c>'), '<workbookPr date1904="1"/>'))).toEqual([["2026-12-09"]]);
 });
 
-test("what is no table is refused in a clause", () => {
-  const refusal = (bytes: Buffer) => () => rowsIn(tableText(bytes).text);
-  expect(refusal(Buffer.from("PK\u0003\u0004…"))).toThrow(
-    new TableError("it is a spreadsheet and not a CSV file: save it as “CSV UTF-8”"),
-  );
-  expect(refusal(Buffer.from('name\n"ada'))).toThrow(/^it can't be read as CSV \(/);
+test("a workbook's cell that spans rows belongs to each of them", () => {
+  const sheet = `${column("<c><v>4</v></c>", "<c/>")}<mergeCells><mergeCell ref="A2:A3"/></mergeCells>`;
+  expect(rowsIn(workbook(sheet))).toEqual([["4"], ["4"]]);
+});
+
+const CLASS = { data: [["name"], ["Kim"]], options: {} };
+
+test.each<[string, string | Uint8Array]>([
+  ["row 2: it has more cells than the header", "name,id,login\nLee, Kim,7,kl\nAda,8,al\n"],
+  ["row 3: it has more cells than the header", "name,id,extension\nAda,8,\nLee,Kim,7,\n"],
+  ["row 2: it has more cells than the header", "name,id,extension\nLee, Kim,7,\n"],
+  ['row 3: it separates its cells with ";"', "name,id\nAda,8\nKim;7\n"],
+  ["row 3: a cell starts with a quotation mark", 'name\nKim\n"Ada\nAlan'],
+  ["is no text file", "%PDF\0\0\0\0\0"],
+  ["it is an old .xls workbook", Buffer.from("d0cf11e0a1b11ae1", "hex")],
+  ["it is neither CSV nor an Excel workbook", zipSync({ "content.xml": new Uint8Array(9) })],
+  ["it is a damaged workbook", workbook(column()).subarray(0, 700)],
+  [
+    'several of its sheets have students ("A", "B")',
+    build([
+      { name: "A", ...CLASS },
+      { name: "B", ...CLASS },
+    ]),
+  ],
+  ["it has more than 1,000,000 cells", `name\n${"a,".repeat(1_000_000)}b`],
+  [
+    "it has more than 1,000,000 cells",
+    workbook(column(...Array.from({ length: 70 }, (_, i) => `<c r="XFD${i + 2}"><v>1</v></c>`))),
+  ],
+])("refused: %s (%#)", (clause, content) => expect(() => rowsIn(content)).toThrow(clause));
+
+test("a file that is too large is refused, and so is a workbook that unpacks to too much", () => {
+  const packed = deflateRawSync(Buffer.alloc(40 * 2 ** 20));
+  // The header of a part that claims to have 9 bytes.
+  const header = Buffer.from(zipSync({ a: new Uint8Array(9) }).subarray(0, 31));
+  header.writeUInt32LE(packed.length, 18);
+  expect(() => rowsIn(Buffer.concat([header, packed]))).toThrow("it unpacks to more than 32 MB");
+  truncateSync(file, 17 * 2 ** 20);
+  expect(() => spreadsheetIn(file)).toThrow("is too large: the limit is 16 MB.");
 });
 
 test("whatever the cells, they are read as they were written", () => {
-  const anyCell = fc.string({ unit: "grapheme", maxLength: 8 }).map((text) => text.trim());
-  const anyRows = fc.array(fc.tuple(fc.string({ minLength: 1, unit: fc.constantFrom("a", "é", ",", ";") }), anyCell));
+  const anyCell = fc.string({ unit: fc.constantFrom("a", "é", '"', "\n", ",", ";", "|"), minLength: 1 });
+  const anyRows = fc.array(fc.tuple(anyCell, anyCell).map((cells) => cells.map((text) => `x${text}x`)));
   fc.assert(
-    fc.property(anyRows, fc.constantFrom(",", ";", "\t"), (rows, delimiter) => {
-      const text = stringify([["name", "id"], ...rows], { delimiter, bom: true, quoted: true });
-      expect(rowsIn(text)).toEqual(rows.map(([name, id]) => ({ name, id })));
+    fc.property(anyRows, fc.constantFrom(",", ";", "\t", "|"), fc.boolean(), (rows, delimiter, quoted) => {
+      const text = stringify([["name", "id"], ...rows], { delimiter, bom: true, quoted });
+      expect(rowsOf(new Table(text))).toEqual(rows);
     }),
   );
 });

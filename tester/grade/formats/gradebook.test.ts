@@ -2,8 +2,10 @@ import { parse } from "csv-parse/sync";
 import { stringify } from "csv-stringify/sync";
 import fc from "fast-check";
 import { FULL_GRADE, gradeWith, labWith, testWith, UNJUDGED_GRADE } from "../grade.fixture";
+import type { Grade } from "../result";
+import type { Student } from "../roster";
 import { anyText } from "./any-grade.fixture";
-import { fillGradebook, GradebookError } from "./gradebook";
+import { fillGradebook, type GradebookOptions } from "./gradebook";
 import { golden } from "./golden-file.fixture";
 
 const HALF = gradeWith([labWith([testWith(), testWith({ points: 80, earned: 0, verdict: "fail" })])], {
@@ -33,11 +35,11 @@ test("canvas.csv: one column is filled, all else stays byte for byte", () => {
   expect(notes).toEqual([
     "תלמיד has no grade yet: the cell stays as it was.",
     "Late Comer has no submission: the cell stays as it was.",
-    "The submission nobody is nobody's: column \"SIS Login ID\" doesn't have it.",
+    "The submission nobody is nobody's in the gradebook.",
   ]);
 });
 
-test("the column that knows most submissions is taken, or the one that was named", () => {
+test("any column finds a student, or only the one that was named", () => {
   const byName = gradeWith([labWith([testWith()])], { submission: "Lovelace, Ada" });
   expect(fillGradebook(BOOK, [byName], { assignment: "4711" }).csv).toContain('9.5,20,"81,5"');
   const byId = gradeWith([labWith([testWith()])], { submission: "u13" });
@@ -46,12 +48,80 @@ test("the column that knows most submissions is taken, or the one that was named
 
 test("points that Canvas counts otherwise are said", () => {
   expect(fillGradebook(BOOK, [FULL_GRADE], { assignment: "Raft" }).notes[0]).toBe(
-    'Canvas counts 100 points for "Raft (4711)", and these grades are of 20.',
+    'It counts 100 points for "Raft (4711)", and these grades are of 20.',
   );
 });
 
-const NO_KIND =
-  'its first column is none of "Student" (Canvas), "Identifier" (Moodle), "assignment_name" (GitHub Classroom): export it from the platform\'s gradebook';
+const worth = (submission: string, earned: number, students?: Student[]): Grade =>
+  gradeWith([labWith([testWith({ points: 100, earned })])], { submission, ...(students && { students }) });
+
+/** Checks a gradebook that has `_` in front of each grade that belongs there. @returns the notes */
+function expectFilled(book: string, grades: Grade[], options?: GradebookOptions): string[] {
+  const { csv, notes } = fillGradebook(book.replace(/(?<=[,;])_("[\d,]+"|[\d.]+)/g, ""), grades, options);
+  expect(csv).toBe(book.replace(/(?<=[,;])_/g, ""));
+  return notes;
+}
+
+test("Canvas's gradebook may split the names", () => {
+  const book = `LastName,FirstName,ID,SIS Login ID,Raft (17),Current Score (2026)
+    Points Possible,,,,100.00,(read only)
+Lovelace,Ada,5012,al1,_70,
+Student,Test,99,x7f,,
+`;
+  expect(expectFilled(book, [worth("lovelaceada_5012", 70)])).toEqual([]);
+});
+
+test("a translated worksheet is filled, with its own decimal sign", () => {
+  const book = `ID,"Vollständiger Name",Status,Bewertung,Bestwertung,"Zuletzt geändert (Bewertung)"
+Teilnehmer/in31,"Ada Lovelace",Abgegeben,_"70,5","100,00",-
+Teilnehmer/in32,"Kim Lee",Abgegeben,_80,"100,00",-
+Teilnehmer/in33,"Kim Lee",Abgegeben,,"100,00",-
+`;
+  expectFilled(book, [worth("Ada Lovelace_31", 70.5), worth("Kim Lee_32", 80)]);
+});
+
+test("a worksheet in any language is filled if its columns are named", () => {
+  const book = "Azonosító,Teljes név,Pont\nRésztvevő 31,Ada Lovelace,_70\n";
+  expectFilled(book, [worth("Ada Lovelace_31", 70)], { student: "azonosító", assignment: "pont" });
+});
+
+test("each member of a team gets its grade, and the participant who has the team's number doesn't", () => {
+  const book = `Identifier,"Full name",Group,Grade
+"Participant 7","Ada Lovelace",Kites,_70
+"Participant 8","Grace Hopper",Swifts,_20
+"Participant 9","Alan Turing",Kites,_70
+"Participant 10","Kim Lee",Wrens,
+`;
+  const notes = expectFilled(book, [worth("Kites_8", 70), worth("Swifts_9", 20), worth("Larks_10", 5)]);
+  expect(notes.at(-1)).toBe("The submission Larks_10 is nobody's in the gradebook.");
+});
+
+const CANVAS = 'Student,ID,SIS Login ID,Raft (17)\n"Lovelace, Ada",5012,al1,@\n"Turing, Alan",5013,at3,@\n';
+const ADA = { name: "Ada Lovelace", id: "5013", login: "", section: "" };
+const ALAN = { name: "", id: "", login: "at3", section: "" };
+
+test("Canvas names one member of a team, and a roster the others, by whatever numbers", () => {
+  expectFilled(CANVAS.replaceAll("@", "_70"), [worth("team_4_5012", 70, [ADA, ALAN])]);
+  expect(expectFilled(CANVAS.replace("@", "_70").replace("@", ""), [worth("team_4_5012", 70)])[0]).toMatch(
+    /^Only Lovelace, Ada gets the grade of team_4_5012\./,
+  );
+});
+
+test("the cell of a student with two submissions stays empty, and so does that of an excused one", () => {
+  const book = CANVAS.replace("@", "").replace("@", "EX");
+  expect(expectFilled(book, [worth("al1", 70), worth("Ada Lovelace", 20), worth("at3", 5)])).toEqual([
+    'Lovelace, Ada has two submissions, "al1", "Ada Lovelace": the cell stays as it was.',
+    "Turing, Alan is excused: the cell stays as it was.",
+  ]);
+  expect(expectFilled(book, [worth("al1", 70, [{ ...ADA, submissions: 2 }])])[0]).toMatch(/has two submissions/);
+});
+
+test("titles and Excel's line for the separator go, and mixed line ends become one kind", () => {
+  const book = "sep=;\r\nGrades, autumn\r\n\r\nstudent;id;RAFT (17)\r\nAda;1;\nAlan;2\r\n";
+  const { csv, account } = fillGradebook(book, [worth("1", 70), worth("2", 20)], { assignment: "Raft" });
+  expect(csv).toBe("student;id;RAFT (17)\r\nAda;1;70\r\nAlan;2;20\r\n");
+  expect(account).toEqual(['Columns used: "student", "id", "RAFT (17)".', 'Rows skipped: "Grades, autumn".']);
+});
 
 test.each([
   [
@@ -64,15 +134,12 @@ test.each([
     { assignment: "Paxos" },
     'it has not just one assignment "Paxos": name one of its columns with --gradebook-column; there are "Homework (77)", "Raft (4711)"',
   ],
-  ["a,b\n", {}, NO_KIND],
-  ["", {}, NO_KIND],
-  [
-    'Student,"x\n',
-    {},
-    "it can't be read as CSV (Quote Not Closed: the parsing is finished with an opening quote at line 1)",
-  ],
+  ["a,b\n", {}, 'it has no column "name", "id" or "login", but "a", "b"'],
+  ["name,id\n", { assignment: "id" }, 'its column "id" tells who a student is'],
+  ['Student,"x\n', {}, "row 1: a cell starts with a quotation mark, and none ends it"],
+  ["Student,ID,Raft (1)\nLee, Kim,5,\n", {}, "row 2: it has more cells than the header"],
 ])("a gradebook that makes no sense is refused in a sentence", (book, options, sentence) => {
-  expect(() => fillGradebook(book, [ALL], options)).toThrow(new GradebookError(sentence));
+  expect(() => fillGradebook(book, [ALL], options)).toThrow(sentence);
 });
 
 // A lone half of a surrogate pair is no text that a file could hold.
@@ -90,6 +157,7 @@ test("whatever the names, a gradebook of which nobody is known comes back byte f
       (rows, quoted, eol, hasMark) => {
         const text = stringify([["Student", "ID", "Raft (1)", "Notes"], ...rows], {
           quoted,
+          quoted_match: /[\r\n]/,
           record_delimiter: eol,
           bom: hasMark,
         });

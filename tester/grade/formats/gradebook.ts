@@ -1,223 +1,198 @@
 /** A gradebook that a platform exported, with one column filled, to be imported again. */
-import { parse } from "csv-parse/sync";
+import { mayBeOne, Owners } from "../owners";
 import { isGraded, pointsOf, type Grade } from "../result";
-import { separatorIn } from "../spreadsheet";
-
-/** A platform's gradebook. Names of columns are compared without regard to case. */
-interface Kind {
-  platform: string;
-  /** The first column: a gradebook is known by it. */
-  first: string;
-  /** Columns by which a student is found, in the order in which they are tried. */
-  students: readonly string[];
-  /** The column to fill; Canvas has one for each assignment. */
-  grade?: string;
-  /** The column with the points to be had. */
-  most?: string;
-}
-
-const KINDS: readonly Kind[] = [
-  { platform: "Canvas", first: "Student", students: ["SIS Login ID", "ID", "SIS User ID", "Student"] },
-  {
-    ...{ platform: "Moodle", first: "Identifier", students: ["Identifier", "Full name", "Email address"] },
-    ...{ grade: "Grade", most: "Maximum grade" },
-  },
-  {
-    ...{ platform: "GitHub Classroom", first: "assignment_name" },
-    students: ["student_repository_name", "github_username", "roster_identifier"],
-    ...{ grade: "points_awarded", most: "points_available" },
-  },
-];
+import { assignmentIn, IDENTITY, keyOf } from "../table/columns";
+import { csvText } from "../table/csv";
+import { personIn, type Person } from "../table/person";
+import { inQuotes, TableError, type Cell, type Row } from "../table/sheet";
+import { listOf, Table, type Column, type Source } from "../table/table";
 
 export interface GradebookOptions {
-  /** The assignment's column: its whole name, its name without the number behind it, or that number. */
+  /** The column to fill. Canvas's has a number behind its name, and either part is enough. */
   assignment?: string | undefined;
-  /** The column that has the submissions' names; by default the first that knows most of them. */
+  /** The column that has the submissions' names; by default all columns that tell who a student is. */
   student?: string | undefined;
 }
 
 export interface Filled {
   csv: string;
+  /** Sentences that say what was read of the file, and what wasn't. */
+  account: string[];
   /** What its reader should know, in sentences: who was not found, whose cell was left. */
   notes: string[];
-  /** Cells that were filled. */
+  /** Grades that were written, for one student or for several. */
   filled: number;
 }
 
-/** The gradebook makes no sense, in a sentence that says what to do. */
-export class GradebookError extends Error {
-  override readonly name = "GradebookError";
-}
-
-/** One cell, and whether it stood in quotes. */
-interface Cell {
-  text: string;
-  quoted: boolean;
+/** A student's row, and the grades that may belong there. */
+interface Entry extends Person {
+  row: Row;
+  /** The name in notes. */
+  label: string;
+  grades: Grade[];
 }
 
 /**
- * Fills the assignment's column. All other cells stay byte for byte, and the rows with Canvas's own words do.
- * @throws GradebookError
+ * Fills the assignment's column. All other cells stay as they are. Titles above the header go, as no platform imports them.
+ * @throws TableError
  */
-export function fillGradebook(exported: string, grades: readonly Grade[], options: GradebookOptions = {}): Filled {
-  const book = new Gradebook(exported);
-  const column = book.assignment(options.assignment);
-  const student = book.studentColumn(options.student, grades);
-  const notes = book.notes(column, grades);
-  const known = byKey(grades);
-  const left = new Set(grades);
-  let filled = 0;
-  for (const row of book.students()) {
-    const grade = known.get(keyOf(row[student]?.text ?? ""));
-    if (grade !== undefined) left.delete(grade);
-    if (grade === undefined) notes.push(`${nameIn(row)} has no submission: the cell stays as it was.`);
-    else if (!isGraded(grade)) notes.push(`${nameIn(row)} has no grade yet: the cell stays as it was.`);
-    else {
-      while (row.length <= column) row.push({ text: "", quoted: false });
-      row[column] = { ...row[column], text: String(pointsOf(grade).earned) };
-      filled++;
-    }
-  }
-  for (const { submission } of left) {
-    notes.push(`The submission ${submission} is nobody's: column "${book.head[student].text}" doesn't have it.`);
-  }
-  return { csv: book.text(), notes, filled };
-}
-
-/** Names are compared without regard to case and to blanks around them. Moodle writes `Participant 40213`. */
-function keyOf(name: string): string {
-  return name
-    .trim()
-    .toLowerCase()
-    .replace(/^participant (?=\d+$)/, "");
-}
-
-/**
- * Grades by the submission's name; where no name is the same by its students' numbers and logins, and then by the platform's
- * number at its end.
- */
-function byKey(grades: readonly Grade[]): Map<string, Grade> {
-  const numbered = grades.flatMap((grade): [string, Grade][] => {
-    const number = /_(\d+)$/.exec(grade.submission)?.[1];
-    return number === undefined ? [] : [[number, grade]];
-  });
-  const enrolled = grades.flatMap((grade) =>
-    (grade.students ?? []).flatMap(({ id, login }) => [id, login].map((key): [string, Grade] => [keyOf(key), grade])),
+export function fillGradebook(exported: Source, grades: readonly Grade[], options: GradebookOptions = {}): Filled {
+  const table = new Table(exported, options.student === undefined ? [] : [options.student]);
+  const student = options.student === undefined ? undefined : columnNamed(table, options.student);
+  const column = columnToFill(table, options.assignment);
+  if (column === student || IDENTITY.some((meaning) => meaning === column.meaning))
+    throw new TableError(`its column ${inQuotes(column.name)} tells who a student is: name another one to fill`);
+  const entries = table.rows.flatMap((row) => entryIn(table, row, student));
+  const strays = assign(grades, entries);
+  const possible = pointsPossible(table, column);
+  const written = new Map(
+    entries.filter((entry) => whyLeft(table, column, entry) === undefined).map(({ row, grades }) => [row, grades[0]]),
   );
-  const named = grades.map((grade): [string, Grade] => [keyOf(grade.submission), grade]);
-  const known = new Map([...numbered, ...enrolled, ...named]);
-  known.delete("");
-  return known;
+  const hasComma = /,\d\d?$/.test(possible);
+  const rows = table.sheet.rows
+    .filter(({ number }) => number >= table.header.number)
+    .map((row) =>
+      withGrade(table, row, column, written.has(row) ? pointsText(written.get(row)!, hasComma) : undefined),
+    );
+  const identity = student
+    ? [student]
+    : [...IDENTITY, "team" as const, "submission" as const].flatMap((each) => table.columnsOf(each));
+  return {
+    csv: csvText(rows, table.sheet.layout),
+    account: table.account([...identity, column, ...table.columnsOf("most")]),
+    notes: [
+      ...scaleNotes(possible, column, grades),
+      ...entries.flatMap((entry) => whyLeft(table, column, entry) ?? teamNotes(entry)),
+      ...strays.map(({ submission }) => `The submission ${submission} is nobody's in the gradebook.`),
+    ],
+    filled: new Set(written.values()).size,
+  };
 }
 
-function nameIn(row: readonly Cell[]): string {
-  return row[0].text.trim() || "A row without a name";
+function columnNamed(table: Table, wanted: string): Column {
+  const found = table.columns.filter(({ name }) => name !== "" && keyOf(name) === keyOf(wanted));
+  if (found.length === 1) return found[0];
+  if (found.length > 1) throw new TableError(`it has ${found.length} columns ${inQuotes(wanted)}: remove all but one`);
+  throw new TableError(`it has no column ${inQuotes(wanted)}; there are ${namesOf(table.columns)}`);
 }
 
-class Gradebook {
-  private readonly rows: Cell[][];
-  private readonly mark: string;
-  private readonly delimiter: string;
-  private readonly lineEnd: string;
-  private readonly closing: string;
-  private readonly kind: Kind;
-
-  constructor(exported: string) {
-    this.mark = exported.startsWith("\uFEFF") ? "\uFEFF" : "";
-    const text = exported.slice(this.mark.length);
-    const firstLine = text.split("\n", 1)[0];
-    this.lineEnd = firstLine.endsWith("\r") ? "\r\n" : "\n";
-    this.delimiter = separatorIn(firstLine);
-    this.closing = text.endsWith(this.lineEnd) ? this.lineEnd : "";
-    this.rows = cellsOf(text, this.delimiter, this.lineEnd);
-    const kind = KINDS.find(({ first }) => keyOf(first) === keyOf(this.head?.[0]?.text ?? ""));
-    if (kind === undefined) {
-      const firsts = KINDS.map(({ platform, first }) => `"${first}" (${platform})`).join(", ");
-      throw new GradebookError(`its first column is none of ${firsts}: export it from the platform's gradebook`);
-    }
-    this.kind = kind;
-  }
-
-  get head(): readonly Cell[] {
-    return this.rows[0];
-  }
-
-  text(): string {
-    const rows = this.rows.map((row) => row.map(written).join(this.delimiter));
-    return this.mark + rows.join(this.lineEnd) + this.closing;
-  }
-
-  /** The rows of students: neither Canvas's own, nor its test student's, which an import refuses. */
-  students(): Cell[][] {
-    return this.rows.slice(1).filter((row) => {
-      const name = row[0].text.trim();
-      return row.length > 1 && name !== "" && name !== "Points Possible" && name !== "Student, Test";
-    });
-  }
-
-  assignment(wanted: string | undefined): number {
-    const { grade } = this.kind;
-    if (grade !== undefined) return this.columnNamed(wanted ?? grade);
-    // Canvas writes an assignment's number behind its name: no other column has one.
-    const candidates = this.head.flatMap(({ text }, i) => {
-      const found = /^(.*?)\s*\((\d+)\)\s*$/s.exec(text);
-      return found === null ? [] : [{ i, names: [text.trim(), found[1].trim(), found[2]] }];
-    });
-    const chosen = wanted === undefined ? candidates : candidates.filter(({ names }) => names.includes(wanted.trim()));
-    if (chosen.length === 1) return chosen[0].i;
-    const list = candidates.map(({ names }) => `"${names[0]}"`).join(", ") || "none";
-    const problem =
-      wanted === undefined ? "it has not just one assignment" : `it has not just one assignment "${wanted}"`;
-    throw new GradebookError(`${problem}: name one of its columns with --gradebook-column; there are ${list}`);
-  }
-
-  studentColumn(wanted: string | undefined, grades: readonly Grade[]): number {
-    if (wanted !== undefined) return this.columnNamed(wanted);
-    const names = byKey(grades);
-    const scored = this.kind.students
-      .map((name) => this.column(name))
-      .filter((i) => i >= 0)
-      .map((i) => ({ i, known: this.students().filter((row) => names.has(keyOf(row[i]?.text ?? ""))).length }));
-    return scored.reduce((best, each) => (each.known > best.known ? each : best)).i;
-  }
-
-  private column(name: string): number {
-    return this.head.findIndex(({ text }) => keyOf(text) === keyOf(name));
-  }
-
-  private columnNamed(wanted: string): number {
-    const found = this.column(wanted);
-    if (found >= 0) return found;
-    const list = this.head.map(({ text }) => `"${text}"`).join(", ");
-    throw new GradebookError(`it has no column "${wanted}"; there are ${list}`);
-  }
-
-  /** The points that a platform counts with are its own: where they differ from ours, somebody must know. */
-  notes(column: number, grades: readonly Grade[]): string[] {
-    const { platform, most } = this.kind;
-    const possible =
-      most === undefined
-        ? this.rows.find((row) => row[0].text.trim() === "Points Possible")?.[column]?.text.trim()
-        : this.students()[0]?.[this.column(most)]?.text.trim();
-    const points = grades[0] === undefined ? undefined : pointsOf(grades[0]).points;
-    if (possible === undefined || points === undefined || Number(possible) === points) return [];
-    return [
-      `${platform} counts ${possible} points for "${this.head[column].text}", and these grades are of ${points}.`,
-    ];
-  }
+function namesOf(columns: readonly Column[]): string {
+  return listOf(columns.map(({ name }) => name).filter(Boolean));
 }
 
-function cellsOf(text: string, delimiter: string, lineEnd: string): Cell[][] {
-  try {
-    return parse(text, {
-      ...{ delimiter, record_delimiter: lineEnd, relax_column_count: true, skip_empty_lines: false },
-      cast: (value: string, { quoting }: { quoting: boolean }): Cell => ({ text: value, quoted: quoting }),
-    }) as unknown as Cell[][];
-  } catch (error) {
-    throw new GradebookError(`it can't be read as CSV (${(error as Error).message})`);
-  }
+/** Canvas has a column for each assignment. The other platforms have one for the grade. */
+function columnToFill(table: Table, wanted: string | undefined): Column {
+  const assignments = table.columns.filter(({ name }) => assignmentIn(name) !== undefined);
+  const candidates = assignments.length > 0 ? assignments : table.columnsOf("grade");
+  const namesFor = ({ name }: Column): string[] => [name, ...(assignmentIn(name) ?? [])];
+  const exact = candidates.filter((column) => wanted === undefined || namesFor(column).includes(wanted.trim()));
+  const near = candidates.filter((column) => namesFor(column).some((name) => keyOf(name) === keyOf(wanted ?? name)));
+  const chosen = exact.length > 0 ? exact : near;
+  if (chosen.length === 1) return chosen[0];
+  if (wanted !== undefined && assignments.length === 0) return columnNamed(table, wanted);
+  const problem = `it has not just one assignment${wanted === undefined ? "" : ` ${inQuotes(wanted)}`}`;
+  const list = namesOf(candidates.length > 0 ? candidates : table.columns);
+  throw new TableError(`${problem}: name one of its columns with --gradebook-column; there are ${list}`);
 }
 
-function written({ text, quoted }: Cell): string {
-  return quoted ? `"${text.replace(/"/g, '""')}"` : text;
+/** Returns nothing for a row that is no student's: Canvas's own rows, and its test student, whom an import refuses. */
+function entryIn(table: Table, row: Row, student: Column | undefined): Entry[] {
+  const person = personIn(table, row);
+  if (student === undefined)
+    return person ? [{ ...person, row, label: person.name || person.handles[0], grades: [] }] : [];
+  const text = table.text(row, student);
+  const hasIdentity = IDENTITY.some((meaning) => table.columnsOf(meaning).length > 0);
+  if (person === undefined && (hasIdentity || text === "")) return [];
+  const name = person?.name ?? "";
+  const isName = student.meaning === "name";
+  // Only the named column finds a student, so the others stay empty.
+  const found = {
+    name: isName ? name : "",
+    id: "",
+    login: "",
+    section: "",
+    team: student.meaning === "team" ? text : "",
+  };
+  const handles = [text, /\D (\d+)$/.exec(text)?.[1] ?? ""];
+  const numbers = {
+    handles,
+    canvasId: "",
+    participant: "",
+    submissionNames: student.meaning === "submission" ? [text] : [],
+  };
+  return [{ ...found, ...numbers, row, label: name || text, grades: [] }];
+}
+
+/** Adds each grade to the entries of its students. @returns the grades that are nobody's */
+function assign(grades: readonly Grade[], entries: readonly Entry[]): Grade[] {
+  const owners = new Owners(entries);
+  return grades.filter((grade) => {
+    const { submission, students = [] } = grade;
+    const listed = students.flatMap((student) => owners.same(student) ?? []);
+    // The roster has said whose it is. The submission's name may only find those who are written otherwise here.
+    const named = owners
+      .of(submission)
+      .filter(({ name }) => students.length === 0 || students.some((student) => mayBeOne(student.name, name)));
+    const found = new Set(listed.length > 0 && listed.length === students.length ? listed : [...listed, ...named]);
+    for (const entry of found) entry.grades.push(grade);
+    return found.size === 0;
+  });
+}
+
+/** Says why a student's cell stays as it was, or returns undefined if it gets a grade. */
+function whyLeft(table: Table, column: Column, entry: Entry): string | undefined {
+  const { label, grades, row } = entry;
+  const stays = (why: string): string => `${label} ${why}: the cell stays as it was.`;
+  if (grades.length === 0) return stays("has no submission");
+  if (grades.length > 1) {
+    const names = grades.map(({ submission }) => submission);
+    return stays(`has ${countOf(names.length)} submissions, ${listOf(names)}`);
+  }
+  // The other submission may be in another shard, or under a name that only the roster knows.
+  const { students = [] } = grades[0];
+  const self = students.length === 1 ? students[0] : students.find((each) => new Owners([entry]).same(each));
+  if (self?.submissions !== undefined) return stays(`has ${countOf(self.submissions)} submissions`);
+  if (table.peek(row, column) === "EX") return stays("is excused");
+  return isGraded(grades[0]) ? undefined : stays("has no grade yet");
+}
+
+function countOf(count: number): string {
+  return count === 2 ? "two" : String(count);
+}
+
+/** Canvas names a team's files after the team and one member, and its gradebook doesn't say who the others are. */
+function teamNotes({ name, canvasId, grades: [{ submission, students = [] }] }: Entry): string[] {
+  const suffix = `_${canvasId}`;
+  if (canvasId === "" || students.length > 1 || !submission.endsWith(suffix)) return [];
+  if (mayBeOne(name, submission.slice(0, -suffix.length))) return [];
+  return [`Only ${name} gets the grade of ${submission}. For a team, give a --roster with a column "team".`];
+}
+
+/** Returns the points that the platform counts with, as it writes them; empty if it doesn't say. */
+function pointsPossible(table: Table, column: Column): string {
+  const own = table.rows.find(({ cells }) => cells.some(({ text }) => keyOf(text) === "pointspossible"));
+  if (own !== undefined) return table.peek(own, column);
+  const [most] = table.columnsOf("most");
+  return most === undefined || table.rows.length === 0 ? "" : table.peek(table.rows[0], most);
+}
+
+/** The points that a platform counts with are its own. If they differ from ours, somebody must know. */
+function scaleNotes(possible: string, { name }: Column, [grade]: readonly Grade[]): string[] {
+  if (possible === "" || grade === undefined) return [];
+  const { points } = pointsOf(grade);
+  const theirs = Number(possible.replace(/[.,\s](?=\d{3})/g, "").replace(",", "."));
+  return theirs === points ? [] : [`It counts ${possible} points for "${name}", and these grades are of ${points}.`];
+}
+
+function pointsText(grade: Grade, hasComma: boolean): string {
+  return String(pointsOf(grade).earned).replace(".", hasComma ? "," : ".");
+}
+
+/** A workbook leaves out the empty cells at the end of a row, and platforms want them. */
+function withGrade(table: Table, { cells }: Row, { index }: Column, text: string | undefined): readonly Cell[] {
+  const least = table.sheet.name !== undefined ? table.columns.length : text === undefined ? 0 : index + 1;
+  return Array.from({ length: Math.max(cells.length, least) }, (_, i) => {
+    const cell = cells.at(i) ?? { text: "", quoted: false };
+    return i === index && text !== undefined ? { ...cell, text } : cell;
+  });
 }

@@ -1,0 +1,91 @@
+/** What the columns of rosters and gradebooks are called: by us, by platforms, and in other languages. */
+
+/** For each meaning its names. If a row has something under several of them, the first name counts. */
+const NAMES = {
+  name: `name, student, student name, full name, display name, sortable name, vollständiger name, nom complet, nom,
+    nombre completo, nome completo, nome, volledige naam, naam, imię i nazwisko, fullständigt namn, namn, navn, koko nimi,
+    celý název, полное имя, фио, 氏名, 姓名`,
+  first: `first name, given name, given names, first, forename, name (first), vorname, prénom, nombre, voornaam, imię,
+    förnamn, fornavn, etunimi, имя`,
+  last: `last name, surname, family name, last, name (last), nachname, familienname, nom de famille, apellido, apellidos,
+    cognome, sobrenome, achternaam, nazwisko, efternamn, etternavn, sukunimi, фамилия`,
+  id: `id, student id, sid, sis user id, id number, identifier, roster identifier, student number, student no,
+    matriculation number, user id, canvas user id, org defined id, matrikelnummer, matrikelnr, id-nummer, identifiant,
+    numéro d'identification, numéro étudiant, matricule, identificador, número de id, número de identificação, matrícula,
+    matricola, identificativo, codice identificativo, identificatie, studentnummer, identyfikator, идентификатор, 学籍番号,
+    学号`,
+  login: `login, username, sis login id, github username, email, email address, login id, student login, net id, user,
+    github, github login, mail, student email, e-mail-adresse, benutzername, anmeldename, adresse de courriel, courriel,
+    adresse e-mail, nom d'utilisateur, dirección de correo, dirección de correo electrónico, dirección email, correo,
+    correo electrónico, nombre de usuario, usuario, indirizzo email, endereço de email, e-mailadres, gebruikersnaam,
+    adres e-mail, e-postadress, e-postadresse, sähköpostiosoite, адрес электронной почты, メールアドレス`,
+  section: `section, sections, section name, abschnitt, sección`,
+  team: `group, groups, group name, team, team name, gruppe, gruppen, groupe, équipe, grupo, equipo, gruppo, groep, grupa,
+    grupp, ryhmä, группа, グループ`,
+  /** A platform's name for a submission. The members of a team have the same. */
+  submission: `submission id, student repository name`,
+  role: `role, roles, rolle, rôle, rol`,
+  dialect: `dialect`,
+  extension: `extension, extensions, extension days, extension in days, days extension, days of extension, extra days,
+    extension hours, extension in hours, extra hours, extension date, extension due date, extension until, extended to,
+    extended until, extended deadline, extended due date, deadline extension, verlängerung, fristverlängerung,
+    verlängertes abgabeende, erweitertes abgabedatum, prolongation, date de prolongation, prórroga, proroga, uitstel`,
+  /** A student's own deadline, which counts if there is no extension. */
+  deadline: `due date, due, deadline, fälligkeitsdatum, abgabetermin`,
+  submitted: `submitted, submission time, submission timestamp, submitted at, submitted on, submission date, date submitted,
+    time submitted, submit time, handed in, handed in at, turned in, last modified (submission), zuletzt geändert (abgabe),
+    abgegeben, abgegeben am, abgabezeit, abgabezeitpunkt, dernière modification (travail remis),
+    última modificación (entrega), ultima modifica (consegna), última modificação (envio), laatst gewijzigd (inzending)`,
+  grade: `grade, points awarded, bewertung, note, calificación, valutazione, nota, cijfer, beoordeling, ocena, betyg,
+    karakter, arvosana, známka, оценка, 評点`,
+  most: `maximum grade, points available, bestwertung, note maximale, calificación máxima, voto massimo, nota máxima,
+    maximumcijfer`,
+} as const;
+
+export type Meaning = keyof typeof NAMES;
+
+/** The meanings that tell who a student is. */
+export const IDENTITY: readonly Meaning[] = ["name", "first", "last", "id", "login"];
+
+/** Returns the letters and digits of a text, in lower case and without accents. */
+export function keyOf(text: string): string {
+  return text
+    .normalize("NFKD")
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]/gu, "");
+}
+
+/** What a column's name means. A lower rank counts first. */
+export interface Known {
+  meaning: Meaning;
+  rank: number;
+}
+
+const KNOWN: ReadonlyMap<string, Known> = new Map(
+  Object.entries(NAMES).flatMap(([meaning, names]) =>
+    names.split(",").map((name, rank): [string, Known] => [keyOf(name), { meaning: meaning as Meaning, rank }]),
+  ),
+);
+
+/** Canvas writes an assignment's number behind its name. Its totals may have a year there. */
+const ASSIGNMENT = /^(?!.*(?:Current|Final|Override) (?:Score|Points|Grade) )(.*)\((\d+)\)$/s;
+
+/** Returns the name and the number of a Canvas assignment, or undefined for any other column. */
+export function assignmentIn(name: string): [name: string, number: string] | undefined {
+  const found = ASSIGNMENT.exec(name);
+  return found === null ? undefined : [found[1].trim(), found[2]];
+}
+
+/** Returns the remark in brackets at the end of a column's name, such as a unit or a time zone. */
+export function remarkIn(name: string): string {
+  return /[([]([^()[\]]*)[)\]]$/.exec(name)?.[1].trim() ?? "";
+}
+
+/** No name of a column is longer, and a cell that is takes long to compare. */
+const NAME_CHARS_MAX = 200;
+
+/** Case, accents, punctuation and a remark in brackets don't matter. */
+export function knownAs(name: string): Known | undefined {
+  if (name.length > NAME_CHARS_MAX || assignmentIn(name) !== undefined) return undefined;
+  return KNOWN.get(keyOf(name)) ?? KNOWN.get(keyOf(name.replace(/[([].*/s, "")));
+}

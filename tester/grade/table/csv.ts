@@ -1,0 +1,82 @@
+/** Reads and writes CSV with any separator and any line ends. */
+import { CsvError, parse, type Options } from "csv-parse/sync";
+import { CELLS_MAX, RowError, tooManyCells, type Cell, type Layout, type Row, type Sheet } from "./sheet";
+
+/** A comma; a semicolon where numbers have commas; a tab in Excel's "Unicode Text"; a bar from databases. */
+const SEPARATORS = [",", ";", "\t", "|"];
+
+/** One file may have all of them. The first is that of a file which was converted twice. */
+const LINE_ENDS = ["\r\r\n", "\r\n", "\n", "\r"];
+
+/** Excel's own line for the separator, `sep=;`. */
+const SEPARATOR_LINE = /^"?sep=(.)"?[,;\t]*(?:\r*\n|\r)/i;
+
+/** The separator is chosen by this many characters at the start. */
+const SAMPLE_CHARS = 65_536;
+
+/** Ways to read quotes, the strictest first: by the standard, with blanks around them, and in the middle of a cell. */
+const QUOTINGS: readonly Options[] = [{}, { trim: true }, { trim: true, relax_quotes: true }];
+
+/**
+ * @param scoreOf says how much a row looks like the header; the separator that gives the best row counts
+ * @throws TableError
+ */
+export function csvSheet(text: string, scoreOf: (cells: readonly string[]) => number): Sheet {
+  const mark = text.startsWith("\uFEFF") ? "\uFEFF" : "";
+  const [line = "", named] = SEPARATOR_LINE.exec(text.slice(mark.length)) ?? [];
+  const whole = text.slice(mark.length + line.length);
+  const separator = named ?? separatorIn(whole, scoreOf);
+  const body = withoutEmptyEnd(whole, separator);
+  checkSize(body, separator);
+  const lineEnd = /\r*\n|\r/.exec(whole.replace(/"[^"]*"/g, ""))?.[0] ?? "\n";
+  const layout = { mark, separator, lineEnd, closing: whole.slice(body.length) };
+  return { rows: rowsIn(body, separator, line === "" ? 1 : 2), layout };
+}
+
+function separatorIn(text: string, scoreOf: (cells: readonly string[]) => number): string {
+  const lines = text.slice(0, SAMPLE_CHARS).split(/[\r\n]+/);
+  const best = (measure: (cells: string[]) => number): number[] =>
+    SEPARATORS.map((separator) => Math.max(...lines.map((line) => measure(line.split(separator)))));
+  // A row that is one known name scores the same with every separator. The number of cells then decides.
+  const scores = best((cells) => (scoreOf(cells) === 0 ? 0 : scoreOf(cells) * SAMPLE_CHARS + cells.length));
+  const chosen = Math.max(...scores) > 0 ? scores : best((cells) => cells.length);
+  return SEPARATORS[chosen.indexOf(Math.max(...chosen))];
+}
+
+/** Leaves out the empty rows at the end, of which a spreadsheet may write a million. */
+function withoutEmptyEnd(text: string, separator: string): string {
+  let end = text.length;
+  for (let at = text.length - 1; at >= 0 && `\r\n\x1a${separator}`.includes(text[at]); at--)
+    if (text[at] !== separator) end = at;
+  return text.slice(0, end);
+}
+
+function checkSize(text: string, separator: string): void {
+  let cells = 1;
+  for (let at = 0; at < text.length; at++)
+    if (text[at] === separator || text[at] === "\n" || (text[at] === "\r" && text[at + 1] !== "\n")) cells++;
+  if (cells > CELLS_MAX) throw tooManyCells();
+}
+
+function rowsIn(text: string, delimiter: string, firstNumber: number): Row[] {
+  const cast = (value: string, { quoting }: { quoting: boolean }): Cell => ({ text: value, quoted: quoting });
+  const options = { delimiter, record_delimiter: LINE_ENDS, relax_column_count: true, cast };
+  let rowsRead = 0;
+  for (const quoting of QUOTINGS) {
+    try {
+      const records = parse(text, { ...options, ...quoting }) as Cell[][];
+      return records.map((cells, i) => ({ number: firstNumber + i, cells }));
+    } catch (error) {
+      if (!(error instanceof CsvError)) throw error;
+      rowsRead = error.records as number;
+    }
+  }
+  throw new RowError(`row ${firstNumber + rowsRead}: a cell starts with a quotation mark, and none ends it`);
+}
+
+/** Writes rows as they were read. A cell that needs quotes gets them. */
+export function csvText(rows: readonly (readonly Cell[])[], { mark, separator, lineEnd, closing }: Layout): string {
+  const written = ({ text, quoted }: Cell): string =>
+    quoted || text.includes(separator) || /["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  return mark + rows.map((cells) => cells.map(written).join(separator)).join(lineEnd) + closing;
+}

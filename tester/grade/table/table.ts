@@ -1,0 +1,194 @@
+/** A table of students: it finds the header among title rows, and refuses rows whose cells may have shifted. */
+import { IDENTITY, keyOf, knownAs, type Meaning } from "./columns";
+import { csvSheet } from "./csv";
+import { inQuotes, lettersOf, RowError, TableError, type Row, type Sheet } from "./sheet";
+
+/** The text of a CSV file, or the sheets of a workbook. */
+export type Source = string | readonly Sheet[];
+
+export interface Column {
+  readonly index: number;
+  /** As the header has it. */
+  readonly name: string;
+  readonly meaning: Meaning | undefined;
+}
+
+/** The header is among this many rows at the top. */
+const TOP_ROWS = 50;
+/** A message lists this many columns. */
+const COLUMNS_SHOWN = 30;
+
+/** What a spreadsheet writes where a formula has failed. */
+const FAILED_FORMULA = /^#(N\/A|NV|#+|[A-Z/0]+[!?])$/;
+
+/** A line below the students, such as `Total: 31` or `31 students`. */
+const FOOTER = /^(#|(total|sum|summe|gesamt|count|generated|exported|printed|end of)\b|\d+ (students|rows|records)\b)/i;
+
+/** Removes the blanks and invisible characters around a text, and the `="…"` that keeps Excel from dropping zeros. */
+export function cleaned(text: string): string {
+  return text
+    .replace(/[\u200b\ufeff]/g, "")
+    .trim()
+    .replace(/^="(.*)"$/, "$1");
+}
+
+function textsOf({ cells }: Row): string[] {
+  return cells.map(({ text }) => cleaned(text));
+}
+
+function isEmpty(row: Row): boolean {
+  return textsOf(row).every((text) => text === "");
+}
+
+/** Counts the known names in a row. A header has at least one that tells who a student is. */
+function scoreOf(texts: readonly string[], named: readonly string[]): number {
+  const names = texts.map((text) => cleaned(text).replace(/^"|"$/g, ""));
+  const meanings = names.map((name) => (named.includes(keyOf(name)) ? "id" : knownAs(name)?.meaning));
+  const known = meanings.filter((meaning) => meaning !== undefined);
+  return known.some((meaning) => IDENTITY.includes(meaning)) ? known.length : 0;
+}
+
+/** Returns the row with most known names, and on a tie the first. */
+function headerOf({ rows }: Sheet, named: readonly string[]): Row | undefined {
+  const top = rows.slice(0, TOP_ROWS);
+  const scores = top.map((row) => scoreOf(textsOf(row), named));
+  const best = Math.max(0, ...scores);
+  return best === 0 ? undefined : top[scores.indexOf(best)];
+}
+
+/** Lists names for a message. */
+export function listOf(names: readonly string[]): string {
+  const rest = names.length > COLUMNS_SHOWN ? [`and ${names.length - COLUMNS_SHOWN} more`] : [];
+  return [...names.slice(0, COLUMNS_SHOWN).map(inQuotes), ...rest].join(", ");
+}
+
+function withoutHeader(sheets: readonly Sheet[]): TableError {
+  const top = sheets.flatMap(({ rows }) => rows.slice(0, TOP_ROWS)).map((row) => textsOf(row).filter(Boolean));
+  const widest = top.reduce((best, texts) => (texts.length > best.length ? texts : best), []);
+  if (widest.length === 0) return new TableError("it has no students in it");
+  return new TableError(`it has no column "name", "id" or "login", but ${listOf(widest)}`);
+}
+
+export class Table {
+  readonly sheet: Sheet;
+  readonly header: Row;
+  readonly columns: readonly Column[];
+  /** The rows below the header, without empty rows, footers and repeated headers. */
+  readonly rows: readonly Row[];
+  /** The titles, footers and repeated headers. */
+  readonly skipped: readonly Row[];
+  private readonly byMeaning = new Map<Meaning, Column[]>();
+
+  /**
+   * @param named more names by which the header is known
+   * @throws TableError
+   */
+  constructor(source: Source, named: readonly string[] = []) {
+    const keys = named.map(keyOf).filter(Boolean);
+    const sheets = typeof source === "string" ? [csvSheet(source, (cells) => scoreOf(cells, keys))] : source;
+    const tables = sheets.filter((sheet) => headerOf(sheet, keys) !== undefined);
+    if (tables.length === 0) throw withoutHeader(sheets);
+    if (tables.length > 1) {
+      const names = listOf(tables.map(({ name = "" }) => name));
+      throw new TableError(`several of its sheets have students (${names}): save the right one as a file of its own`);
+    }
+    this.sheet = tables[0];
+    this.header = headerOf(this.sheet, keys)!;
+    this.columns = textsOf(this.header).map((name, index) => ({ index, name, meaning: knownAs(name)?.meaning }));
+    const filled = this.sheet.rows.filter((row) => row !== this.header && !isEmpty(row));
+    const skipped = new Set(filled.filter((row) => this.isSkipped(row)));
+    this.skipped = [...skipped];
+    this.rows = filled.filter((row) => !skipped.has(row));
+    if (this.sheet.name === undefined) this.checkShifts();
+  }
+
+  /** Returns the columns with this meaning, the one that counts most first. */
+  columnsOf(meaning: Meaning): readonly Column[] {
+    if (!this.byMeaning.has(meaning)) {
+      const columns = this.columns.filter((column) => column.meaning === meaning);
+      columns.sort((a, b) => knownAs(a.name)!.rank - knownAs(b.name)!.rank);
+      this.byMeaning.set(meaning, columns);
+    }
+    return this.byMeaning.get(meaning)!;
+  }
+
+  /** Returns a cell's text as it is, whatever it says. */
+  peek({ cells }: Row, { index }: Column): string {
+    return cleaned(cells.at(index)?.text ?? "");
+  }
+
+  /** Returns the text of a cell that something depends on. @throws RowError if it is no value */
+  text(row: Row, column: Column): string {
+    const text = this.peek(row, column);
+    if (FAILED_FORMULA.test(text)) throw this.errorAt(row, column, "is a spreadsheet's error: write the value there");
+    return text;
+  }
+
+  /** Returns the first text that a row has with this meaning. @throws RowError if two columns of one name differ */
+  value(row: Row, meaning: Meaning): string {
+    const [first, ...others] = this.columnsOf(meaning).filter((column) => this.text(row, column) !== "");
+    if (first === undefined) return "";
+    const text = this.text(row, first);
+    const twin = others.find((other) => keyOf(other.name) === keyOf(first.name) && this.text(row, other) !== text);
+    if (twin !== undefined) throw this.conflictAt(row, twin, first);
+    return text;
+  }
+
+  /** @param clause what follows the cell's text */
+  errorAt(row: Row, column: Column, clause: string): RowError {
+    const place = `row ${row.number}, cell ${lettersOf(column.index)}${row.number} (${inQuotes(column.name)})`;
+    return new RowError(`${place}: ${inQuotes(this.peek(row, column))} ${clause}`);
+  }
+
+  /** Two cells of a row say different things. */
+  conflictAt(row: Row, column: Column, other: Column): RowError {
+    const cell = `${inQuotes(this.peek(row, other))} in cell ${lettersOf(other.index)}${row.number}`;
+    return this.errorAt(row, column, `differs from ${cell}: keep one of the two`);
+  }
+
+  /** Says in sentences what was read of the file, and what wasn't. */
+  account(used: readonly Column[]): string[] {
+    const nameOf = ({ name, index }: Column): string => name || `column ${lettersOf(index)}`;
+    const isThere = (column: Column): boolean => column.name !== "" || this.rows.some((row) => this.peek(row, column));
+    const taken = this.columns.filter((column) => used.includes(column));
+    const ignored = this.columns.filter((column) => !used.includes(column) && isThere(column));
+    const sheet = this.sheet.name === undefined ? "" : ` of the sheet ${inQuotes(this.sheet.name)}`;
+    const skipped = this.skipped.map((row) => textsOf(row).filter(Boolean).join(", "));
+    return [
+      `Columns used${sheet}: ${listOf(taken.map(nameOf))}.`,
+      ...(ignored.length === 0 ? [] : [`Columns ignored: ${listOf(ignored.map(nameOf))}.`]),
+      ...(skipped.length === 0 ? [] : [`Rows skipped: ${listOf(skipped)}.`]),
+    ];
+  }
+
+  private isSkipped(row: Row): boolean {
+    if (row.number < this.header.number) return true;
+    const texts = textsOf(row);
+    if (this.columns.every(({ name, index }) => name.toLowerCase() === (texts[index] ?? "").toLowerCase())) return true;
+    const isAlone = this.columns.length > 1 && texts.filter(Boolean).length === 1;
+    return isAlone && FOOTER.test(texts[0]) && !FAILED_FORMULA.test(texts[0]);
+  }
+
+  /** A separator within a cell moves all later cells of its row to the right. @throws RowError */
+  private checkShifts(): void {
+    const { separator } = this.sheet.layout;
+    const width = this.columns.map(({ name }) => name !== "").lastIndexOf(true) + 1;
+    // Some programs end every row with a separator. A blank behind a comma is rather that of "Quill, Ada".
+    const isEven = this.rows.every(({ cells }) => cells.length === this.rows[0].cells.length);
+    for (const row of this.rows) {
+      const texts = textsOf(row);
+      const isLong = texts.length > this.columns.length;
+      const isSuspect = isLong && (!isEven || row.cells.some(({ text }) => /^ \S/.test(text)));
+      if (isSuspect || texts.slice(width).some(Boolean)) {
+        const counts = `${texts.length} cells, and the header has ${width}`;
+        const advice = `put a cell that has a ${JSON.stringify(separator)} in quotes, or give the column a name`;
+        throw new RowError(`row ${row.number}: it has more cells than the header (${counts}): ${advice}`);
+      }
+      const other = [",", ";", "\t"].find((each) => texts[0].split(each).length >= width);
+      if (width > 1 && texts.length === 1 && !row.cells[0].quoted && other !== undefined) {
+        const separators = `${JSON.stringify(other)}, and the header with ${JSON.stringify(separator)}`;
+        throw new RowError(`row ${row.number}: it separates its cells with ${separators}: use one separator`);
+      }
+    }
+  }
+}

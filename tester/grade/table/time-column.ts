@@ -1,0 +1,96 @@
+/** Reads the times in one column. Its cells share an order of day and month, and its name may give their zone. */
+import type { Zone } from "luxon";
+import type { DateOrder } from "../time/day";
+import { readingsOf, TimeError, type Reading } from "../time/readings";
+import { isAmbiguousZone, zoneFrom } from "../time/zone";
+import { remarkIn } from "./columns";
+import { inQuotes, TableError, type Row } from "./sheet";
+import type { Column, Table } from "./table";
+
+/** A year with two digits is believed within this time of the deadline. Further away, it is rather the day. */
+const NEAR_MS = 300 * 86_400_000;
+
+/** What the command was told. */
+export interface TimeOptions {
+  dueMs?: number | undefined;
+  dateOrder?: DateOrder | undefined;
+}
+
+/** An order of day and month, and who says so. */
+interface Order {
+  is: DateOrder;
+  source: string;
+}
+
+/** Reads a remark such as `(DD/MM/YYYY)`. */
+function orderIn({ name }: Column): Order | undefined {
+  const [, first] = /\b([dtjm])\1?[-/.][dtjm]{1,2}[-/.][yja]{2}/i.exec(remarkIn(name)) ?? [];
+  return first === undefined ? undefined : { is: /m/i.test(first) ? "month-first" : "day-first", source: "the header" };
+}
+
+/** Reads a remark such as `(UTC)`. @throws TableError if it can mean several zones */
+function zoneIn({ name }: Column): Zone | undefined {
+  const words = [remarkIn(name), ...remarkIn(name).split(/[\s,]+/)];
+  const zone = words.map(zoneFrom).find((found) => found !== undefined);
+  if (
+    zone === undefined &&
+    (words.some(isAmbiguousZone) || /\btime$/i.test(remarkIn(name).replace(/^local time$/i, "")))
+  )
+    throw new TableError(
+      `the zone of its column ${inQuotes(name)} isn't clear: write it as (America/Chicago) or (-06:00)`,
+    );
+  return zone;
+}
+
+export class TimeColumn {
+  readonly zone: Zone | undefined;
+  private readonly order: Order | undefined;
+
+  /** @throws TableError */
+  constructor(
+    private readonly table: Table,
+    readonly column: Column,
+    private readonly options: TimeOptions,
+  ) {
+    this.zone = zoneIn(column);
+    const { dateOrder } = options;
+    this.order = orderIn(column) ?? this.orderOfCells() ?? (dateOrder && { is: dateOrder, source: "--date-order" });
+  }
+
+  /** Returns undefined if the cell has no time in it. @throws RowError if it can mean two times */
+  read(row: Row): Reading | undefined {
+    const all = this.readings(row);
+    const fitting = all.filter(({ order }) => order === undefined || order === (this.order?.is ?? order));
+    if (fitting.length > 1) {
+      const days = fitting.map(({ moment }) => moment.setLocale("en").toFormat("d MMMM")).join(" or ");
+      const advice = "say --date-order day-first or --date-order month-first, or write dates as 2026-12-07";
+      throw this.table.errorAt(row, this.column, `can be ${days}: ${advice}`);
+    }
+    if (all.length > 0 && fitting.length === 0) {
+      const clause = `is ${all[0].order}, and ${this.order!.source} is ${this.order!.is}: write dates as 2026-12-07`;
+      throw this.table.errorAt(row, this.column, clause);
+    }
+    const reading = fitting.at(0);
+    const { dueMs } = this.options;
+    if (reading?.isShort && dueMs !== undefined && Math.abs(reading.moment.toMillis() - dueMs) > NEAR_MS)
+      throw this.table.errorAt(row, this.column, "is far from the deadline: write the year with four digits");
+    return reading;
+  }
+
+  private readings(row: Row): Reading[] {
+    try {
+      return readingsOf(this.table.peek(row, this.column), this.zone);
+    } catch (error) {
+      throw error instanceof TimeError ? this.table.errorAt(row, this.column, error.message) : error;
+    }
+  }
+
+  /** A cell such as `12/19/2026` decides for the whole column. */
+  private orderOfCells(): Order | undefined {
+    for (const row of this.table.rows) {
+      const [{ order } = { order: undefined }, other] = this.readings(row);
+      if (order !== undefined && other === undefined) return { is: order, source: `row ${row.number}` };
+    }
+    return undefined;
+  }
+}

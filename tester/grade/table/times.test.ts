@@ -1,0 +1,89 @@
+import { Settings } from "luxon";
+import { latenessOf } from "../deadline";
+import { Roster } from "../roster";
+import type { DateOrder } from "../time/day";
+
+const RULE = { dueMs: new Date(2026, 11, 7, 23, 59).getTime(), percentADay: 10 };
+
+/** Returns each student's late days. Cells are separated by semicolons. */
+function daysLate(header: string, rows: string[], dateOrder?: DateOrder): number[] {
+  const text = [`login;${header}`, ...rows.map((row, i) => `s${i};${row}`)].join("\n");
+  const { students } = new Roster(text, { ...RULE, dateOrder });
+  return students.map((student) => latenessOf({ ...student, isLate: false }, RULE)?.days ?? 0);
+}
+
+test.each([
+  ["submitted", ["2026-12-09", "2026-12-07", "", "-", "46365.4"], [2, 0, 0, 0, 2]],
+  ["Submitted At", ["12/9/2026 10:00", "11/30/2026 10:00"], [2, 0]],
+  ["submitted", ["9/12/26 10:00", "30/11/26 10:00"], [2, 0]],
+  ["submitted (MM/DD/YYYY)", ["12/9/2026 10:00"], [2]],
+  ["Zuletzt geändert (Abgabe)", ["Mittwoch, 9. Dezember 2026, 02:00"], [2]],
+])("the column %j with %j", (header, rows, days) => expect(daysLate(header, rows)).toEqual(days));
+
+test.each([
+  ["Extension (days)", ["3", "1", "0", "3.0", "+2", "n/a"], [1, 3, 4, 1, 2, 4]],
+  ["EXTENSION_HOURS", ["48", "1 week"], [2, 0]],
+  ["extension", ["2 Tage", "24h", "2026-12-11", "2026-12-10", "10.12.2026"], [2, 3, 0, 1, 1]],
+  ["Due date", ["2026-12-11 09:00"], [1]],
+])("the extensions %j with %j", (header, rows, days) => {
+  expect(
+    daysLate(
+      `submitted;${header}`,
+      rows.map((row) => `2026-12-11 10:00;${row}`),
+    ),
+  ).toEqual(days);
+});
+
+test("the option decides the order of day and month if the column doesn't", () => {
+  expect(daysLate("submitted", ["12/9/2026 10:00"], "month-first")).toEqual([2]);
+  expect(daysLate("submitted", ["12/9/2026 10:00"], "day-first")).toEqual([0]);
+  expect(daysLate("submitted", ["12/9/2026 10:00", "11/30/2026"], "day-first")).toEqual([2, 0]);
+});
+
+test("a cell or a column may name its zone", () => {
+  const { students } = new Roster(
+    "login,submitted (America/New_York)\na,2026-12-09 10:00\nb,2026-12-09 10:00 PST",
+    RULE,
+  );
+  expect(students.map(({ submittedAtMs }) => submittedAtMs)).toEqual(
+    [15, 18].map((hour) => Date.UTC(2026, 11, 9, hour)),
+  );
+});
+
+test("a zone that several places use counts only in one of them", () => {
+  const readIn = (zone: string): number | undefined => {
+    Settings.defaultZone = zone;
+    try {
+      return new Roster("login,submitted\na,2026-12-09 10:00 CST", RULE).students[0].submittedAtMs;
+    } finally {
+      Settings.defaultZone = "system";
+    }
+  };
+  expect(readIn("America/Chicago")).toBe(Date.UTC(2026, 11, 9, 16));
+  expect(readIn("Asia/Shanghai")).toBe(Date.UTC(2026, 11, 9, 2));
+  expect(() => readIn("Europe/Berlin")).toThrow("has the zone CST, which several places use");
+});
+
+test.each([
+  [
+    "submitted",
+    ["", "12/9/2026 10:00"],
+    'row 3, cell B3 ("submitted"): "12/9/2026 10:00" can be 12 September or 9 December',
+  ],
+  ["submitted", ["11/30/2026", "30/11/2026"], '"30/11/2026" is day-first, and row 2 is month-first'],
+  ["submitted", ["26/12/09 10:00"], "write the year with four digits"],
+  ["submitted", ["last night"], 'row 2, cell B2 ("submitted"): "last night" is not a time'],
+  ["submitted", ["########"], "is a spreadsheet's error"],
+  ["submitted;extension", ["2026-12-09;2026-12-09 17:00"], '"2026-12-09" has no time of day'],
+  ["extension", ["yes"], 'row 2, cell B2 ("extension"): "yes" is neither a number of days nor a time'],
+  ["extension", ["-1"], "is neither"],
+  ["extension", ["9.12"], "is neither"],
+  ["extension (minutes)", ["90"], "is neither"],
+  ["extension;Extra days", ["1;2"], '"2" differs from "1" in cell B2'],
+  ["Extension granted", ["2"], 'its column "Extension granted" may have extensions'],
+  ["Uploaded", ["2026-12-09 10:00"], 'its column "Uploaded" may have the times of handing in'],
+])("the column %j with %j stops", (header, rows, clause) => expect(() => daysLate(header, rows)).toThrow(clause));
+
+test("without a deadline, the times of handing in are ignored, and that is said", () => {
+  expect(new Roster("login,submitted\na,last night").account).toContain('Columns ignored: "submitted".');
+});

@@ -1,0 +1,99 @@
+/** Days as people write them: `2026-12-09`, `9.12.2026`, `12/9/26`, `Mittwoch, 9. Dezember 2026`. */
+import { Info } from "luxon";
+
+export const DATE_ORDERS = ["day-first", "month-first"] as const;
+export type DateOrder = (typeof DATE_ORDERS)[number];
+
+/** One way to read a text. The calendar may not have this day. */
+export interface Day {
+  year: number;
+  month: number;
+  day: number;
+  /** Set if the text is read this way only in one order of day and month. */
+  order?: DateOrder;
+  /** The year has two digits, so it may also be the day. */
+  isShort?: boolean;
+}
+
+/** English comes first, and the names of the others are looked up only when they are needed. */
+const LANGUAGES = "en de fr es it pt nl sv da nb fi pl cs ca ru uk tr".split(" ");
+
+/** Words between the parts of a date. */
+const FILLERS = new Set("at of the de del a à alle às um om den kl klo г о в u r".split(" "));
+
+function wordOf(text: string): string {
+  return text.toLowerCase().replace(/\.$/, "");
+}
+
+interface Words {
+  months: ReadonlyMap<string, number>;
+  weekdays: ReadonlySet<string>;
+}
+
+const wordsByLanguage = new Map<string, Words>();
+
+function wordsOf(locale: string): Words {
+  if (!wordsByLanguage.has(locale)) {
+    const lengths = ["long", "short"] as const;
+    const months = lengths.flatMap((length) => [
+      Info.months(length, { locale }),
+      Info.monthsFormat(length, { locale }),
+    ]);
+    const numbered = months.flatMap((names) => names.map((name, i): [string, number] => [wordOf(name), i + 1]));
+    wordsByLanguage.set(locale, {
+      months: new Map([...numbered, ["sept", 9]]),
+      weekdays: new Set(lengths.flatMap((length) => Info.weekdays(length, { locale })).map(wordOf)),
+    });
+  }
+  return wordsByLanguage.get(locale)!;
+}
+
+/** Reads the name of a month, which may follow that of a weekday. */
+function monthFrom(words: readonly string[]): number | undefined {
+  if (words.length > 2) return undefined;
+  for (const language of LANGUAGES) {
+    const { months, weekdays } = wordsOf(language);
+    const month = months.get(words.at(-1)!);
+    if (month !== undefined && (words.length === 1 || weekdays.has(words[0]))) return month;
+  }
+  return undefined;
+}
+
+function isWeekday(word: string): boolean {
+  return LANGUAGES.some((language) => wordsOf(language).weekdays.has(word));
+}
+
+function dayOf(year: string, month: number | string, day: string): Day[] {
+  if (!/^(\d\d|\d{4})$/.test(year) || day.length > 2) return [];
+  const isShort = year.length === 2;
+  return [{ year: Number(year) + (isShort ? 2000 : 0), month: Number(month), day: Number(day), isShort }];
+}
+
+function fromNumbers(text: string): Day[] {
+  const [, first, separator, second, third] = /^(\d+)([-/.]) ?(\d\d?)\2 ?(\d+)\.?$/.exec(text) ?? [];
+  if (first === undefined) return [];
+  if (first.length === 4) return dayOf(first, second, third);
+  const dayFirst = dayOf(third, second, first);
+  // Nobody who puts the month first writes dots.
+  if (separator === "." || Number(first) === Number(second)) return dayFirst;
+  return [
+    ...dayFirst.map((day): Day => ({ ...day, order: "day-first" })),
+    ...dayOf(third, first, second).map((day): Day => ({ ...day, order: "month-first" })),
+  ];
+}
+
+/** Returns each way to read a day: none if the text is no day, and two for `12/9/2026`. */
+export function daysFrom(text: string): Day[] {
+  const plain = text
+    .toLowerCase()
+    .replace(/(\d{4}) ?[年년] ?(\d\d?) ?[月월] ?(\d\d?) ?[日일](?: ?\(?\p{Lo}+\)?)?/u, "$1-$2-$3")
+    .replace(/(?<=\d)(st|nd|rd|th|er)\b/, "");
+  const words = (plain.match(/\p{L}+(?:-feira)?/gu) ?? []).filter((word) => !FILLERS.has(word));
+  const numbers = plain.match(/\d+/g) ?? [];
+  if (numbers.length === 3 && words.length <= 1 && words.every(isWeekday))
+    return fromNumbers(plain.replace(/^[\p{L}\s,.]+|[\p{L}\s,@-]+$/gu, ""));
+  const month = numbers.length === 2 && words.length > 0 ? monthFrom(words) : undefined;
+  if (month === undefined || /[^\p{L}\d\s,./@-]/u.test(plain)) return [];
+  const [one, other] = numbers as [string, string];
+  return one.length === 4 ? dayOf(one, month, other) : dayOf(other, month, one);
+}

@@ -1,0 +1,97 @@
+/** Takes a text apart into day, time and zone, and returns every moment that it can mean. */
+import { DateTime, type Zone } from "luxon";
+import { daysFrom, type Day } from "./day";
+import { isAmbiguousZone, zoneFrom } from "./zone";
+
+/** One way to read a text. */
+export interface Reading extends Pick<Day, "order" | "isShort"> {
+  /** For a day without a time, this is its start. */
+  moment: DateTime;
+  hasTime: boolean;
+  /** The text names its zone. */
+  hasZone: boolean;
+}
+
+/** `23:59`, `23:59:30.5`, `11:59 pm`, `11 PM`, `23h59`, `23:59 Uhr`. */
+const CLOCK =
+  /(?:^|(?<=\d)T|[ ,])(\d\d?)(?:[:h.](\d\d)(?:[:.](\d\d)(?:[.,]\d+)?)?(?![\d/]|\.\d)|(?= ?[ap]\.? ?m\b))(?: ?([ap])\.? ?m\b\.?| (?:Uhr|h)\b)?/gi;
+
+/** What may be a zone. An offset may have the zone's name behind it. */
+const ZONE = /^ ?(?:((?:UTC|GMT)? ?[+-]\d\d?(?::?\d\d)?)(?: ?[([].*[)\]]| [A-Z]{3,4}\b)?|\(?([A-Z][\w/+-]*)\)?)/i;
+
+/** Excel counts days from here. Only the numbers of this century are taken for days. */
+const SERIAL = { start: DateTime.utc(1899, 12, 30), min: 36_526, max: 73_050 };
+
+/** No time is longer. */
+const TEXT_CHARS_MAX = 120;
+
+/** Writes the times that are one number in the usual way: Excel's days, Unix's seconds, and ISO's basic format. */
+function spelledOut(text: string): string {
+  const usual = "yyyy-MM-dd HH:mm:ss";
+  const days = /^\d{5}([.,]\d+)?$/.test(text) ? Number(text.replace(",", ".")) : 0;
+  if (days >= SERIAL.min && days <= SERIAL.max)
+    return SERIAL.start.plus({ seconds: Math.round(days * 86_400) }).toFormat(text.length === 5 ? "yyyy-MM-dd" : usual);
+  if (/^1\d{9}(\d{3})?$/.test(text))
+    return `${DateTime.fromSeconds(Number(text.slice(0, 10)), { zone: "utc" }).toFormat(usual)} Z`;
+  return text
+    .replace(/^(20\d\d)(\d\d)(\d\d)(?=$|[T ])/, "$1-$2-$3")
+    .replace(/^([\d-]{10})T(\d\d)(\d\d)(\d\d)?(?!\d)/, (_, day, h, m, s = "00") => `${day}T${h}:${m}:${s}`);
+}
+
+interface Parts {
+  day: string;
+  clock?: { hour: number; minute: number; second: number };
+  zone?: string;
+}
+
+/** Returns undefined for a time that no clock shows, such as 13:00 AM. */
+function partsOf(text: string): Parts | undefined {
+  // With dots, a time may look like the start of a day, and so it must come last.
+  const found = [...text.matchAll(CLOCK)].filter(({ 0: all, index }) => index > 0 || !/^\d+\./.test(all)).at(-1);
+  if (found === undefined) {
+    const [, day = text, zone = ""] = /^(.+) \(?([^\s()]+)\)?$/.exec(text) ?? [];
+    return isZone(zone) ? { day, zone } : { day: text };
+  }
+  const [all, hours, minute = "0", second = "0", half] = found;
+  if (half !== undefined && Number(hours) > 12) return undefined;
+  const hour = half === undefined ? Number(hours) : (Number(hours) % 12) + (/p/i.test(half) ? 12 : 0);
+  const clock = { hour, minute: Number(minute), second: Number(second) };
+  const [before, after] = [text.slice(0, found.index), text.slice(found.index + all.length)];
+  const [taken = "", offset, name] = ZONE.exec(after) ?? [];
+  const zone = (offset ?? name ?? "").trim();
+  if (!isZone(zone)) return { day: `${before} ${after}`.trim(), clock };
+  return { day: `${before} ${after.slice(taken.length)}`.trim(), clock, zone };
+}
+
+function isZone(text: string): boolean {
+  return isAmbiguousZone(text) || zoneFrom(text) !== undefined;
+}
+
+/** A text is no time. The message is a clause that follows the text. */
+export class TimeError extends Error {
+  override readonly name = "TimeError";
+}
+
+/**
+ * Returns no reading for what is no time, and two if day and month can be exchanged.
+ * @param otherwise the zone of a text that names none; by default the machine's
+ * @throws TimeError if the name of its zone has several meanings
+ */
+export function readingsOf(text: string, otherwise?: Zone): Reading[] {
+  const plain = text.normalize("NFKC").replace(/\s+/g, " ").replace(/[−–]/g, "-").trim();
+  const parts = plain.length > TEXT_CHARS_MAX ? undefined : partsOf(spelledOut(plain));
+  if (parts === undefined) return [];
+  const zone = parts.zone === undefined ? (otherwise ?? "system") : zoneFrom(parts.zone);
+  if (zone === undefined)
+    throw new TimeError(`has the zone ${parts.zone}, which several places use: write its offset, such as -06:00`);
+  return daysFrom(parts.day).flatMap(({ year, month, day, ...how }) => {
+    const moment = DateTime.fromObject({ year, month, day, ...parts.clock }, { zone });
+    const hasZone = parts.zone !== undefined;
+    return moment.isValid ? [{ ...how, moment, hasTime: parts.clock !== undefined, hasZone }] : [];
+  });
+}
+
+/** A deadline without a time is the last second of its day. */
+export function deadlineOf({ moment, hasTime }: Reading): DateTime {
+  return hasTime ? moment : moment.endOf("day").startOf("second");
+}
