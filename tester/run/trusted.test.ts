@@ -35,6 +35,7 @@ test.each<[string, (trace: string) => string, string]>([
     "is not event",
   ],
   ["is another run's", (trace) => trace.replace('"seed":3', '"seed":4'), "the trace is another run's"],
+  ["has an older format", (trace) => trace.replace('"format":2', '"format":1'), "the trace has an older format"],
   ["ends before the violation", (trace) => trace.split("\n", 1)[0], "the trace ends before the violation"],
 ])("a trace that %s is not", (_, change, complaint) => {
   expect(() => read(change(reply.trace!))).toThrow(Distrusted);

@@ -93,7 +93,8 @@ function holdAgainst(request: RunRequest, { outcome, trace, ...added }: RunReply
 /** A trace that is that run's, event by event: who reads it, for a picture or a diagnosis, needn't ask again. */
 function holdTrace(jsonl: string, { traceHash, violation }: RunOutcome, request: RunRequest): void {
   if (sha256([jsonl]) !== traceHash) throw new Distrusted("trace has another hash");
-  const { events } = parsedTrace(jsonl);
+  const { events, isMigrated } = parsedTrace(jsonl);
+  if (isMigrated) throw new Distrusted("the trace has an older format");
   const [run] = events;
   if (run?.kind !== "run" || !isOf(request, run)) throw new Distrusted("the trace is another run's");
   if (violation !== undefined && violation.n >= events.length)

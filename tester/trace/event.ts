@@ -7,7 +7,7 @@
 
 import { fixed, line, type Shown } from "../text/shown";
 
-/** The version of the format, which the first event of every trace names. Readers take no other. */
+/** The version of the format, which the first event of every trace names. older-formats.ts reads format 1. */
 export const TRACE_FORMAT = 2;
 
 /** JSON, as text. */

@@ -96,13 +96,10 @@ const FIELDS: { readonly [K in Happening["kind"]]: Readonly<Record<string, Fits>
 
 const STAMP = { n: count, atUs: count };
 
-/** What is wrong with a `run` event of another version's trace, after "line 1 …"; `undefined` for one of this format. */
+/** What is wrong with the `run` event of a newer version's trace, after "line 1 …"; `undefined` for any other. */
 export function objectionToFormat({ format }: { format?: unknown }): string | undefined {
-  if (typeof format !== "number" || format === TRACE_FORMAT) return undefined;
-  return (
-    `begins a trace of format ${format}, and this version of raftlab reads format ${TRACE_FORMAT}: ` +
-    "write the trace again, with `raftlab replay TOKEN --trace FILE`"
-  );
+  if (typeof format !== "number" || format <= TRACE_FORMAT) return undefined;
+  return `begins a trace of format ${format}, and this version of raftlab reads formats up to ${TRACE_FORMAT}: use a newer one`;
 }
 
 /** True for what can be an event of a trace: its kind is known, and each field is of its type and within its range. */

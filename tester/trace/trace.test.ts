@@ -52,11 +52,11 @@ test.each(["nonsense", "null", "5", '{"n":2,"atUs":0,"kind":"end"}', '{"n":1', '
   },
 );
 
-test("a trace of another format is refused, with what to do", () => {
+test("a trace of a newer format is refused, with what to do", () => {
   const [first, ...rest] = traceOf(runEvent(), BOOT).jsonl().split("\n");
-  const old = [first.replace('"format":2', '"format":1'), ...rest].join("\n");
-  expect(() => Trace.parse(old)).toThrow(
-    "line 1 begins a trace of format 1, and this version of raftlab reads format 2: write the trace again, with `raftlab replay TOKEN --trace FILE`",
+  const newer = [first.replace('"format":2', '"format":3'), ...rest].join("\n");
+  expect(() => Trace.parse(newer)).toThrow(
+    "line 1 begins a trace of format 3, and this version of raftlab reads formats up to 2: use a newer one",
   );
 });
 

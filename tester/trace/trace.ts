@@ -1,6 +1,7 @@
 import { sha256 } from "../platform/sha256";
 import { decode, encode } from "./codec";
 import type { Happening, TraceEvent } from "./event";
+import { upToDate } from "./older-formats";
 import { isEvent, objectionToFormat } from "./shape";
 
 /** Appends what happens now to the trace of the run under way. */
@@ -12,6 +13,8 @@ const HASHED_AT_ONCE = 16_384;
 /** The record of one run: all that verdicts, messages, timelines and statistics are computed from. */
 export class Trace {
   readonly events: TraceEvent[] = [];
+  /** Whether it was read from a text in an older format. Then its hash is not the hash of that text. */
+  isMigrated = false;
 
   /** Appends what happened, under the next number. */
   record(atUs: number, happening: Happening): TraceEvent {
@@ -45,6 +48,7 @@ export class Trace {
 
   /**
    * Reads what {@link jsonl} wrote, or what somebody else did: each event has the shape of one, and instants never go back.
+   * A trace of an older format is brought up to date.
    * @throws Error that names the line which isn't an event
    */
   static parse(jsonl: string): Trace {
@@ -52,7 +56,9 @@ export class Trace {
     let atUs = 0;
     for (const [i, line] of jsonl.split("\n").entries()) {
       if (line === "") continue;
-      const event = tryDecode(line);
+      const written = tryDecode(line);
+      const event = written && upToDate(written);
+      trace.isMigrated ||= event !== written;
       const objection = event?.kind === "run" ? objectionToFormat(event) : undefined;
       if (objection !== undefined) throw new Error(`line ${i + 1} ${objection}`);
       if (event === undefined || !isEvent(event) || event.n !== trace.events.length || event.atUs < atUs)
