@@ -39,7 +39,7 @@ export const ARROWS: Readonly<Record<Room, readonly Room[] | typeof ALL>> = {
   cluster: ["realm", "net", "disk", "sim", "trace", "platform"],
   // Network profiles, selectors and the words of the trace, beside the cluster.
   faults: ["cluster", "net", "sim", "trace/event"],
-  checks: ["trace", "api"],
+  checks: ["trace", "api", "text/decode"],
   // A lab part's record lists scenarios, and may have some of its own; its suite has one way in.
   labs: ["cli/lab", "scenarios", "cluster", "faults", "checks", "net", "trace/event"],
   scenarios: ["cluster", "faults", "checks", "net", "trace/event"],
@@ -65,6 +65,8 @@ export const ARROWS: Readonly<Record<Room, readonly Room[] | typeof ALL>> = {
   playground: ALL,
   // What a handout tests of itself.
   smoke: ALL,
+  // Tests that what released versions had and wrote still works.
+  released: ALL,
   arrows: [],
 };
 

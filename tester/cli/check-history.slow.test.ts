@@ -106,7 +106,7 @@ test("neither is one without operations, nor a file that isn't there", async () 
   expect((await raftlab(["check-history", trace])).stderr).toContain(`${trace} has no operations of clients.\n`);
   const { code, stderr } = await raftlab(["check-history", "nowhere"]);
   expect(code).toBe(2);
-  expect(stderr).toMatch(/^raftlab: nowhere can't be read: ENOENT/);
+  expect(stderr).toMatch(/^raftlab: nowhere can't be read: there is no such file\./);
 });
 
 test("only the first of many lines are told", async () => {

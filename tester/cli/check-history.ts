@@ -1,5 +1,7 @@
+import { FILE_MOST } from "../checks/histories/limits";
 import { HistoryReader, MODELS, type History, type ModelName } from "../checks/histories/history";
 import { BUDGET } from "../checks/linearizability/budget";
+import { FileError, readFileUpTo } from "../platform/text-file";
 import { historyPage } from "../report/history/html";
 import type { HistoryReport, PageOperation } from "../report/history/history-report";
 import type { HistoryResults } from "../report/history/json";
@@ -7,12 +9,13 @@ import { historyText } from "../report/history/terminal";
 import { smallestOf, stuckOf } from "../report/history/words";
 import { quoted } from "../report/command";
 import { EXIT } from "../run/outcome";
-import { line, shown } from "../text/shown";
+import { decodeInPieces } from "../text/decode";
+import { line, shown, shownLine } from "../text/shown";
 import { judgedHistory } from "./judged-history";
-import { readPieces } from "./pieces";
 import { writeAsked } from "./output";
 import { pageParts } from "./page-parts";
 import { paintOfOutput, print, sayAside } from "./say";
+import { readStandardInput } from "./standard-input";
 import { UsageError } from "./usage";
 import { jsonFile } from "../text/json";
 
@@ -38,8 +41,8 @@ export function checkHistory(file: string, options: CheckHistoryOptions): number
   const model = modelOf(options.model);
   const budget = { ...BUDGET, steps: options.budget === undefined ? BUDGET.steps : stepsOf(options.budget) };
   const name = file === "-" ? "standard input" : file;
-  const history = historyIn(file, model);
-  if (history instanceof Error) return tellNonsense(name, [`${name} can't be read: ${history.message}.`], options);
+  const history = historyIn(file, name, model);
+  if (history instanceof FileError) return tellNonsense(name, [history.message], options);
   const nonsense = nonsenseIn(name, history);
   if (nonsense.length > 0) return tellNonsense(name, nonsense, options, history);
   const report = judgedHistory(name, history, budget);
@@ -65,15 +68,21 @@ function stepsOf(asked: string): number {
 }
 
 /** @returns the error of a file that can't be read */
-function historyIn(file: string, model: ModelName | "auto"): History | Error {
-  const reader = new HistoryReader(model);
+function historyIn(file: string, name: string, model: ModelName | "auto"): History | FileError {
+  let bytes: Uint8Array;
   try {
-    readPieces(file, (piece) => {
-      reader.feed(piece);
-      return !reader.isFull;
-    });
+    bytes = file === "-" ? readStandardInput(FILE_MOST) : readFileUpTo(file, FILE_MOST);
   } catch (error) {
-    return error as Error;
+    if (error instanceof FileError) return error;
+    throw error;
+  }
+  const { encoding, pieces } = decodeInPieces(bytes);
+  // It is the only encoding that is guessed.
+  if (encoding === "windows-1252") sayAside(line`${shownLine(name)} is not UTF-8, so it is read as Windows-1252.`);
+  const reader = new HistoryReader(model);
+  for (const piece of pieces) {
+    reader.feed(piece);
+    if (reader.isFull) break;
   }
   return reader.end();
 }

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { LiveFacts } from "../live/record";
 import type { Program } from "../realm/compile";
-import { prepare, type LiveAsked } from "./live-options";
+import { addressesIn, prepare, type LiveAsked } from "./live-options";
 
 const folder = mkdtempSync(join(tmpdir(), "live-options-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -31,3 +31,14 @@ test("what an earlier cluster has left is deleted, and new and empty folders are
   await begin(data);
   expect(existsSync(data)).toBe(false);
 });
+
+test("--hosts may have spaces and capitals", () => {
+  expect(addressesIn("Here, alice:7110 ,[::1]:7110,bob")).toEqual(["here", "alice:7110", "[::1]:7110", "bob"]);
+});
+
+test.each(["here,", "here;alice", "here alice", "alice:port", "http://alice:7110"])(
+  "--hosts %j is refused",
+  (hosts) => {
+    expect(() => addressesIn(hosts)).toThrow("--hosts takes machines with commas between them");
+  },
+);

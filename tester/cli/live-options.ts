@@ -71,6 +71,18 @@ export async function programFor({
   return undefined;
 }
 
+/** The machines that `--hosts` names, one for each server. @throws UsageError */
+export function addressesIn(hosts: string): string[] {
+  return hosts.split(",").map((each) => {
+    const address = each.trim();
+    if (address.toLowerCase() === "here") return "here";
+    if (/^[^\s;/]+$/.test(address) && URL.canParse(`tcp://${address}`)) return address;
+    throw new UsageError(
+      `--hosts takes machines with commas between them, such as here,alice:7110, and "${address}" is none.`,
+    );
+  });
+}
+
 export function factsFor({
   lab,
   servers,
@@ -78,7 +90,7 @@ export function factsFor({
   maxRaftState,
   hosts,
 }: Pick<LiveAsked, "lab" | "servers" | "seed" | "maxRaftState" | "hosts">): LiveFacts {
-  const count = hosts === undefined ? servers : String(hosts.split(",").length);
+  const count = hosts === undefined ? servers : String(addressesIn(hosts).length);
   return {
     lab,
     servers: integerIn(count, 1, SERVERS_MAX, "a number of servers"),
@@ -108,7 +120,7 @@ export async function farServers(
 ): Promise<Map<Node, Far>> {
   const far = new Map<Node, Far>();
   const file = join(data, CLUSTER_ID);
-  for (const [id, address] of (hosts?.split(",") ?? []).map((each) => each.trim()).entries()) {
+  for (const [id, address] of (hosts === undefined ? [] : addressesIn(hosts)).entries()) {
     if (address === "here") continue;
     mkdirSync(data, { recursive: true });
     if (!existsSync(file)) writeFileSync(file, newClusterId());

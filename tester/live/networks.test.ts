@@ -6,7 +6,7 @@ import { loopback, networkNamed } from "./networks";
 const folder = mkdtempSync(join(tmpdir(), "networks-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function written(text: string): string {
+function written(text: string | Buffer): string {
   const file = join(folder, "net.json");
   writeFileSync(file, text);
   return file;
@@ -27,4 +27,13 @@ test.each([
   ['{"links": {"S0": {}}}', 'a link is written "S0 S1"'],
 ])("%s is refused in a sentence", (text, sentence) => {
   expect(() => networkNamed(written(text))).toThrow(sentence);
+});
+
+test.each(["utf8", "utf16le"] as const)("a file in %s with a byte order mark is read like any other", (encoding) => {
+  const bytes = Buffer.from('\uFEFF{\r\n  "losePercent": 2\r\n}\r\n', encoding);
+  expect(networkNamed(written(bytes)).losePpm).toBe(20_000);
+});
+
+test("a file of more than 1 MB is refused", () => {
+  expect(() => networkNamed(written("{}".padEnd(2 ** 20 + 1)))).toThrow("is too large: the limit is 1 MB.");
 });

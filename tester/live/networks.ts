@@ -1,7 +1,8 @@
 /** What a real cluster's network does to messages: by a name, or as a file says. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import * as z from "zod";
 import { duplicating, reliable, reordering, unreliable, type NetworkProfile } from "../net/profile";
+import { FileError, readTextFile } from "../platform/text-file";
 
 /** Real messages take the time that they take: the switch adds nothing. */
 export const loopback: NetworkProfile = { ...reliable, minUs: 0, maxUs: 0 };
@@ -15,6 +16,8 @@ export const NETWORKS: Readonly<Record<string, NetworkProfile>> = {
 
 /** Second copies come up to this much later, and messages that are overtaken take up to this much longer, ms. */
 const LATER_MS = 200;
+
+const FILE_BYTES_MOST = 1024 * 1024;
 
 const LINK = /^S(\d) S(\d)$/;
 const DELAY_MAX_MS = 60_000;
@@ -58,8 +61,9 @@ function changed(before: NetworkProfile, facts: LinkFacts): NetworkProfile {
 function networkIn(file: string): NetworkProfile {
   let json: unknown;
   try {
-    json = JSON.parse(readFileSync(file, "utf8"));
+    json = JSON.parse(readTextFile(file, FILE_BYTES_MOST).text);
   } catch (error) {
+    if (error instanceof FileError) throw new NoNetwork(error.message);
     throw new NoNetwork(`${file} can't be read as JSON: ${(error as Error).message}`);
   }
   const read = networkSchema.safeParse(json);

@@ -22,6 +22,10 @@ function sizeOf(bytes: number): string {
   return bytes >= 2 ** 20 ? `${Math.round(bytes / 2 ** 20)} MB` : `${Math.ceil(bytes / 2 ** 10)} KB`;
 }
 
+export function tooLarge(name: string, limitBytes: number): FileError {
+  return new FileError(`${name} is too large: the limit is ${sizeOf(limitBytes)}.`);
+}
+
 /** Returns undefined if there is more than the limit. A pipe has no size, so we also count what we read. */
 function readUpTo(descriptor: number, limitBytes: number): Buffer | undefined {
   if (fstatSync(descriptor).size > limitBytes && fstatSync(descriptor).isFile()) return undefined;
@@ -49,7 +53,7 @@ export function readFileUpTo(path: string, limitBytes: number): Buffer {
   } finally {
     if (descriptor !== undefined) closeSync(descriptor);
   }
-  if (bytes === undefined) throw new FileError(`${path} is too large: the limit is ${sizeOf(limitBytes)}.`);
+  if (bytes === undefined) throw tooLarge(path, limitBytes);
   return bytes;
 }
 

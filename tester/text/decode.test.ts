@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { decodeText, withPlainLineEnds } from "./decode";
+import { decodeInPieces, decodeText, withPlainLineEnds } from "./decode";
 
 const TEXT = "name,note\r\nŠárka O’Žák,5 €\nBœuf,…\n";
 const little = (text: string): Buffer => Buffer.from(text, "utf16le");
@@ -38,4 +38,11 @@ test("UTF-16 keeps every code unit, half pairs included", () => {
 
 test("mixed line ends become one kind", () => {
   expect(withPlainLineEnds("a\r\nb\nc\rd\r\r\ne\r\rf")).toBe("a\nb\nc\nd\ne\n\nf");
+});
+
+test.each(["utf8", "utf16le", "latin1"] as const)("a long text in %s is the same in pieces", (encoding) => {
+  // A character lies on the border between two pieces.
+  const bytes = Buffer.from(`${"a".repeat(2 ** 20 - 1)}${encoding === "latin1" ? "éé" : "😀😀"}`, encoding);
+  const decoded = decodeInPieces(bytes);
+  expect({ encoding: decoded.encoding, text: [...decoded.pieces].join("") }).toEqual(decodeText(bytes));
 });

@@ -75,6 +75,36 @@ export function decodeText(bytes: Uint8Array): Decoded {
   }
 }
 
+const PIECE_BYTES = 1 << 20;
+
+function* piecesOf(bytes: Uint8Array): Generator<Uint8Array> {
+  for (let at = 0; at < bytes.length; at += PIECE_BYTES) yield bytes.subarray(at, at + PIECE_BYTES);
+}
+
+function isUtf8(bytes: Uint8Array): boolean {
+  const decoder = new TextDecoder("utf-8", { fatal: true });
+  try {
+    for (const piece of piecesOf(bytes)) decoder.decode(piece, { stream: true });
+    decoder.decode();
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Like {@link decodeText}, for a file that is too large to be held as one text. All pieces have the same encoding. */
+export function decodeInPieces(bytes: Uint8Array): { encoding: Encoding; pieces: Iterable<string> } {
+  const encoding = byteOrderOf(bytes) ?? (isUtf8(bytes) ? "utf-8" : "windows-1252");
+  const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
+  function* pieces(): Generator<string> {
+    for (const piece of piecesOf(bytes.subarray(startsWith(bytes, UTF8_MARK) ? UTF8_MARK.length : 0))) {
+      if (encoding === "utf-8") yield utf8.decode(piece, { stream: true });
+      else yield encoding === "windows-1252" ? fromWindows1252(piece) : fromUtf16(piece, encoding);
+    }
+  }
+  return { encoding, pieces: pieces() };
+}
+
 /** Makes every line end `\n`: those of Windows, of old Macs, and the `\r\r\n` of a file that was converted twice. */
 export function withPlainLineEnds(text: string): string {
   return text.replace(/\r\r\n|\r\n?/g, "\n");

@@ -1,7 +1,8 @@
 import type { Value } from "./value";
 
 /** `fail`: it didn't happen. `info`: nobody knows whether it did, or will. */
-export type EventType = "invoke" | "ok" | "fail" | "info";
+export const EVENT_TYPES = ["invoke", "ok", "fail", "info"] as const;
+export type EventType = (typeof EVENT_TYPES)[number];
 
 /** One line of a history, whichever format it came in. */
 export interface HistoryEvent {

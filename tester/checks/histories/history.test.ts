@@ -134,10 +134,10 @@ describe("the kit's own trace", () => {
     expect(history.timesUs.get(7)).toBe(40);
   });
 
-  test("of another format, it is refused", () => {
-    const old = jsonl(events).replace('"format":2', '"format":1');
-    expect(readHistory(old).problems[0].text).toMatch(
-      /begins a trace of format 1, and this version of raftlab reads format 2/,
+  test("of a newer format, it is refused", () => {
+    const newer = jsonl(events).replace('"format":2', '"format":3');
+    expect(readHistory(newer).problems[0].text).toMatch(
+      /begins a trace of format 3, and this version of raftlab reads formats up to 2/,
     );
   });
 
@@ -241,7 +241,7 @@ describe("histories that make no sense are told by line", () => {
     [
       "another kind of file",
       ["<html>"],
-      "1 isn't the beginning of a history: neither a trace of the kit (JSON), nor Jepsen's EDN, nor lines of jepsen.util",
+      "1 isn't the beginning of a history: neither a trace of the kit, nor Jepsen's EDN, JSON or log",
     ],
   ])("%s", (_, lines, sentence) => {
     // What follows from a nonsense, such as a return whose invocation couldn't be read, may be told after it.

@@ -2,15 +2,14 @@
 import type { Insight } from "../linearizability/insight";
 import type { Model } from "../linearizability/model";
 import type { Operation } from "../linearizability/operation";
-import { EdnFormat } from "./edn/lines";
-import type { FormatReader, HistoryEvent, Problem, Sink } from "./event";
+import { AnyFormat } from "./any-format";
+import type { HistoryEvent, Problem } from "./event";
 import { keyValueWords } from "./key-value";
 import { OPERATIONS_MOST, PROBLEMS_MOST } from "./limits";
 import { grouped, Lines } from "./lines";
-import { isBareColumns, isLogged, LogFormat } from "./log-lines";
 import { Pairing } from "./pair";
 import { registerWords } from "./register";
-import { TraceFormat } from "./trace-lines";
+import { spell } from "./value";
 import type { Vocabulary } from "./vocabulary";
 
 export const MODELS = ["key-value", "register"] as const;
@@ -37,8 +36,11 @@ const WORDS: Readonly<Record<ModelName, Vocabulary<unknown, unknown>>> = {
   register: registerWords,
 };
 
-const UNLIKE_ANY =
-  "isn't the beginning of a history: neither a trace of the kit (JSON), nor Jepsen's EDN, nor lines of jepsen.util";
+/** A program that can't decode a character writes this one, so values that differed may have become equal. */
+const LOST = "\uFFFD";
+const HAS_LOST = "has a key or value with the character U+FFFD, which stands for one that was lost in a wrong encoding";
+/** A part in UTF-16 has these, and so has a file that a crash left with a hole. */
+const HAS_ZEROS = "has zero bytes, so the file is damaged, mixes encodings or is no text: save it as UTF-8";
 
 /** The model that knows the first function called; of none, the first. */
 function modelFor({ f = "" }: HistoryEvent): ModelName {
@@ -49,70 +51,56 @@ function modelFor({ f = "" }: HistoryEvent): ModelName {
 export class HistoryReader {
   private readonly lines = new Lines((text, line) => this.take(text, line));
   private readonly problems: Problem[] = [];
-  private format: FormatReader | undefined;
-  private clock: History["clock"] = "line";
+  private readonly format = new AnyFormat({
+    event: (event) => this.event(event),
+    problem: (line, text) => this.problem(line, text),
+  });
   private name: ModelName | undefined;
   private pairing: Pairing<unknown, unknown> | undefined;
-  private hasBegun = false;
-  /** The first line that has anything to say, as long as no format was recognized. */
-  private firstLine = 0;
+  /** Whether any line so far had a {@link LOST} character. */
+  private hasLost = false;
+  private hasZeros = false;
 
   constructor(choice: ModelName | "auto" = "auto") {
     if (choice !== "auto") this.name = choice;
   }
 
   feed(piece: string): void {
-    if (piece === "") return;
-    this.lines.feed(this.hasBegun ? piece : piece.replace(/^\uFEFF/, ""));
-    this.hasBegun = true;
+    this.lines.feed(piece);
   }
 
   /** Whether more of the file would change nothing: it is too large, or makes no sense anyway. */
   get isFull(): boolean {
     const problems = this.problems.length + (this.pairing?.problems.length ?? 0);
-    return this.lines.fault !== undefined || problems >= PROBLEMS_MOST || (this.pairing?.count ?? 0) > OPERATIONS_MOST;
+    const isUnreadable = this.lines.fault !== undefined || this.hasZeros;
+    return isUnreadable || problems >= PROBLEMS_MOST || (this.pairing?.count ?? 0) > OPERATIONS_MOST;
   }
 
   /** No more pieces. */
   end(): History {
     this.lines.end();
-    this.format?.end();
-    if (this.format === undefined && this.firstLine > 0) this.problem(this.firstLine, UNLIKE_ANY);
+    if (!this.hasZeros) this.format.end();
     if (this.lines.fault !== undefined) this.problems.push(this.lines.fault);
     const name = this.name ?? MODELS[0];
     const { model, insightOf } = WORDS[name];
     const paired = (this.pairing ?? new Pairing(WORDS[name])).end();
     const problems = [...this.problems, ...paired.problems].sort((a, b) => a.line - b.line);
-    return { name, model, insight: insightOf(paired.operations), clock: this.clock, ...paired, problems };
+    const clock = this.format.isTrace ? "event" : "line";
+    return { name, model, insight: insightOf(paired.operations), clock, ...paired, problems };
   }
 
   private take(text: string, line: number): void {
     if (this.isFull) return;
-    this.format ??= this.recognize(text, line);
-    this.format?.take(text, line);
-  }
-
-  /** The format of which a line looks, if of any. What stands before a log's first line of operations may be anything. */
-  private recognize(text: string, line: number): FormatReader | undefined {
-    const first = text.trimStart();
-    if (first === "" || first.startsWith(";")) return undefined;
-    const sink: Sink = {
-      event: (event) => this.event(event),
-      problem: (at, problem) => this.problem(at, problem),
-    };
-    const isFirst = this.firstLine === 0;
-    if (isFirst) this.firstLine = line;
-    if (isFirst && /^\{\s*"/.test(first)) {
-      this.clock = "event";
-      return new TraceFormat(sink);
-    }
-    // A tag, a map, or what they may stand in; some loggers put brackets around the time.
-    if (isFirst && /^(?:[#{]|[[(]\s*(?:[#{[(\])]|$))/.test(first)) return new EdnFormat(sink);
-    if (isFirst && isBareColumns(text)) return new LogFormat(sink, true);
-    return isLogged(text) ? new LogFormat(sink, false) : undefined;
+    this.hasZeros = text.includes("\0");
+    if (this.hasZeros) return this.problem(line, HAS_ZEROS);
+    this.hasLost ||= text.includes(LOST);
+    // Files that were put together have a byte order mark at the start of each.
+    this.format.take(text.startsWith("\uFEFF") ? text.slice(1) : text, line);
   }
 
   private event(event: HistoryEvent): void {
+    if (this.hasLost && [event.key, event.value].some((each) => each !== undefined && spell(each).includes(LOST)))
+      this.problem(event.line, HAS_LOST);
     this.name ??= modelFor(event);
     this.pairing ??= new Pairing(WORDS[this.name]);
     this.pairing.take(event);

@@ -56,15 +56,6 @@ test("many events may stand in one line", () => {
   expect(readHistory(`[${events.join(" ")}]`).operations).toHaveLength(20_000);
 });
 
-test("a file without an end is left off", () => {
-  const reader = new HistoryReader();
-  const piece = `${";".repeat(1023)}\n`.repeat(1024);
-  let fed = 0;
-  for (; !reader.isFull; fed += piece.length) reader.feed(piece);
-  expect(fed).toBeLessThanOrEqual(FILE_MOST + piece.length);
-  expect(reader.end().problems[0].text).toMatch(/^is beyond the first 268,435,456 characters, the most that is read/);
-});
-
 test("nonsense is counted only so far", () => {
   const line = `{:process 0, :type :maybe, :f :get}`;
   expect(problems(`${line}\n`.repeat(PROBLEMS_MOST + 500))).toHaveLength(PROBLEMS_MOST);

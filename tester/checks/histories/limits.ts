@@ -2,7 +2,7 @@
 
 /** Characters of one line, or of one event that is printed over several. */
 export const LINE_MOST = 16 * 1024 * 1024;
-/** Characters of a file: three times as many as half a million operations of the usual length take. */
+/** Bytes of a file: three times as many as half a million operations of the usual length take. */
 export const FILE_MOST = 256 * 1024 * 1024;
 /** Levels of vectors, maps, sets and tags within each other. No test writes values that nest deeper than ten or so. */
 export const DEPTH_MOST = 256;

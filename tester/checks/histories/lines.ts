@@ -1,4 +1,5 @@
-import { FILE_MOST, LINE_MOST } from "./limits";
+import { withPlainLineEnds } from "../../text/decode";
+import { LINE_MOST } from "./limits";
 
 /** Takes a line without its end. `line` counts from 1. */
 export type TakeLine = (text: string, line: number) => void;
@@ -11,11 +12,18 @@ export class Lines {
   /** Of the line that has begun. */
   private pieces: string[] = [];
   private length = 0;
-  private taken = 0;
+  /** The `\r` or `\r\r` at the end of the last piece: a `\n` may follow. */
+  private unfinishedEnd = "";
 
   constructor(private readonly take: TakeLine) {}
 
   feed(piece: string): void {
+    const text = this.unfinishedEnd + piece;
+    this.unfinishedEnd = /\r*$/.exec(text.slice(-2))![0];
+    this.split(withPlainLineEnds(text.slice(0, text.length - this.unfinishedEnd.length)));
+  }
+
+  private split(piece: string): void {
     for (let from = 0; from < piece.length && this.fault === undefined;) {
       const end = piece.indexOf("\n", from);
       this.add(piece.slice(from, end < 0 ? piece.length : end));
@@ -32,13 +40,8 @@ export class Lines {
 
   private add(piece: string): void {
     this.length += piece.length;
-    this.taken += piece.length;
     if (this.length > LINE_MOST) {
       this.tell(`is longer than ${grouped(LINE_MOST)} characters, the most that is read: write one event a line`);
-    } else if (this.taken > FILE_MOST) {
-      this.tell(
-        `is beyond the first ${grouped(FILE_MOST)} characters, the most that is read: judge a part of the history`,
-      );
     } else this.pieces.push(piece);
   }
 
@@ -50,10 +53,9 @@ export class Lines {
   private cut(): void {
     if (this.fault !== undefined) return;
     const whole = this.pieces.length === 1 ? this.pieces[0] : this.pieces.join("");
-    this.take(whole.endsWith("\r") ? whole.slice(0, -1) : whole, this.line++);
+    this.take(whole, this.line++);
     this.pieces = [];
     this.length = 0;
-    this.taken++;
   }
 }
 

@@ -35,7 +35,9 @@ export class TraceFormat implements FormatReader {
     if (event.kind === "run") this.run(event, line);
     else if (event.kind === "invoke") this.invoke(event, line);
     else if (event.kind === "ok") this.ok(event, line);
-    else if (event.kind === undefined) this.sink.problem(line, `isn't an event of a trace: ${quote(text)}`);
+    // Only `invoke` and `ok` have this field. To pass over one that is misspelled would leave its operation unjudged.
+    else if (event.kind === undefined || "operation" in event)
+      this.sink.problem(line, `isn't an event of a trace: ${quote(text)}`);
   }
 
   end(): void {}

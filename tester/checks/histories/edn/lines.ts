@@ -1,61 +1,26 @@
-import { quote, type EventType, type FormatReader, type HistoryEvent, type Sink } from "../event";
+/** Finds the events in the lines of a history in EDN or JSON. */
+import { quote, type FormatReader, type Sink } from "../event";
 import { LINE_MOST, tooDeep, tooMany } from "../limits";
 import { grouped } from "../lines";
-import { spell, type Value } from "../value";
-import { EdnReader, type Fault } from "./reader";
+import type { Value } from "../value";
+import { eventOf, fieldsOf, type Fields } from "./fields";
+import { EdnReader, type Fault, type Syntax } from "./reader";
 
 /** An event printed over more lines than this is taken for one that doesn't end. */
 const LINES_AN_EVENT = 50;
 
-/** A map's fields by name: `:process`. */
-type Fields = ReadonlyMap<string, Value>;
-
-const TYPES: ReadonlyMap<string, EventType> = new Map([
-  [":invoke", "invoke"],
-  [":ok", "ok"],
-  [":fail", "fail"],
-  [":info", "info"],
-]);
-
-/** The fields of a map, tagged (`#jepsen.history.Op{…}`) or not. */
-function fieldsOf(value: Value): Fields | undefined {
-  if (value.kind === "tagged") return fieldsOf(value.of);
-  return value.kind === "map" ? value.entries : undefined;
-}
-
-/** The name that a keyword, a symbol or a text is. */
-function nameOf(value: Value | undefined): string | undefined {
-  if (value?.kind === "text") return value.text;
-  if (value?.kind === "keyword") return value.spelling.slice(1);
-  return value?.kind === "symbol" ? value.spelling : undefined;
-}
-
-/** @returns what is wrong, in words; `undefined` for a line of the nemesis, which no client sees */
-function eventOf(fields: Fields, line: number): HistoryEvent | string | undefined {
-  const process = fields.get(":process");
-  // Jepsen numbers clients; whoever has a name injects faults.
-  if (process?.kind === "keyword") return undefined;
-  if (process?.kind !== "number" && process?.kind !== "text") return "has no :process number";
-  const type = fields.get(":type");
-  const isType = type?.kind === "keyword" ? TYPES.get(type.spelling) : undefined;
-  if (isType === undefined) return "has no :type out of :invoke, :ok, :fail, :info";
-  const f = nameOf(fields.get(":f"));
-  if (f === undefined) return "has no :f, the function that was called";
-  const time = fields.get(":time");
-  const timeNs = time?.kind === "number" ? Number(time.spelling.replace("N", "")) : NaN;
-  return {
-    ...{ line, type: isType, client: spell(process), f, key: fields.get(":key"), value: fields.get(":value") },
-    atUs: Number.isFinite(timeNs) ? Math.round(timeNs / 1000) : undefined,
-  };
-}
+/** What an event is called in each syntax. */
+const EVENT_IS: Readonly<Record<Syntax, string>> = { EDN: "EDN map", JSON: "JSON object" };
 
 /** Whether a text is whole values, one of them an event. */
-function holdsEvent(text: string): boolean {
-  const reader = new EdnReader(text);
+function holdsEvent(text: string, syntax: Syntax): boolean {
+  const reader = new EdnReader(text, syntax);
   for (let hasEvent = false; ;) {
     const read = reader.next();
     if (typeof read === "string") return read === "nothing" && hasEvent;
-    if (fieldsOf(read)?.has(":type") === true) hasEvent = true;
+    const fields = fieldsOf(read);
+    // An error within an event often has a type too.
+    if (fields?.has("type") && fields.has("process")) hasEvent = true;
   }
 }
 
@@ -66,12 +31,15 @@ class EdnEvents implements FormatReader {
   /** After what makes no sense, lines are passed over until one holds a whole event: the rest would only repeat it. */
   private isLost = false;
 
-  constructor(private readonly sink: Sink) {}
+  constructor(
+    private readonly sink: Sink,
+    private readonly syntax: Syntax,
+  ) {}
 
   take(text: string, line: number): void {
     if (this.isLost || this.begun !== undefined) {
       // What stands open before a whole event will not end any more.
-      if (holdsEvent(text)) this.end();
+      if (holdsEvent(text, this.syntax)) this.end();
       else if (this.isLost) return;
     }
     const { begun } = this;
@@ -89,13 +57,13 @@ class EdnEvents implements FormatReader {
   /** No more lines, or none that could belong to what has begun. */
   end(): void {
     this.isLost = false;
-    if (this.begun !== undefined) this.lose(`isn't a whole EDN map: ${quote(this.begun.text.split("\n", 1)[0])}`);
+    if (this.begun !== undefined) this.lose(this.faultIn(this.begun.text, "unfinished"));
   }
 
   /** Hands on the events of what has begun, and keeps what doesn't end yet. */
   private read(): void {
     const { line, text } = this.begun!;
-    const reader = new EdnReader(text);
+    const reader = new EdnReader(text, this.syntax);
     for (;;) {
       const from = reader.at;
       const read = reader.next();
@@ -107,15 +75,15 @@ class EdnEvents implements FormatReader {
         this.begun = undefined;
         return;
       }
-      if (typeof read === "string") return this.lose(faultIn(text, read));
+      if (typeof read === "string") return this.lose(this.faultIn(text, read));
       const fields = fieldsOf(read);
-      if (fields === undefined) return this.lose(`is no EDN map: ${quote(text)}`);
+      if (fields === undefined) return this.lose(`is no ${EVENT_IS[this.syntax]}: ${quote(text)}`);
       this.event(fields, line);
     }
   }
 
   private event(fields: Fields, line: number): void {
-    const event = eventOf(fields, line);
+    const event = eventOf(fields, line, this.syntax);
     if (typeof event === "string") this.sink.problem(line, event);
     else if (event !== undefined) this.sink.event(event);
   }
@@ -125,14 +93,15 @@ class EdnEvents implements FormatReader {
     this.begun = undefined;
     this.isLost = true;
   }
+
+  private faultIn(text: string, fault: Fault): string {
+    if (fault === "too deep") return tooDeep();
+    if (fault === "too many") return tooMany();
+    return `isn't a whole ${EVENT_IS[this.syntax]}: ${quote(text.split("\n", 1)[0])}`;
+  }
 }
 
-function faultIn(text: string, fault: Fault): string {
-  if (fault === "too deep") return tooDeep();
-  return fault === "too many" ? tooMany() : `isn't a whole EDN map: ${quote(text.split("\n", 1)[0])}`;
-}
-
-/** Jepsen's EDN: maps, one a line or printed over several, bare or in one vector or list (`history.edn`). */
+/** Jepsen's EDN or JSON: maps, one a line or printed over several, bare or in one vector or list (`history.edn`). */
 export class EdnFormat implements FormatReader {
   private readonly events: EdnEvents;
   /** The sign that ends the vector or list in which the events stand, and the line on which it begins. */
@@ -141,8 +110,11 @@ export class EdnFormat implements FormatReader {
   /** The last line that isn't blank is kept back: it may end the vector. */
   private last: { text: string; line: number } | undefined;
 
-  constructor(private readonly sink: Sink) {
-    this.events = new EdnEvents(sink);
+  constructor(
+    private readonly sink: Sink,
+    syntax: Syntax,
+  ) {
+    this.events = new EdnEvents(sink, syntax);
   }
 
   take(text: string, line: number): void {

@@ -26,6 +26,8 @@ const ESCAPES: ReadonlyMap<string, string> = new Map([
   ["f", "\f"],
   ["\\", "\\"],
   ['"', '"'],
+  // JSON's alone.
+  ["/", "/"],
 ]);
 const CHARACTERS: ReadonlyMap<string, string> = new Map([
   ["newline", "\n"],
@@ -40,7 +42,10 @@ const CHARACTERS: ReadonlyMap<string, string> = new Map([
 const ENDS_TOKEN = new Uint8Array(128);
 for (const sign of ' \t\n\r\f\v,()[]{}";\\') ENDS_TOKEN[sign.charCodeAt(0)] = 1;
 
-/** Reads the values of a text of EDN one after the other. No text makes it recurse: what is open is on a stack. */
+/** JSON is read as a dialect of EDN, because `JSON.parse` rounds long integers, and would make different values equal. */
+export type Syntax = "EDN" | "JSON";
+
+/** Reads the values of a text one after the other. No text makes it recurse: what is open is on a stack. */
 export class EdnReader {
   /** Where the next value is looked for. */
   at = 0;
@@ -48,7 +53,10 @@ export class EdnReader {
   /** The next backslash from `at` on, so that a text is searched for one once. */
   private backslash = -1;
 
-  constructor(private readonly text: string) {}
+  constructor(
+    private readonly text: string,
+    private readonly syntax: Syntax = "EDN",
+  ) {}
 
   /** After a fault the text is not read further. */
   next(): Value | Fault {
@@ -68,6 +76,7 @@ export class EdnReader {
     const { text } = this;
     if (this.at >= text.length) return this.open.length === 0 ? "nothing" : "unfinished";
     const sign = text[this.at];
+    if (this.syntax === "JSON" && !'"[]{}'.includes(sign)) return this.jsonToken(sign);
     switch (sign) {
       case '"':
         return this.readText();
@@ -89,6 +98,19 @@ export class EdnReader {
       default:
         return atomOf(this.token());
     }
+  }
+
+  /** Takes a colon, a number, or one of JSON's three words. */
+  private jsonToken(sign: string): Value | Fault | undefined {
+    if (sign === ":") {
+      this.at++;
+      const open = this.open.at(-1);
+      return open?.kind === "map" && open.items.length % 2 === 1 ? undefined : "malformed";
+    }
+    const token = this.token();
+    if (token === "null") return NIL;
+    const atom = atomOf(token);
+    return atom.kind === "number" || atom.kind === "boolean" ? atom : "malformed";
   }
 
   private push(open: Open): Fault | undefined {

@@ -1,0 +1,67 @@
+/** Makes an event of the fields of a map in EDN or an object in JSON. */
+import { EVENT_TYPES, type HistoryEvent } from "../event";
+import { isNemesis } from "../nemesis";
+import { spell, type Value } from "../value";
+import type { Syntax } from "./reader";
+
+/** A map's fields by their names in lower case: `process`. */
+export type Fields = ReadonlyMap<string, Value>;
+
+/** How each syntax writes the name of a field or a type. */
+const WRITTEN: Readonly<Record<Syntax, (name: string) => string>> = {
+  EDN: (name) => `:${name}`,
+  JSON: (name) => `"${name}"`,
+};
+
+/** `key` for `:key`, `"key"`, `":key"` and `"Key"`. A key that went unnoticed would make one register of many. */
+function plainName(spelling: string): string {
+  return spelling
+    .replace(/^"?\s*:?|"$/g, "")
+    .trim()
+    .toLowerCase();
+}
+
+/** The fields of a map, tagged (`#jepsen.history.Op{…}`) or not. Of two spellings of one name, `:key` or `"key"` counts. */
+export function fieldsOf(value: Value): Fields | undefined {
+  if (value.kind === "tagged") return fieldsOf(value.of);
+  if (value.kind !== "map") return undefined;
+  const fields = new Map<string, Value>();
+  for (const [spelling, field] of value.entries) {
+    const name = plainName(spelling);
+    const isUsual = spelling === `:${name}` || (spelling === `"${name}"` && !value.entries.has(`:${name}`));
+    if (isUsual || !fields.has(name)) fields.set(name, field);
+  }
+  return fields;
+}
+
+/** The name that a keyword, a symbol or a text is. */
+function nameOf(value: Value | undefined): string | undefined {
+  if (value?.kind === "text") return plainName(value.text);
+  return value?.kind === "keyword" || value?.kind === "symbol" ? plainName(value.spelling) : undefined;
+}
+
+/** @returns what is wrong, in words; `undefined` for a line of the nemesis, which no client sees */
+export function eventOf(fields: Fields, line: number, syntax: Syntax): HistoryEvent | string | undefined {
+  const written = WRITTEN[syntax];
+  const process = fields.get("process");
+  if (process?.kind !== "number" && process?.kind !== "text" && process?.kind !== "keyword") {
+    const isOfTrace = fields.has("kind") && fields.has("atus");
+    if (isOfTrace) return "begins an event of a trace, and a trace must have one event on each line and nothing else";
+    return `has no ${written("process")} number`;
+  }
+  const client = spell(process);
+  const f = nameOf(fields.get("f"));
+  if (isNemesis(client, f)) return undefined;
+  const typeName = nameOf(fields.get("type"));
+  const type = EVENT_TYPES.find((each) => each === typeName);
+  if (type === undefined) return `has no ${written("type")} out of ${EVENT_TYPES.map(written).join(", ")}`;
+  if (f === undefined) return `has no ${written("f")}, the function that was called`;
+  return { line, type, client, f, key: fields.get("key"), value: fields.get("value"), atUs: timeUsOf(fields) };
+}
+
+/** Jepsen's `:time` is in nanoseconds. */
+function timeUsOf(fields: Fields): number | undefined {
+  const time = fields.get("time");
+  const timeNs = time?.kind === "number" ? Number(time.spelling.replace("N", "")) : NaN;
+  return Number.isFinite(timeNs) ? Math.round(timeNs / 1000) : undefined;
+}
