@@ -1,3 +1,4 @@
+import { FileError, readTextFile } from "../platform/text-file";
 import { systemCode } from "../run/machine-error";
 import { UsageError } from "./usage";
 
@@ -18,4 +19,18 @@ export function writeTyped<T>(path: string, work: () => T): T {
     if (code === undefined || !TYPED_WRONG.has(code)) throw error;
     throw new UsageError(`${path} can't be written: ${(error as Error).message}.`);
   }
+}
+
+/** Reads a file that somebody named. @throws UsageError where it can't be used */
+export function readTyped<T>(work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    throw error instanceof FileError ? new UsageError(error.message) : error;
+  }
+}
+
+/** The text of a file that somebody named, in whichever encoding it was saved. @throws UsageError */
+export function typedText(path: string, limitBytes: number): string {
+  return readTyped(() => readTextFile(path, limitBytes).text);
 }

@@ -1,4 +1,4 @@
-import { existsSync, lstatSync, readFileSync } from "node:fs";
+import { existsSync, lstatSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { isZip } from "../grade/file-name";
@@ -19,6 +19,7 @@ import {
   type Lab,
 } from "../run/registry";
 import { JOBS_DEFAULT_MAX } from "./shared-options";
+import { typedText } from "./as-typed";
 import { nearest, UsageError } from "./usage";
 
 /** A scenario, as the registry has it. */
@@ -84,12 +85,14 @@ export function filterScenarios(scenarios: readonly Scenario[], part: string): S
   throw new UsageError(`No test has "${part}" in its name. Did you mean "${nearest(wanted, words)}"?`);
 }
 
+const TOKEN_BYTES_MOST = 16 * 1024 * 1024;
+
 /** The token that stands in a file, where one is named in its place: a long one is kept so. */
 function tokenIn(text: string): string {
   if (!text.endsWith(TOKEN_FILE)) return text;
   const file = [text, join(projectRoot(), text)].find((each) => existsSync(each));
   if (file === undefined) throw new UsageError(`There is no file ${text}.`);
-  return readFileSync(file, "utf8").trim();
+  return typedText(file, TOKEN_BYTES_MOST).trim();
 }
 
 /** The run that a token names, or a file with a token in it. */

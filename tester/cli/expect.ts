@@ -1,4 +1,7 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
+import { parsedJson } from "../text/json";
+import { parseStored } from "../text/stored";
+import { typedText } from "./as-typed";
 import { UsageError } from "./usage";
 
 /** What a replay is to be the same as. */
@@ -16,6 +19,7 @@ const NAMES: Readonly<Record<keyof Identity, string>> = {
   trace: "trace",
   node: "Node major",
 };
+const SAVED_BYTES_MOST = 500 * 1024 * 1024;
 const FORM = "kit:HASH, submission:HASH, trace:HASH (or their beginnings), node:MAJOR, or a file that --json wrote";
 
 /** Reads `--expect`: `trace:1f3a…`, or a saved results file that has the token's run in it. */
@@ -33,21 +37,13 @@ function readOne(text: string, token: string): Partial<Identity> {
 function readSaved(file: string, token: string): Partial<Identity> {
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- slow to load, and needed here alone
   const { resultsSchema } = require("../report/json") as typeof import("../report/json");
-  const read = resultsSchema.safeParse(parse(file));
+  const read = parseStored(resultsSchema, parsedJson(typedText(file, SAVED_BYTES_MOST)));
   if (!read.success) throw new UsageError(`${file} is not a file that --json wrote ("format": "raftlab/results/1").`);
   const { kit, submission, scenarios } = read.data;
   const run = scenarios.flatMap(({ runs }) => runs).find((each) => each.token === token);
   if (run === undefined) throw new UsageError(`${file} has no run ${token}.`);
   const checked = submission.hash === undefined ? {} : { submission: submission.hash };
   return { kit: kit.hash, ...checked, trace: run.traceHash, node: String(kit.nodeMajor) };
-}
-
-function parse(file: string): unknown {
-  try {
-    return JSON.parse(readFileSync(file, "utf8"));
-  } catch {
-    return undefined;
-  }
 }
 
 function isSame(field: keyof Identity, expected: string, actual: string): boolean {

@@ -1,4 +1,4 @@
-import { readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { Draft } from "../grade/draft";
 import { formatted, type FormatContext, type FormatName } from "../grade/formats/formats";
@@ -23,6 +23,7 @@ import { secondsFrom } from "./executor";
 import { lineOf, planFrom, type PlanOptions } from "./grade";
 import { interruptSignal } from "./interrupt";
 import { printData, sayAside } from "./say";
+import { saltIn } from "./salt";
 import { UsageError } from "./usage";
 
 /** Options of `raftlab grade-one`, as typed. */
@@ -69,15 +70,6 @@ function targetFrom(text: string): Target {
   if (file === undefined)
     throw new UsageError(`--write takes a format and a file, such as gradescope=results.json, not "${text}".`);
   return { format: formatFrom(format), file };
-}
-
-function saltIn(file: string | undefined): string | undefined {
-  if (file === undefined) return undefined;
-  try {
-    return readFileSync(file === "-" ? 0 : file, "utf8").trim();
-  } catch (error) {
-    throw new UsageError(`${file} can't be read: ${(error as Error).message}.`);
-  }
 }
 
 /** One submission under way. Files are written anew with each test that ends, as a platform may end us at any moment. */

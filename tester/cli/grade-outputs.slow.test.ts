@@ -147,7 +147,7 @@ test.each([
   [["--gradebook", "nowhere.csv"], "nowhere.csv can't be read: ENOENT"],
   [["--gradebook", "package.json"], "package.json is not a gradebook: "],
   [["--timelines", "some"], '--timelines takes first, all, none, not "some".\n'],
-  [["--salt", "a secret"], "This salt could be guessed, or has a typing error: run raftlab salt once, "],
+  [["--salt", ""], "The salt is empty, perhaps because a variable isn't set. "],
   [
     ["--hidden-tests", "never"],
     '--hidden-tests takes visible, hidden, after_due_date, after_published, not "never".\n',

@@ -33,7 +33,7 @@ import { executorFor, type ExecutorOptions } from "./executor";
 import { courseSettings } from "./settings";
 import { gradesFileIn, tellGrades } from "./grades-file";
 import { assignmentFrom } from "./hunt";
-import { saltKeyFrom } from "./salt";
+import { saltFrom } from "./salt";
 import { checkGradebook, contextFrom, writeGradebook, formatsFrom, writeFormat, type HiddenAsked } from "./formats";
 import { confinementFrom } from "./confine";
 import { lateRuleFrom, rosterFrom, tellRoster, type RosterAsked } from "./roster";
@@ -224,8 +224,8 @@ export function planFrom({ labs, salt, seeds, credit, runAll = false }: PlanOpti
   }
   const scenarios = chooseScenarios(labs === undefined ? [] : [labs]);
   const count = seeds === undefined || seeds === "grade" ? undefined : countFrom(seeds, "--seeds");
-  const key = saltKeyFrom(salt ?? process.env.RAFTLAB_SALT);
-  const labPlans = planLabs(scenarios, { key, count }, credit as Credit);
+  const { key, phrase } = saltFrom(salt ?? process.env.RAFTLAB_SALT);
+  const labPlans = planLabs(scenarios, { key, phrase, count }, credit as Credit);
   return { labs: labPlans, runsAll: runAll, salt: key && fingerprintOf(key) };
 }
 

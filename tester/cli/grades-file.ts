@@ -7,6 +7,7 @@ import { writeWholeFile } from "../grade/whole-file";
 import { MachineFault } from "../run/fault";
 import { EXIT } from "../run/outcome";
 import { line, shownLine } from "../text/shown";
+import { parseStored } from "../text/stored";
 import { say } from "./say";
 import { UsageError } from "./usage";
 import { jsonFile, parsedJson } from "../text/json";
@@ -22,7 +23,7 @@ export function hasGrades(folder: string): boolean {
 export function gradesFileIn(folder: string): GradesFile {
   const file = join(folder, FILE);
   if (!hasGrades(folder)) throw new UsageError(`There is no ${file}. Name the folder of an earlier grading.`);
-  const read = gradesFileSchema.safeParse(parsedJson(readFileSync(file, "utf8")));
+  const read = parseStored(gradesFileSchema, parsedJson(readFileSync(file, "utf8")));
   if (read.success) return read.data;
   throw new MachineFault(
     `${file} isn't what raftlab grade wrote (${objectionIn(read.error)}). Run the command of that grading again: it writes the file anew.`,

@@ -1,11 +1,12 @@
 /** A bug hunt: each student gets a wrong program of the bank, and finds out what is wrong with it. */
-import { readFileSync } from "node:fs";
 import { exerciseOf, huntKeySchema, huntOf, rosterOf, type HuntKey } from "../grade/hunt-key";
 import { huntGrade } from "../grade/hunt-grade";
 import type { Candidate } from "../grade/grader";
 import { objectionIn, type Grade } from "../grade/result";
 import { Roster, studentKey, type Student } from "../grade/roster";
 import { DEFAULT_PROTOCOL } from "../run/registry";
+import { parseStored } from "../text/stored";
+import { typedText } from "./as-typed";
 import { chooseJobs } from "./choose";
 import { runBank } from "./mutants";
 import { rosterFrom } from "./roster";
@@ -69,15 +70,12 @@ function studentsFrom({ roster, names = "" }: HuntOptions): readonly Student[] {
   throw new UsageError(`Two students are called ${double}. Give the roster a column "login" or "id".`);
 }
 
+/** A key holds about 20 KB for each student. */
+const KEY_BYTES_MOST = 256 * 1024 * 1024;
+
 /** The key that `raftlab hunt` wrote. @throws UsageError */
 export function huntKeyIn(file: string): HuntKey {
-  let text: string;
-  try {
-    text = readFileSync(file, "utf8");
-  } catch (error) {
-    throw new UsageError(`${file} can't be read: ${(error as Error).message}.`);
-  }
-  const read = huntKeySchema.safeParse(parsedJson(text));
+  const read = parseStored(huntKeySchema, parsedJson(typedText(file, KEY_BYTES_MOST)));
   if (read.success) return read.data;
   throw new UsageError(`${file} isn't the key.json that raftlab hunt wrote (${objectionIn(read.error)}).`);
 }

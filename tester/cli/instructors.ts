@@ -13,6 +13,7 @@ import type { HuntOptions } from "./hunt";
 import type { JplagOptions } from "./jplag-export";
 import type { MergeOptions } from "./merge";
 import type { MutantsOptions } from "./mutants";
+import { addOldOptions } from "./old-options";
 import type { Defaults } from "./settings";
 import { jobsOf, MEMORY, SANDBOX } from "./shared-options";
 import type { SubmissionAsked } from "./submission";
@@ -338,4 +339,5 @@ export function addInstructors(raftlab: Command): void {
   addJplagExportCommand(raftlab);
   addHuntCommand(raftlab);
   addDialectsCommand(raftlab);
+  addOldOptions(raftlab);
 }

@@ -1,10 +1,8 @@
-import { cpSync, existsSync, readdirSync, rmSync } from "node:fs";
-import { join, resolve } from "node:path";
-import { graderKit } from "../grade/grader-kit";
+/** The command that combines the shards of a class. */
+import { resolve } from "node:path";
+import { gatherFiles, ungradedIn } from "../grade/gathering";
 import { mergeGrades, namesOf, type Merged } from "../grade/merge";
-import { TIMELINES, writeReports } from "../grade/report/reports";
-import { PAGE_FOLDERS } from "../grade/report/student-folder";
-import { removeOtherTimelines, wantedTimelines } from "../grade/timelines";
+import { writeReports } from "../grade/report/reports";
 import { line, shown } from "../text/shown";
 import { makeOut } from "./grade";
 import { gradesFileIn, hasGrades, tellGrades } from "./grades-file";
@@ -26,8 +24,7 @@ export function merge(folders: readonly string[], options: MergeOptions): number
     throw new UsageError(`--out ${out} is one of the folders to merge. Name another one.`);
   makeOut(out);
   const code = tellGrades({ grades, provenance, absent }, { out });
-  gather(folders, out);
-  removeOtherTimelines(wantedTimelines(grades, graderKit(), { choice: "all", showHidden }), out);
+  gatherFiles(folders, { grades, provenance }, { out, showHidden });
   writeReports(grades, out, { showHidden });
   return code;
 }
@@ -48,22 +45,12 @@ function merged(folders: readonly string[], { allowMissing = false }: MergeOptio
       `No grades of ${names}: merge all shards of the class, or say --allow-missing to go on without them.`,
     );
   if (names !== "") sayAside(line`Without grades: ${shown(names)}.`);
+  if (found.provenance === undefined) warnOfOlder(namesOf(ungradedIn(folders, found.grades)));
   return found;
 }
 
-/** The submissions' files, which replays need, and the timelines. */
-function gather(folders: readonly string[], out: string): void {
-  for (const name of ["submissions", ...PAGE_FOLDERS]) rmSync(join(out, name), { recursive: true, force: true });
-  for (const folder of folders) {
-    const submissions = join(folder, "submissions");
-    if (existsSync(submissions)) cpSync(submissions, join(out, "submissions"), { recursive: true });
-    for (const pages of PAGE_FOLDERS) gatherTimelines(join(folder, pages), join(out, pages));
-  }
-}
-
-function gatherTimelines(from: string, to: string): void {
-  for (const name of existsSync(from) ? readdirSync(from) : []) {
-    const own = join(from, name, TIMELINES);
-    if (existsSync(own)) cpSync(own, join(to, name, TIMELINES), { recursive: true });
-  }
+/** Version 0.1 merged whatever it was given, so nothing here stops the command. */
+function warnOfOlder(ungraded: string): void {
+  sayAside(line`These grades don't say how they were made, so a shard with another salt or kit goes unnoticed.`);
+  if (ungraded !== "") sayAside(line`Without grades: ${shown(ungraded)}. A shard may be missing.`);
 }

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { BUILT } from "../build/outputs";
 import { showName } from "../grade/file-name";
-import { folderName } from "../grade/folder-name";
+import { folderWithin } from "../grade/older-folders";
 import { stage } from "../grade/staging";
 import { collectSubmission, hashOf } from "../grade/submission";
 import { projectRoot } from "../realm/kit-root";
@@ -62,8 +62,8 @@ function gradedFolder(words: readonly string[]): string {
     throw new UsageError("--grades takes two words: the folder of the grades, and the submission's name.");
   const all = join(grades, "submissions");
   if (!existsSync(all)) throw new UsageError(`There is no ${all}. --grades takes the folder that raftlab grade wrote.`);
-  const folder = join(all, folderName(name));
-  if (existsSync(folder)) return folder;
+  const folder = folderWithin(all, name);
+  if (folder !== undefined) return folder;
   throw new UsageError(`${all} has no ${showName(name)}. Did you mean ${nearest(name, readdirSync(all))}?`);
 }
 

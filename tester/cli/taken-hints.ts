@@ -4,11 +4,14 @@ import { join } from "node:path";
 import * as z from "zod";
 import { writeWholeFile } from "../grade/whole-file";
 import { projectRoot } from "../realm/kit-root";
+import { typedText } from "./as-typed";
 import { UsageError } from "./usage";
-import { jsonFile } from "../text/json";
+import { jsonFile, parsedJson } from "../text/json";
 
 /** The file, from the project's folder. */
 export const HINTS_FILE = "hints.json";
+
+const BYTES_MOST = 16 * 1024 * 1024;
 
 const takenSchema = z.object({
   format: z.literal("raftlab/hints/1"),
@@ -20,11 +23,9 @@ type Taken = z.infer<typeof takenSchema>;
 
 function read(file: string): Taken {
   if (!existsSync(file)) return { format: "raftlab/hints/1", failures: [] };
-  try {
-    return takenSchema.parse(JSON.parse(readFileSync(file, "utf8")));
-  } catch {
-    throw new UsageError(`${HINTS_FILE} isn't as the tester wrote it. Restore it, or delete it if nobody needs it.`);
-  }
+  const { data } = takenSchema.safeParse(parsedJson(typedText(file, BYTES_MOST)));
+  if (data !== undefined) return data;
+  throw new UsageError(`${HINTS_FILE} isn't as the tester wrote it. Restore it, or delete it if nobody needs it.`);
 }
 
 /** Counts one more hint about a failure, of `all` that there are. @returns how many were taken before */

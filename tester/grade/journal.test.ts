@@ -95,7 +95,6 @@ test.each([
     "a test twice",
   ],
   ["a verdict that is none", { [`${TEST}.verdict`]: "full marks" }, "result.tests.0.verdict: "],
-  ["a field too many", { "result.bonus": 5 }, "result: "],
 ])("%s: refused in a sentence that names the line", (_what, changes, objection) => {
   new Journal(file()).add(UNIT);
   appendFileSync(file(), tampered(changes));

@@ -4,6 +4,7 @@ import { MachineFault } from "../run/fault";
 import { withFile } from "../run/machine-error";
 import { makeFolder } from "../run/made-folder";
 import { parsedJson } from "../text/json";
+import { parseStored } from "../text/stored";
 import type { LabPlan } from "./plan";
 import { planObjection } from "./plan-objection";
 import { objectionIn, unitSchema, type Unit } from "./result";
@@ -98,7 +99,7 @@ export class Journal {
   }
 
   private unitAt(line: string, place: string): Unit {
-    const read = unitSchema.safeParse(parsedJson(line));
+    const read = parseStored(unitSchema, parsedJson(line));
     const objection = read.success ? this.objectionTo(read.data) : objectionIn(read.error);
     if (read.success && objection === undefined) return read.data;
     throw new MachineFault(

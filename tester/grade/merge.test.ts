@@ -76,7 +76,25 @@ test.each<[string, Partial<Provenance>, RegExp]>([
   });
 });
 
-test("grades that don't say how they were made belong to nothing", () => {
-  const old = { folder: "old", grades: [gradeOf("ada")] };
-  expect(mergeGrades([old])).toEqual({ conflict: expect.stringContaining("old doesn't say how it was graded") });
+describe("shares that don't say how they were graded", () => {
+  const [ada, ben] = CLASS.map((name) => ({ folder: `old-${name}`, grades: [gradeOf(name)] }));
+
+  test("are put together, and nothing is made up about them", () => {
+    expect(mergeGrades([ben, ada])).toEqual({ grades: CLASS.map((name) => gradeOf(name)), missing: [] });
+  });
+
+  test("don't belong to one that says it", () => {
+    const conflict = expect.stringMatching(/^old-ada was graded with an older version of raftlab than new:/);
+    expect(mergeGrades([ada, shareOf("new", "ben")])).toEqual({ conflict });
+    expect(mergeGrades([shareOf("new", "ben"), ada])).toEqual({ conflict });
+  });
+
+  test("don't belong together if their grades show other options", () => {
+    const [lab] = gradeOf("ben").labs;
+    const mergedWith = (other: typeof lab) => mergeGrades([ada, { ...ben, grades: [gradeOf("ben", [other])] }]);
+    expect(mergedWith({ ...lab, lab: "2b" })).toEqual({ conflict: expect.stringMatching(/with other labs$/) });
+    expect(mergedWith({ ...lab, tests: lab.tests.map((test) => ({ ...test, seedsPlanned: 99 })) })).toEqual({
+      conflict: expect.stringMatching(/numbers of seeds in 2a$/),
+    });
+  });
 });

@@ -17,9 +17,10 @@ export interface Share {
 export interface Merged {
   /** In the order of names. */
   grades: Grade[];
-  provenance: Provenance;
+  /** Absent where the shares have none. */
+  provenance?: Provenance | undefined;
   absent: Student[] | undefined;
-  /** Who is in the class and in none of the shares. */
+  /** Who is in the class and in none of the shares. Only a provenance names the class. */
   missing: string[];
 }
 
@@ -35,19 +36,49 @@ export function mergeGrades(shares: readonly Share[]): Merged | { conflict: stri
     if (conflict !== undefined) return { conflict };
     for (const grade of share.grades) known.set(grade.submission, { grade, folder: share.folder });
   }
-  const grades = [...known.values()].map(({ grade }) => grade);
-  const { shard, ...provenance } = first.provenance!;
+  const grades = [...known.values()].map(({ grade }) => grade).sort((a, b) => (a.submission < b.submission ? -1 : 1));
+  const absent = shares.find((share) => share.absent !== undefined)?.absent;
+  if (first.provenance === undefined) {
+    const conflict = otherTestsAmong([...known.values()]);
+    return conflict === undefined ? { grades, absent, missing: [] } : { conflict };
+  }
+  const { shard, ...provenance } = first.provenance;
   const missing = provenance.submissions.map(({ name }) => name).filter((name) => !known.has(name));
-  return {
-    ...{ grades: grades.sort((a, b) => (a.submission < b.submission ? -1 : 1)), provenance, missing },
-    absent: shares.find(({ absent }) => absent !== undefined)?.absent,
-  };
+  return { grades, provenance, absent, missing };
 }
 
-function strangeness(first: Share, { folder, provenance }: Share): string | undefined {
-  if (provenance === undefined) return `${folder} doesn't say how it was graded: grade it again with this kit`;
-  const difference = differenceBetween(first.provenance!, provenance);
-  return difference && `${folder} doesn't belong to ${first.folder}: it was graded with ${difference}`;
+function strangeness(first: Share, share: Share): string | undefined {
+  if (first.provenance === undefined && share.provenance === undefined) return undefined;
+  if (first.provenance === undefined || share.provenance === undefined) {
+    const [older, newer] = first.provenance === undefined ? [first, share] : [share, first];
+    return `${older.folder} was graded with an older version of raftlab than ${newer.folder}: grade both with one version`;
+  }
+  const difference = differenceBetween(first.provenance, share.provenance);
+  return difference && `${share.folder} doesn't belong to ${first.folder}: it was graded with ${difference}`;
+}
+
+/** Without a provenance, only the grades themselves can show that they were made with different options. */
+function otherTestsAmong(all: readonly { grade: Grade; folder: string }[]): string | undefined {
+  const firstSeen = new Map<string, { value: string; folder: string }>();
+  for (const { grade, folder } of all) {
+    for (const [what, value] of groundsOf(grade)) {
+      const first = firstSeen.get(what) ?? { value, folder };
+      firstSeen.set(what, first);
+      if (first.value !== value) return `${folder} doesn't belong to ${first.folder}: it was graded with ${what}`;
+    }
+  }
+  return undefined;
+}
+
+/** What all grades of one class have in common: the words for a difference, and a value to compare. */
+function groundsOf({ labs }: Grade): [what: string, value: string][] {
+  const tests = labs
+    .filter(({ status }) => status === "graded")
+    .map(({ lab, tests }): [string, string] => [
+      `other tests, points or numbers of seeds in ${lab}`,
+      JSON.stringify(tests.map(({ scenario, points, seedsPlanned }) => [scenario, points, seedsPlanned])),
+    ]);
+  return [["other labs", labs.map(({ lab }) => lab).join()], ...tests];
 }
 
 function doubleIn(

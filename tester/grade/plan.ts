@@ -46,25 +46,27 @@ export function failedNeeds(lab: string, plan: Plan, earned: ReadonlyMap<string,
 export interface SeedPlan {
   /** Draws the hidden seeds: the salt's key (salt.ts). Without one, no seed is hidden. */
   key?: Buffer | undefined;
+  /** A salt that `raftlab salt` didn't print. It draws the seeds that it drew in version 0.1, which took any text. */
+  phrase?: string | undefined;
   /** Seeds of each test; its grade tier's number if absent. */
   count?: number | undefined;
 }
 
 /**
  * A seed that is a function of (key, scenario, number), and that one can write into a token without the salt: 53 bits, so
- * that a submission which knows how a run draws from its seed can't find that by trying all seeds.
+ * that a submission which knows how a run draws from its seed can't find that by trying all seeds. A phrase gives 32.
  */
-function hiddenSeed(key: Buffer, { lab, name }: Planned, number: number): number {
+function hiddenSeed(key: Buffer | string, { lab, name }: Planned, number: number): number {
   const digest = createHmac("sha256", key).update(`${lab}/${name}/${number}`).digest();
-  return Number(digest.readBigUInt64BE(0) >> 11n);
+  return typeof key === "string" ? digest.readUInt32BE(0) : Number(digest.readBigUInt64BE(0) >> 11n);
 }
 
 /** First seeds that students run, too (the quick tier's); with a salt, at least half are hidden ones. */
-export function seedsOfGrade(scenario: Planned, { key, count }: SeedPlan): number[] {
+export function seedsOfGrade(scenario: Planned, { key, phrase, count }: SeedPlan): number[] {
   const all = count ?? scenario.grade ?? DEFAULT_SEEDS.grade;
   const open = Math.min(Math.floor(all / 2), scenario.quick ?? DEFAULT_SEEDS.quick);
   return Array.from({ length: all }, (_, i) =>
-    key === undefined || i < open ? i + 1 : hiddenSeed(key, scenario, i + 1),
+    key === undefined || i < open ? i + 1 : hiddenSeed(phrase ?? key, scenario, i + 1),
   );
 }
 

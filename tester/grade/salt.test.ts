@@ -1,4 +1,4 @@
-import { fingerprintOf, isSalt, keyOf, newSalt } from "./salt";
+import { fingerprintOf, isSalt, keyOf, newSalt, weaknessOf } from "./salt";
 
 test("a new salt is one, and another each time", () => {
   const salt = newSalt();
@@ -6,15 +6,28 @@ test("a new salt is one, and another each time", () => {
   expect(newSalt()).not.toBe(salt);
 });
 
-test.each(["", "spring", "a secret", "correct horse battery staple of 2026", "0".repeat(40)])(
-  "%j could be guessed, and is none",
-  (text) => expect(isSalt(text)).toBe(false),
+test.each([
+  "",
+  "spring",
+  "a secret",
+  "correct horse battery staple of 2026",
+  "0".repeat(40),
+  "DistributedSystems-Fall-2026",
+  "a1".repeat(20),
+])("%j could be guessed, and is none", (text) =>
+  expect([isSalt(text), weaknessOf(text)]).toEqual([false, "guessable"]),
+);
+
+test.each(["9c4e07b1d85a3f62e0b7c94d1a6f3825", "q3Zr8VnK1xTb6LmW0yHc5JdP+9s=", "3f2b8c1e-7d4a-4e95-b06c-a1d9e5c27f48"])(
+  "%j is from another generator, and as good",
+  (text) => expect(weaknessOf(text)).toBeUndefined(),
 );
 
 test("a typing error shows", () => {
   const salt = newSalt();
   const typo = `${salt[0] === "0" ? "1" : "0"}${salt.slice(1)}`;
   expect(isSalt(typo)).toBe(false);
+  expect(weaknessOf("9c4e07b1d85a3f62e0b7c94d1a6f3825O1b2c3d")).toBe("mistyped");
 });
 
 test("to try one salt takes long, whatever one compares it with", () => {

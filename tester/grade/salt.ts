@@ -21,6 +21,27 @@ export function isSalt(text: string): boolean {
   return secret.length === 2 * SECRET_BYTES && text.endsWith(checkOf(secret));
 }
 
+/** What may be wrong with a salt that {@link newSalt} didn't make. */
+export type Weakness = "guessable" | "mistyped";
+
+/** A random text has so many characters at least: 96 bits in hex. */
+const RANDOM_CHARS = 24;
+
+/** Whether a text looks like hex or base64 from a generator. Words and dates seldom change between kinds of character. */
+function looksRandom(text: string): boolean {
+  const runs = text.match(/\d+|[A-Z]?[a-z]+|[A-Z]+/g) ?? [];
+  const isVaried = new Set(text).size >= 10 && runs.length >= text.length / 4;
+  return text.length >= RANDOM_CHARS && !/\s/.test(text) && isVaried;
+}
+
+/** Judges a salt of somebody's own by its looks. Returns `undefined` for one that seems to be random. */
+export function weaknessOf(text: string): Weakness | undefined {
+  if (!looksRandom(text)) return "guessable";
+  const length = 2 * SECRET_BYTES + CHECK_CHARS;
+  const isNear = Math.abs(text.length - length) <= 2 && text.replace(/[0-9a-f]/gi, "").length <= 2;
+  return isNear ? "mistyped" : undefined;
+}
+
 /** What scrypt is to cost: 128 MB, and about a third of a second. */
 const COST = { N: 2 ** 17, r: 8, p: 1, maxmem: 256 * 1_048_576 };
 

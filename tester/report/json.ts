@@ -31,8 +31,9 @@ const diagnosisSchema = z.strictObject({
   broken: z.array(
     z.strictObject({
       rule: z.string(),
-      words: z.string(),
-      source: z.string(),
+      /** Version 0.1 wrote neither this nor `source`. */
+      words: z.string().optional(),
+      source: z.string().optional(),
       servers: z.array(count),
       ...place,
       what: z.string(),

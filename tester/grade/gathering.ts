@@ -1,0 +1,61 @@
+/** Copies what lies beside the grades of shards into one folder: the submissions' files, which replays need, and the timelines. */
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { basename, join } from "node:path";
+import { folderName } from "./folder-name";
+import { graderKit } from "./grader-kit";
+import type { Merged } from "./merge";
+import { folderWithin, olderFolderName } from "./older-folders";
+import { TIMELINES } from "./report/reports";
+import { BANNER, PAGE_FOLDERS } from "./report/student-folder";
+import type { Grade } from "./result";
+import { removeOtherTimelines, wantedTimelines, type WantedTimeline } from "./timelines";
+import { writeWholeFile } from "./whole-file";
+
+/** Replaces the submissions and pages in `out`. */
+export function gatherFiles(
+  shards: readonly string[],
+  { grades, provenance }: Pick<Merged, "grades" | "provenance">,
+  { out, showHidden }: { out: string; showHidden: boolean },
+): void {
+  for (const name of ["submissions", ...PAGE_FOLDERS]) rmSync(join(out, name), { recursive: true, force: true });
+  for (const shard of shards) gatherSubmissions(join(shard, "submissions"), join(out, "submissions"), grades);
+  // A timeline names the kit that drew it, which need not be this one.
+  const wanted = wantedTimelines(grades, provenance?.kit ?? graderKit(), { choice: "all", showHidden });
+  for (const shard of shards) {
+    if (provenance === undefined) for (const timeline of wanted) gatherOlderTimeline(shard, timeline, out);
+    else for (const pages of PAGE_FOLDERS) gatherTimelines(join(shard, pages), join(out, pages));
+  }
+  if (provenance !== undefined) removeOtherTimelines(wanted, out);
+}
+
+function namesIn(folder: string): string[] {
+  return existsSync(folder) ? readdirSync(folder) : [];
+}
+
+function gatherSubmissions(from: string, to: string, grades: readonly Grade[]): void {
+  const renamed = new Map(grades.map(({ submission }) => [olderFolderName(submission), folderName(submission)]));
+  for (const name of namesIn(from)) cpSync(join(from, name), join(to, renamed.get(name) ?? name), { recursive: true });
+}
+
+function gatherTimelines(from: string, to: string): void {
+  for (const name of namesIn(from)) {
+    const own = join(from, name, TIMELINES);
+    if (existsSync(own)) cpSync(own, join(to, name, TIMELINES), { recursive: true });
+  }
+}
+
+/** Version 0.1 kept all timelines in `students`. Those of hidden runs go to the instructor. */
+function gatherOlderTimeline(shard: string, { submission, file, reader }: WantedTimeline, out: string): void {
+  const pages = folderWithin(join(shard, "students"), submission);
+  const drawn = pages && join(pages, TIMELINES, basename(file));
+  if (drawn === undefined || !existsSync(drawn)) return;
+  const page = readFileSync(drawn, "utf8");
+  writeWholeFile(join(out, file), reader === "students" ? page : page.replace("<body>", () => `<body>\n${BANNER}`));
+}
+
+/** The folders of submissions that have none of these grades. Each shard keeps the files of the whole class. */
+export function ungradedIn(shards: readonly string[], grades: readonly Grade[]): string[] {
+  const graded = new Set(grades.flatMap(({ submission }) => [folderName(submission), olderFolderName(submission)]));
+  const kept = new Set(shards.flatMap((shard) => namesIn(join(shard, "submissions"))));
+  return [...kept].filter((name) => !graded.has(name)).sort();
+}

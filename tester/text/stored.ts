@@ -1,0 +1,20 @@
+/** Reads JSON that some version of raftlab has stored. */
+import type * as z from "zod";
+
+type Fields = Record<PropertyKey, unknown>;
+
+/**
+ * Like `schema.safeParse`, but fields that the schema doesn't know are left out: a later version may add some within one
+ * format. The schemas themselves stay strict, because they also check what this version writes.
+ */
+export function parseStored<T>(schema: z.ZodType<T>, stored: unknown): z.ZodSafeParseResult<T> {
+  const read = schema.safeParse(stored);
+  const unknown = read.error?.issues.filter((issue) => issue.code === "unrecognized_keys") ?? [];
+  if (unknown.length === 0) return read;
+  const known = JSON.parse(JSON.stringify(stored)) as Fields;
+  for (const { path, keys } of unknown) {
+    const fields = path.reduce<Fields>((outer, name) => outer[name] as Fields, known);
+    for (const key of keys) delete fields[key];
+  }
+  return schema.safeParse(known);
+}
