@@ -2,7 +2,7 @@
 #
 # In the kit's folder: docker build --file docs/recipes/Dockerfile --tag raftlab .
 # Grade a class: docker run --rm --network none --volume "$PWD/..:/work" raftlab grade /work/class --out /work/grades
-FROM node:20-bookworm-slim
+FROM node:24-bookworm-slim
 
 # python3 runs Classroom 50's autograder.py, make and unzip are what Autolab uses.
 RUN apt-get update \

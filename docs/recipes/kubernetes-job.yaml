@@ -23,7 +23,7 @@ spec:
       automountServiceAccountToken: false
       containers:
         - name: grade
-          image: node:20-bookworm
+          image: node:24-bookworm
           workingDir: /course
           env:
             - name: SHARDS

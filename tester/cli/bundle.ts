@@ -1,5 +1,6 @@
 import { kitRoot } from "../realm/kit-root";
 import { gradescopeBundle } from "../grade/gradescope-bundle";
+import { BUNDLED_NODE } from "../grade/gradescope/node";
 import { EXIT } from "../run/outcome";
 import { joined, line, shown, shownLine } from "../text/shown";
 import { visibilityFrom, writeWhole, type HiddenAsked } from "./formats";
@@ -19,11 +20,11 @@ export function bundle(platform: string, zip: string, options: BundleOptions): n
   const salt = options.salt ?? process.env.RAFTLAB_SALT;
   const labs = planFrom(options).labs.map(({ lab }) => lab);
   const args = argsFrom(options, salt);
-  const bytes = gradescopeBundle(kitRoot(), { args, salt, nodeVersion: process.versions.node });
+  const bytes = gradescopeBundle(kitRoot(), { args, salt });
   writeWhole(zip, bytes);
   const hidden = salt === undefined ? "" : ", with hidden seeds";
   const size = Math.round(bytes.length / 1_024);
-  say(line`${shownLine(zip)}: ${size} kB, labs ${joined(labs.map(shown), ", ")}${hidden}.`);
+  say(line`${shownLine(zip)}: ${size} kB, labs ${joined(labs.map(shown), ", ")}${hidden}, Node ${shown(BUNDLED_NODE)}.`);
   return EXIT.pass;
 }
 

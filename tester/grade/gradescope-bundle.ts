@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { zipSync, type Zippable, type ZippableFile } from "fflate";
 import { builtPath, outputsOf, packagesFor } from "../build/outputs";
 import { kitVersion } from "../run/kit";
+import { BUNDLED_NODE, withNode } from "./gradescope/node";
 import { runtimeManifests, type LockFile } from "./runtime-lock";
 import { jsonFile } from "../text/json";
 
@@ -24,8 +25,6 @@ export interface BundleOptions {
   /** Arguments of `raftlab grade-one`, without folder and files. */
   args: readonly string[];
   salt?: string | undefined;
-  /** Of Node, for images that have none: the one under which this kit was tried. */
-  nodeVersion: string;
 }
 
 /** Gradescope's autograder: a zip whose bytes depend on nothing but the kit and the options. `kit` is its top folder. */
@@ -35,20 +34,25 @@ export function gradescopeBundle(kit: string, options: BundleOptions): Uint8Arra
   return zipSync(Object.fromEntries(entries.map(([name, text]) => [name, entry(name, text)])) as Zippable);
 }
 
-function filesOf(kit: string, { args, salt, nodeVersion }: BundleOptions): Map<string, Buffer> {
+function filesOf(kit: string, { args, salt }: BundleOptions): Map<string, Buffer> {
   const files = new Map(KIT_FILES.map((name) => [name, readFileSync(join(kit, name))]));
-  for (const name of SCRIPTS) files.set(name, readFileSync(join(kit, "tester", "grade", "gradescope", name)));
+  for (const name of SCRIPTS) files.set(name, scriptOf(kit, name));
   const whole = JSON.parse(readFileSync(join(kit, "package-lock.json"), "utf8")) as LockFile;
-  const { manifest, lock } = runtimeManifests("raftlab", kitVersion(), packagesFor("gradescope"), whole);
+  const { manifest, lock } = withNode(runtimeManifests("raftlab", kitVersion(), packagesFor("gradescope"), whole));
   const texts: Record<string, string> = {
     "package.json": jsonFile(manifest),
     "package-lock.json": jsonFile({ name: "raftlab", version: kitVersion(), requires: true, ...lock }),
-    "node-version": `${nodeVersion}\n`,
+    "node-version": `${BUNDLED_NODE}\n`,
     options: args.map((word) => `${word}\n`).join(""),
     ...(salt === undefined ? {} : { salt }),
   };
   for (const [name, text] of Object.entries(texts)) files.set(name, Buffer.from(text));
   return files;
+}
+
+/** A checkout on Windows may have other line ends, which bash refuses. */
+function scriptOf(kit: string, name: string): Buffer {
+  return Buffer.from(readFileSync(join(kit, "tester", "grade", "gradescope", name), "utf8").replaceAll("\r\n", "\n"));
 }
 
 /** Always of the same date: what goes into a zip is the local time, so that is what is fixed. */

@@ -16,7 +16,13 @@ interface LockedPackage {
 
 /** The two files that `npm ci` reads. */
 export interface RuntimeManifests {
-  manifest: { name: string; version: string; private: true; dependencies: Record<string, string> };
+  manifest: {
+    name: string;
+    version: string;
+    private: true;
+    dependencies: Record<string, string>;
+    optionalDependencies?: Record<string, string>;
+  };
   lock: LockFile;
 }
 

@@ -5,25 +5,27 @@ set -euo pipefail
 kit="${AUTOGRADER_ROOT:-/autograder}/source"
 cd "$kit"
 
-# An image's own Node will do from 20.18 on. Else the very one that made this bundle is installed beside the kit.
-is_new_enough() {
-  command -v node > /dev/null && node -e '
-    const [major, minor] = process.versions.node.split(".").map(Number);
-    process.exit(major > 20 || (major === 20 && minor >= 18) ? 0 : 1)'
-}
-
-if ! command -v npm > /dev/null; then
-  apt-get update -qq
-  DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends npm ca-certificates
-fi
-if ! is_new_enough; then
-  npm install --prefix "$kit/node" --no-audit --no-fund --loglevel=error "node-linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')@$(cat node-version)"
-  export PATH="$(echo "$kit"/node/node_modules/node-linux-*/bin):$PATH"
-fi
-command -v node > node-path
-
-npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
-
 # Whoever owns the submission's process must not read the salt.
 if [ -f salt ]; then chmod 600 salt; fi
-node .raftlab/cli.js --version
+
+if ! command -v npm > /dev/null; then
+  if command -v apt-get > /dev/null; then
+    apt-get update -qq
+    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends npm ca-certificates > /dev/null
+  else
+    dnf install -y -q npm
+  fi
+fi
+
+# The lock file has the Node that grades. The system's npm stays with the system's Node, which may be as old as 12: Debian's
+# npm finds its own packages under no other.
+npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
+
+node="$(echo "$kit"/node_modules/node-linux-*/bin/node)"
+if [ "$("$node" --version)" != "v$(cat node-version)" ]; then
+  echo "Node $(cat node-version) wasn't installed, or can't run on this image. Choose Ubuntu 22.04 or later." >&2
+  exit 1
+fi
+echo "$node" > node-path
+
+"$node" .raftlab/cli.js --version
