@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Redis } from "ioredis";
 import { ended, freePort, HAS_REDIS, startRedis, until } from "../../cli/redis.fixture";
+import { MachineFault } from "../../run/fault";
 import { candidateOf } from "../candidates";
 import type { Candidate, Done } from "../grader";
 import type { LabPlan } from "../plan";
@@ -49,10 +50,14 @@ async function startGrader(): Promise<Grader> {
 
 type Grade = (name: string, signal: AbortSignal) => Promise<Done | undefined>;
 
-function startWorker(grade: Grade = async (name) => doneFor(name), atOnce = 1): { end: Promise<void>; stop(): void } {
+function startWorker(
+  grade: Grade = async (name) => doneFor(name),
+  { atOnce = 1, check = (): Promise<void> => Promise.resolve() } = {},
+): { end: Promise<void>; stop(): void } {
   const stopped = new AbortController();
   const executorFor = (signal: AbortSignal) => ({
     execute: ({ name }: Candidate) => grade(name, signal),
+    check,
     close: () => undefined,
   });
   const end = work(address(), { kit: KIT, atOnce, executorFor, signal: stopped.signal, tell });
@@ -109,11 +114,14 @@ withRedis(
 
 withRedis("a worker that gets a lost job again while it is still at it grades it once", async () => {
   let gradings = 0;
-  startWorker(async (name) => {
-    if (++gradings === 1) await ask("flushall");
-    await untilThere("llen", "active", 1);
-    return doneFor(name);
-  }, 2);
+  startWorker(
+    async (name) => {
+      if (++gradings === 1) await ask("flushall");
+      await untilThere("llen", "active", 1);
+      return doneFor(name);
+    },
+    { atOnce: 2 },
+  );
   expect(await (await startGrader()).grade("ada")).toEqual(doneFor("ada"));
   expect(gradings).toBe(1);
 });
@@ -149,11 +157,20 @@ withRedis(
 
 withRedis("workers whose machines fail hand the job back and end, and it costs the job no attempt", async () => {
   const graded = (await startGrader()).grade("ada");
-  const fault = Object.assign(new Error("This machine can't grade."), { name: "MachineFault" });
+  const fault = new MachineFault("This machine can't grade.");
   for (let i = 0; i < 3; i++) await expect(startWorker(() => Promise.reject(fault)).end).rejects.toBe(fault);
   expect(await ask("llen", keyOf("wait"))).toBe(1);
   startWorker();
   expect(await graded).toEqual(doneFor("ada"));
+});
+
+withRedis("a worker whose first control run fails takes no job", async () => {
+  void (await startGrader()).grade("ada");
+  await untilThere("llen", "wait", 1);
+  const fault = new MachineFault("This machine can't grade.");
+  const grade = jest.fn();
+  await expect(startWorker(grade, { check: () => Promise.reject(fault) }).end).rejects.toBe(fault);
+  expect(grade).not.toHaveBeenCalled();
 });
 
 withRedis("a worker that is told to end hands its job back at once", async () => {

@@ -15,7 +15,7 @@ const LOCK_MS = 30_000;
 /** How often a job may lose its worker: machines are switched off, and nobody's grade hangs on it. */
 const STALLED_MAX = 20;
 
-type Executor = Pick<LocalExecutor, "execute" | "close">;
+type Executor = Pick<LocalExecutor, "check" | "execute" | "close">;
 
 export interface WorkerMeans {
   kit: KitIdentity;
@@ -28,14 +28,16 @@ export interface WorkerMeans {
 }
 
 /**
- * Grades lab parts from the queue until the signal.
+ * Grades lab parts from the queue until the signal. It takes none before the machine has passed the control run.
  * @throws QueueError when there is no Redis at the address
- * @throws MachineFault when this machine can't grade; its jobs are back in the queue then
+ * @throws MachineFault when a control run fails, or the system's error, such as a full disk; the worker's jobs are back in the
+ * queue then
  */
 export async function work(address: QueueAddress, means: WorkerMeans): Promise<void> {
   const redis = await connect(address, means.tell);
   const shift = new Shift(means);
   try {
+    await shift.executor.check();
     const worker = new (packages().bull.Worker)<GradingJob, Done>(
       queueName(means.kit),
       (job, token) => shift.take(job, token),
@@ -101,7 +103,7 @@ class Shift {
     try {
       return await inScratchFolder((impl) => this.gradeIn(impl, job));
     } catch (error) {
-      if ((error as Error).name !== "MachineFault") throw new Error(machineSentence(error) ?? (error as Error).message);
+      if (machineSentence(error) === undefined) throw error;
       this.broken.abort(error);
       return undefined;
     }
