@@ -35,7 +35,7 @@ export function gradescopeBundle(kit: string, options: BundleOptions): Uint8Arra
 }
 
 function filesOf(kit: string, { args, salt }: BundleOptions): Map<string, Buffer> {
-  const files = new Map(KIT_FILES.map((name) => [name, readFileSync(join(kit, name))]));
+  const files = new Map<string, Buffer>(KIT_FILES.map((name) => [name, readFileSync(join(kit, name))]));
   for (const name of SCRIPTS) files.set(name, scriptOf(kit, name));
   const whole = JSON.parse(readFileSync(join(kit, "package-lock.json"), "utf8")) as LockFile;
   const { manifest, lock } = withNode(runtimeManifests("raftlab", kitVersion(), packagesFor("gradescope"), whole));

@@ -12,7 +12,7 @@ const INTEGRITY_BY_CPU = {
   x64: "sha512-BNunewhA+DHFQc/rmP+ZPwut5kK7Pqq+z7j/TOA9jaWQSC6IKsI0UTlHQ7IQd6pPPaV0yM7GktjlU+SQ2R3dLg==",
 };
 
-/** Adds a Node for each processor. They are optional, so npm installs only the one that fits. */
+/** Adds a Node for each processor. They are optional, so npm doesn't fail on the one that doesn't fit. */
 export function withNode({ manifest, lock }: RuntimeManifests): RuntimeManifests {
   const packages = { ...lock.packages };
   const optionalDependencies: Record<string, string> = {};

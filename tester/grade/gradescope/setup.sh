@@ -21,11 +21,13 @@ fi
 # npm finds its own packages under no other.
 npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
 
-node="$(echo "$kit"/node_modules/node-linux-*/bin/node)"
+# An old npm installs the packages of every processor.
+node="$kit/node_modules/node-linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')/bin/node"
 if [ "$("$node" --version)" != "v$(cat node-version)" ]; then
   echo "Node $(cat node-version) wasn't installed, or can't run on this image. Choose Ubuntu 22.04 or later." >&2
   exit 1
 fi
 echo "$node" > node-path
 
-"$node" .raftlab/cli.js --version
+# An image that can't grade fails here, before any student hands in.
+"$node" .raftlab/cli.js doctor
