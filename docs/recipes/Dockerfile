@@ -1,12 +1,13 @@
-# An image that grades submissions, for PrairieLearn, Autolab and Classroom 50, and for your own machines.
+# An image that grades submissions, for PrairieLearn and Classroom 50, and for your own machines. autolab.Dockerfile builds on it.
 #
 # In the kit's folder: docker build --file docs/recipes/Dockerfile --tag raftlab .
 # Grade a class: docker run --rm --network none --volume "$PWD/..:/work" raftlab grade /work/class --out /work/grades
 FROM node:24-bookworm-slim
 
-# python3 runs Classroom 50's autograder.py, make and unzip are what Autolab uses.
+# Classroom 50 runs its whole job in this image, with curl, git, gh and python3. It sets the entry point aside, as
+# PrairieLearn does.
 RUN apt-get update \
-  && apt-get install --yes --no-install-recommends bubblewrap make python3 unzip util-linux \
+  && apt-get install --yes --no-install-recommends bubblewrap ca-certificates curl gh git make python3 unzip util-linux \
   && rm -rf /var/lib/apt/lists/*
 
 WORKDIR /kit

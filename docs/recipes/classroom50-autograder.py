@@ -1,16 +1,20 @@
 """Classroom 50's autograder.py. It runs in the student's repository, and writes result.json there.
 
-Put it into CLASSROOM/autograders/ASSIGNMENT/ of your classroom50 repository, and let the assignment's runtime be the image
-of the Dockerfile.
+Put it into CLASSROOM/autograders/ASSIGNMENT/ of your classroom50 repository. The assignment's runtime names the image of the
+Dockerfile, which must be public: {"container": {"image": "YOUR-REGISTRY/raftlab"}}
 """
 
 import os
+import pathlib
 import subprocess
 import sys
 
 kit = os.environ.get("KIT", "/kit")
-command = ["node", f"{kit}/.raftlab/cli.js", "grade-one", ".", "--labs", "2a", "--write", "classroom50=result.json"]
-code = subprocess.run(command).returncode
+# The whole job has 15 minutes.
+options = ["--labs", "2a", "--timeout", "720", "--write", "classroom50=result.json"]
+code = subprocess.run(["node", f"{kit}/.raftlab/cli.js", "grade-one", ".", *options]).returncode
 
-# 2 says that a test has no verdict. result.json says which one.
-sys.exit(0 if code == 2 else code)
+# After any other code than 0 there is no grade yet. Classroom 50 then reports an error, and publishes no score.
+if code != 0:
+    pathlib.Path("result.json").unlink(missing_ok=True)
+sys.exit(code)

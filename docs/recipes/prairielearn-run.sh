@@ -7,6 +7,6 @@ grade="${GRADE_ROOT:-/grade}"
 kit="${KIT:-/kit}"
 
 mkdir -p "$grade/results"
-# Whatever the exit code is, the results say it.
+# If there is no grade, the results say "gradable": false, and the student loses no attempt.
 node "$kit/.raftlab/cli.js" grade-one "$grade/student" --labs 2a --timeout 540 \
   --write "prairielearn=$grade/results/results.json" || true

@@ -1,5 +1,6 @@
 import fc from "fast-check";
-import { MIXED_GRADE } from "../grade.fixture";
+import { FAULT_LAB, gradeWith, labWith, MIXED_GRADE, testWith } from "../grade.fixture";
+import { isGraded } from "../result";
 import { anyGrade } from "./any-grade.fixture";
 import { autolab } from "./autolab";
 import { golden } from "./golden-file.fixture";
@@ -9,13 +10,21 @@ test("autolab.txt", () => {
   expect(text).toBe(golden("autolab.txt", text));
 });
 
+test("a lab part that the machine kept from being graded has no score, and not 0", () => {
+  const text = autolab(gradeWith([labWith([testWith()]), FAULT_LAB]));
+  expect(text).toContain("Lab 2C: no grade yet\n");
+  expect(text.endsWith('{"scores":{"2a":20,"2c":null}}\n')).toBe(true);
+});
+
 test("the last line is the scores, and no line before it can be taken for them", () => {
   fc.assert(
     fc.property(anyGrade, (grade) => {
       const lines = autolab(grade)
         .trimEnd()
         .split(/\r\n|[\n\r\u2028\u2029\u0085]/);
-      const scores = Object.fromEntries(grade.labs.map(({ lab, earned }) => [lab, earned]));
+      const scores = Object.fromEntries(
+        grade.labs.map((lab) => [lab.lab, isGraded({ labs: [lab] }) ? lab.earned : null]),
+      );
       expect(JSON.parse(lines.at(-1)!)).toEqual({ scores });
       expect(lines.slice(0, -1).filter((line) => line.startsWith("{"))).toEqual([]);
     }),

@@ -1,6 +1,6 @@
 /** What an Autolab autograder prints (docs.autolabproject.com, «Guide for Lab Authors»). */
 import { line, paragraph, shown, trimmed, type Shown } from "../../text/shown";
-import type { Grade } from "../result";
+import { isGraded, type Grade } from "../result";
 import { itemsOf, labName } from "./item";
 import { labScores } from "./lab-scores";
 
@@ -9,9 +9,13 @@ import { labScores } from "./lab-scores";
  * Feedback is indented: no line of it can be taken for scores.
  */
 export function autolab(grade: Grade): Shown {
-  const scores = Object.fromEntries(labScores(grade).map((score, i) => [grade.labs[i].lab, score]));
-  const feedback = grade.labs.flatMap((lab) => [
-    line`${labName(lab.lab)}: ${lab.earned} of ${lab.points} points`,
+  const hasGrade = grade.labs.map((lab) => isGraded({ labs: [lab] }));
+  // Autolab leaves a score empty if it is null. It would write a 0 if the line with the scores were missing.
+  const scores = Object.fromEntries(
+    labScores(grade).map((score, i) => [grade.labs[i].lab, hasGrade[i] ? score : null]),
+  );
+  const feedback = grade.labs.flatMap((lab, i) => [
+    line`${labName(lab.lab)}: ${hasGrade[i] ? line`${lab.earned} of ${lab.points} points` : line`no grade yet`}`,
     ...itemsOf({ labs: [lab] }).flatMap(({ name, status, earned, points, message }) => [
       line`  ${name}: ${status}, ${earned} of ${points}`,
       ...(status === "passed" ? [] : indented(message)),

@@ -1,0 +1,26 @@
+# The image for Autolab: that of the Dockerfile, with what Tango expects of an image.
+#
+# Build it on Tango's machine, which has autograding_image since Tango was installed. In the kit's folder:
+#
+#   docker build --file docs/recipes/Dockerfile --tag raftlab .
+#   docker build --tag raftlab_autolab - < docs/recipes/autolab.Dockerfile
+FROM autograding_image AS tango
+
+FROM raftlab
+
+# autodriver ends a job's processes with pkill, from procps.
+RUN apt-get update \
+  && apt-get install --yes --no-install-recommends procps \
+  && rm -rf /var/lib/apt/lists/*
+
+# The user autolab starts autodriver, which becomes root, and then runs make as the user autograde.
+COPY --from=tango /usr/bin/autodriver /usr/bin/autodriver
+RUN chmod +s /usr/bin/autodriver \
+  && useradd autolab \
+  && useradd autograde \
+  && install --directory --owner autolab --group autolab /home/autolab /home/output \
+  && install --directory --owner autograde --group autograde /home/autograde
+
+# Tango's command is `sh -c …`, with paths from /home.
+WORKDIR /home
+ENTRYPOINT []
