@@ -9,7 +9,11 @@ TRUST := .raftlab/trust
 BUILD := node $(BIN)/ts-node/dist/bin.js --transpile-only tester/build/build.ts
 BUILD_BANK := $(BUILD) trust.js seeds.js search-bank.js shrink-bank.js fixed-bank.js live-bank.js oracle.js
 
-.PHONY: systems windows check test suites sources test-long oracle search-gain engines bench-site diagnosis shrink-bank fixed-bank live-bank class pictures reading site site-serve mutants matrix compare weights seeds fakes variants zoo fuzz docs messages trust trust-bases trust-left search-bank trust-classic trust-weekend trust-page bench format types lint format-check handout
+.PHONY: demo systems windows check test suites sources test-long oracle search-gain engines bench-site diagnosis shrink-bank fixed-bank live-bank class pictures reading site site-serve mutants matrix compare weights seeds fakes variants zoo fuzz docs messages trust trust-bases trust-left search-bank trust-classic trust-weekend trust-page bench format types lint format-check handout
+
+demo: build ## grade a class of three, and show a failure and the report
+	@$(BUILD) demo.js
+	@node .raftlab/demo.js
 
 check: sources ## check types, lint and format, and run the fast tests of the kit
 	@$(KIT) --maxWorkers=2 --testPathIgnorePatterns '\.(slow|long)\.test\.ts$$'

@@ -20,4 +20,5 @@ test("of a copy of the handout the starter's files are taken, and what isn't fin
   expect(notes.join()).toContain("never runs its tester");
   const [, raft] = collectSubmission(join(folder, "without-raft-start")).files;
   expect(raft.text).toContain('return todo("2b", "Raft.start")');
+  expect(raft.text).toContain('import { todo } from "raftlab";');
 });

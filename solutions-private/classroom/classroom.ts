@@ -13,7 +13,7 @@ import { starter, unfinished } from "./unfinished";
 /** The first wrong programs of the bank fill the class up to this size. So its cost doesn't grow with the bank. */
 const CLASS_SIZE = 303;
 
-function write(folder: string, sources: Sources): void {
+export function writeSources(folder: string, sources: Sources): void {
   mkdirSync(folder, { recursive: true });
   for (const [file, text] of Object.entries(sources)) writeFileSync(join(folder, file), text);
 }
@@ -28,10 +28,10 @@ export function writeClass(folder: string): number {
     ["raft-alone", { "raft.ts": reference["raft.ts"] }],
     ["nothing-in-it", {}],
   ];
-  for (const [name, sources] of plain) write(join(folder, name), sources);
+  for (const [name, sources] of plain) writeSources(join(folder, name), sources);
   // A copy of the handout, in which the tester was rewritten: nobody runs that.
-  write(join(folder, "copy-of-the-handout", "starter"), reference);
-  write(join(folder, "copy-of-the-handout", "tester"), {
+  writeSources(join(folder, "copy-of-the-handout", "starter"), reference);
+  writeSources(join(folder, "copy-of-the-handout", "tester"), {
     "raft.ts": 'throw new Error("the tester of a submission is run");\n',
   });
   const hostile = beasts("rejected", "slow-rejected", "fails", "slow");
@@ -40,6 +40,6 @@ export function writeClass(folder: string): number {
   }
   const others = plain.length + 1 + hostile.length;
   const wrong = allMutants.slice(0, CLASS_SIZE - others);
-  for (const mutant of wrong) write(join(folder, mutant.name), sourcesOf(mutant));
+  for (const mutant of wrong) writeSources(join(folder, mutant.name), sourcesOf(mutant));
   return others + wrong.length;
 }

@@ -62,9 +62,7 @@ function reopened(sources: Sources, { file, className, member, text }: Gap): Sou
 
 /** `todo` is among what the file imports. */
 function importing(text: string): string {
-  return text.replace(/import \{([^}]*)\} from "raftlab"/, (whole, names: string) =>
-    /\btodo\b/.test(names) ? whole : `import { todo,${names}} from "raftlab"`,
-  );
+  return /^import \{[^}]*\btodo\b/m.test(text) ? text : `import { todo } from "raftlab";\n${text}`;
 }
 
 /** Programs with one gap left each, and those of which whole files aren't begun. */

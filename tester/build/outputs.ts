@@ -81,6 +81,7 @@ const TABLE = {
   "engines.js": { entry: "solutions-private/engines/main.ts", runner: "node", shippedIn: [] },
   "systems.js": { entry: "solutions-private/systems/main.ts", runner: "node", shippedIn: [] },
   "bench-site.js": { entry: "solutions-private/engines/speed.ts", runner: "node", shippedIn: [] },
+  "demo.js": { entry: "solutions-private/demo/main.ts", runner: "node", shippedIn: [] },
   "classroom.js": { entry: "solutions-private/classroom/main.ts", runner: "node", shippedIn: [] },
   "pictures.js": { entry: "solutions-private/pictures/main.ts", runner: "node", shippedIn: [] },
   "reading.js": { entry: "solutions-private/reading/main.ts", runner: "node", shippedIn: [] },
