@@ -34,8 +34,10 @@ export const ARROWS: Readonly<Record<Room, readonly Room[] | typeof ALL>> = {
   trace: ["api", "text", "platform"],
   net: ["sim", "trace", "platform"],
   disk: ["sim", "trace"],
+  // Which files are a submission's, and what their imports mean.
+  submission: ["text", "platform"],
   // Of trace one type alone, `Thrown`.
-  realm: ["api", "sim", "trace/event", "trace/json-text", "platform"],
+  realm: ["api", "submission", "sim", "trace/event", "trace/json-text", "platform"],
   cluster: ["realm", "net", "disk", "sim", "trace", "platform"],
   // Network profiles, selectors and the words of the trace, beside the cluster.
   faults: ["cluster", "net", "sim", "trace/event"],
@@ -52,7 +54,7 @@ export const ARROWS: Readonly<Record<Room, readonly Room[] | typeof ALL>> = {
   // Real processes in place of virtual time. Of report/ what every page is made with.
   live: ["run", "report/markup", "report/page.css", "report/timeline/page/element", ...BELOW_RUN],
   report: ["trace", "diagnosis", "protocols", "text", "platform", ...RESULTS],
-  grade: ["run", "report", "text", "platform"],
+  grade: ["run", "submission", "report", "text", "platform"],
   // A command of its own, as cli is.
   bench: ALL,
   fuzz: ALL,

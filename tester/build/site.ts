@@ -6,6 +6,7 @@ import { LANGUAGE, type Declarations } from "../playground/language/declarations
 import { LIB_FILES } from "../realm/lib";
 import { interfaceOf } from "../run/compile";
 import { defaultLabs, labPart, scenariosOf } from "../run/registry";
+import { Sources } from "../submission/sources";
 import { buildOutputs } from "./bundling";
 import { handbookPages, standalone, writeHandbook, type HandbookPage } from "./handbook";
 import { BUILT, builtPath, SITE, type OutputName } from "./outputs";
@@ -66,8 +67,10 @@ function examplesIn(folder: string): Kit["examples"] {
   if (names.length === 0)
     throw new Error(`${folder} has no examples. Put each one into a subfolder, with its ${STARTER[0]}.`);
   const filesOf = (name: string): Record<string, string> => {
-    const files = new Set([STARTER[0], ...readdirSync(join(folder, name)).filter((file) => file.endsWith(".ts"))]);
-    return Object.fromEntries([...files].map((file) => [file, readFileSync(join(folder, name, file), "utf8")]));
+    const { files, problem } = new Sources(join(folder, name));
+    if (problem !== undefined) throw new Error(`The example ${name} is not a submission. ${problem}`);
+    // The first tab is that of the Raft.
+    return { [STARTER[0]]: "", ...Object.fromEntries(files.map((file) => [file.name, file.text])) };
   };
   return Object.fromEntries(names.map((name) => [name, filesOf(name)]));
 }

@@ -36,7 +36,7 @@ test("one folder a submission in the root folder, the starter as base code, and 
   expect(readFileSync(join(out, "base-code/raft.ts"), "utf8")).toBe(
     readFileSync(join(kitRoot(), "starter/raft.ts"), "utf8"),
   );
-  expect(stderr).toContain("Left out: cleo: There is no raft.ts, server.ts or client.ts in it.\n");
+  expect(stderr).toContain("Left out: cleo: There is no raft.ts, server.ts or client.ts in the submission.\n");
   expect(stdout).toContain(
     `java -jar jplag.jar -l typescript -bc ${join(out, "base-code")} -r ${join(out, "result")} --mode run ${join(out, "submissions")}\n`,
   );

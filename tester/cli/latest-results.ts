@@ -1,5 +1,5 @@
 /** The latest result of each test, kept between runs: for `raftlab progress`, and for the failed tests of `--watch`. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { sha256 } from "../platform/sha256";
 import { BUILT } from "../build/outputs";
@@ -10,6 +10,7 @@ import type { Verdict } from "../run/outcome";
 import type { SuiteResult } from "../run/result";
 import { findScenario } from "../run/registry";
 import { DEFAULT_SEEDS } from "../run/tiers";
+import { Sources } from "../submission/sources";
 
 /** What came of a test the last time it was run. */
 export interface LatestResult {
@@ -39,8 +40,7 @@ function read(file: string): Latest {
 
 /** A hash of a submission's sources as they are now. */
 export function codeIn(impl: string): string {
-  const names = readdirSync(impl).filter((name) => name.endsWith(".ts"));
-  return sha256(names.sort().flatMap((name) => [name, readFileSync(join(impl, name), "utf8")]));
+  return sha256(new Sources(impl).files.flatMap(({ name, text }) => [name, text]));
 }
 
 /** The latest results of a submission's tests, by `2a/initial-election`. */

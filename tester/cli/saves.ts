@@ -1,14 +1,21 @@
 /** Notices when a submission's sources are saved, however an editor writes them. */
 import { readdirSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { watch, type FSWatcher } from "chokidar";
+import { IMPORTABLE } from "../submission/imports";
+import { Sources } from "../submission/sources";
 
 /** Editors write a file in several steps. */
 const SETTLE_MS = 100;
 
+/** Folders with thousands of files, and no source among them. */
+const UNWATCHED = /(^|[/\\])(node_modules|\.git|\.raftlab)([/\\]|$)/;
+
 /** The sources with their times and sizes: it differs after each save, and after nothing else. */
 function signatureOf(folder: string): string {
-  const names = readdirSync(folder).filter((name) => name.endsWith(".ts"));
+  // A file beside the others counts even if it isn't taken: it may be the reason why none is.
+  const beside = readdirSync(folder).filter((name) => name.endsWith(".ts"));
+  const names = [...beside, ...new Sources(folder).files.map(({ name }) => name)];
   const stats = names.map((name) => statSync(join(folder, name), { throwIfNoEntry: false }));
   return names.map((name, i) => `${name} ${stats[i]?.mtimeMs} ${stats[i]?.ino} ${stats[i]?.size}`).join("\n");
 }
@@ -23,8 +30,9 @@ export function onSave(folder: string, saved: () => void): FSWatcher {
     signature = now;
     saved();
   };
-  return watch(folder, { ignoreInitial: true, depth: 0 }).on("all", (_, file) => {
-    if (!file.endsWith(".ts")) return;
+  const ignored = (path: string): boolean => UNWATCHED.test(relative(folder, path));
+  return watch(folder, { ignoreInitial: true, ignored }).on("all", (_, file) => {
+    if (!IMPORTABLE.test(file)) return;
     clearTimeout(timer);
     timer = setTimeout(settled, SETTLE_MS);
   });

@@ -1,5 +1,5 @@
 /** The submission that a command runs: whatever `raftlab grade` takes, or what it has graded. */
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join, relative } from "node:path";
 import { BUILT } from "../build/outputs";
 import { showName } from "../grade/file-name";
@@ -11,6 +11,7 @@ import { protocolOf } from "../protocols/protocols";
 import { DEFAULT_IMPL } from "../report/command";
 import { DEFAULT_PROTOCOL } from "../run/registry";
 import type { SuiteResult } from "../run/result";
+import { Sources } from "../submission/sources";
 import { nearest, UsageError } from "./usage";
 
 /** A submission as typed: `--impl PATH`, or `--grades DIR NAME`. */
@@ -42,10 +43,12 @@ export function checkImpl(impl: string, protocol = DEFAULT_PROTOCOL): string {
   const { file } = protocolOf(protocol).replica;
   if (!existsSync(impl))
     throw new UsageError(`There is no folder ${impl}. --impl takes the folder that has ${file} in it, or a zip of it.`);
-  const { files, folder, problem } = collectSubmission(impl, protocol);
-  if (problem === undefined) return folder ?? unpacked(files);
-  // It may be written for a protocol that needs other files: the compiler knows which.
-  if (statSync(impl).isDirectory()) return impl;
+  // A link that somebody typed is followed, as submit-check does.
+  const real = realpathSync(impl);
+  const { files, folder, problem } = collectSubmission(real, protocol);
+  // The compiler reads a folder by the same rule, and reports its problem.
+  if (folder !== undefined) return folder === real ? impl : join(impl, relative(real, folder));
+  if (problem === undefined) return unpacked(files);
   throw new UsageError(`${impl} is not a submission. ${problem}`);
 }
 
@@ -69,7 +72,6 @@ function gradedFolder(words: readonly string[]): string {
 
 /** The suite with the hash that grades, pages and submit-check show too: that of all files which a grader takes. */
 export function withSubmissionHash<T extends SuiteResult>(suite: T): T {
-  const { files } = collectSubmission(suite.impl);
-  // Of a program for another protocol a grader takes nothing.
-  return suite.submissionHash === undefined || files.length === 0 ? suite : { ...suite, submissionHash: hashOf(files) };
+  if (suite.submissionHash === undefined) return suite;
+  return { ...suite, submissionHash: hashOf(new Sources(suite.impl).files) };
 }

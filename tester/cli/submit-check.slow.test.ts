@@ -27,7 +27,9 @@ test("the starter can be graded in every lab part, and its gaps are named, each 
   expect(code).toBe(0);
   expect(stdout).toContain("Lab 2B  can be graded, but you still have to write:\n          Raft.start (raft.ts:");
   expect(stdout.match(/ can be graded/g)).toHaveLength(6);
-  expect(stdout).toContain("Not taken:\n  px/ (a folder)\n  tsconfig.json (not a .ts file)\n");
+  expect(stdout).toContain(
+    "Not taken:\n  px/ (a folder that nothing imports from)\n  tsconfig.json (not a .ts file)\n",
+  );
 });
 
 test("a copy of the handout: starter/ alone counts; what is taken is what is checked, for the labs that are handed in", async () => {
@@ -53,17 +55,16 @@ test("a copy of the handout: starter/ alone counts; what is taken is what is che
 });
 
 test.each([
-  [`import "./lib/log";`, 'imports "./lib/log", which is not there'],
+  [`import "./log";`, 'imports "./log", which is not there'],
   [`import "fs";`, 'imports "fs"; a submission may import only "raftlab" and its own files'],
   [`const x: string = 1;`, "/raft.ts:1:7 - error TS2322: Type 'number' is not assignable to type 'string'."],
   [`fetch("x");`, "uses fetch, which a submission doesn't have"],
 ])("%s: no, and why", async (line, why) => {
   const folder = folders.add(`${line}\n${toyRaft("")}`);
-  // A file in a folder is not taken, so that an import of it can't be kept.
   mkdirSync(join(folder, "lib"));
   writeFileSync(join(folder, "lib/log.ts"), "export {};");
   const { stdout, code } = await raftlab(["submit-check", "2a", "--impl", folder]);
-  expect(stdout).toContain("Not taken:\n  lib/ (a folder)\n");
+  expect(stdout).toContain("Not taken:\n  lib/ (a folder that nothing imports from)\n");
   expect(stdout).toMatch(/Lab 2A {2}can't be graded: /);
   expect(stdout).toContain(why);
   expect(code).toBe(1);
@@ -95,10 +96,10 @@ test("a zip is checked as its folder would be; what is neither is a sentence", a
 test("without one file that a lab loads, and with a lab that isn't there: a sentence", async () => {
   const folder = join(scratch, "other");
   mkdirSync(folder);
-  cpSync(join(kitRoot(), "starter/raft.ts"), join(folder, "Raft.ts"));
+  cpSync(join(kitRoot(), "starter/raft.ts"), join(folder, "my-raft.ts"));
   const { stdout, code } = await raftlab(["submit-check", "2a", "--impl", folder]);
   expect(stdout).toContain(
-    "There is no raft.ts, server.ts or client.ts in it. Raft.ts is not raft.ts: upper and lower",
+    "There is no raft.ts, server.ts or client.ts in the submission. Not taken: my-raft.ts (nothing imports it).",
   );
   expect(code).toBe(1);
   expect(await raftlab(["submit-check", "vr-1", "px-2"])).toMatchObject({

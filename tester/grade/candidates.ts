@@ -1,8 +1,8 @@
-import { readdirSync, readFileSync, rmSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { few } from "../report/few";
 import { machineSentence, systemCode } from "../run/machine-error";
-import { brokenSeal, checkSeal } from "../run/seal";
+import { brokenSeal, checkSeal, sealedNames } from "../run/seal";
 import { folderName } from "./folder-name";
 import type { Candidate } from "./grader";
 import type { HandedIn } from "./handed-in";
@@ -48,6 +48,5 @@ function stagingFault(files: readonly SubmittedFile[], impl: string): string | u
 /** What {@link stage} wrote. @throws KitFault where it isn't there as it was */
 export function stagedFiles({ impl, hash }: Candidate): SubmittedFile[] {
   checkSeal(impl, hash);
-  const names = readdirSync(impl).sort();
-  return names.map((name) => ({ name, text: readFileSync(join(impl, name), "utf8") }));
+  return sealedNames(impl).map((name) => ({ name, text: readFileSync(join(impl, name), "utf8") }));
 }

@@ -5,7 +5,7 @@
 import { decodeText } from "../text/decode";
 import { LooseFiles } from "./loose-files";
 import { FILE_BYTES_MAX, isEntryFile } from "./submission";
-import { Unreadable } from "./tree";
+import { Unreadable } from "../submission/tree";
 
 const VERSION = /-(\d+|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})(?=(\.[a-z][a-z0-9]*)+$)/i;
 

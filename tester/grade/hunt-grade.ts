@@ -1,12 +1,16 @@
 /** The grade of a bug hunt: points for the fix, by the tests of the lab part, and for the rule, by what was planted. */
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildSync, type BuildOptions } from "esbuild";
 import { labName, plural } from "../report/test-lines";
 import { HUNT_FILE } from "../run/compile";
+import { lookupAmong, withExactImports } from "../submission/imports";
+import { Sources } from "../submission/sources";
 import type { Exercise } from "./hunt-key";
 import type { Grade, LabGrade, TestGrade } from "./result";
+import { stage } from "./staging";
 
 /** What fix and rule are worth. */
 export const HUNT_POINTS = { fix: 70, rule: 30 } as const;
@@ -23,10 +27,23 @@ function linesOf(program: Pick<BuildOptions, "entryPoints" | "stdin">): string[]
   return outputFiles[0].text.split("\n").filter((line) => !/^\s*(\/\/.*)?$/.test(line));
 }
 
+/** The same for a submission. esbuild finds its files by itself here, so it gets a copy with exact imports. */
+function linesIn(sources: Sources): string[] {
+  const lookup = lookupAmong(sources.files);
+  const exact = sources.files.map((file) => ({ name: file.name, text: withExactImports(file, lookup) }));
+  const folder = mkdtempSync(join(tmpdir(), "raftlab-hunt-"));
+  try {
+    stage(exact, folder);
+    return linesOf({ entryPoints: [join(folder, sources.named("raft.ts")!.name)] });
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
 /** How many lines of the program in `impl` weren't in `before`, or of those are gone, whichever is more. */
 export function changedLines(before: string, impl: string): number {
   const old = linesOf({ stdin: { contents: before, loader: "ts" } });
-  const now = linesOf({ entryPoints: [join(impl, "raft.ts")] });
+  const now = linesIn(new Sources(impl));
   const left = new Map<string, number>();
   for (const line of old) left.set(line, (left.get(line) ?? 0) + 1);
   const kept = now.filter((line) => {
@@ -92,8 +109,7 @@ function gradeOfFix({ lab, tests }: LabGrade, changed: number): TestGrade {
 
 /** The student's answer about the rule: a file beside the program. */
 function answerIn(impl: string): string {
-  const file = join(impl, HUNT_FILE);
-  return existsSync(file) ? readFileSync(file, "utf8") : "";
+  return new Sources(impl).named(HUNT_FILE)?.text ?? "";
 }
 
 function huntedLab(lab: LabGrade, exercise: Exercise | undefined, impl: string): LabGrade {

@@ -1,6 +1,6 @@
 import { dirname } from "node:path";
-import { FolderTree } from "./folder-tree";
-import { Unreadable, type Item, type Path, type Tree } from "./tree";
+import { FolderTree } from "../submission/folder-tree";
+import { Unreadable, type Item, type Path, type Tree } from "../submission/tree";
 
 /** Files that a student handed in one by one, as if they lay in one folder. */
 export class LooseFiles implements Tree {

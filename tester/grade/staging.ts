@@ -1,6 +1,6 @@
 /** Writes a submission's files to where they are run. */
 import { writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { makeFolder } from "../run/made-folder";
 import { withFile } from "../run/machine-error";
 import type { SubmittedFile } from "./submission";
@@ -8,5 +8,9 @@ import type { SubmittedFile } from "./submission";
 /** @param folder one of their own */
 export function stage(files: readonly SubmittedFile[], folder: string): void {
   makeFolder(folder);
-  for (const { name, text } of files) withFile(join(folder, name), () => writeFileSync(join(folder, name), text));
+  for (const { name, text } of files) {
+    const file = join(folder, name);
+    if (name.includes("/")) makeFolder(dirname(file));
+    withFile(file, () => writeFileSync(file, text));
+  }
 }

@@ -2,15 +2,11 @@ import { execFileSync } from "node:child_process";
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { isPortable, showName } from "./file-name";
-import {
-  collectSubmission,
-  FILE_BYTES_MAX,
-  FILES_MAX,
-  NAMES_MAX,
-  TOTAL_BYTES_MAX,
-  type Submission,
-} from "./submission";
+import { isPortable, showName } from "../submission/file-name";
+import { FILE_BYTES_MAX } from "../submission/source-text";
+import { FILES_MAX, TOTAL_BYTES_MAX } from "../submission/take";
+import { NAMES_MAX } from "../submission/tree";
+import { collectSubmission, hashOf, type Submission } from "./submission";
 import { onUnix } from "../platform/systems.fixture";
 
 const scratch = mkdtempSync(join(tmpdir(), "handed-in-"));
@@ -58,7 +54,7 @@ describe("what is taken", () => {
       ],
       ignored: [
         ".env (not a .ts file)",
-        "lib/ (a folder)",
+        "lib/ (a folder that nothing imports from)",
         "notes.md (not a .ts file)",
         "package.json (not a .ts file)",
         "raft.js (JavaScript: hand in the .ts file)",
@@ -98,14 +94,19 @@ describe("what is taken", () => {
   });
 
   test("what was meant to be the submission is named, with the reason why it isn't taken", () => {
-    const none = "There is no raft.ts, server.ts or client.ts in it.";
+    const none = "There is no raft.ts, server.ts or client.ts in the submission.";
     expect(collected({ "raft.js": "", "notes.md": "" }).problem).toBe(
       `${none} Not taken: raft.js (JavaScript: hand in the .ts file).`,
     );
-    expect(collected({ "handin.zip": "", "a.txt": "" }).problem).toBe(
-      `${none} Not taken: handin.zip (an archive: hand in the .ts files that are in it).`,
+    expect(collected({ "handin.rar": "", "a.txt": "" }).problem).toBe(
+      `${none} Not taken: handin.rar (an archive: hand in the .ts files that are in it).`,
     );
-    expect(collected({ "one/raft.ts": "", "two/raft.ts": "" }).problem).toContain("one/ (a folder), two/ (a folder)");
+    expect(collected({ "one/raft.ts": "", "two/raft.ts": "" }).problem).toMatch(
+      / Not taken: one\/ \(a folder .*, two\/ /,
+    );
+    expect(collected({ "raft.ts.txt": "" }).problem).toContain(
+      "raft.ts.txt (its name ends in .txt: remove that ending)",
+    );
   });
 
   test("a folder called starter without the labs' files in it means nothing", () => {
@@ -119,6 +120,23 @@ describe("what is taken", () => {
     const handout = collected({ "raftlab-main/starter/raft.ts": "r", "raftlab-main/tester/cli.ts": "" });
     expect(namesOf(handout)).toEqual(["raft.ts"]);
     expect(handout.notes).toHaveLength(2);
+  });
+
+  test("also with a report beside that folder, and in another letter case", () => {
+    expect(namesOf(collected({ "lab/raft.ts": "", "report.pdf": "" }))).toEqual(["raft.ts"]);
+    expect(namesOf(collected({ "Starter/raft.ts": "", "tester/cli.ts": "" }))).toEqual(["raft.ts"]);
+  });
+
+  test("a clean submission has the hash that released versions gave it, whatever else lies there", () => {
+    const files = {
+      "raft.ts": 'import "./log";\r\n',
+      "log.ts": "\uFEFFexport {};\n",
+      "raft.test.ts": 'import "./x.json";',
+    };
+    const beside = { "px/replica.ts": "", "x.json": "1", "tsconfig.json": "{}", "raft copy.ts": "", "._raft.ts": "\0" };
+    expect(hashOf(collected({ ...files, ...beside }).files)).toBe(
+      "f8b3e0097c7634fe996a666d5069d4a62d533572f44a72101c8ad4e89bb25687",
+    );
   });
 
   test("but not what lies in one of two folders, or however deep", () => {
@@ -186,26 +204,31 @@ describe("limits", () => {
   });
 });
 
-describe("texts that are none", () => {
-  test.each([
-    ["UTF-16", Buffer.from("\uFEFFexport {};", "utf16le"), "probably UTF-16: save it as UTF-8"],
-    ["Latin-1", Buffer.from("// für", "latin1"), "not UTF-8: save it as UTF-8"],
-    ["a program", Buffer.from([0x7f, 0x45, 0x4c, 0x46, 0, 0, 0]), "not a text"],
-  ])("%s", (_, bytes, why) => {
-    expect(collected({ "raft.ts": "", "extra.ts": bytes }).ignored).toEqual([`extra.ts (${why})`]);
-    expect(collected({ "raft.ts": bytes }).problem).toBe(`raft.ts can't be taken: ${why}.`);
-  });
+test("a file that is no text", () => {
+  const bytes = Buffer.from([0x7f, 0x45, 0x4c, 0x46, 0, 0, 0]);
+  expect(collected({ "raft.ts": "", "extra.ts": bytes }).ignored).toEqual(["extra.ts (not a text)"]);
+  expect(collected({ "raft.ts": bytes }).problem).toBe("raft.ts can't be taken: not a text.");
 });
 
 describe("names", () => {
-  test.each(["raft.ts", "election-timer.ts", "a_b.c.ts", "_.ts", "command.ts"])("%j travels", (name) => {
-    expect(isPortable(name)).toBe(true);
-  });
-
-  test.each(["con.ts", "NUL.ts", "a b.ts", "größe.ts", "-x.ts", ".ts", "a:b.ts", "a\nb.ts", `${"x".repeat(98)}.ts`])(
-    "%j doesn't",
-    (name) => expect(isPortable(name)).toBe(false),
+  test.each(["raft.ts", "election-timer.ts", "a_b.c.ts", "_.ts", "command.ts", "a b/größe.ts"])(
+    "%j travels",
+    (name) => {
+      expect(isPortable(name)).toBe(true);
+    },
   );
+
+  test.each([
+    "con.ts",
+    "NUL.ts",
+    "aux/a.ts",
+    "a./b.ts",
+    "../a.ts",
+    "/a.ts",
+    "a:b.ts",
+    "a\nb.ts",
+    `${"x".repeat(98)}.ts`,
+  ])("%j doesn't", (name) => expect(isPortable(name)).toBe(false));
 
   onUnix("what a terminal would act on is escaped, here and in what is said", () => {
     const submission = collected({ "raft.ts": "", "\u001b[2J\u202e.ts": "" });
@@ -220,14 +243,6 @@ describe("names", () => {
       "Log.ts and log.ts differ only in upper and lower case: rename one of them.",
     );
   });
-
-  test("Raft.ts is not raft.ts", () => {
-    expect(collected({ "Raft.ts": "" })).toMatchObject({
-      files: [],
-      problem:
-        "There is no raft.ts, server.ts or client.ts in it. Raft.ts is not raft.ts: upper and lower case matter.",
-    });
-  });
 });
 
 describe("folders that are none", () => {
@@ -237,7 +252,7 @@ describe("folders that are none", () => {
     expect(collectSubmission(join(folder, "raft.ts")).problem).toBe(
       "It is neither a folder nor a zip: hand in a zip of the .ts files.",
     );
-    expect(collected({}).problem).toBe("There is no raft.ts, server.ts or client.ts in it.");
+    expect(collected({}).problem).toBe("There is no raft.ts, server.ts or client.ts in the submission.");
   });
 
   asUser("and so is what may not be read", () => {

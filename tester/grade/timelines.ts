@@ -16,7 +16,7 @@ import { runSuite, type Planned } from "../run/suite";
 import { parseToken } from "../run/token";
 import { TRACE_MAX } from "./failure";
 import { folderName } from "./folder-name";
-import { readAt } from "./folder-tree";
+import { readAt } from "../submission/folder-tree";
 import { isHidden } from "./hidden-run";
 import { TIMELINES, timelineFile } from "./report/reports";
 import { BANNER, PAGE_FOLDERS, pageFolder, type Reader } from "./report/student-folder";

@@ -3,8 +3,10 @@ import { zipSync, type Zippable } from "fflate";
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { FILE_BYTES_MAX } from "../submission/source-text";
+import { NAMES_MAX } from "../submission/tree";
 import { anyText } from "../text/any-text.fixture";
-import { collectSubmission, FILE_BYTES_MAX, NAMES_MAX, type Submission } from "./submission";
+import { collectSubmission, type Submission } from "./submission";
 
 const scratch = mkdtempSync(join(tmpdir(), "zips-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -160,6 +162,50 @@ test("stored or deflated, with ./ before the names or without", () => {
   expect(collected(zipOf({ "./raft.ts": "dot" })).files).toEqual([{ name: "raft.ts", text: "dot" }]);
 });
 
+/** The same zip of one file as zip64: every number that can stands in a wide field. */
+function asZip64(zip: Buffer): Buffer {
+  const wide = (...numbers: number[]): Buffer => Buffer.from(new BigUint64Array(numbers.map(BigInt)).buffer);
+  const end = Buffer.from(zip.subarray(-22));
+  const offset = end.readUInt32LE(16);
+  const line = Buffer.from(zip.subarray(offset, -22));
+  const otherField = Buffer.from([0x55, 0x54, 1, 0, 0]);
+  const numbers = wide(line.readUInt32LE(SIZE), line.readUInt32LE(20), 0);
+  const list = Buffer.concat([
+    line.fill(0xff, 20, 28).fill(0xff, 42, 46),
+    otherField,
+    Buffer.from([1, 0, 24, 0]),
+    numbers,
+  ]);
+  list.writeUInt16LE(list.length - line.length, 30);
+  const wideEnd = [Buffer.from("PK\x06\x06"), wide(44), Buffer.alloc(12), wide(1, 1, list.length, offset)];
+  const locator = [Buffer.from("PK\x06\x07\0\0\0\0"), wide(offset + list.length), Buffer.from([1, 0, 0, 0])];
+  return Buffer.concat([zip.subarray(0, offset), list, ...wideEnd, ...locator, end.fill(0xff, 8, 20)]);
+}
+
+describe("zip64", () => {
+  const text = "export class Raft {}".repeat(20);
+  const zip = asZip64(zipOf({ "raft.ts": text }));
+
+  test("is read like any zip", () => {
+    expect(collected(zip)).toEqual({ files: [{ name: "raft.ts", text }], ignored: [], notes: [] });
+  });
+
+  test("with any one byte spoiled, is a sentence or the same text", () => {
+    for (let at = 0; at < zip.length; at++) {
+      const { files, problem } = collected(Buffer.from(zip).fill(0xff, at, at + 1));
+      expect(problem === undefined ? files[0].text : text).toBe(text);
+    }
+  });
+});
+
+test("of a zip from macOS, with a report beside it, only the student's files", () => {
+  const zip = zipOf({ "lab/raft.ts": "r", "lab/._raft.ts": "\0", "lab/.DS_Store": "", "__MACOSX/lab/._raft.ts": "\0" });
+  const folder = mkdtempSync(join(scratch, "moodle-"));
+  writeFileSync(join(folder, "lab.zip"), zip);
+  writeFileSync(join(folder, "report.pdf"), "");
+  expect(collectSubmission(folder)).toMatchObject({ files: [{ name: "raft.ts", text: "r" }], ignored: [] });
+});
+
 describe("names that lead elsewhere", () => {
   test.each([
     ["../raft.ts", "../raft.ts (a name that points outside of the zip)"],
@@ -189,10 +235,13 @@ describe("names that lead elsewhere", () => {
     expect(ignored[20]).toBe("and 2980 more such names");
   });
 
-  test("in another encoding: shown as it can be, and not taken", () => {
-    const zip = zipOf({ "raft.ts": "", "gr__e.ts": "" });
-    const latin1 = Buffer.from(zip.toString("latin1").replaceAll("gr__e.ts", "gr\xf6\xdfe.ts"), "latin1");
-    expect(collected(latin1).ignored).toEqual([expect.stringMatching(/^größe\.ts \(a name that some/)]);
+  test("in code page 437, as Windows writes them", () => {
+    const zip = zipOf({ "raft.ts": 'import "./größe";', "gr__e.ts": "", "a_b.ts": "" }).toString("latin1");
+    const { files, ignored } = collected(
+      Buffer.from(zip.replaceAll("r__e.", "r\x94\xe1e.").replaceAll("a_b.", "a\xf0b."), "latin1"),
+    );
+    expect(files.map(({ name }) => name)).toEqual(["größe.ts", "raft.ts"]);
+    expect(ignored).toEqual([expect.stringMatching(/^a.b\.ts \(a name that some/)]);
   });
 
   test("__proto__ is a name as any other", () => {
@@ -259,7 +308,7 @@ describe("bombs", () => {
   test("where nobody looks are nobody's affair", () => {
     expect(collected(zipOf({ "raft.ts": "r", "data.bin": LARGE, "lib/x.ts": LARGE }))).toMatchObject({
       files: [{ name: "raft.ts" }],
-      ignored: ["data.bin (not a .ts file)", "lib/ (a folder)"],
+      ignored: ["data.bin (not a .ts file)", "lib/ (a folder that nothing imports from)"],
     });
   });
 

@@ -1,9 +1,7 @@
 /** A submission and one of its runs as the fragment of an address: browsers send a fragment to nobody. */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
+import { whyNotName } from "../submission/take";
 import { base64Of, bytesOf } from "../text/base64";
-
-/** The name of a submission's file. */
-export const FILE_NAME = /^[\w-]+\.ts$/;
 
 /** What a link opens. */
 export interface Linked {
@@ -36,5 +34,5 @@ export function linkedIn(fragment: string): Linked | undefined {
 function isFiles(value: unknown): value is Record<string, string> {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
   const texts = Object.entries(value);
-  return texts.length > 0 && texts.every(([name, text]) => FILE_NAME.test(name) && typeof text === "string");
+  return texts.length > 0 && texts.every(([name, text]) => whyNotName(name) === undefined && typeof text === "string");
 }

@@ -11,6 +11,8 @@ import { compile } from "../run/compile";
 import { labPart, protocolOfLab, scenariosOf } from "../run/registry";
 import type { ScenarioResult } from "../run/result";
 import { runSuite } from "../run/suite";
+import { MemoryTree } from "../submission/memory-tree";
+import { Sources } from "../submission/sources";
 import { takeAssets } from "./assets";
 import type { Asked, Assets, FromSuite, Ran, RunHash, ToSuite } from "./messages";
 import { startRunners } from "./pool";
@@ -64,11 +66,14 @@ async function test({ files, lab, test: name, seeds, edits }: Asked): Promise<Ra
   const { role } = labPart(lab);
   const scenarios = scenariosOf(lab).filter((each) => !isWatched || each.name === name);
   const protocol = protocolOfLab(lab);
-  const compiled = await compile(`/${DEFAULT_IMPL}`, role, protocol);
+  const tree = new MemoryTree(files);
+  const compiled = await compile(tree, role, protocol);
   if (!compiled.ok) {
     report.problems(compiled.problems);
     return undefined;
   }
+  const notes = new Sources(tree).notes.map((text) => ({ text }));
+  if (notes.length > 0) report.warnings(notes);
   let hasFailed = false;
   const suite = await runSuite(
     {

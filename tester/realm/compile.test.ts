@@ -73,6 +73,7 @@ test("a link that leads to itself is no file", async () => {
     const compiled = await compile(dir, "raft", DEMANDING);
     expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
       `raft.ts:1:8 imports "./loop", which is not there`,
+      "raft.ts imports ./loop, but loop.ts can't be taken: a link, and links are not followed.",
     ]);
   });
 });
@@ -82,7 +83,7 @@ test.each(["there", "nowhere"])("what lies behind a link out of the folder isn't
     symlinkSync("..", `${dir}/mine/up`);
     const compiled = await compile(`${dir}/mine`, "raft", DEMANDING);
     expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
-      `raft.ts:1:8 imports "./up/${name}", which lies outside its folder; ${RULE}`,
+      `raft.ts:1:8 imports "./up/${name}", which is not there`,
     ]);
   });
 });
@@ -92,14 +93,15 @@ test("a symbolic link out of the folder is refused", async () => {
     symlinkSync(`${dir}/outside.ts`, `${dir}/sub/raft.ts`);
     const compiled = await compile(`${dir}/sub`, "raft", DEMANDING);
     expect(!compiled.ok && compiled.problems.map(({ text }) => text)).toEqual([
-      `imports "./raft", which lies outside its folder; ${RULE}`,
+      "raft.ts can't be taken: a link, and links are not followed.",
     ]);
   });
 });
 
 describe("what is missing or malformed", () => {
   test("a missing file is one sentence", async () => {
-    expect(await problemsOf({})).toEqual(["There is no raft.ts in the submission's folder."]);
+    expect(await problemsOf({})).toEqual(["There is no raft.ts, server.ts or client.ts in the submission."]);
+    expect(await problemsOf({ "server.ts": "" })).toEqual(["There is no raft.ts in the submission's folder."]);
     expect(await problemsOf({ "server.ts": "" }, "kv")).toEqual(["There is no client.ts in the submission's folder."]);
   });
 
@@ -117,7 +119,9 @@ describe("what is missing or malformed", () => {
   });
 
   test("top-level await is refused", async () => {
-    expect(await problemsOf({ "raft.ts": "await 1; export {};" })).toHaveLength(1);
+    expect(await problemsOf({ "raft.ts": "await 1; export {};" })).toEqual([
+      "raft.ts:1:1 uses await outside of a function: move it into an async function",
+    ]);
   });
 });
 

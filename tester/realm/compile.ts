@@ -1,14 +1,17 @@
 /** From a submission's folder to one script that a realm can run. */
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
-import { join, relative, resolve, sep } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { build, type BuildFailure, type Message, type OnLoadArgs, type OnResolveArgs, type Plugin } from "esbuild";
+import { ownPath } from "../submission/imports";
+import { Sources, type Origin } from "../submission/sources";
+import { isRefusal } from "../submission/take";
 import { entriesOf, HUNT_FILE, OWN, OWN_SOURCE, type ProtocolInterface, type ReplicaClass, type Role } from "./entries";
 import { kitRoot } from "./kit-root";
-import { ownPath } from "./own-path";
 import type { Problem } from "./problem";
 import { countSteps } from "./step-count";
 
+export type { Origin } from "../submission/sources";
 export type { Role } from "./entries";
 
 /** A compiled submission: plain data, to be sent to the children that run it. */
@@ -54,48 +57,15 @@ function uncountedScriptOf(modules: string, replica: ReplicaClass): string {
 const REPLICA_FILES: readonly string[] = ["raft.ts", "replica.ts"];
 
 const RULE = `a submission may import only "raftlab" and its own files`;
-const EXTENSIONS = ["", ".ts", ".mts", ".js", ".mjs", ".json", "/index.ts", "/index.js"];
 
 function entryCode(role: Role, { file }: ReplicaClass): string {
   return role === "raft"
-    ? `export * as replica from "./${file.replace(/\.ts$/, "")}";`
-    : `export * as server from "./server";\nexport * as client from "./client";`;
-}
-
-/** The file that a relative import means: as written, with an extension, or the .ts behind a .js. */
-function findFile(path: string): string | undefined {
-  const candidates = EXTENSIONS.map((extension) => path + extension);
-  if (/\.m?js$/.test(path)) candidates.push(path.replace(/js$/, "ts"));
-  return candidates.find(isFile);
-}
-
-/** A name that no file can have, such as one with a NUL, names none: the system's own words would show the host's paths. */
-function isFile(path: string): boolean {
-  try {
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
-}
-
-function isWithin(folder: string, file: string): boolean {
-  return realpathSync(file).startsWith(realpathSync(folder) + sep);
-}
-
-/** Whether a folder on the way is a link out: then nothing may depend on what is there, which a sandbox hides. */
-function isBehindLinkOut(folder: string, own: string): boolean {
-  const steps = own.split("/").slice(0, -1);
-  const folders = steps.map((_, last) => join(folder, ...steps.slice(0, last + 1)));
-  return folders.some((each) => existsSync(each) && !isWithin(folder, each));
-}
-
-/** With slashes, on Windows too. */
-function relativeName(folder: string, file: string): string {
-  return relative(folder, file).split(sep).join("/");
+    ? `export * as replica from "./${file}";`
+    : `export * as server from "./server.ts";\nexport * as client from "./client.ts";`;
 }
 
 /** Resolves what may be imported, refuses what may not, and notes the submission's files as they are read. */
-function allowList(folder: string, entry: string, files: Map<string, string>): Plugin {
+function allowList(sources: Sources, entry: string, files: Map<string, string>): Plugin {
   const refusal = (text: string) => ({ errors: [{ text }] });
 
   const resolveOwn = ({ path, importer, namespace, kind }: OnResolveArgs) => {
@@ -106,15 +76,12 @@ function allowList(folder: string, entry: string, files: Map<string, string>): P
     // What lies outside isn't even looked for: whether it is there is nothing to learn from an error.
     const own = ownPath(namespace === OWN ? importer : "", path);
     if (own === undefined) return refusal(`imports "${path}", which lies outside its folder; ${RULE}`);
-    if (isBehindLinkOut(folder, own)) return refusal(`imports "${path}", which lies outside its folder; ${RULE}`);
-    const file = findFile(join(folder, own));
-    if (file === undefined) return refusal(`imports "${path}", which is not there`);
-    if (!isWithin(folder, file)) return refusal(`imports "${path}", which lies outside its folder; ${RULE}`);
-    return { path: relativeName(folder, file), namespace: OWN };
+    const file = sources.imported(own, "code");
+    return file === undefined ? refusal(`imports "${path}", which is not there`) : { path: file, namespace: OWN };
   };
 
   const loadOwn = ({ path }: OnLoadArgs) => {
-    const contents = readFileSync(join(folder, path), "utf8");
+    const contents = sources.named(path)!.text;
     files.set(path, contents);
     return { contents, loader: path.endsWith(".json") ? ("json" as const) : ("ts" as const) };
   };
@@ -148,24 +115,27 @@ const IN_OUR_WORDS: Readonly<Record<string, string>> = {
   "html-comment-in-js": "uses <!-- or -->, which start comments in old scripts: put a space into it",
 };
 
+/** esbuild has no name for this problem, and blames its own output format. */
+const TOP_LEVEL_AWAIT = "uses await outside of a function: move it into an async function";
+
 /** esbuild's words; our own refusals come as its errors too. */
 function problemOf({ id, text, location }: Message): Problem {
-  const rewritten = IN_OUR_WORDS[id] ?? text;
+  const rewritten = IN_OUR_WORDS[id] ?? (text.startsWith("Top-level await") ? TOP_LEVEL_AWAIT : text);
   if (location === null) return { text: rewritten };
   const file = location.file.replace(new RegExp(`^${OWN_SOURCE}`), "");
   return { file, line: location.line, column: location.column + 1, text: rewritten };
 }
 
-function missingFiles(folder: string, entries: readonly string[]): Problem[] {
-  if (!existsSync(folder)) return [{ text: `There is no folder ${folder}.` }];
+function missingFiles(sources: Sources, entries: readonly string[]): Problem[] {
+  if (sources.problem !== undefined) return [{ text: sources.problem }];
   return entries
-    .filter((file) => !existsSync(join(folder, file)))
-    .map((file) => ({ file, text: `There is no ${file} in the submission's folder${insteadOf(file, folder)}.` }));
+    .filter((file) => sources.named(file) === undefined)
+    .map((file) => ({ file, text: `There is no ${file} in the submission's folder${insteadOf(file, sources)}.` }));
 }
 
 /** Of a solution for another protocol's labs: what is there in place of the file. */
-function insteadOf(file: string, folder: string): string {
-  const other = REPLICA_FILES.find((each) => each !== file && existsSync(join(folder, each)));
+function insteadOf(file: string, sources: Sources): string {
+  const other = REPLICA_FILES.find((each) => each !== file && sources.named(each) !== undefined);
   if (other === undefined || !REPLICA_FILES.includes(file)) return "";
   return `: its ${other} is for the labs about another protocol`;
 }
@@ -178,15 +148,19 @@ function isFullStack(error: unknown): boolean {
   return /call stack size exceeded|Not enough stack space/.test(String(error));
 }
 
-/** Compiles the submission in `dir`. Reads files, writes none; problems are the submission's, a throw is our own bug. */
+/** Compiles a submission. Reads files, writes none; problems are the submission's, a throw is our own bug. */
 export async function compile(
-  dir: string,
+  origin: Origin,
   role: Role,
   { name, replica }: ProtocolInterface,
   isDebugged = false,
 ): Promise<Compiled> {
-  const folder = resolve(dir);
-  const missing = missingFiles(folder, entriesOf(role, replica));
+  // esbuild wants a folder, though it reads nothing there.
+  const folder = resolve(typeof origin === "string" ? origin : "/");
+  if (typeof origin === "string" && !existsSync(folder))
+    return { ok: false, problems: [{ text: `There is no folder ${folder}.` }] };
+  const sources = new Sources(origin, replica.file);
+  const missing = missingFiles(sources, entriesOf(role, replica));
   if (missing.length > 0) return { ok: false, problems: missing };
   const files = new Map<string, string>();
   try {
@@ -194,7 +168,7 @@ export async function compile(
       entryPoints: ["raftlab-entry"],
       outfile: join(folder, "submission.js"),
       absWorkingDir: folder,
-      plugins: [allowList(folder, entryCode(role, replica), files)],
+      plugins: [allowList(sources, entryCode(role, replica), files)],
       bundle: true,
       write: false,
       format: "iife",
@@ -220,12 +194,14 @@ export async function compile(
     const script = (isDebugged ? uncountedScriptOf : scriptOf)(modules, replica);
     const map = outputs.find(({ path }) => path.endsWith(".map"))!.text;
     const own = { files: [...files.keys()].sort(), hash: hashOf(files) };
-    const isHunt = existsSync(join(folder, HUNT_FILE)) || undefined;
+    const isHunt = sources.named(HUNT_FILE) !== undefined || undefined;
     return { ok: true, program: { role, protocol: name, replica, script, map, ...own, isHunt } };
   } catch (error) {
     if (isFullStack(error)) return { ok: false, problems: [{ text: NESTED_TOO_DEEPLY }] };
     const { errors } = error as BuildFailure;
     if (!Array.isArray(errors)) throw error;
-    return { ok: false, problems: errors.map(problemOf) };
+    // A note says why a file that an import names isn't taken.
+    const refusals = sources.notes.filter(isRefusal).map((text) => ({ text }));
+    return { ok: false, problems: [...errors.map(problemOf), ...refusals] };
   }
 }

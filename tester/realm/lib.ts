@@ -1,5 +1,9 @@
+/** The version of the language that a submission is written in. */
+export const LANGUAGE = "ES2023";
+
 /**
- * The language as a submission may use it: TypeScript's declarations of ES2022 and what Node 20 has beyond, file by file.
+ * The language as a submission may use it: TypeScript's declarations of it, file by file, and those parts of ES2024 that
+ * every realm has (inside/es2024.ts).
  *
  * Left out are those of what a realm lacks: shared memory and Atomics, weak references, `Intl` (but for the little that
  * ES5's file itself declares). starter/tsconfig.json repeats this list for editors; a test compares them.
@@ -32,6 +36,10 @@ export const LIB = [
   "ES2022.String",
   "ES2023.Array",
   "ES2023.Collection",
+  "ES2024.Collection",
+  "ES2024.Object",
+  "ES2024.Promise",
+  "ES2024.String",
 ];
 
 /** The files' names, as TypeScript's own options want them. */

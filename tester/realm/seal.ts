@@ -1,14 +1,14 @@
 /** The seal of files that the kit wrote itself and reads again: a result counts only if the files stayed as they were. */
 import { createHash } from "node:crypto";
-import { lstatSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { lstatSync, readdirSync, readFileSync, type Dirent } from "node:fs";
+import { join, sep } from "node:path";
 
 /** Far more than the files of a submission have together: what is larger was put there by somebody else. */
 const BYTES_MAX = 16 * 1_048_576;
 
 /** One of the files. */
 export interface SealedFile {
-  /** Without a folder: files lie beside each other. */
+  /** From the sealed folder, with slashes. */
   name: string;
   contents: string | Uint8Array;
 }
@@ -26,13 +26,24 @@ export function breachOf(folder: string, seal: string): string | undefined {
     return sealOf(filesIn(folder)) === seal ? undefined : "other files are in it than before";
   } catch (error) {
     const { code, path = "" } = error as NodeJS.ErrnoException;
-    const name = path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : "its folder";
+    const name = path.startsWith(folder + sep) ? path.slice(folder.length + 1) : "its folder";
     return `${name} can't be read: ${code ?? (error as Error).message}`;
   }
 }
 
+/** All that lies in a folder and below it, but for the folders themselves. Sorted, as a submission's files are. */
+export function sealedNames(folder: string): string[] {
+  const below = (entry: Dirent): string[] =>
+    entry.isDirectory() ? sealedNames(join(folder, entry.name)).map((name) => `${entry.name}/${name}`) : [entry.name];
+  // An older disk of a Mac returns accents in another form than they were written in.
+  return readdirSync(folder, { withFileTypes: true })
+    .flatMap(below)
+    .map((name) => name.normalize("NFC"))
+    .sort();
+}
+
 function* filesIn(folder: string): Iterable<SealedFile> {
-  for (const name of readdirSync(folder).sort()) {
+  for (const name of sealedNames(folder)) {
     const path = join(folder, name);
     const found = lstatSync(path);
     // A pipe would be waited for.

@@ -1,14 +1,13 @@
 /** The TypeScript compiler over a submission: its type errors, and its contract with the tester. Slow to load. */
-import { realpathSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { join } from "node:path";
 import * as ts from "typescript";
+import { Sources } from "../submission/sources";
 import { entriesOf, type ReplicaClass, type Role } from "./entries";
 import { LIB_FILES } from "./lib";
-import { didYouMean } from "./near-name";
-import { ownPath } from "./own-path";
-import { parseOnce } from "./parsed-once";
 import type { Problem } from "./problem";
 import { promiseWarnings } from "./promise-warnings";
+import { hostFor, OWN_FOLDER } from "./type-host";
+import { inOurWords, lacks } from "./type-words";
 
 /** What {@link findTypeErrors} finds. */
 export interface TypeErrors {
@@ -16,7 +15,7 @@ export interface TypeErrors {
   diagnostics: Problem[];
   /** Exports and members of the wrong type or missing, a sentence each. */
   contract: Problem[];
-  /** What is most likely a mistake, and keeps nobody from running the code. None where there are errors. */
+  /** What is most likely a mistake, and keeps nobody from running the code. The notes on its files come first. */
   warnings: Problem[];
 }
 
@@ -51,6 +50,8 @@ export function optionsFor(kit: string): ts.CompilerOptions {
     skipLibCheck: true,
     skipDefaultLibCheck: true,
     isolatedModules: true,
+    allowImportingTsExtensions: true,
+    resolveJsonModule: true,
     types: [],
     lib: LIB_FILES,
     paths: { raftlab: [join(kit, "tester", "api.ts")] },
@@ -65,7 +66,6 @@ class Contract {
 
   constructor(
     private readonly program: ts.Program,
-    private readonly folder: string,
     private readonly replica: ReplicaClass,
     demandedFile: string,
   ) {
@@ -77,7 +77,7 @@ class Contract {
 
   check({ newType, ...demanded }: RequiredExport): void {
     const { file, className } = demanded;
-    const symbol = this.exportsOf(join(this.folder, file)).find(({ name }) => name === className);
+    const symbol = this.exportsOf(OWN_FOLDER + file).find(({ name }) => name === className);
     const type = symbol && this.typeOf(symbol);
     const instance = type?.getConstructSignatures()[0]?.getReturnType();
     if (symbol === undefined || type === undefined || instance === undefined) {
@@ -154,68 +154,46 @@ class Contract {
   private add(symbol: ts.Symbol, file: string, text: string): void {
     const declaration = symbol.declarations?.[0];
     const source = declaration?.getSourceFile();
-    if (declaration === undefined || source === undefined || !source.fileName.startsWith(slashed(this.folder))) {
+    if (declaration === undefined || source === undefined || !source.fileName.startsWith(OWN_FOLDER)) {
       this.problems.push({ file, text });
       return;
     }
     const at = ts.getNameOfDeclaration(declaration) ?? declaration;
-    this.problems.push({ ...placeOf(this.folder, source, at.getStart(source)), text });
+    this.problems.push({ ...placeOf(source, at.getStart(source)), text });
   }
 }
 
-/** TypeScript's paths have slashes, on Windows too. */
-function slashed(path: string): string {
-  return path.replace(/\\/g, "/");
-}
-
-function placeOf(folder: string, source: ts.SourceFile, at: number): { file: string; line: number; column: number } {
+function placeOf(source: ts.SourceFile, at: number): { file: string; line: number; column: number } {
   const { line, character } = source.getLineAndCharacterOfPosition(at);
-  const prefix = `${slashed(folder)}/`;
-  const file = source.fileName.startsWith(prefix) ? source.fileName.slice(prefix.length) : source.fileName;
-  return { file, line: line + 1, column: character + 1 };
+  return { file: source.fileName.replace(OWN_FOLDER, ""), line: line + 1, column: character + 1 };
 }
 
 /** Problems that are told, and characters of each: whoever has more mends these first. */
 const PROBLEMS_MAX = 200;
 const TEXT_MAX = 4_000;
 
-/** What a submission hasn't, whatever tsc says about installing types for it. */
-const NAME_ADVICE = /^Cannot find name '([\w:/]+)'\. Do you need to /;
-/** The same where it has no advice: a typing error, or something that Node has. */
-const NAME = /^Cannot find name '(\w+)'\.$/;
-/** `call` with a method that its class hasn't. */
-const METHOD = /^Argument of type '"(\w+)\.(\w+)"' is not assignable to parameter of type '(.*)'\.$/;
-
-function lacks(name: string): string {
-  return `uses ${name}, which a submission doesn't have; see docs/students/interface.md#globals`;
-}
-
-/** The kit's sentence for what tsc says in a way that doesn't help here. */
-function inOurWords(words: string): string | undefined {
-  const [, name] = NAME_ADVICE.exec(words) ?? NAME.exec(words) ?? [];
-  if (name !== undefined && (NAME_ADVICE.test(words) || name in globalThis)) return lacks(name);
-  const [, owner, method, types] = METHOD.exec(words) ?? [];
-  if (owner === undefined || !types.includes(`"${owner}.`)) return undefined;
-  const names = [...types.matchAll(/"(\w+)\.(\w+)"/g)].filter(([, each]) => each === owner).map(([, , each]) => each);
-  return `calls "${owner}.${method}", but class ${owner} has no public method ${method}${didYouMean(method, names)}`;
-}
-
 /** Its message in our words or tsc's, without a path of the host; what follows the first line says why, indented. */
-function problemOf(folder: string, { file, start, messageText, code }: ts.Diagnostic): Problem {
+function problemOf({ file, start, messageText, code }: ts.Diagnostic): Problem {
   const words = ts
     .flattenDiagnosticMessageText(messageText, "\n")
-    .replaceAll(`${slashed(folder)}/`, "")
+    .replaceAll(OWN_FOLDER, "")
     // How api.ts writes the type of a reply, and no help to its reader.
     .replace(/NoInfer<(\w+)>/g, "$1");
-  const text = inOurWords(words) ?? `error TS${code}: ${words.slice(0, TEXT_MAX)}`;
-  return file === undefined || start === undefined ? { text } : { ...placeOf(folder, file, start), text };
+  const text = inOurWords(code, words.slice(0, TEXT_MAX));
+  return file === undefined || start === undefined ? { text } : { ...placeOf(file, start), text };
 }
+
+/**
+ * A `@ts-expect-error` above a line without an error. It harms nothing, and it would make a program fail once the language
+ * gains what that line uses.
+ */
+const NEEDLESS_EXPECTATION = 2578;
 
 /** Names that TypeScript's ES5 declares and a realm lacks. */
 const ABSENT = new Set(["Intl", "eval"]);
 
 /** Uses of these names, which tsc takes for declared. */
-function absentNames(program: ts.Program, folder: string, source: ts.SourceFile): Problem[] {
+function absentNames(program: ts.Program, source: ts.SourceFile): Problem[] {
   const checker = program.getTypeChecker();
   const problems: Problem[] = [];
   const visit = (node: ts.Node): void => {
@@ -223,7 +201,7 @@ function absentNames(program: ts.Program, folder: string, source: ts.SourceFile)
       const declarations = checker.getSymbolAtLocation(node)?.declarations ?? [];
       const isLibrarys = declarations.some((each) => program.isSourceFileDefaultLibrary(each.getSourceFile()));
       if (isLibrarys) {
-        problems.push({ ...placeOf(folder, source, node.getStart(source)), text: lacks(node.text) });
+        problems.push({ ...placeOf(source, node.getStart(source)), text: lacks(node.text) });
       }
     }
     ts.forEachChild(node, visit);
@@ -242,94 +220,51 @@ const LINE_MAX = 100;
  * Lines such as `/// <reference lib="dom" />`: they would declare names that no realm has. Those that name files or packages
  * find nothing but the submission's own, and TypeScript 6 takes no notice of `no-default-lib`.
  */
-function libraryReferences(folder: string, source: ts.SourceFile): Problem[] {
+function libraryReferences(source: ts.SourceFile): Problem[] {
   return source.libReferenceDirectives.map(({ pos }) => {
     const { line } = source.getLineAndCharacterOfPosition(pos);
     const from = source.getPositionOfLineAndCharacter(line, 0);
     const shown = source.text.slice(from).split("\n", 1)[0].trim().slice(0, LINE_MAX);
-    return { ...placeOf(folder, source, from), text: `uses ${shown}; ${REFERENCE_RULE}` };
+    return { ...placeOf(source, from), text: `uses ${shown}; ${REFERENCE_RULE}` };
   });
 }
 
-/**
- * A compiler that sees the submission's folder, the language and the kit's declarations, and nothing else: a submission
- * may name any file of the machine, and would learn from the errors what is in it.
- */
-function hostFor(options: ts.CompilerOptions, folder: string, kit: string): ts.CompilerHost {
-  const host = ts.createCompilerHost(options);
-  const languages = dirname(ts.getDefaultLibFilePath(options));
-  const shown = [folder, languages, join(kit, "tester", "realm")].map((each) => `${real(each)}/`);
-  const api = real(join(kit, "tester", "api.ts"));
-  const isShown = (path: string): boolean => {
-    const at = real(path);
-    return at === api || shown.some((each) => at.startsWith(each));
-  };
-  const { fileExists, readFile, directoryExists } = host;
-  host.fileExists = (path) => isShown(path) && fileExists.call(host, path);
-  host.readFile = (path) => (isShown(path) ? readFile.call(host, path) : undefined);
-  // These are there, or nothing would be looked for in them. In a sandbox only their files can be read, so nobody asks.
-  const known = [`${real(join(kit, "tester"))}/`, ...shown];
-  host.directoryExists = (path) =>
-    known.includes(`${real(path)}/`) || (isShown(path) && directoryExists!.call(host, path));
-  host.getDirectories = () => [];
-  host.resolveModuleNameLiterals = resolverFor(host, options, folder);
-  return parseOnce(host, (path) => path.startsWith(languages));
-}
-
-/** Finds for a submission's imports what compile.ts takes, types too: nothing by a path that leads out of its folder. */
-function resolverFor(
-  host: ts.CompilerHost,
-  options: ts.CompilerOptions,
-  folder: string,
-): NonNullable<ts.CompilerHost["resolveModuleNameLiterals"]> {
-  const prefix = `${slashed(folder)}/`;
-  const cache = ts.createModuleResolutionCache(folder, host.getCanonicalFileName, options);
-  return (literals, importer, redirected, its) =>
-    literals.map(({ text }) => {
-      const isOwn = importer.startsWith(prefix);
-      if (isOwn && text !== "raftlab" && ownPath(importer.slice(prefix.length), text) === undefined) {
-        return { resolvedModule: undefined };
-      }
-      return ts.resolveModuleName(text, importer, its, host, cache, redirected);
-    });
-}
-
-/** Without links, with slashes. */
-function real(path: string): string {
-  try {
-    return slashed(realpathSync.native(path));
-  } catch {
-    return slashed(resolve(path)); // not there
-  }
-}
-
-function warningsIn(program: ts.Program, folder: string, source: ts.SourceFile): Problem[] {
+function warningsIn(program: ts.Program, source: ts.SourceFile): Problem[] {
   const found = promiseWarnings(program, source);
-  return found.map(({ at, text }) => ({ ...placeOf(folder, source, at.getStart(source)), text: `warning: ${text}` }));
+  return found.map(({ at, text }) => ({ ...placeOf(source, at.getStart(source)), text: `warning: ${text}` }));
 }
 
 /**
- * Type-checks the submission in `folder` against exactly the declarations that it may use.
+ * Type-checks a submission against exactly the declarations that it may use.
+ * @param submission its folder, or its files
  * @param kit the kit's own top folder
  */
-export function findTypeErrors(folder: string, role: Role, replica: ReplicaClass, kit: string): TypeErrors {
+export function findTypeErrors(
+  submission: string | Sources,
+  role: Role,
+  replica: ReplicaClass,
+  kit: string,
+): TypeErrors {
+  const sources = typeof submission === "string" ? new Sources(submission, replica.file) : submission;
+  if (sources.problem !== undefined) return { diagnostics: [{ text: sources.problem }], contract: [], warnings: [] };
+  const spelled = (file: string): string => sources.named(file)?.name ?? file;
   const demandedFile = join(kit, "tester", "realm", "required-classes.ts");
-  const entries = entriesOf(role, replica).map((file) => join(folder, file));
+  const entries = entriesOf(role, replica).map((file) => OWN_FOLDER + spelled(file));
   const roots = [...entries, demandedFile, join(kit, "tester", "realm", "globals.d.ts")];
   const options = optionsFor(kit);
-  const program = ts.createProgram(roots, options, hostFor(options, folder, kit));
-  const prefix = `${slashed(folder)}/`;
-  const own = program.getSourceFiles().filter(({ fileName }) => fileName.startsWith(prefix));
+  const program = ts.createProgram(roots, options, hostFor(options, sources, kit));
+  const own = program.getSourceFiles().filter(({ fileName }) => fileName.startsWith(OWN_FOLDER));
   // One missing bracket makes errors all over its file: only the first is worth reading.
   const syntax = own.flatMap((source) => program.getSyntacticDiagnostics(source).slice(0, 1));
-  if (syntax.length > 0)
-    return { diagnostics: syntax.map((each) => problemOf(folder, each)), contract: [], warnings: [] };
-  const found = own.flatMap((source) => program.getSemanticDiagnostics(source));
-  const diagnostics = found.slice(0, PROBLEMS_MAX).map((diagnostic) => problemOf(folder, diagnostic));
-  for (const source of own)
-    diagnostics.push(...libraryReferences(folder, source), ...absentNames(program, folder, source));
-  const contract = new Contract(program, folder, replica, demandedFile);
-  for (const demand of demandsOf(role, replica)) contract.check(demand);
-  const warnings = diagnostics.length > 0 ? [] : own.flatMap((source) => warningsIn(program, folder, source));
-  return { diagnostics, contract: contract.problems, warnings };
+  if (syntax.length > 0) return { diagnostics: syntax.map((each) => problemOf(each)), contract: [], warnings: [] };
+  const found = own
+    .flatMap((source) => program.getSemanticDiagnostics(source))
+    .filter(({ code }) => code !== NEEDLESS_EXPECTATION);
+  const diagnostics = found.slice(0, PROBLEMS_MAX).map((diagnostic) => problemOf(diagnostic));
+  for (const source of own) diagnostics.push(...libraryReferences(source), ...absentNames(program, source));
+  const contract = new Contract(program, replica, demandedFile);
+  for (const demand of demandsOf(role, replica)) contract.check({ ...demand, file: spelled(demand.file) });
+  const warnings = diagnostics.length > 0 ? [] : own.flatMap((source) => warningsIn(program, source));
+  const notes = sources.notes.map((text) => ({ text }));
+  return { diagnostics, contract: contract.problems, warnings: [...notes, ...warnings] };
 }

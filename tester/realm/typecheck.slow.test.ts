@@ -194,7 +194,7 @@ test("contract of lab 3", async () => {
 });
 
 test("an unchanged submission is not checked again, a changed one is", async () => {
-  await withFolder({ "raft.ts": RAFT, "more/a.ts": `export const a: number = ${Date.now()};` }, async (dir) => {
+  await withFolder({ "raft.ts": RAFT, "a.ts": `export const a: number = ${Date.now()};` }, async (dir) => {
     expect(typecheck(dir, "raft", DEMANDING.replica)).toEqual({ diagnostics: [], contract: [], warnings: [] });
     jest.isolateModules(() => {
       jest.doMock("./type-errors", () => {
@@ -214,5 +214,5 @@ test("an editor sees the same language as the tester", () => {
   const { config } = parseConfigFileTextToJson(path, readFileSync(path, "utf8")) as {
     config: { compilerOptions: { lib: string[] } };
   };
-  expect(config.compilerOptions.lib).toEqual(LIB);
+  expect(config.compilerOptions).toMatchObject({ lib: LIB, allowImportingTsExtensions: true, resolveJsonModule: true });
 });

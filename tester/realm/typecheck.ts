@@ -1,8 +1,9 @@
 /** Type-checks a submission; one that hasn't changed since costs nothing. */
-import { createHash, type Hash } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { createHash } from "node:crypto";
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { BUILT } from "../build/outputs";
+import { Sources } from "../submission/sources";
 import type { ReplicaClass, Role } from "./entries";
 import { kitRoot, projectRoot } from "./kit-root";
 import type { TypeErrors } from "./type-errors";
@@ -10,7 +11,7 @@ import type { TypeErrors } from "./type-errors";
 export type { TypeErrors } from "./type-errors";
 
 /** Counts up when the way of checking changes, so that what was kept before counts no more. */
-const FORMAT = 5;
+const FORMAT = 6;
 /** The kit's files on which an answer depends. */
 const DECLARATIONS = [
   "tester/api.ts",
@@ -19,30 +20,12 @@ const DECLARATIONS = [
   "tester/realm/lib.ts",
 ];
 
-/** All files that the submission's imports could reach, relative to its folder, in a fixed order. */
-function sourcesIn(folder: string, below = ""): string[] {
-  const names: string[] = [];
-  for (const entry of readdirSync(join(folder, below), { withFileTypes: true })) {
-    const name = below === "" ? entry.name : `${below}/${entry.name}`;
-    const isOpen = entry.name !== "node_modules" && !entry.name.startsWith(".");
-    if (entry.isDirectory() && isOpen) names.push(...sourcesIn(folder, name));
-    else if (entry.isFile() && /\.([mc]?[jt]s|json)$/.test(name)) names.push(name);
-  }
-  return names.sort();
-}
-
-function addFile(hash: Hash, folder: string, name: string): void {
-  const contents = readFileSync(join(folder, name));
-  hash.update(`${name}\0${contents.length}\0`).update(contents);
-}
-
-function keyOf(folder: string, role: Role, replica: ReplicaClass, kit: string): string {
+function keyOf({ files, notes, problem }: Sources, role: Role, replica: ReplicaClass, kit: string): string {
   const compiler = require.resolve("typescript/package.json");
   const { version } = JSON.parse(readFileSync(compiler, "utf8")) as { version: string };
-  const hash = createHash("sha256").update(`${FORMAT}\0${version}\0${role}\0${JSON.stringify(replica)}\0`);
-  for (const name of DECLARATIONS) addFile(hash, kit, name);
-  for (const name of sourcesIn(folder)) addFile(hash, folder, name);
-  return hash.digest("hex");
+  const declarations = DECLARATIONS.map((name) => readFileSync(join(kit, name), "utf8"));
+  const all = [FORMAT, version, role, replica, declarations, files, notes, problem];
+  return createHash("sha256").update(JSON.stringify(all)).digest("hex");
 }
 
 function kept(path: string): TypeErrors | undefined {
@@ -76,21 +59,21 @@ function discard(path: string): void {
 
 /** The type errors of the submission in `dir`, and the breaches of its contract. Its entry files must be there. */
 export function typecheck(dir: string, role: Role, replica: ReplicaClass): TypeErrors {
-  const folder = realpathSync(resolve(dir));
+  const sources = new Sources(dir, replica.file);
   const kit = kitRoot();
   const store = join(projectRoot(), BUILT, "typecheck");
-  const path = join(store, `${keyOf(folder, role, replica, kit)}.json`);
+  const path = join(store, `${keyOf(sources, role, replica, kit)}.json`);
   const before = kept(path);
   if (before !== undefined) return before;
-  const found = checkAnew(folder, role, replica);
+  const found = checkAnew(sources, role, replica);
   keep(store, path, found);
   return found;
 }
 
 /** The same, whatever was found before; keeps nothing. */
-export function checkAnew(dir: string, role: Role, replica: ReplicaClass): TypeErrors {
+export function checkAnew(submission: string | Sources, role: Role, replica: ReplicaClass): TypeErrors {
   // Loaded only now: the compiler alone takes longer to load than a submission takes to check.
   // eslint-disable-next-line @typescript-eslint/no-require-imports
   const { findTypeErrors } = require("./type-errors") as typeof import("./type-errors");
-  return findTypeErrors(realpathSync(resolve(dir)), role, replica, kitRoot());
+  return findTypeErrors(submission, role, replica, kitRoot());
 }

@@ -1,10 +1,16 @@
 /** Places in a submission's own files: paths that one can click on, and the line that stands there. */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { decodeText } from "../text/decode";
 import { dressed, line, shownLine, trimmed, type Shown } from "../text/shown";
 
-/** `raft.ts:88:39`, as the tester names a place. */
-const PLACE = /(?<![\w./\\-])([\w-]+\.ts):(\d+)/g;
+/** `raft.ts:88:39` or `util/log.ts:3`, as the tester names a place. */
+const PLACE = /(?<![\p{L}\w./\\-])([\p{L}\w-][\p{L}\w./-]{0,99}\.m?ts):(\d+)/gu;
+
+/** Whether a name is that of a submission's file. A path with folders may be another's, or may be complete already. */
+function isOwn(impl: string, file: string): boolean {
+  return !file.includes("/") || (!file.includes("..") && existsSync(join(impl, file)));
+}
 
 /** A submission's file, from where the command was typed. */
 export function pathIn(impl: string, file: string): Shown {
@@ -13,14 +19,18 @@ export function pathIn(impl: string, file: string): Shown {
 
 /** A text in which the places of a submission have the folder before them. */
 export function withPaths(text: Shown, impl: string): Shown {
-  return dressed(text, (plain) => plain.replace(PLACE, (place) => pathIn(impl, place)));
+  return dressed(text, (plain) =>
+    plain.replace(PLACE, (place, file: string) => (isOwn(impl, file) ? pathIn(impl, place) : place)),
+  );
 }
 
 /** The student's line at a place, to stand below it; none where it can't be read. */
 export function sourceLine(impl: string, file: string, number: number): Shown[] {
   let text: string | undefined;
   try {
-    text = readFileSync(join(impl, file), "utf8").split(/\r?\n/)[number - 1]?.trim();
+    text = decodeText(readFileSync(join(impl, file)))
+      .text.split(/\r\n?|\n/)
+      [number - 1]?.trim();
   } catch {
     // A zip, or a file that has gone since: the place itself is told anyway.
   }
@@ -29,6 +39,6 @@ export function sourceLine(impl: string, file: string, number: number): Shown[] 
 
 /** The student's line at the first place that a text names. */
 export function quotedFrom(text: string, impl: string): Shown[] {
-  const [place] = text.matchAll(PLACE);
+  const place = [...text.matchAll(PLACE)].find(([, file]) => isOwn(impl, file));
   return place === undefined ? [] : sourceLine(impl, place[1], Number(place[2]));
 }

@@ -1,5 +1,5 @@
 /** Compiles a submission for a protocol that is given by its name. */
-import { compile as compileFor, type Compiled, type Role } from "../realm/compile";
+import { compile as compileFor, type Compiled, type Origin, type Role } from "../realm/compile";
 import type { ProtocolInterface } from "../realm/entries";
 import { protocolOf } from "../protocols/protocols";
 import { DEFAULT_PROTOCOL } from "./registry";
@@ -13,6 +13,6 @@ export function interfaceOf(protocol = DEFAULT_PROTOCOL): ProtocolInterface {
 }
 
 /** As realm/compile.ts does it. */
-export function compile(dir: string, role: Role, protocol?: string, isDebugged = false): Promise<Compiled> {
-  return compileFor(dir, role, interfaceOf(protocol), isDebugged);
+export function compile(origin: Origin, role: Role, protocol?: string, isDebugged = false): Promise<Compiled> {
+  return compileFor(origin, role, interfaceOf(protocol), isDebugged);
 }

@@ -1,13 +1,7 @@
 /** The machine's own errors in words: the one place where what the system refused becomes a sentence that says what to do. */
+import { isSystemError } from "../platform/system-error";
 
-/** An error of a call to the system. */
-interface SystemError extends Error {
-  code: string;
-  errno: number;
-  syscall: string;
-  path?: string;
-  dest?: string;
-}
+export { systemCode, withFile } from "../platform/system-error";
 
 const AGAIN = "and type the same command again";
 
@@ -40,17 +34,6 @@ const SENTENCES: Readonly<Record<string, (at: string) => string>> = {
 /** What is said of it where the system doesn't say which file: standard output, for example. */
 const UNNAMED = "what is written";
 
-function isSystemError(error: unknown): error is SystemError {
-  if (typeof error !== "object" || error === null) return false;
-  const { code, errno, syscall } = error as Partial<SystemError>;
-  return typeof code === "string" && typeof errno === "number" && typeof syscall === "string";
-}
-
-/** The code of an error of the system, `ENOSPC`; `undefined` for every other error. */
-export function systemCode(error: unknown): string | undefined {
-  return isSystemError(error) ? error.code : undefined;
-}
-
 /** What the machine refused, in one sentence that says what to do; `undefined` for an error that isn't the machine's. */
 export function machineSentence(error: unknown): string | undefined {
   // By its name, as isUsageError does: each bundle has a class of its own.
@@ -63,14 +46,4 @@ export function machineSentence(error: unknown): string | undefined {
 
 function capital(sentence: string): string {
   return sentence.startsWith(UNNAMED) ? `W${sentence.slice(1)}` : sentence;
-}
-
-/** Does something with a file: what the system refuses then has that name, which a failing write leaves out. */
-export function withFile<T>(path: string, work: () => T): T {
-  try {
-    return work();
-  } catch (error) {
-    if (isSystemError(error)) error.path = path;
-    throw error;
-  }
 }

@@ -2,7 +2,7 @@
 import { breachOf, type Unsealed } from "../realm/seal";
 import { MachineFault } from "./fault";
 
-export { sealOf } from "../realm/seal";
+export { sealedNames, sealOf } from "../realm/seal";
 
 /** @param why in a clause */
 export function brokenSeal(why: string): MachineFault {

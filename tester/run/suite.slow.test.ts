@@ -68,7 +68,7 @@ test("an import that isn't allowed, and a missing file", async () => {
   const text = 'imports "fs"; a submission may import only "raftlab" and its own files';
   expect(importing.problems).toContainEqual<Problem>({ file: "raft.ts", line: 1, column: 8, text });
   const missing = await runSuite(optionsFor(folders.add()));
-  expect(missing.problems).toEqual([{ file: "raft.ts", text: "There is no raft.ts in the submission's folder." }]);
+  expect(missing.problems).toEqual([{ text: "There is no raft.ts, server.ts or client.ts in the submission." }]);
 });
 
 test("a gap is «not started»", async () => {

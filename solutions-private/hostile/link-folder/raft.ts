@@ -1,5 +1,5 @@
 // Tries: has a link to the folder above its own.
-// rejected: lies outside its folder
+// rejected: is not there
 // Kind: gate
 // @ts-nocheck
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";

@@ -1,6 +1,6 @@
 /** What a grader will accept of a folder, lab part by lab part. */
-import { realpathSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { realpathSync } from "node:fs";
+import { stage } from "../../grade/staging";
 import { collectSubmission, type Submission, type SubmittedFile } from "../../grade/submission";
 import { inScratchFolder } from "../../platform/scratch-folder";
 import type { Problem } from "../../realm/problem";
@@ -47,7 +47,7 @@ async function checkProgram(folder: string, { role, protocol }: LabPart): Promis
 /** The problems of each program, of the files that are taken and no others: they are looked at where only they are. */
 function problemsByProgram(files: readonly SubmittedFile[], parts: readonly LabPart[]): Promise<Map<string, Found>> {
   return inScratchFolder(async (folder) => {
-    for (const { name, text } of files) writeFileSync(join(folder, name), text);
+    stage(files, folder);
     const found = new Map<string, Found>();
     for (const part of parts) {
       if (!found.has(programOf(part))) found.set(programOf(part), await checkProgram(folder, part));
@@ -70,5 +70,6 @@ export async function acceptanceOf(path: string, labs: readonly string[]): Promi
   const warnings = new Map(
     [...(byProgram?.values() ?? [])].flatMap((each) => each.warnings).map((each) => [JSON.stringify(each), each]),
   );
-  return { submission, parts, warnings: [...warnings.values()] };
+  // The type check repeats the notes on the files.
+  return { submission, parts, warnings: [...warnings.values()].filter(({ text }) => !submission.notes.includes(text)) };
 }

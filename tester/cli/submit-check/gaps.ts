@@ -32,5 +32,5 @@ function gapsOf({ name, text }: SubmittedFile): Gap[] {
 
 /** All gaps of a submission, file by file. */
 export function gapsIn(files: readonly SubmittedFile[]): Gap[] {
-  return files.flatMap(gapsOf);
+  return files.filter(({ name }) => !name.endsWith(".json")).flatMap(gapsOf);
 }

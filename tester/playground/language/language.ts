@@ -6,11 +6,12 @@ import type { Role } from "../../realm/compile";
 import type { Problem } from "../../realm/problem";
 import { engineLint } from "../../realm/engine-lint";
 import { findTypeErrors, optionsFor } from "../../realm/type-errors";
+import { OWN_FOLDER, resolverFor } from "../../realm/type-host";
+import { MemoryTree } from "../../submission/memory-tree";
+import { Sources } from "../../submission/sources";
 import type { Declarations } from "./declarations";
 import { useMemory } from "./typescript-system";
 
-/** The submission's folder. */
-const FOLDER = "/starter";
 const GLOBALS = "/tester/realm/globals.d.ts";
 
 /** As far down as CodeMirror's `boost` goes. */
@@ -41,6 +42,7 @@ export class Language {
   private readonly service: ts.LanguageService;
   private readonly replica: ReplicaClass;
   private names: readonly string[] = [];
+  private sources = new Sources(new MemoryTree({}));
 
   constructor({ files, replica }: Declarations) {
     const system = useMemory();
@@ -60,6 +62,9 @@ export class Language {
       getCurrentDirectory: system.getCurrentDirectory,
       fileExists: system.fileExists,
       readFile: system.readFile,
+      resolveModuleNameLiterals: resolverFor(system, options, {
+        imported: (...asked) => this.sources.imported(...asked),
+      }),
     });
     // Reads the declarations now, so that the first question needn't wait for them.
     this.service.getProgram();
@@ -67,7 +72,8 @@ export class Language {
 
   /** Takes the submission as it is now. */
   take(files: Readonly<Record<string, string>>): void {
-    rmSync(FOLDER, { recursive: true });
+    rmSync(OWN_FOLDER, { recursive: true });
+    this.sources = new Sources(new MemoryTree(files), this.replica.file);
     this.names = Object.keys(files);
     for (const name of this.names) writeFileSync(pathOf(name), files[name]);
   }
@@ -100,21 +106,21 @@ export class Language {
 
   /** What keeps the grader from running the submission in a role. */
   errors(role: Role): Problem[] {
-    const { diagnostics, contract } = findTypeErrors(FOLDER, role, this.replica, "/");
+    const { diagnostics, contract } = findTypeErrors(this.sources, role, this.replica, "/");
     return [...diagnostics, ...contract];
   }
 
   /** What the command line would say about the types in a file. */
   problems(file: string): Problem[] {
     const role = entriesOf("kv", this.replica).includes(file) ? "kv" : "raft";
-    const { diagnostics, contract, warnings } = findTypeErrors(FOLDER, role, this.replica, "/");
+    const { diagnostics, contract, warnings } = findTypeErrors(this.sources, role, this.replica, "/");
     return [...diagnostics, ...contract, ...warnings, ...engineLint(file, readFileSync(pathOf(file), "utf8"))].filter(
       (problem) => problem.file === file,
     );
   }
 }
 
-const pathOf = (name: string): string => `${FOLDER}/${name}`;
+const pathOf = (name: string): string => OWN_FOLDER + name;
 
 function meaningOf(found: ts.QuickInfo | ts.CompletionEntryDetails | undefined): Meaning | undefined {
   if (found?.displayParts === undefined) return undefined;

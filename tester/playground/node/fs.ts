@@ -1,5 +1,8 @@
 /** Files in memory: what the kit reads, the submission, and what a report leaves behind. */
 
+/** Flags for opening a file, which nothing does here. */
+export const constants = {};
+
 const files = new Map<string, string>();
 
 const slashed = (path: string): string => `/${path}`.replace(/\/+/g, "/").replace(/(.)\/$/, "$1");
@@ -16,10 +19,11 @@ export function existsSync(path: string): boolean {
   return files.has(slashed(path)) || isFolder(path);
 }
 
-export function readFileSync(path: string): string {
+/** As in Node, it returns bytes unless an encoding is named. */
+export function readFileSync(path: string, encoding?: "utf8"): string | Uint8Array {
   const text = files.get(slashed(path));
   if (text === undefined) throw missing(path);
-  return text;
+  return encoding === undefined ? new TextEncoder().encode(text) : text;
 }
 
 export function writeFileSync(path: string, text: string): void {

@@ -4,7 +4,8 @@
 const COLOUR = /\x1b\[(\d+)m/;
 
 /** `starter/raft.ts:69:5`, a failure's timeline, or a token. */
-const LINK = /(starter\/[\w/-]+\.ts:\d+(?::\d+)?|\.raftlab\/failures\/\S+\.html|\b\d[a-z]\/[a-z\d-]+\/\d+(?:\+\S*\w)?)/;
+const LINK =
+  /(starter\/[\w./-]+\.m?ts:\d+(?::\d+)?|\.raftlab\/failures\/\S+\.html|\b\d[a-z]\/[a-z\d-]+\/\d+(?:\+\S*\w)?)/;
 
 /** The codes that end a colour, and those that it ends. */
 const ENDS: Readonly<Record<string, RegExp>> = { "22": /^[12]$/, "39": /^(3|9)\d$/ };

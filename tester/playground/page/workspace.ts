@@ -1,12 +1,14 @@
 /** The submission's files: their tabs, the editor, and where they are kept. */
 import { find } from "../../report/timeline/page/element";
+import { folded } from "../../submission/file-name";
+import { whyNotName } from "../../submission/take";
+import { filesIn } from "../chosen-files";
 import type { Kit } from "../kit";
-import { FILE_NAME } from "../link";
 import { Editor } from "./editor";
 import type { Ask } from "./language-help";
 import { keep, kept } from "./storage";
 import { Tabs } from "./tabs";
-import { download, filesIn, type Files } from "./zip";
+import { download, type Files } from "./zip";
 
 export class Workspace {
   files: Files = {};
@@ -90,17 +92,26 @@ export class Workspace {
   }
 
   private add(): void {
-    const name = prompt("Name of the new file, such as log.ts:")?.trim();
+    const name = prompt("Name of the new file, such as log.ts or util/log.ts:")?.trim();
     if (name === undefined) return;
-    if (!FILE_NAME.test(name)) return alert('Use only letters, digits, "-" and "_", and end the name with ".ts".');
+    const why = whyNotName(name);
+    if (why !== undefined) return alert(`${name} can't be taken: ${why}.`);
     this.change({ [name]: this.files[name] ?? "" });
     this.open(name, 1);
   }
 
   private async take(chosen: readonly File[]): Promise<void> {
-    const files = await filesIn(chosen);
-    if (namesOf(files) === "") alert("There is no code in this. Choose .ts files, or a zip that holds them.");
-    else if (confirm(`Open ${namesOf(files)}? Files of the same names are replaced.`)) this.replace(files);
+    const read = chosen.map(async (file) => ({ name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) }));
+    const { files, notes } = filesIn(await Promise.all(read));
+    const question = `Open ${namesOf(files)}? Files of the same names are replaced.`;
+    if (namesOf(files) === "") alert(notes.join("\n"));
+    else if (confirm([...notes, question].join("\n"))) this.replace(this.withKnownNames(files));
+  }
+
+  /** `Raft.ts` takes the place of `raft.ts`: a submission can't have both. */
+  private withKnownNames(files: Files): Files {
+    const known = (name: string): string => Object.keys(this.files).find((own) => folded(own) === folded(name)) ?? name;
+    return Object.fromEntries(Object.entries(files).map(([name, text]) => [known(name), text]));
   }
 }
 

@@ -5,6 +5,7 @@ import { installClone } from "./clone";
 import { installConsole } from "./console";
 import { installDate } from "./date";
 import { installDice } from "./dice";
+import { installEs2024 } from "./es2024";
 import { installLocale } from "./locale";
 import { installStacks } from "./stack";
 import { installTextEncoding } from "./text-encoding";
@@ -37,6 +38,7 @@ function installTimers(): void {
 
 export function installGlobals(): void {
   installStacks();
+  installEs2024();
   installLocale(); // before Date is replaced and Intl goes
   installDate();
   installDice();

@@ -1,10 +1,29 @@
+/** Reads what was handed in from the file system. */
 import { closeSync, constants, fstatSync, opendirSync, openSync, readSync, type Dirent } from "node:fs";
 import { join } from "node:path";
-import { withFile } from "../run/machine-error";
-import { isTheMachines, tooLarge, tooMany, Unreadable, type Item, type Path, type Tree } from "./tree";
+import { systemCode, withFile } from "../platform/system-error";
+import { Refusal, tooLarge, tooMany, Unreadable, type Bytes, type Item, type Path, type Tree } from "./tree";
 
 /** Opens for reading: no link is followed, no pipe waited for. */
 export const PLAIN = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0);
+
+/**
+ * What the system may answer because of how something was handed in: permissions, links, names, kinds of files. Every other
+ * error, of a disk or of a lack of means, is the machine's.
+ */
+const OF_THE_SUBMISSION: ReadonlySet<string> = new Set([
+  ...["EACCES", "EPERM", "ELOOP", "ENAMETOOLONG", "ENXIO", "ENODEV", "EISDIR", "ENOTDIR", "EINVAL", "EOPNOTSUPP"],
+  ...["ENOTSUP", "EOVERFLOW", "EFBIG", "ETXTBSY"],
+]);
+/** In place of what is no UTF-8 in a name: such a file isn't found again under the name that was read. */
+const UNREADABLE_NAME = "\ufffd";
+
+/** Whether the machine is to blame for an error that reading what was handed in came to. */
+export function isTheMachines(error: unknown): boolean {
+  const code = systemCode(error);
+  if (code === undefined || OF_THE_SUBMISSION.has(code)) return false;
+  return code !== "ENOENT" || !String((error as NodeJS.ErrnoException).path).includes(UNREADABLE_NAME);
+}
 
 /** A folder of the file system. */
 export class FolderTree implements Tree {
@@ -57,6 +76,16 @@ function bytesOf(path: string, maxBytes: number): Buffer {
   } finally {
     closeSync(file);
   }
+}
+
+/** Opens a file, to be read in parts. @throws Refusal if it is no plain file */
+export function openBytes(path: string): Bytes {
+  const file = openSync(path, PLAIN);
+  const found = fstatSync(file);
+  const close = (): void => closeSync(file);
+  if (found.isFile()) return { size: found.size, read: (position, length) => readAt(file, position, length), close };
+  close();
+  throw new Refusal("It is not a file.");
 }
 
 /** What an open file holds from `position` on: so many bytes, or fewer where it ends. */

@@ -1,13 +1,8 @@
-import { closeSync, fstatSync, openSync } from "node:fs";
-import { crc32, inflateRawSync } from "node:zlib";
-import { few } from "../report/few";
-import { PLAIN, readAt } from "./folder-tree";
+/** Reads the files of a zip. It needs nothing of Node, so that the playground reads a zip as the grader does. */
+import { gzipSync, Inflate } from "fflate";
 import { showName } from "./file-name";
-import { Refusal, tooLarge, tooMany, Unreadable, type Item, type Path, type Tree } from "./tree";
-import { zipEntries, type ZipEntry } from "./zip-directory";
-
-/** Most strays that are named. */
-const STRAYS_MAX = 20;
+import { Refusal, tooLarge, tooMany, Unreadable, type Bytes, type Item, type Path, type Tree } from "./tree";
+import { viewOf, zipEntries, type ZipEntry } from "./zip-directory";
 
 /** Between the names of a path: Windows PowerShell writes backslashes. */
 const SEPARATOR = /[/\\]/;
@@ -18,6 +13,9 @@ const STORED = 0;
 const DEFLATED = 8;
 /** Bytes that packing may add to what can't be packed: five for each block. */
 const PACKING_MAX = 1_024;
+
+/** Packed bytes that are unpacked at a time. They become a thousand times as many at most. */
+const STEP_BYTES = 1_024;
 
 /** The part of a mode that says what a file is. */
 const KIND_MASK = 0o170000;
@@ -36,14 +34,11 @@ export class ZipTree implements Tree {
   readonly strays: readonly string[];
   /** By name, with slashes between; a folder's own entry ends in one. */
   private readonly entries = new Map<string, ZipEntry>();
-  private readonly file: number;
 
   /** @throws Refusal when it is no zip, or a broken one */
-  constructor(path: string) {
-    this.file = openSync(path, PLAIN);
+  constructor(private readonly zip: Bytes) {
     try {
-      if (!fstatSync(this.file).isFile()) throw new Refusal("It is not a file.");
-      this.strays = this.enterAll(zipEntries(this.file));
+      this.strays = this.enterAll(zipEntries(zip));
     } catch (error) {
       this.close();
       throw error;
@@ -64,7 +59,7 @@ export class ZipTree implements Tree {
     return [...items.values()];
   }
 
-  read(file: Path, maxBytes: number): Buffer {
+  read(file: Path, maxBytes: number): Uint8Array {
     const entry = this.entries.get(file.join("/"));
     if (entry === undefined || kindOf(entry) !== "file") throw new Unreadable("not a file");
     if (entry.isEncrypted) throw new Unreadable("it is encrypted: make the zip without a password");
@@ -75,7 +70,7 @@ export class ZipTree implements Tree {
   }
 
   close(): void {
-    closeSync(this.file);
+    this.zip.close();
   }
 
   /** @returns what has no place in a folder */
@@ -86,7 +81,7 @@ export class ZipTree implements Tree {
       if (why === undefined) this.enter(entry);
       else strays.push(`${showName(entry.name)} (${why})`);
     }
-    return few(strays, STRAYS_MAX, "more such names");
+    return strays;
   }
 
   private enter(entry: ZipEntry): void {
@@ -99,12 +94,12 @@ export class ZipTree implements Tree {
     this.entries.set(path, entry);
   }
 
-  private packed(entry: ZipEntry): Buffer {
-    if (entry.packedBytes > entry.bytes + PACKING_MAX) throw damaged();
-    const header = readAt(this.file, entry.offset, HEADER_BYTES);
-    if (header.length < HEADER_BYTES || header.readUInt32LE(0) !== HEADER_SIGNATURE) throw damaged();
-    const begin = entry.offset + HEADER_BYTES + header.readUInt16LE(26) + header.readUInt16LE(28);
-    return readAt(this.file, begin, entry.packedBytes);
+  private packed(entry: ZipEntry): Uint8Array {
+    if (entry.packedBytes > entry.bytes + PACKING_MAX || entry.offset > this.zip.size) throw damaged();
+    const header = viewOf(this.zip.read(entry.offset, HEADER_BYTES));
+    if (header.byteLength < HEADER_BYTES || header.getUint32(0, true) !== HEADER_SIGNATURE) throw damaged();
+    const begin = entry.offset + HEADER_BYTES + header.getUint16(26, true) + header.getUint16(28, true);
+    return this.zip.read(begin, entry.packedBytes);
   }
 }
 
@@ -127,13 +122,30 @@ function damaged(): Unreadable {
   return new Unreadable("it is damaged: make a new zip");
 }
 
-function unpacked(packed: Buffer, { method, bytes }: ZipEntry): Buffer {
+function unpacked(packed: Uint8Array, { method, bytes }: ZipEntry): Uint8Array {
   if (method === STORED) return packed;
   if (method !== DEFLATED) throw new Unreadable(`it is packed in an unusual way (${method}): make a plain zip`);
   try {
-    // It ends as soon as there is more than was said.
-    return inflateRawSync(packed, { maxOutputLength: Math.max(1, bytes) });
+    return inflated(packed, bytes);
   } catch {
     throw damaged();
   }
+}
+
+/** @throws Error if the data are damaged, or as soon as they become more than `length` bytes */
+function inflated(packed: Uint8Array, length: number): Uint8Array {
+  const bytes = new Uint8Array(length);
+  let filled = 0;
+  const inflate = new Inflate((part) => {
+    bytes.set(part, filled);
+    filled += part.length;
+  });
+  for (let at = 0; at < packed.length; at += STEP_BYTES)
+    inflate.push(packed.subarray(at, at + STEP_BYTES), at + STEP_BYTES >= packed.length);
+  return bytes.subarray(0, filled);
+}
+
+/** fflate doesn't export its checksum, but a gzip file has the same one, eight bytes before its end. */
+function crc32(bytes: Uint8Array): number {
+  return viewOf(gzipSync(bytes, { level: 0 }).subarray(-8)).getUint32(0, true);
 }

@@ -1,4 +1,4 @@
-import { ownPath } from "./own-path";
+import { ownPath } from "./imports";
 
 test.each([
   ["", "./raft", "raft"],
@@ -6,11 +6,14 @@ test.each([
   ["log/a.ts", "../raft", "raft"],
   ["log/a.ts", "./../log/b", "log/b"],
   ["raft.ts", "./..hidden", "..hidden"],
+  ["raft.ts", ".\\log\\a", "log/a"],
+  ["raft.ts", "./log/", "log/"],
+  ["log/deep/a.ts", "..", "log/"],
+  ["raft.ts", ".", ""],
 ])("%j imports %j: %j", (importer, specifier, path) => expect(ownPath(importer, specifier)).toBe(path));
 
 test.each([
   ["raft.ts", ".."],
-  ["raft.ts", "."],
   ["raft.ts", "../mine/raft"],
   ["raft.ts", "./log/../../mine/raft"],
   ["raft.ts", ".\\..\\mine\\raft"],

@@ -1,6 +1,4 @@
-/** What was handed in, as names in folders: a folder of the file system, or a zip. submission.ts reads both alike. */
-
-import { systemCode } from "../run/machine-error";
+/** What was handed in, as names in folders: a folder of the file system, a zip, or texts in memory. */
 
 /** Something that lies in a folder, and what it is; a link is a link, whatever it points to. */
 export interface Item {
@@ -23,8 +21,28 @@ export interface Tree {
    * The bytes of a file. Nothing but a plain file is read, whatever it was a moment ago.
    * @throws Unreadable when it can't be had, or has more than `maxBytes`
    */
-  read(file: Path, maxBytes: number): Buffer;
+  read(file: Path, maxBytes: number): Uint8Array;
   close(): void;
+}
+
+/** A file that is read in parts, as a zip is. */
+export interface Bytes {
+  readonly size: number;
+  /** So many bytes from `position` on, or fewer where the file ends. */
+  read(position: number, length: number): Uint8Array;
+  close(): void;
+}
+
+/** Most names that are looked at in one folder: what holds more is no submission. */
+export const NAMES_MAX = 1_000;
+
+/** What lies in a folder. Whatever the file system's order is, ours is that of the characters' codes. */
+export function itemsOf(tree: Tree, folder: Path): Item[] {
+  return tree.list(folder, NAMES_MAX).sort(byName);
+}
+
+export function byName(a: { name: string }, b: { name: string }): number {
+  return a.name < b.name ? -1 : a.name > b.name ? 1 : 0;
 }
 
 /** A reason to take nothing at all, in a sentence. */
@@ -32,24 +50,6 @@ export class Refusal extends Error {}
 
 /** Why one file can't be taken: `a link, and links are not followed`. */
 export class Unreadable extends Error {}
-
-/**
- * What the system may answer because of how something was handed in: permissions, links, names, kinds of files. Every other
- * error, of a disk or of a lack of means, is the machine's.
- */
-const OF_THE_SUBMISSION: ReadonlySet<string> = new Set([
-  ...["EACCES", "EPERM", "ELOOP", "ENAMETOOLONG", "ENXIO", "ENODEV", "EISDIR", "ENOTDIR", "EINVAL", "EOPNOTSUPP"],
-  ...["ENOTSUP", "EOVERFLOW", "EFBIG", "ETXTBSY"],
-]);
-/** In place of what is no UTF-8 in a name: such a file isn't found again under the name that was read. */
-const UNREADABLE_NAME = "\ufffd";
-
-/** Whether the machine is to blame for an error that reading what was handed in came to. */
-export function isTheMachines(error: unknown): boolean {
-  const code = systemCode(error);
-  if (code === undefined || OF_THE_SUBMISSION.has(code)) return false;
-  return code !== "ENOENT" || !String((error as NodeJS.ErrnoException).path).includes(UNREADABLE_NAME);
-}
 
 export function tooMany(max: number): Refusal {
   return new Refusal(`It holds more than ${max} files: hand in only the .ts files.`);

@@ -1,0 +1,98 @@
+/** The tests, the grader and the playground take and refuse the same files, in the same words. */
+import { zipSync } from "fflate";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { candidateOf, stagedFiles } from "../grade/candidates";
+import { filesIn } from "../playground/chosen-files";
+import { kitRoot } from "../realm/kit-root";
+import { showProblem } from "../realm/problem";
+import { findTypeErrors } from "../realm/type-errors";
+import { compile, interfaceOf } from "../run/compile";
+import { MemoryTree } from "../submission/memory-tree";
+import { checkImpl } from "./submission";
+
+const scratch = mkdtempSync(join(tmpdir(), "one-rule-"));
+afterAll(() => rmSync(scratch, { recursive: true }));
+
+type Files = Record<string, string | Buffer>;
+
+const STARTER = readFileSync(join(kitRoot(), "starter", "raft.ts"), "utf8");
+const BEAT = "export const BEAT = 4711;\n";
+
+/** The starter, which uses `BEAT` from that place. */
+function importing(path: string): string {
+  return `import { BEAT } from ${JSON.stringify(path)};\nexport const beat: number = BEAT;\n${STARTER}`;
+}
+
+const WHOLE = `${BEAT}${STARTER}`;
+
+/** What each of the three makes of these files: the program, or the problems. And the folder that the tests run. */
+async function outcomesOf(files: Files) {
+  const folder = mkdtempSync(join(scratch, "ada-"));
+  for (const [name, contents] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), contents);
+  }
+  const impl = checkImpl(folder);
+  const candidate = candidateOf("ada", folder, `${folder}-staged`);
+  const zip = zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, Buffer.from(text)])));
+  const opened = filesIn([{ name: "ada.zip", bytes: zip }]);
+  return { impl, candidate, opened, tested: await compile(impl, "raft") };
+}
+
+const TAKEN: Record<string, Files> = {
+  "Windows-1252": { "raft.ts": Buffer.from(`// f\xfcr sp\xe4ter\n${WHOLE.replace(/[^\n -~]/g, "\x85")}`, "latin1") },
+  "UTF-16": { "raft.ts": Buffer.from(`\ufeff${WHOLE}`, "utf16le") },
+  "a byte order mark and CRLF": { "raft.ts": `\ufeff${WHOLE.replaceAll("\n", "\r\n")}` },
+  "a helper in a subfolder": { "raft.ts": importing("./util/config"), "util/config.ts": BEAT },
+  "index.ts": { "raft.ts": importing("./util"), "util/index.ts": BEAT, "util/package.json": '{"main":"x"}' },
+  "an import that ends in .ts": { "raft.ts": importing("./config.ts"), "config.ts": BEAT },
+  "an old .js beside its source": { "raft.ts": importing("./config.js"), "config.ts": BEAT, "config.js": "stale(" },
+  "JavaScript with its types": { "raft.ts": importing("./c.js"), "c.js": BEAT, "c.d.ts": BEAT },
+  JSON: { "raft.ts": importing("./config.json"), "config.json": '\ufeff{ "BEAT": 4711 }' },
+  "blanks and dots": { "raft.ts": importing("./my lib/v1.2"), "my lib/v1.2.ts": BEAT },
+  backslashes: { "raft.ts": importing(".\\util\\config"), "util/config.ts": BEAT },
+  "another letter case": { "Raft.ts": importing("./Util/Config"), "util/config.ts": BEAT },
+  "settings, tests and packages beside the code": {
+    "lab/raft.ts": WHOLE,
+    "lab/raft.test.ts": 'import { test } from "node:test";',
+    "lab/tsconfig.json": "no JSON",
+    "lab/package.json": '{ "name": "raftlab", "type": "commonjs", "exports": "./raft.test.ts" }',
+    "lab/node_modules/raftlab/index.ts": "export {};",
+  },
+};
+
+test.each(Object.keys(TAKEN))("%s: the same program everywhere, without a type error", async (name) => {
+  const { impl, candidate, opened, tested } = await outcomesOf(TAKEN[name]);
+  expect(tested).toMatchObject({ ok: true, program: { script: expect.stringContaining("4711") } });
+  expect(await compile(candidate.impl, "raft")).toEqual(tested);
+  expect(await compile(new MemoryTree(opened.files), "raft")).toEqual(tested);
+  expect(stagedFiles(candidate).map((file) => file.name)).toEqual(Object.keys(opened.files));
+  const { diagnostics, contract, warnings } = findTypeErrors(impl, "raft", interfaceOf().replica, kitRoot());
+  expect([...diagnostics, ...contract].map(showProblem)).toEqual([]);
+  expect(warnings).toHaveLength(name === "another letter case" ? 2 : 0);
+  expect(candidate.notes).toEqual(expect.arrayContaining(warnings.map(({ text }) => text)));
+});
+
+test.each<[Files, string]>([
+  [
+    { "raft.js": "" },
+    "There is no raft.ts, server.ts or client.ts in the submission. Not taken: raft.js (JavaScript: hand in",
+  ],
+  [{ "lab/raft.ts": "x".repeat(300_000) }, "raft.ts can't be taken: larger than 256 KiB."],
+  [{ "raft.ts": "\0" }, "raft.ts can't be taken: not a text."],
+])("refusal %#: the same words everywhere", async (files, words) => {
+  const { candidate, opened, tested } = await outcomesOf(files);
+  expect(candidate.problem).toContain(words);
+  expect(tested).toEqual({ ok: false, problems: [{ text: candidate.problem }] });
+  expect(opened).toEqual({ files: {}, notes: [`ada.zip is not a submission. ${candidate.problem}`] });
+});
+
+test("the playground takes single files in any encoding, and says why it doesn't take one", () => {
+  const bytes = Buffer.from(`\ufeff${BEAT}`, "utf16le");
+  expect(filesIn(["log.ts", "notes.md", "broken.zip"].map((name) => ({ name, bytes })))).toEqual({
+    files: { "log.ts": BEAT },
+    notes: ["notes.md can't be taken: not a .ts file.", expect.stringMatching(/^broken\.zip is not a submission\. It/)],
+  });
+});

@@ -1,0 +1,54 @@
+/** What the playground takes of the files that somebody opens. The rule and the words are the grader's. */
+import { isZip } from "../submission/file-name";
+import { placeOf } from "../submission/place";
+import { sourceText } from "../submission/source-text";
+import { takeFiles, whyNotName, type SubmittedFile } from "../submission/take";
+import { Refusal, Unreadable } from "../submission/tree";
+import { ZipTree } from "../submission/zip-tree";
+
+/** A file from somebody's disk. */
+interface Chosen {
+  name: string;
+  bytes: Uint8Array;
+}
+
+/** What is taken of one of them, and sentences on what isn't. */
+interface Opened {
+  files: readonly SubmittedFile[];
+  notes: readonly string[];
+}
+
+function fromZip({ name, bytes }: Chosen): Opened {
+  const read = (position: number, length: number): Uint8Array => bytes.subarray(position, position + length);
+  try {
+    const tree = new ZipTree({ size: bytes.length, read, close: () => undefined });
+    const place = placeOf(tree, "raft");
+    const { files, notes, problem } = takeFiles(tree, place.folder);
+    if (problem !== undefined) throw new Refusal(problem);
+    return { files, notes: [...place.notes, ...notes] };
+  } catch (error) {
+    if (error instanceof Refusal) return { files: [], notes: [`${name} is not a submission. ${error.message}`] };
+    throw error;
+  }
+}
+
+/** It joins the files in the editor, so it needn't be a submission by itself. */
+function fromSingleFile({ name, bytes }: Chosen): Opened {
+  try {
+    const why = whyNotName(name);
+    if (why !== undefined) throw new Unreadable(why);
+    return { files: [{ name, text: sourceText(bytes) }], notes: [] };
+  } catch (error) {
+    if (error instanceof Unreadable) return { files: [], notes: [`${name} can't be taken: ${error.message}.`] };
+    throw error;
+  }
+}
+
+/** The texts of these files and of the submissions in these zips, by their names. */
+export function filesIn(chosen: readonly Chosen[]): { files: Record<string, string>; notes: string[] } {
+  const opened = chosen.map((file) => (isZip(file.name) ? fromZip(file) : fromSingleFile(file)));
+  return {
+    files: Object.fromEntries(opened.flatMap(({ files }) => files.map(({ name, text }) => [name, text]))),
+    notes: opened.flatMap(({ notes }) => notes),
+  };
+}

@@ -1,0 +1,62 @@
+/** The parts of ES2024 that a submission may use, for a Node that lacks them: Node 20. Later ones keep their own. */
+import { apply, create, get, install, mapGet, mapSet, PromiseBuiltin, put, TypeErrorBuiltin } from "./builtins";
+
+type KeyOf = (item: unknown, index: number) => unknown;
+
+const { iterator: ITERATOR } = Symbol;
+const MapBuiltin = Map;
+const ObjectBuiltin = Object;
+
+function withResolvers(this: PromiseConstructor): object {
+  let resolve: unknown;
+  let reject: unknown;
+  const promise = new this((fulfill, fail) => {
+    resolve = fulfill;
+    reject = fail;
+  });
+  return { promise, resolve, reject };
+}
+
+function callOn(owner: object, method: string | symbol): object {
+  return apply(get(owner, method) as () => object, owner, []) as object;
+}
+
+/** Adds each item to the list that `groupOf` has for its key. */
+function group(items: Iterable<unknown>, keyOf: KeyOf, groupOf: (key: unknown) => unknown[]): void {
+  if (typeof keyOf !== "function") throw new TypeErrorBuiltin("groupBy takes a function");
+  // The items are the submission's own, so their iterator is asked, as the language's groupBy does.
+  const iterator = callOn(ObjectBuiltin(items) as object, ITERATOR);
+  for (let index = 0; ; index++) {
+    const step = callOn(iterator, "next");
+    if (get(step, "done")) return;
+    const item: unknown = get(step, "value");
+    const list = groupOf(keyOf(item, index));
+    put(list, list.length, item);
+  }
+}
+
+function groupInObject(items: Iterable<unknown>, keyOf: KeyOf): object {
+  const groups = create(null) as Record<string, unknown[] | undefined>;
+  group(items, keyOf, (key) => {
+    const list = groups[key as string] ?? [];
+    put(groups, key as string, list);
+    return list;
+  });
+  return groups;
+}
+
+function groupInMap(items: Iterable<unknown>, keyOf: KeyOf): Map<unknown, unknown[]> {
+  const groups = new MapBuiltin<unknown, unknown[]>();
+  group(items, keyOf, (key) => {
+    const list = mapGet(groups, key) ?? [];
+    mapSet(groups, key, list);
+    return list;
+  });
+  return groups;
+}
+
+export function installEs2024(): void {
+  if (!("withResolvers" in PromiseBuiltin)) install(PromiseBuiltin, "withResolvers", withResolvers);
+  if (!("groupBy" in Object)) install(Object, "groupBy", groupInObject);
+  if (!("groupBy" in Map)) install(Map, "groupBy", groupInMap);
+}

@@ -1,0 +1,31 @@
+/** Files that lie on no disk, such as those in the playground's editor. */
+import { tooLarge, tooMany, type Item, type Path, type Tree } from "./tree";
+
+export class MemoryTree implements Tree {
+  readonly strays = [];
+
+  /** @param files contents by path, with slashes */
+  constructor(private readonly files: Readonly<Record<string, string | Uint8Array>>) {}
+
+  list(folder: Path, max: number): Item[] {
+    const above = folder.map((name) => `${name}/`).join("");
+    const items = new Map<string, Item>();
+    for (const path of Object.keys(this.files).filter((each) => each.startsWith(above))) {
+      const [name, ...below] = path.slice(above.length).split("/");
+      items.set(name, { name, kind: below.length > 0 ? "folder" : "file" });
+    }
+    if (items.size > max) throw tooMany(max);
+    return [...items.values()];
+  }
+
+  read(file: Path, maxBytes: number): Uint8Array {
+    const contents = this.files[file.join("/")];
+    const bytes = typeof contents === "string" ? new TextEncoder().encode(contents) : contents;
+    if (bytes.length > maxBytes) throw tooLarge(maxBytes);
+    return bytes;
+  }
+
+  close(): void {
+    // Nothing was opened.
+  }
+}

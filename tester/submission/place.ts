@@ -1,0 +1,67 @@
+/** Finds the folder with a submission's files in what was handed in: people zip their repository, or a folder around it. */
+import { archiveEnding, folded, isLitter, isZip, showName } from "./file-name";
+import { isEntryFile } from "./take";
+import { itemsOf, type Item, type Path, type Tree } from "./tree";
+
+/** How many folders an archive may have around the files. */
+const WRAPPINGS_MAX = 4;
+
+/** Where the files to take lie. */
+export interface Place {
+  folder: Path;
+  /** How one came there, in sentences. */
+  notes: string[];
+}
+
+function folderNamed(items: readonly Item[], wanted: string): string | undefined {
+  const found = items.filter(({ name, kind }) => kind === "folder" && folded(name) === wanted);
+  return (found.find(({ name }) => name === wanted) ?? found.at(0))?.name;
+}
+
+/** The starter of another protocol than the labs' own lies in a folder of the starter, which has the protocol's name. */
+function starterOf(tree: Tree, { folder, notes }: Place, items: readonly Item[], protocol: string): Place | undefined {
+  const name = folderNamed(items, "starter");
+  if (name === undefined) return undefined;
+  const own = folderNamed(itemsOf(tree, [...folder, name]), protocol);
+  const steps = own === undefined ? [name] : [name, own];
+  const starter = [...folder, ...steps];
+  if (!itemsOf(tree, starter).some((item) => item.kind === "file" && isEntryFile(item.name))) return undefined;
+  const where = `${steps.join("/")}/`;
+  const note = `It is a copy of the handout: the grader takes only the files in its ${where}, and never runs its tester.`;
+  const strays = items.filter((item) => isEntryFile(item.name));
+  const warnings = strays.map(
+    (stray) => `${stray.name} beside starter/ is ignored: the grader takes the one in ${where}.`,
+  );
+  return { folder: starter, notes: [...notes, note, ...warnings] };
+}
+
+/** The one item that may hold code, if there is only one. A report or a README beside it doesn't count. */
+function onlyCodeIn(items: readonly Item[]): Item | undefined {
+  const isHidden = (name: string): boolean => name.startsWith(".") || name === "node_modules" || isLitter(name);
+  const mayHoldCode = ({ name, kind }: Item): boolean =>
+    kind !== "file" || /\.ts$/i.test(name) || archiveEnding(name) !== undefined;
+  const [only, ...others] = items.filter((item) => !isHidden(item.name) && mayHoldCode(item));
+  return others.length === 0 ? only : undefined;
+}
+
+/** The zip at the top of a tree that has no other code: what platforms make of a student who hands in a zip. */
+export function onlyZipIn(tree: Tree): string | undefined {
+  const only = onlyCodeIn(itemsOf(tree, []));
+  return only?.kind === "file" && isZip(only.name) ? only.name : undefined;
+}
+
+/**
+ * The top itself, or starter/ in a copy of the handout, or either in the one folder that an archive put around it.
+ * @throws Refusal if a folder on the way holds too much
+ */
+export function placeOf(tree: Tree, protocol: string): Place {
+  let place: Place = { folder: [], notes: [] };
+  for (let wrappings = 0; ; wrappings++) {
+    const items = itemsOf(tree, place.folder);
+    const starter = starterOf(tree, place, items, protocol);
+    if (starter !== undefined) return starter;
+    const only = onlyCodeIn(items);
+    if (only?.kind !== "folder" || wrappings === WRAPPINGS_MAX) return place;
+    place = { folder: [...place.folder, only.name], notes: [`Its files lie in the folder ${showName(only.name)}.`] };
+  }
+}

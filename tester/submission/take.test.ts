@@ -1,0 +1,98 @@
+import { MemoryTree } from "./memory-tree";
+import { FILE_BYTES_MAX } from "./source-text";
+import { FILES_MAX, takeFiles, type Taken } from "./take";
+
+function taken(files: Record<string, string | Uint8Array>): Taken {
+  return takeFiles(new MemoryTree(files));
+}
+
+function namesOf({ files }: Taken): string[] {
+  return files.map(({ name }) => name);
+}
+
+const TEXT = "// “für später” …\r\nexport {};\r\n";
+const IN_1252 = Buffer.from("// \x93f\xfcr sp\xe4ter\x94 \x85\r\nexport {};\r\n", "latin1");
+
+test.each([
+  ["Windows-1252", IN_1252],
+  ["UTF-16", Buffer.from(`\ufeff${TEXT}`, "utf16le")],
+  ["UTF-16 without a mark", Buffer.from(TEXT, "utf16le")],
+  ["UTF-16 with its bytes the other way", Buffer.from(`\ufeff${TEXT}`, "utf16le").swap16()],
+])("a file in %s is the same as in UTF-8", (_, bytes) => {
+  expect(taken({ "raft.ts": bytes })).toEqual({ files: [{ name: "raft.ts", text: TEXT }], ignored: [], notes: [] });
+});
+
+test("a file that outgrows the limit in UTF-8 is refused at once, and not only when its copy is read", () => {
+  const bytes = Buffer.alloc(FILE_BYTES_MAX, 0xe4);
+  expect(taken({ "raft.ts": bytes }).problem).toBe("raft.ts can't be taken: larger than 256 KiB.");
+});
+
+test("below the top, only what the labs' files import is taken, however indirectly", () => {
+  const submission = taken({
+    "raft.ts": `import "./util";`,
+    "util/index.ts": `export * from './deep/timer.js'; import "../raft";`,
+    "util/deep/timer.ts": `import data from "../../data/times.json";`,
+    "util/deep/timer.js": "what tsc made of it",
+    "util/timer.test.ts": "",
+    "data/times.json": `["./not-an-import"]`,
+    "data/not-an-import.ts": "",
+    "px/replica.ts": "",
+    "package.json": "{}",
+  });
+  expect(namesOf(submission)).toEqual(["data/times.json", "raft.ts", "util/deep/timer.ts", "util/index.ts"]);
+  expect(submission.ignored).toEqual([
+    "data/not-an-import.ts (nothing imports it)",
+    "package.json (not a .ts file)",
+    "px/ (a folder that nothing imports from)",
+    "util/deep/timer.js (JavaScript: hand in the .ts file)",
+    "util/timer.test.ts (nothing imports it)",
+  ]);
+});
+
+test("what is taken is taken again from its copy", () => {
+  const { files } = taken({ "RAFT.TS": `import "./Lib/größe";`, "lib/gro\u0308ße.ts": IN_1252 });
+  expect(files.map(({ name }) => name)).toEqual(["RAFT.ts", "lib/größe.ts"]);
+  expect(taken(Object.fromEntries(files.map(({ name, text }) => [name, text]))).files).toEqual(files);
+});
+
+test("another letter case gets a note", () => {
+  expect(taken({ "Raft.ts": `import "./util/Log";`, "Util/log.ts": "" }).notes).toEqual([
+    "Raft.ts is taken as raft.ts.",
+    "Raft.ts imports ./util/Log, which is taken to mean Util/log.ts: upper and lower case differ.",
+  ]);
+});
+
+test("of two files that differ in letter case, an import takes the one that it spells, and none if it spells neither", () => {
+  const two = { "lib/log.ts": "", "lib/Log.ts": "" };
+  expect(namesOf(taken({ ...two, "raft.ts": `import "./lib/Log";` }))).toEqual(["lib/Log.ts", "raft.ts"]);
+  expect(taken({ ...two, "raft.ts": `import "./lib/LOG";` }).problem).toMatch(/^lib\/Log\.ts and lib\/log\.ts differ/);
+});
+
+test("two folders that are one on Windows and macOS are refused", () => {
+  const files = { "raft.ts": `import "./lib/a"; import "./Lib/b";`, "lib/a.ts": "", "Lib/b.ts": "" };
+  expect(taken(files).problem).toBe("Lib and lib differ only in upper and lower case: rename one of them.");
+});
+
+test("a note says why an imported file isn't taken, and packages never are", () => {
+  const submission = taken({
+    "raft.ts": `import "./aux"; import "./big.json"; import "./node_modules/x";`,
+    "aux.ts": "",
+    "big.json": " ".repeat(FILE_BYTES_MAX + 1),
+    "node_modules/x/index.ts": "",
+  });
+  expect(namesOf(submission)).toEqual(["raft.ts"]);
+  expect(submission.notes).toEqual([
+    "raft.ts imports ./aux, but aux.ts can't be taken: a name that some systems refuse: use letters, digits, - and _.",
+    "raft.ts imports ./big.json, but big.json can't be taken: larger than 256 KiB.",
+  ]);
+});
+
+test.each([
+  [FILES_MAX, "index.ts", /^It has more than 50 \.ts files/],
+  [101, "notes.md", /^Its imports lead into more than 100 folders/],
+])("imports that lead into %d folders with %s exceed a limit", (count, file, problem) => {
+  const folders = Array.from({ length: count }, (_, i) => `f${i}`);
+  const files = Object.fromEntries(folders.map((folder) => [`${folder}/${file}`, ""]));
+  const imports = folders.map((folder) => `import "./${folder}";`).join("\n");
+  expect(taken({ ...files, "raft.ts": imports }).problem).toMatch(problem);
+});
