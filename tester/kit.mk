@@ -158,8 +158,8 @@ zoo: build ## run the cheats and bombs in every sandbox, under every Node that `
 systems: build ## try test, watch, replay, submit-check, handout, live and grade on this machine (ARGS="grade --copies 12")
 	@$(BUILD) systems.js && node .raftlab/systems.js $(ARGS)
 
-windows: build ## do the same with Node for Windows, under Wine (NODE_MAJOR=24)
-	@$(BUILD) systems.js && bash solutions-private/systems/wine.sh $(or $(NODE_MAJOR),24) .raftlab/systems.js $(ARGS)
+windows: build ## do the same with Node for Windows, under Wine (NODE_MAJOR=22)
+	@$(BUILD) systems.js && bash solutions-private/systems/wine.sh $(or $(NODE_MAJOR),22) .raftlab/systems.js $(ARGS)
 
 fuzz: build ## send forged and damaged input to every boundary: CASES=100000, SEED=1, ONLY=effects, FRESH=1 (it resumes)
 	@$(BUILD) fuzz.js
