@@ -1,6 +1,6 @@
 /** What students and instructors do, each as one step. A step returns what it saw, and throws if that is wrong. */
 import assert from "node:assert/strict";
-import { appendFileSync, cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isGraded, pointsOf, type GradesFile } from "../../tester/grade/result";
 import { kitRoot } from "../../tester/realm/kit-root";
@@ -22,9 +22,13 @@ const TOKEN = "2a/re-election/1";
 
 /** A copy of the reference as an editor on Windows saves it. The comment makes it a program of its own. */
 function copyOfReference(folder: string, comment = ""): string {
-  cpSync(join(kitRoot(), "solutions-private", "reference"), folder, { recursive: true });
-  const file = join(folder, "raft.ts");
-  writeFileSync(file, `${readFileSync(file, "utf8")}// ${comment}\n`.replace(/\r?\n/g, "\r\n"));
+  const reference = join(kitRoot(), "solutions-private", "reference");
+  mkdirSync(folder, { recursive: true });
+  // File by file: on Windows, cpSync of Node 22 garbles a folder's name that isn't ASCII.
+  for (const name of readdirSync(reference)) {
+    const text = `${readFileSync(join(reference, name), "utf8")}// ${comment}\n`;
+    writeFileSync(join(folder, name), text.replace(/\r?\n/g, "\r\n"));
+  }
   return folder;
 }
 
@@ -96,9 +100,9 @@ const live: Step = async (setting) => {
 };
 
 const grade: Step = async ({ folder, copies, gradeOptions }) => {
-  for (let i = 1; i <= copies; i++) copyOfReference(join(folder, "the class", `student ${i}`), `Copy ${i}.`);
-  const out = join(folder, "the grades");
-  await raftlab("grade", join(folder, "the class"), "--out", out, ...gradeOptions).ends();
+  for (let i = 1; i <= copies; i++) copyOfReference(join(folder, "Zoë's class", `student ${i}`), `Copy ${i}.`);
+  const out = join(folder, "Zoë's grades");
+  await raftlab("grade", join(folder, "Zoë's class"), "--out", out, ...gradeOptions).ends();
   const { grades } = JSON.parse(readFileSync(join(out, "grades.json"), "utf8")) as GradesFile;
   const full = grades.filter((each) => isGraded(each) && pointsOf(each).earned === pointsOf(each).points);
   assert.equal(full.length, copies, readFileSync(join(out, "grades.csv"), "utf8"));

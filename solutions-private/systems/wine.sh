@@ -7,7 +7,8 @@ major=$1
 shift
 
 home=$PWD/.raftlab/windows
-export WINEPREFIX=$home/drive WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml='
+# Wine reads the names of files in the encoding of the locale.
+export LC_ALL=C.UTF-8 WINEPREFIX=$home/drive WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml='
 mkdir -p "$home"
 
 packages=(wine wine64 binutils-mingw-w64-x86-64)
