@@ -57,7 +57,7 @@ const watch: Step = async (setting) => {
   try {
     await watching.prints(/Passed.*Waiting for a change/s);
     appendFileSync(join(impl, "raft.ts"), "export const mistake: string = 1;\r\n");
-    await watching.prints(/raft\.ts:\d+:\d+ - error TS2322/);
+    await watching.prints(/raft\.ts:\d+:\d+ - error\s+TS2322/);
   } finally {
     await watching.stop();
   }
@@ -89,6 +89,7 @@ const live: Step = async (setting) => {
   const data = join(setting.folder, "live");
   const cluster = raftlab("live", "--impl", studentsFolder(setting, "live"), "--port", "0", "--data", data);
   try {
+    await cluster.prints(/Ctrl-C ends everything/);
     const [, leader] = await cluster.prints(/(S\d) leads term/);
     await raftlab("live", "pause", leader, "--data", data).ends();
     await cluster.prints(new RegExp(`(?!${leader})S\\d leads term`));
