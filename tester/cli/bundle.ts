@@ -5,7 +5,7 @@ import { EXIT } from "../run/outcome";
 import { joined, line, shown, shownLine } from "../text/shown";
 import { visibilityFrom, writeWhole, type HiddenAsked } from "./formats";
 import { secondsFrom } from "./executor";
-import { planFrom, type PlanOptions } from "./grade";
+import { planFrom, type PlanOptions } from "./grade-plan";
 import { say } from "./say";
 import { UsageError } from "./usage";
 

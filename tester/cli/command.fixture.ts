@@ -11,6 +11,7 @@ export interface Printed {
 }
 
 interface RunOptions {
+  cwd?: string;
   env?: NodeJS.ProcessEnv;
   when?: string;
   whenError?: string;
@@ -23,11 +24,11 @@ interface RunOptions {
  */
 export function runNode(
   args: readonly string[],
-  { env = {}, when, whenError, signal = "SIGINT" }: RunOptions = {},
+  { cwd = kitRoot(), env = {}, when, whenError, signal = "SIGINT" }: RunOptions = {},
 ): Promise<Printed> {
   return new Promise((resolve, reject) => {
     const bare = { ...process.env, NO_COLOR: "1", FORCE_COLOR: undefined, CI: undefined, ...env };
-    const child = spawn(process.execPath, args, { cwd: kitRoot(), env: bare, stdio: ["ignore", "pipe", "pipe"] });
+    const child = spawn(process.execPath, args, { cwd, env: bare, stdio: ["ignore", "pipe", "pipe"] });
     let stdout = "";
     let stderr = "";
     child.stdout.setEncoding("utf8").on("data", (text: string) => {

@@ -1,16 +1,14 @@
 /** The files for platforms that grade and grade-one write. */
-import { join } from "node:path";
 import { fillGradebook, type Filled } from "../grade/formats/gradebook";
 import type { Classroom50Context } from "../grade/formats/classroom50";
-import { classFiles, FORMAT_NAMES, type FormatContext, type FormatName } from "../grade/formats/formats";
+import { FORMAT_NAMES, type FormatContext, type FormatName } from "../grade/formats/formats";
 import { VISIBILITIES, type Visibility } from "../grade/formats/gradescope";
 import { isHiddenSeed, type Plan } from "../grade/plan";
 import type { Grade } from "../grade/result";
 import { writeWholeFile } from "../grade/whole-file";
 import { DEFAULT_IMPL } from "../report/command";
-import { line, shown, shownLine } from "../text/shown";
+import { line, shownLine } from "../text/shown";
 import { readTable, tellAccount } from "./roster";
-import { say } from "./say";
 import { writeTyped } from "./as-typed";
 import { UsageError } from "./usage";
 
@@ -32,6 +30,9 @@ export function visibilityFrom(text: string): Visibility {
   throw new UsageError(`--hidden-tests takes ${VISIBILITIES.join(", ")}, not "${text}".`);
 }
 
+/** When Gradescope shows hidden tests, unless a command says otherwise. */
+export const HIDDEN_BY_DEFAULT = { hiddenTests: "visible" };
+
 /** What students may see of hidden seeds, and when, as typed. */
 export interface HiddenAsked {
   hiddenTests: string;
@@ -41,9 +42,18 @@ export interface HiddenAsked {
 
 /** What formats need to know besides a grade. Classroom 50 says in the environment whose submission it is. */
 export function contextFrom(plan: Plan, asked: HiddenAsked, env: NodeJS.ProcessEnv): FormatContext {
-  const visibility = visibilityFrom(asked.hiddenTests);
   const tests = plan.labs.flatMap((lab) => lab.tests);
   const hasHidden = tests.some((test) => test.seeds.some((seed) => isHiddenSeed(test, seed)));
+  return contextFor({ hasHidden }, asked, env);
+}
+
+/** The same for grades that were made elsewhere. */
+export function contextFor(
+  { hasHidden }: { hasHidden: boolean },
+  asked: HiddenAsked,
+  env: NodeJS.ProcessEnv,
+): FormatContext {
+  const visibility = visibilityFrom(asked.hiddenTests);
   return {
     gradescope: hasHidden ? { hidden: { visibility } } : {},
     classroom50: classroom50From(env),
@@ -69,13 +79,6 @@ function classroom50From(env: NodeJS.ProcessEnv): Classroom50Context {
   };
 }
 
-/** Writes OUT/<format>/…, and says so. */
-export function writeFormat(name: FormatName, grades: readonly Grade[], out: string, context: FormatContext): void {
-  const folder = join(out, name);
-  for (const file of classFiles(name, grades, context)) writeWhole(join(folder, file.name), file.text);
-  say(line`${name}: ${shownLine(folder)}`);
-}
-
 /** As {@link writeWholeFile}. @throws UsageError where its path can't be written */
 export function writeWhole(file: string, text: string | Uint8Array): void {
   writeTyped(file, () => writeWholeFile(file, text));
@@ -83,7 +86,6 @@ export function writeWhole(file: string, text: string | Uint8Array): void {
 
 /** What to fill, as typed. */
 export interface GradebookAsked {
-  out: string;
   gradebookColumn?: string | undefined;
   gradebookStudent?: string | undefined;
 }
@@ -93,13 +95,9 @@ export function checkGradebook(exported: string, asked: GradebookAsked): void {
   tellAccount(line`Gradebook ${shownLine(exported)}:`, filled(exported, [], asked).account);
 }
 
-/** Fills a gradebook that a platform exported, and says who is missing on either side. */
-export function writeGradebook(exported: string, grades: readonly Grade[], asked: GradebookAsked): void {
-  const file = join(asked.out, "gradebook.csv");
-  const { csv, notes, filled: count } = filled(exported, grades, asked).table;
-  writeWhole(file, csv);
-  for (const note of notes) say(line`gradebook: ${shown(note)}`);
-  say(line`gradebook: ${count} of ${grades.length} grades filled in: ${shownLine(file)}`);
+/** Fills a gradebook that a platform exported. @throws UsageError */
+export function filledGradebook(exported: string, grades: readonly Grade[], asked: GradebookAsked): Filled {
+  return filled(exported, grades, asked).table;
 }
 
 function filled(

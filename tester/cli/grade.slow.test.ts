@@ -117,15 +117,15 @@ test("two machines with a shard each, merged, are one", async () => {
   expect(pages).toEqual(timelinesIn("calm"));
 });
 
-test("a submission that changed is graded again, and only that one; the comparison says why", async () => {
+test("a submission that changed is graded again, and only that one; a total that stays is no change", async () => {
   const later = join(folder, "later");
   cpSync(join(folder, "calm"), later, { recursive: true });
   cpSync(join(BAD, "throw-in-timer", "raft.ts"), join(submissions, "missing-file", "raft.ts"));
   const { stdout, stderr } = await raftlab(argsFor("later", "--compare", join(folder, "calm")));
   expect(stderr.match(/^\d+\/\d+ .*$/gm)?.every((line) => line.includes("missing-file"))).toBe(true);
   expect(stderr).toMatch(/^\d+ of 10 lab parts were graded before, and the command continues from there\.$/m);
-  expect(stdout).toContain("missing-file: 0 → ");
-  expect(stdout).toContain("Its files are others.");
+  expect(stderr).toContain("  Other files: missing-file.\n");
+  expect(stdout).toContain("0 of 5 grades changed.");
   rmSync(join(submissions, "missing-file", "raft.ts"));
 });
 

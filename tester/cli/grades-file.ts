@@ -1,27 +1,24 @@
-/** The files that hold the grades of a class: grades.json for programs, grades.csv for a spreadsheet. */
+/** Reads the grades.json of a folder, and says what a class's grades came to. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { gradesCsv } from "../grade/grades-csv";
-import { gradesFileSchema, isGraded, objectionIn, pointsOf, type GradesFile } from "../grade/result";
-import { writeWholeFile } from "../grade/whole-file";
+import { GRADES_FILE } from "../grade/folder/outputs";
+import { gradesFileSchema, hasAllPoints, isGraded, objectionIn, type Grade, type GradesFile } from "../grade/result";
 import { MachineFault } from "../run/fault";
 import { EXIT } from "../run/outcome";
 import { line, shownLine } from "../text/shown";
 import { parseStored } from "../text/stored";
 import { say } from "./say";
 import { UsageError } from "./usage";
-import { jsonFile, parsedJson } from "../text/json";
-
-const FILE = "grades.json";
+import { parsedJson } from "../text/json";
 
 /** Whether a grading has come to its end in a folder. */
 export function hasGrades(folder: string): boolean {
-  return existsSync(join(folder, FILE));
+  return existsSync(join(folder, GRADES_FILE));
 }
 
 /** What an earlier command wrote into a folder. @throws MachineFault where it isn't what that command wrote */
 export function gradesFileIn(folder: string): GradesFile {
-  const file = join(folder, FILE);
+  const file = join(folder, GRADES_FILE);
   if (!hasGrades(folder)) throw new UsageError(`There is no ${file}. Name the folder of an earlier grading.`);
   const read = parseStored(gradesFileSchema, parsedJson(readFileSync(file, "utf8")));
   if (read.success) return read.data;
@@ -30,16 +27,10 @@ export function gradesFileIn(folder: string): GradesFile {
   );
 }
 
-/** Writes grades.csv and grades.json, and says how many there are. @returns the exit code */
-export function tellGrades(
-  { grades, provenance, absent }: Omit<GradesFile, "format">,
-  { out }: { out: string },
-): number {
-  writeWholeFile(join(out, "grades.csv"), gradesCsv(grades, absent));
-  const json: GradesFile = { format: "raftlab/grades/1", provenance, grades, absent };
-  writeWholeFile(join(out, FILE), jsonFile(json));
+/** Says how many grades there are, and who has none. @returns the exit code */
+export function tellGrades(grades: readonly Grade[], out: string): number {
   const ungraded = grades.filter((each) => !isGraded(each));
-  const full = grades.filter((each) => pointsOf(each).earned === pointsOf(each).points);
+  const full = grades.filter(hasAllPoints);
   const file = shownLine(join(out, "grades.csv"));
   say(
     line`${grades.length} ${grades.length === 1 ? "submission" : "submissions"} graded, ${full.length} with all points: ${file}`,

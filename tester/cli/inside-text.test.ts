@@ -31,7 +31,7 @@ import { anyNasty, leastIndent, obeyed } from "../text/nasty.fixture";
 import { HANGING } from "../text/shown";
 import type { Happening, TraceEvent } from "../trace/event";
 import { Trace } from "../trace/trace";
-import { lineOf } from "./grade";
+import { lineOf } from "./grade-class";
 
 /** A run in which everything that a submission can say says this. */
 function eventsOf(text: string): TraceEvent[] {

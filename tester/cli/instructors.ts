@@ -47,6 +47,11 @@ const GRADE_EXIT_CODES = `
 Exit codes: 0 every submission has a grade, whatever it is; 1 bad usage; 2 some have no grade yet; 3 an error in raftlab or
 the machine. docs/for-instructors.md has more.`;
 
+const GRADE_NOTES = `
+To adjust a grade, write OUT/adjustments.csv with the columns student, add (or
+total) and reason, and run the command again. Grades that a command replaces are
+kept in OUT/earlier.`;
+
 const HUNT_NOTES = `
 The programs are nearly solutions of all of Lab 2: hand them out after its last deadline. Grade what comes back with
 raftlab grade --hunt OUT/key.json. docs/bug-hunt.md has more.`;
@@ -127,7 +132,15 @@ function addGradeCommand(raftlab: Command): void {
     .command("grade")
     .description("grade a class")
     .argument("<submissions>", "a folder that holds a folder or a zip for each submission")
-    .requiredOption("--out <dir>", "folder for the grades; the same command continues an interrupted grading")
+    .requiredOption(
+      "--out <dir>",
+      "folder for the grades; it remembers how it was graded, and a later command continues there",
+    )
+    .option(
+      "--forget <options>",
+      "drop options that the folder remembers, separated by commas: roster,due,salt; or all",
+      collect,
+    )
     .option("--labs <labs>", LABS)
     .option("--salt <text>", SALT)
     .option("--seeds <n>", "seeds for each test (default: as many as in the grade tier)")
@@ -139,12 +152,12 @@ function addGradeCommand(raftlab: Command): void {
     .option(...MEMORY)
     .option(
       "--only <name>",
-      "grade this submission again, and for the others only what is missing; repeatable",
+      "grade this submission again, and for the others only what is missing; also takes a name, id or login of the roster; repeatable",
       collect,
     )
     .option("--failed", "grade everything again that lost points")
     .option("--force", "grade everything again")
-    .option("--compare <dir>", "folder of an earlier grading; say whose grade changed, and why")
+    .option("--compare <dir>", "folder of an earlier grading; say whose total changed, and why")
     .option("--verify <n>", "then grade n submissions again, and compare")
     .option(
       "--shard <i/n>",
@@ -152,20 +165,21 @@ function addGradeCommand(raftlab: Command): void {
     )
     .option("--queue <url>", "redis://host:port; workers on any machine do the grading (see raftlab worker)")
     .option("--format <formats>", `also write OUT/<format>, separated by commas: ${FORMAT_NAMES.join(", ")}`)
-    .option("--hidden-tests <when>", HIDDEN_TESTS, "visible")
+    .option("--hidden-tests <when>", `${HIDDEN_TESTS} (default: visible)`)
     .option("--timelines <which>", TIMELINES)
     .option("--show-hidden-runs", SHOW_HIDDEN_RUNS)
     .option("--anonymous", "also write OUT/anonymous: the report without names, messages and files")
     .option("--roster <csv>", "the class: name, id, login, section, extension; or a platform's own table of students")
     .option("--due <time>", "when the submissions were due, such as 2026-12-07T23:59+01:00; then late days are shown")
+    .option("--time-zone <name>", "the zone of times that name none, such as Europe/Berlin (default: this machine's)")
     .option("--late-penalty <percent>", "points that each late day costs, in percent of those earned")
     .option("--hunt <key>", "grade a bug hunt: the key.json that raftlab hunt wrote")
     .option("--gradebook <csv>", GRADEBOOK)
     .option("--gradebook-column <name>", "the column to fill, if there is more than one assignment")
     .option("--gradebook-student <column>", "the column with the submissions' names, such as SIS Login ID")
-    .addHelpText("after", GRADE_EXIT_CODES)
-    .action(async (folder: string, options: Typed<GradeOptions>) => {
-      process.exitCode = await load.grade().grade(folder, load.settings().withSettings(options));
+    .addHelpText("after", `${GRADE_NOTES}\n${GRADE_EXIT_CODES}`)
+    .action(async (folder: string, options: GradeOptions) => {
+      process.exitCode = await load.grade().grade(folder, options);
     });
 }
 

@@ -1,11 +1,18 @@
 /** The command that combines the shards of a class. */
 import { resolve } from "node:path";
-import { gatherFiles, ungradedIn } from "../grade/gathering";
+import { adjusted } from "../grade/folder/adjustments-file";
+import { choicesIn } from "../grade/folder/choices";
+import { ClassList } from "../grade/folder/class-list";
+import { gatherSubmissions, gatherTimelines, ungradedIn } from "../grade/gathering";
+import { graderKit } from "../grade/grader-kit";
 import { mergeGrades, namesOf, type Merged } from "../grade/merge";
-import { writeReports } from "../grade/report/reports";
-import { line, shown } from "../text/shown";
-import { makeOut } from "./grade";
+import { wantedTimelines } from "../grade/timelines";
+import { line, shown, shownLine } from "../text/shown";
+import { contextFor, formatsFrom, HIDDEN_BY_DEFAULT } from "./formats";
+import { adjustmentsIn, HeldFolder, makeOut, pastOf } from "./graded-folder";
 import { gradesFileIn, hasGrades, tellGrades } from "./grades-file";
+import { isFile } from "./memory";
+import { Publication, type Wanted } from "./publication";
 import { sayAside } from "./say";
 import type { PagesAsked } from "./timelines";
 import { UsageError } from "./usage";
@@ -19,14 +26,59 @@ export interface MergeOptions extends PagesAsked {
 /** `raftlab merge GRADES… --out GRADES`: what several machines graded, as one. @returns the exit code */
 export function merge(folders: readonly string[], options: MergeOptions): number {
   const { out, showHiddenRuns: showHidden = false } = options;
-  const { grades, provenance, absent } = merged(folders, options);
+  const found = merged(folders, options);
   if (folders.some((folder) => resolve(folder) === resolve(out)))
     throw new UsageError(`--out ${out} is one of the folders to merge. Name another one.`);
+  const { provenance, absent } = found;
+  const grades = adjusted(found.grades, adjustmentsIn(out, classListOf(found)));
+  // A timeline names the kit that drew it, which need not be this one.
+  const timelines = wantedTimelines(grades, provenance?.kit ?? graderKit(), { choice: "all", showHidden });
+  const wanted = { ...wantedBy(folders.find(hasGrades)!, showHidden), out, timelines };
   makeOut(out);
-  const code = tellGrades({ grades, provenance, absent }, { out });
-  gatherFiles(folders, { grades, provenance }, { out, showHidden });
-  writeReports(grades, out, { showHidden });
-  return code;
+  const held = new HeldFolder(out);
+  try {
+    const publication = new Publication(
+      { format: "raftlab/grades/1", provenance, grades, absent },
+      wanted,
+      pastOf(out),
+    );
+    gatherSubmissions(folders, held.copies.path, grades);
+    publication.write(held.copies);
+    const code = tellGrades(grades, out);
+    gatherTimelines(folders, found, timelines, out);
+    publication.linkTimelines();
+    publication.tell();
+    return code;
+  } finally {
+    held.release();
+  }
+}
+
+function classListOf({ grades, missing, absent }: Merged): ClassList {
+  const graded = grades.map(({ submission, students = [] }) => ({ submission, students }));
+  return new ClassList([...graded, ...missing.map((submission) => ({ submission, students: [] }))], absent);
+}
+
+/** The whole class gets the outputs that a shard has, and its folder remembers how the shard was graded. */
+function wantedBy(shard: string, showHidden: boolean): Omit<Wanted, "out" | "timelines"> {
+  const memory = pastOf(shard).memory!;
+  const choices = choicesIn({ ...memory.choices, shard: undefined, showHiddenRuns: undefined });
+  const { gradebook } = choices;
+  const isHere = gradebook !== undefined && isFile(gradebook);
+  if (gradebook !== undefined && !isHere)
+    sayAside(line`${shownLine(gradebook)} isn't there, so no gradebook is filled.`);
+  return {
+    ...choices,
+    memory: { ...memory, choices },
+    showHidden,
+    formats: formatsFrom(choices.format),
+    context: contextFor(
+      { hasHidden: memory.salt !== undefined },
+      { ...HIDDEN_BY_DEFAULT, ...choices, showHiddenRuns: showHidden },
+      process.env,
+    ),
+    gradebook: isHere ? gradebook : undefined,
+  };
 }
 
 /** @throws UsageError where the folders aren't one class, or not all of it */

@@ -1,8 +1,6 @@
 /** Options that a released version had. No help lists them; each does its work through today's options, and names those. */
-import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { Option, type Command } from "commander";
-import { writeWholeFile } from "../grade/whole-file";
 import { line, shown, shownLine } from "../text/shown";
 import { sayAside } from "./say";
 
@@ -36,34 +34,10 @@ function addPagesFor(command: Command): void {
   });
 }
 
-function contentsOf(file: string): Buffer | undefined {
-  return existsSync(file) ? readFileSync(file) : undefined;
-}
-
-/** `--canvas` promised OUT/canvas.csv. It is a copy of OUT/gradebook.csv, and follows that file in later gradings. */
-function keepCanvasFile(grade: Command): void {
-  const fileOf = (name: string): string => join(grade.opts<{ out: string }>().out, name);
-  let wasCopy = false;
-  grade.hook("preAction", () => {
-    const copy = contentsOf(fileOf("canvas.csv"));
-    wasCopy = copy !== undefined && contentsOf(fileOf("gradebook.csv"))?.equals(copy) === true;
-  });
-  grade.hook("postAction", () => {
-    const file = fileOf("canvas.csv");
-    const filled = contentsOf(fileOf("gradebook.csv"));
-    const isAsked = grade.getOptionValue("canvas") !== undefined;
-    if (filled !== undefined && (isAsked || wasCopy)) writeWholeFile(file, filled);
-    else if (wasCopy) rmSync(file, { force: true });
-    else if (filled === undefined && existsSync(file))
-      sayAside(line`${shownLine(file)} is not from this grading. Use --gradebook to fill in a new one.`);
-  });
-}
-
 /** Adds them to the commands `grade` and `merge`, which must be there. */
 export function addOldOptions(raftlab: Command): void {
   const [grade, merge] = ["grade", "merge"].map((name) => raftlab.commands.find((each) => each.name() === name)!);
   for (const [flags, successor] of RENAMED) addRenamed(grade, flags, successor);
-  keepCanvasFile(grade);
   addPagesFor(grade);
   addPagesFor(merge);
 }

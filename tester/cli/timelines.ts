@@ -1,30 +1,21 @@
+/** Draws the timelines of a grading, and says how that went. */
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { showName } from "../grade/file-name";
-import { graderKit } from "../grade/grader-kit";
-import type { Grade } from "../grade/result";
 import {
   makeTimelines,
   missingTimelines,
-  removeOtherTimelines,
   TIMELINE_CHOICES,
-  wantedTimelines,
   type TimelineChoice,
   type TimelineMeans,
   type WantedTimeline,
 } from "../grade/timelines";
-import type { ReportOptions } from "../grade/report/reports";
 import { progressOn } from "../report/progress";
 import { fixed, line, shown, shownLine, type Shown } from "../text/shown";
 import { EXIT } from "../run/outcome";
 import { pageParts } from "./page-parts";
 import { say, sayAside } from "./say";
 import { UsageError } from "./usage";
-
-/** What is drawn, and what of it students may see. */
-export interface Pages extends ReportOptions {
-  choice: TimelineChoice;
-}
 
 /** What pages tell, as typed. */
 export interface PagesAsked {
@@ -38,17 +29,11 @@ export function timelinesFrom(text: string): TimelineChoice {
   return found;
 }
 
-/**
- * Draws what of the timelines isn't there yet, and removes what doesn't belong among them.
- * @returns the exit code
- */
+/** Draws the timelines that aren't there yet. @returns the exit code */
 export async function drawTimelines(
-  grades: readonly Grade[],
-  pages: Pages,
+  wanted: readonly WantedTimeline[],
   { out, ...means }: { out: string } & Pick<TimelineMeans, "atOnce" | "confinement" | "signal">,
 ): Promise<number> {
-  const wanted = wantedTimelines(grades, graderKit(), pages);
-  removeOtherTimelines(wanted, out);
   const missing = missingTimelines(wanted, out);
   const progress = progressOn(process.stderr, "timelines");
   let count = 0;

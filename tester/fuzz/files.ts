@@ -4,12 +4,13 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { readExpected } from "../cli/expect";
-import { contextFrom, writeGradebook, writeFormat } from "../cli/formats";
+import { contextFrom, filledGradebook } from "../cli/formats";
 import { gradesFileIn } from "../cli/grades-file";
 import { merge } from "../cli/merge";
 import { say } from "../cli/say";
-import { FORMAT_NAMES } from "../grade/formats/formats";
+import { classFiles, FORMAT_NAMES } from "../grade/formats/formats";
 import { FULL_GRADE, MIXED_GRADE, provenanceWith, UNJUDGED_GRADE } from "../grade/grade.fixture";
+import { writeWholeFile } from "../grade/whole-file";
 import { resultsOf } from "../report/results";
 import { FAILED, FAILED_RESULT, suiteWith } from "../run/result.fixture";
 import { Distrusted, sightingFrom } from "../run/trusted";
@@ -41,14 +42,18 @@ const READERS = {
       writeFileSync(join(before, "grades.json"), text);
       merge([before], { out });
       const context = contextFrom({ labs: [], runsAll: false }, { hiddenTests: "visible" }, {});
-      for (const name of FORMAT_NAMES) writeFormat(name, gradesFileIn(out).grades, out, context);
+      for (const format of FORMAT_NAMES)
+        for (const { name, text } of classFiles(format, gradesFileIn(out).grades, context))
+          writeWholeFile(join(out, format, name), text);
     },
   },
   canvas: {
     text: () => CANVAS,
     read(text: string, folder: string): void {
       writeFileSync(join(folder, "book.csv"), text);
-      writeGradebook(join(folder, "book.csv"), GRADES, { out: folder });
+      const { csv, notes } = filledGradebook(join(folder, "book.csv"), GRADES, {});
+      writeFileSync(join(folder, "gradebook.csv"), csv);
+      for (const note of notes) say(shown(note));
     },
   },
   results: {

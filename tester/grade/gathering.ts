@@ -1,29 +1,25 @@
 /** Copies what lies beside the grades of shards into one folder: the submissions' files, which replays need, and the timelines. */
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { folderName } from "./folder-name";
-import { graderKit } from "./grader-kit";
 import type { Merged } from "./merge";
 import { folderWithin, olderFolderName } from "./older-folders";
 import { TIMELINES } from "./report/reports";
 import { BANNER, PAGE_FOLDERS } from "./report/student-folder";
 import type { Grade } from "./result";
-import { removeOtherTimelines, wantedTimelines, type WantedTimeline } from "./timelines";
+import { removeOtherTimelines, type WantedTimeline } from "./timelines";
 import { writeWholeFile } from "./whole-file";
 
-/** Replaces the submissions and pages in `out`. */
-export function gatherFiles(
+/** Copies the shards' timelines into `out`, as far as they are wanted. */
+export function gatherTimelines(
   shards: readonly string[],
-  { grades, provenance }: Pick<Merged, "grades" | "provenance">,
-  { out, showHidden }: { out: string; showHidden: boolean },
+  { provenance }: Merged,
+  wanted: readonly WantedTimeline[],
+  out: string,
 ): void {
-  for (const name of ["submissions", ...PAGE_FOLDERS]) rmSync(join(out, name), { recursive: true, force: true });
-  for (const shard of shards) gatherSubmissions(join(shard, "submissions"), join(out, "submissions"), grades);
-  // A timeline names the kit that drew it, which need not be this one.
-  const wanted = wantedTimelines(grades, provenance?.kit ?? graderKit(), { choice: "all", showHidden });
   for (const shard of shards) {
     if (provenance === undefined) for (const timeline of wanted) gatherOlderTimeline(shard, timeline, out);
-    else for (const pages of PAGE_FOLDERS) gatherTimelines(join(shard, pages), join(out, pages));
+    else for (const pages of PAGE_FOLDERS) copyTimelines(join(shard, pages), join(out, pages));
   }
   if (provenance !== undefined) removeOtherTimelines(wanted, out);
 }
@@ -32,12 +28,15 @@ function namesIn(folder: string): string[] {
   return existsSync(folder) ? readdirSync(folder) : [];
 }
 
-function gatherSubmissions(from: string, to: string, grades: readonly Grade[]): void {
+/** Copies the shards' submissions into the folder `to`. */
+export function gatherSubmissions(shards: readonly string[], to: string, grades: readonly Grade[]): void {
   const renamed = new Map(grades.map(({ submission }) => [olderFolderName(submission), folderName(submission)]));
-  for (const name of namesIn(from)) cpSync(join(from, name), join(to, renamed.get(name) ?? name), { recursive: true });
+  for (const from of shards.map((shard) => join(shard, "submissions")))
+    for (const name of namesIn(from))
+      cpSync(join(from, name), join(to, renamed.get(name) ?? name), { recursive: true });
 }
 
-function gatherTimelines(from: string, to: string): void {
+function copyTimelines(from: string, to: string): void {
   for (const name of namesIn(from)) {
     const own = join(from, name, TIMELINES);
     if (existsSync(own)) cpSync(own, join(to, name, TIMELINES), { recursive: true });

@@ -8,6 +8,9 @@ import { planHash, type LabPlan, type Plan } from "./plan";
 
 const count = z.number().int().nonnegative();
 
+/** A Date holds no other. */
+const instantMs = z.number().min(-8.64e15).max(8.64e15);
+
 const labSchema = z.strictObject({
   lab: z.string(),
   points: count,
@@ -26,7 +29,7 @@ export const provenanceSchema = z.strictObject({
   runsAll: z.boolean(),
   labs: z.array(labSchema),
   /** What was late, and what it cost; absent in grades of an older kit. */
-  late: z.strictObject({ dueMs: z.number().optional(), percentADay: z.number() }).optional(),
+  late: z.strictObject({ dueMs: instantMs.optional(), percentADay: z.number() }).optional(),
   /** All of raftlab.config.ts; absent in grades of an older kit. */
   settings: z.unknown().optional(),
   /** Fingerprint of a bug hunt's key; absent where labs were graded. */
@@ -92,9 +95,10 @@ export function waysToDiffer(one: Provenance, other: Provenance): string[] {
     ["other settings in raftlab.config.ts", ({ settings }) => hashOfSettings(settings)],
     ["other tests or seeds", ({ labs }) => labs.map(({ hash }) => hash.slice(0, 12)).join(", ")],
   ];
-  return aspects
-    .filter(([, of]) => of(one) !== of(other))
-    .map(([what, of]) => `${what} (${of(one)}, and ${of(other)})`);
+  const ways = aspects.filter(([, of]) => of(one) !== of(other));
+  // The last aspect follows from most others, and says something only where it stands alone.
+  const told = ways.length > 1 ? ways.filter((way) => way !== aspects.at(-1)) : ways;
+  return told.map(([what, of]) => `${what} (${of(one)}, and ${of(other)})`);
 }
 
 function hashOfSettings(settings: unknown): string {

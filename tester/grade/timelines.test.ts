@@ -60,17 +60,19 @@ describe("among the files", () => {
   };
   const whole = ({ key }: WantedTimeline): string => `<!doctype html>\n<!-- raftlab timeline ${key} -->\n`;
 
-  test("what is whole stays; half a page, a draft, an older one and a stray go", () => {
+  test("what is whole stays; half a page, a draft, an older one and a stray go; the instructor's files stay", () => {
     const wanted = wantedOf("all");
     const [first, hidden] = wanted;
     put(first.file, whole(first));
     put(hidden.file, whole(hidden).slice(0, -5));
     put(`${hidden.file}.new`, "half");
     put("students/bob/timelines/2a-re-election-7.html", whole(first));
+    const own = ["2a-re-election-9.html", "notes.txt"];
+    for (const name of own) put(`students/ada/timelines/${name}`, "mine");
     expect(missingTimelines(wanted, folder)).toEqual([hidden]);
     removeOtherTimelines(wanted, folder);
-    expect(readdirSync(dirname(join(folder, first.file)))).toEqual(["2a-re-election-7.html"]);
-    expect(readdirSync(join(folder, "students/bob/timelines"))).toEqual([]);
+    expect(readdirSync(dirname(join(folder, first.file)))).toEqual(["2a-re-election-7.html", ...own]);
+    expect(existsSync(join(folder, "students/bob"))).toBe(false);
     put(hidden.file, whole(first));
     expect(missingTimelines(wanted, folder)).toEqual([hidden]);
   });

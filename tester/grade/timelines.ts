@@ -1,7 +1,7 @@
 /** The pictures of failed runs beside the submissions' pages: which are wanted, which are there, and how one is made. */
 import { createHash } from "node:crypto";
-import { closeSync, existsSync, fstatSync, openSync, readdirSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { closeSync, existsSync, fstatSync, openSync, readdirSync, rmSync, statSync } from "node:fs";
+import { basename, join } from "node:path";
 import pLimit from "p-limit";
 import { DEFAULT_IMPL } from "../report/command";
 import type { PageParts } from "../report/markup";
@@ -15,6 +15,7 @@ import type { Confinement } from "../run/sandbox/sandbox";
 import { runSuite, type Planned } from "../run/suite";
 import { parseToken } from "../run/token";
 import { TRACE_MAX } from "./failure";
+import { removeIfEmpty } from "./folder/outputs";
 import { folderName } from "./folder-name";
 import { readAt } from "../submission/folder-tree";
 import { isHidden } from "./hidden-run";
@@ -100,33 +101,41 @@ function lastLine(key: string): string {
   return `<!-- raftlab timeline ${key} -->\n`;
 }
 
-function isThere(path: string, key: string): boolean {
-  if (!existsSync(path)) return false;
+/** Returns the key in a page's last line, or undefined for a file that is no whole picture. */
+function keyIn(path: string): string | undefined {
+  if (!existsSync(path) || !statSync(path).isFile()) return undefined;
   const file = openSync(path, "r");
   try {
-    const line = lastLine(key);
-    return readAt(file, Math.max(0, fstatSync(file).size - line.length), line.length).toString("utf8") === line;
+    const { length } = lastLine("0".repeat(64));
+    const end = readAt(file, Math.max(0, fstatSync(file).size - length), length).toString("utf8");
+    return /^<!-- raftlab timeline ([0-9a-f]{64}) -->\n$/.exec(end)?.[1];
   } finally {
     closeSync(file);
   }
 }
 
-/** Removes what lies among the pictures and is none that is wanted: of earlier files, of another choice, half a one. */
+/** The name that {@link timelineFile} gives a picture, and that of its draft. */
+const PICTURE = /^[a-z0-9-]+-\d+\.html(\.new)?$/;
+
+/** Removes the pictures that aren't wanted: of earlier files, of another choice, half a one. Other people's files stay. */
 export function removeOtherTimelines(all: readonly WantedTimeline[], folder: string): void {
   const known = new Map(all.map(({ file, key }) => [join(folder, file), key]));
-  const pages = PAGE_FOLDERS.map((name) => join(folder, name)).filter((each) => existsSync(each));
-  for (const page of pages.flatMap((each) => readdirSync(each).map((name) => join(each, name)))) {
-    const own = join(page, TIMELINES);
-    for (const file of existsSync(own) ? readdirSync(own) : []) {
-      const key = known.get(join(own, file));
-      if (key === undefined || !isThere(join(own, file), key)) rmSync(join(own, file), { recursive: true });
+  const within = (path: string): string[] =>
+    existsSync(path) && statSync(path).isDirectory() ? readdirSync(path).map((name) => join(path, name)) : [];
+  for (const page of PAGE_FOLDERS.flatMap((name) => within(join(folder, name)))) {
+    for (const file of within(join(page, TIMELINES)).filter((each) => PICTURE.test(basename(each)))) {
+      const key = keyIn(file);
+      const isOurs = key !== undefined || known.has(file) || file.endsWith(".new");
+      if (isOurs && (key === undefined || key !== known.get(file))) rmSync(file);
     }
+    removeIfEmpty(join(page, TIMELINES));
+    removeIfEmpty(page);
   }
 }
 
 /** Those that aren't there yet. */
 export function missingTimelines(all: readonly WantedTimeline[], folder: string): WantedTimeline[] {
-  return all.filter(({ file, key }) => !isThere(join(folder, file), key));
+  return all.filter(({ file, key }) => keyIn(join(folder, file)) !== key);
 }
 
 /** A picture that there isn't. */

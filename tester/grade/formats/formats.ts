@@ -40,6 +40,11 @@ export type FormatName = keyof typeof FORMATS;
 
 export const FORMAT_NAMES = Object.keys(FORMATS) as FormatName[];
 
+/** Returns the ending of a format's files, without the dot. */
+export function endingOf(name: FormatName): string {
+  return FORMATS[name].ending;
+}
+
 /** What a platform reads of one submission. */
 export function formatted(name: FormatName, grade: Grade, context: FormatContext): string {
   const format: Format = FORMATS[name];

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { FAILED_TEST, gradeWith, labWith, MIXED_GRADE, testWith } from "../grade.fixture";
 import { pointsOf, type Grade } from "../result";
 import { withoutNames } from "./anonymous";
-import { writeReports } from "./reports";
+import { writeReports } from "./reports.fixture";
 
 /** Whatever can say whose something is. */
 const SECRET = "lovelace";
@@ -12,6 +12,8 @@ const failure = { ...FAILED_TEST.failure!, message: `console.log("${SECRET}")`, 
 const CLASS: Grade[] = [
   gradeWith([labWith([testWith(), { ...FAILED_TEST, failure }])], {
     ...{ submission: SECRET, submissionHash: "abcdef0123456789", notes: [`Not taken: ${SECRET}.pdf.`] },
+    adjustments: [{ kind: "add", points: 3, reason: `${SECRET} was ill` }],
+    worth: { "2a": 50 },
     students: [{ name: SECRET, id: SECRET, login: SECRET, section: SECRET }],
   }),
   gradeWith([labWith([], { status: "rejected", points: 20, because: `Not taken: ${SECRET}.js.` })], {
@@ -27,7 +29,7 @@ test("points and verdicts stay, and nothing says whose they are", () => {
     const points = (all: readonly Grade[]): number[] => all.map((grade) => pointsOf(grade).earned).sort();
     expect(points(grades)).toEqual(points(CLASS));
     expect(grades.map(({ submission }) => submission)).toEqual(["student-1", "student-2", "student-3"]);
-    writeReports(grades, folder, { showHidden: false, isAnonymous: true });
+    writeReports(grades, folder, { showHidden: false, isAnonymous: true, absent: CLASS[0].students });
     const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".html"));
     expect(files).toHaveLength(7);
     for (const file of files)

@@ -1,12 +1,12 @@
 /** The pages in a real browser. */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import type { Grade } from "../result";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../../report/browser";
-import { writeReports } from "./reports";
+import { writeReports } from "./reports.fixture";
 import { sampleGrades } from "./class-grades.fixture";
 
 const CLASS = sampleGrades(300);
@@ -101,18 +101,3 @@ if (!hasChromium) {
     expect(errors).toEqual([]);
   });
 }
-
-test("the same grades give the same bytes, timelines stay, and pages of who is gone go", () => {
-  const few = CLASS.slice(0, 20);
-  writeReports(few, folder, { showHidden: true });
-  const before = readFileSync(join(folder, "report.html"));
-  const timelines = join(folder, "students", "student-002", "timelines");
-  mkdirSync(timelines, { recursive: true });
-  writeReports(few, folder, { showHidden: true });
-  expect(readFileSync(join(folder, "report.html")).equals(before)).toBe(true);
-  expect(existsSync(join(folder, "students", "student-001"))).toBe(true);
-  writeReports(few.slice(1), folder, { showHidden: true });
-  expect(existsSync(join(folder, "students", "student-001"))).toBe(false);
-  expect(existsSync(join(folder, "students", "student-002", "index.html"))).toBe(true);
-  expect(existsSync(timelines)).toBe(true);
-});

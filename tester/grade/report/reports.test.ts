@@ -2,7 +2,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { FULL_GRADE, gradeWith, labWith, THREW_TEST } from "../grade.fixture";
-import { writeReports } from "./reports";
+import { reportFiles } from "./reports";
+import { writeReports } from "./reports.fixture";
 
 const folder = mkdtempSync(join(tmpdir(), "reports-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -21,4 +22,19 @@ test("only pages with a banner show hidden seeds, and they lie apart from the st
   const others = [...instructors, readFileSync(join(folder, "report.html"), "utf8")];
   expect(others).toHaveLength(3);
   for (const page of others) expect(page).toContain("For the instructor only");
+});
+
+test("the class page lists who handed in nothing, and the one without names counts them", () => {
+  const absent = [{ name: "Dov <b>Tal", id: "4", login: "", section: "" }];
+  const pageOf = (isAnonymous: boolean): string =>
+    reportFiles([FULL_GRADE], folder, { showHidden: false, isAnonymous, absent }).get("report.html")!;
+  expect(pageOf(false)).toContain("<td><bdi>Dov &#60;b&#62;Tal</bdi></td><td><bdi>4</bdi></td></tr>");
+  expect(pageOf(true)).toContain("1 student handed in nothing.");
+  expect(pageOf(true)).not.toContain("Dov");
+});
+
+test("the same grades give the same bytes", () => {
+  const pages = (): unknown =>
+    reportFiles([gradeWith([labWith([THREW_TEST])]), FULL_GRADE], folder, { showHidden: true });
+  expect(pages()).toEqual(pages());
 });

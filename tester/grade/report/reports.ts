@@ -1,11 +1,12 @@
-/** Writes the pages of a class. */
-import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+/** Makes the pages of a class. */
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { parseToken } from "../../run/token";
 import type { OutputName } from "../../build/outputs";
 import { builtFile } from "../../run/kit";
 import { folderName } from "../folder-name";
 import type { Grade, TestGrade } from "../result";
+import type { Student } from "../roster";
 import { classPage } from "./class-page";
 import { PAGE_FOLDERS, pageFolder } from "./student-folder";
 import { studentPage } from "./student-page";
@@ -16,48 +17,42 @@ export interface ReportOptions {
   showHidden: boolean;
   /** Of grades without names: no page is only for the instructor, and no command names a submission. */
   isAnonymous?: boolean;
+  /** Who of the roster handed in nothing. */
+  absent?: readonly Student[] | undefined;
 }
 
 /** The folder of a submission's pictures, beside its page. */
 export const TIMELINES = "timelines";
 
 /**
- * Writes `report.html` for the class, and for each submission `students/<folder>/index.html`, which its student may have,
- * and `instructor/<folder>/index.html`, which tells all. Pages of submissions that are no more go. The same grades give the
- * same bytes.
+ * Returns the pages by their path in `folder`: `report.html` for the class, and for each submission
+ * `students/<folder>/index.html`, which its student may have, and `instructor/<folder>/index.html`, which tells all. They link
+ * to the timelines that are in `folder`. The same grades give the same bytes.
  */
-export function writeReports(
+export function reportFiles(
   grades: readonly Grade[],
   folder: string,
-  { showHidden, isAnonymous = false }: ReportOptions,
-): void {
+  { showHidden, isAnonymous = false, absent }: ReportOptions,
+): Map<string, string> {
   const built = (name: OutputName) => builtFile(name).toString("utf8");
   const implOf = (submission: string) =>
     isAnonymous ? undefined : join(folder, "submissions", folderName(submission));
   const parts = { script: built("class-page.js"), style: built("class-page.css") };
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, "report.html"), classPage(grades, { ...parts, implOf, isAnonymous }));
+  const pages = new Map([["report.html", classPage(grades, { ...parts, implOf, isAnonymous, absent })]]);
   const style = built("student-page.css");
   for (const reader of PAGE_FOLDERS) {
     const isInstructor = reader === "instructor";
-    removeOthers(grades, join(folder, reader));
     for (const grade of grades) {
-      const own = join(folder, pageFolder(reader, grade.submission));
+      const path = pageFolder(reader, grade.submission);
+      const own = join(folder, path);
       const open = isInstructor ? `../../${pageFolder("students", grade.submission)}/` : "";
       const timelineOf = (test: TestGrade) => timelineIn(own, "", test) ?? timelineIn(own, open, test);
       const impl = isInstructor ? implOf(grade.submission) : undefined;
-      mkdirSync(own, { recursive: true });
       const page = studentPage(grade, { style, showHidden: showHidden || isInstructor, impl, timelineOf });
-      writeFileSync(join(own, "index.html"), page);
+      pages.set(`${path}/index.html`, page);
     }
   }
-}
-
-function removeOthers(grades: readonly Grade[], pages: string): void {
-  const known = new Set(grades.map(({ submission }) => folderName(submission)));
-  for (const name of existsSync(pages) ? readdirSync(pages) : []) {
-    if (!known.has(name)) rmSync(join(pages, name), { recursive: true });
-  }
+  return pages;
 }
 
 /** Where a failed run's picture lies beside a submission's page, if there is one. */

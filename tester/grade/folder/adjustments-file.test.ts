@@ -1,0 +1,63 @@
+import { gradeOf } from "../grade.fixture";
+import { pointsOf } from "../result";
+import type { Student } from "../roster";
+import { adjusted, AdjustmentsTable, type Adjustments } from "./adjustments-file";
+import { ClassList } from "./class-list";
+
+const student = (name: string, id: string, login = ""): Student => ({ name, id, login, section: "" });
+const TWICE = student("Hal Reed", "8");
+const LIST = new ClassList(
+  [
+    { submission: "quillada_77", students: [student("Ada Quill", "0201", "aq1")] },
+    { submission: "team-4", students: [student("Bob Marsh", "2"), student("Cyd Fenn", "3")] },
+    { submission: "lee-a", students: [student("Kim Lee", "5")] },
+    { submission: "lee-b", students: [student("Kim Lee", "6")] },
+    { submission: "hal", students: [TWICE] },
+    { submission: "hal-again", students: [TWICE] },
+  ],
+  [student("Dov Tal", "4")],
+);
+
+const read = (text: string): Adjustments => new AdjustmentsTable(text, LIST).adjustments;
+
+test.each(["quillada_77", "QuillAda_77", "Ada Quill", "quill, ada", "201", "AQ1"])(
+  "%s names Ada's submission",
+  (name) => expect(LIST.meantBy(name)).toMatchObject({ entries: [{ submission: "quillada_77" }] }),
+);
+
+test("rows add up, a total replaces, and each has its reason in the notes", () => {
+  const text =
+    "Lab 2\n\nStudent;Add;Total;Reason\naq1;+2,5;;a test was unfair\nAda Quill;−1;;no report\nteam-4;;15;oral exam\n";
+  const grades = adjusted(
+    ["quillada_77", "team-4", "hal"].map((name) => gradeOf(name)),
+    read(text),
+  );
+  expect(grades.map((grade) => pointsOf(grade).earned)).toEqual([21.5, 15, 20]);
+  expect(grades[1].notes).toEqual(["The instructor set the total to 15 points: oral exam."]);
+  expect(adjusted(grades, read(text))).toEqual(grades);
+  expect(read("student,add,reason\n").size).toBe(0);
+});
+
+test.each([
+  ["aq2,1,,x", 'row 2, cell A2 ("student"): "aq2" is no submission and no student of the roster'],
+  ["x-aq1,1,,x", '"x-aq1" is no submission'],
+  [",1,,x", 'row 2, cell A2 ("student"): it is empty'],
+  ["Dov Tal,1,,x", '"Dov Tal" handed in nothing'],
+  ["Kim Lee,1,,x", '"Kim Lee" can mean 2 students'],
+  ["Hal Reed,1,,x", 'has several submissions: name one of "hal", "hal-again"'],
+  ["Cyd Fenn,1,,x", 'is in a team, which has one grade: name its submission, "team-4"'],
+  ["aq1,five,,x", 'row 2, cell B2 ("add"): "five" is no number of points'],
+  ["aq1,10%,,x", '"10%" is no number of points'],
+  ['aq1,"1,000",,x', '"1,000" is no number of points'],
+  ["aq1,,+5,x", 'cell C2 ("total"): "+5" has a sign'],
+  ["aq1,1,2,x", 'cell C2 ("total"): "2" stands beside "add"'],
+  ["aq1,,,x", 'cell B2 ("add"): it is empty'],
+  ["aq1,1,,", 'cell D2 ("reason"): it is empty'],
+  ["aq1,1,,ill, with a note", "row 2: it has more cells than the header"],
+  ["aq1,1,,x\n201,,9,y", 'row 3, cell C3 ("total"): "9" is a second row for "quillada_77"'],
+])("the row %j is refused", (row, words) => expect(() => read(`student,add,total,reason\n${row}\n`)).toThrow(words));
+
+test("a column of points that may be a change or a total is refused, and so are two names that disagree", () => {
+  expect(() => read("student,points,reason\naq1,5,x")).toThrow('it has no column "add" or "total"');
+  expect(() => read("submission,id,add,reason\nlee-a,6,5,x")).toThrow('"6" differs from "lee-a" in cell A2');
+});

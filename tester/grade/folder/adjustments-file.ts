@@ -1,0 +1,118 @@
+/** The instructor's table of adjustments. raftlab reads it and never writes it. */
+import { adjustmentInWords, type Adjustment } from "../adjustment";
+import type { Grade } from "../result";
+import { keyOf } from "../table/columns";
+import { inQuotes, lettersOf, RowError, TableError, type Row } from "../table/sheet";
+import { listOf, Table, type Column, type Source } from "../table/table";
+import type { ClassList } from "./class-list";
+
+/** Its names in the folder of the grades. */
+export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
+
+/** By the name of the submission. */
+export type Adjustments = ReadonlyMap<string, readonly Adjustment[]>;
+
+const SUBMISSION = "submission";
+
+/** At most two digits follow the point or the comma, so `1,000` is no number here. */
+const POINTS = /^'?([+\-−–]?) ?(\d{1,6}(?:[.,]\d\d?)?)$/;
+
+export class AdjustmentsTable {
+  readonly adjustments = new Map<string, Adjustment[]>();
+  /** Sentences that say what was read of the file, and what wasn't. */
+  readonly account: readonly string[];
+  private readonly table: Table;
+  private readonly who: readonly Column[];
+  private readonly amounts: readonly Column[];
+  private readonly reason: Column;
+
+  /** @throws TableError */
+  constructor(
+    source: Source,
+    private readonly list: ClassList,
+  ) {
+    this.table = new Table(source, [SUBMISSION]);
+    const people = (["name", "id", "login"] as const).flatMap((meaning) => this.table.columnsOf(meaning));
+    this.who = this.required([...this.named(SUBMISSION), ...people], '"student"');
+    this.amounts = this.required([...this.named("add"), ...this.named("total")], '"add" or "total"');
+    [this.reason] = this.required(this.named("reason"), '"reason"');
+    for (const row of this.table.rows) this.enter(row);
+    this.account = this.table.account([...this.who, ...this.amounts, this.reason]);
+  }
+
+  private named(key: string): Column[] {
+    return this.table.columns.filter(({ name }) => keyOf(name) === key);
+  }
+
+  private required(columns: Column[], name: string): Column[] {
+    if (columns.length > 0) return columns;
+    throw new TableError(`it has no column ${name}, but ${listOf(this.table.columns.map((column) => column.name))}`);
+  }
+
+  private enter(row: Row): void {
+    const submission = this.submissionIn(row);
+    const [column, other] = this.filled(row, this.amounts, "write the points to add, or the total");
+    if (other !== undefined)
+      throw this.table.errorAt(row, other, `stands beside ${inQuotes(column.name)}: fill in one of the two`);
+    const kind = keyOf(column.name) === "add" ? "add" : "total";
+    const points = this.pointsIn(row, column, kind);
+    this.filled(row, [this.reason], "write why the grade is adjusted");
+    const earlier = this.adjustments.get(submission) ?? [];
+    if (earlier.length > 0 && (kind === "total" || earlier[0].kind === "total"))
+      throw this.table.errorAt(
+        row,
+        column,
+        `is a second row for ${inQuotes(submission)}, and a total must be the only one`,
+      );
+    const reason = this.table.text(row, this.reason).replace(/\s+/g, " ");
+    this.adjustments.set(submission, [...earlier, { kind, points, reason }]);
+  }
+
+  /** Returns the columns in which a row has something. @throws RowError if there is none */
+  private filled(row: Row, columns: readonly Column[], advice: string): Column[] {
+    const found = columns.filter((column) => this.table.text(row, column) !== "");
+    if (found.length > 0) return found;
+    const [{ index, name }] = columns;
+    throw new RowError(
+      `row ${row.number}, cell ${lettersOf(index)}${row.number} (${inQuotes(name)}): it is empty: ${advice}`,
+    );
+  }
+
+  private submissionIn(row: Row): string {
+    const columns = this.filled(row, this.who, "write whose grade is adjusted");
+    const names = columns.map((column) => this.submissionAt(row, column));
+    const other = names.findIndex((name) => name !== names[0]);
+    if (other >= 0) throw this.table.conflictAt(row, columns[other], columns[0]);
+    return names[0];
+  }
+
+  private submissionAt(row: Row, column: Column): string {
+    const meant = this.list.meantBy(this.table.text(row, column));
+    const refused = (clause: string): RowError => this.table.errorAt(row, column, clause);
+    if ("objection" in meant) throw refused(meant.objection);
+    const names = meant.entries.map(({ submission }) => submission);
+    if (names.length > 1) throw refused(`has several submissions: name one of ${listOf(names)}`);
+    if (meant.isByStudent && meant.entries[0].students.length > 1)
+      throw refused(`is in a team, which has one grade: name its submission, ${listOf(names)}`);
+    return names[0];
+  }
+
+  private pointsIn(row: Row, column: Column, kind: Adjustment["kind"]): number {
+    const [, sign, digits] = POINTS.exec(this.table.text(row, column)) ?? [];
+    if (digits === undefined) throw this.table.errorAt(row, column, "is no number of points, such as 5 or 2.5");
+    if (kind === "total" && sign !== "")
+      throw this.table.errorAt(row, column, `has a sign, and a total has none: put a change into a column "add"`);
+    return Number(digits.replace(",", ".")) * (sign === "" || sign === "+" ? 1 : -1);
+  }
+}
+
+/** Returns the grades with their adjustments, each also as a note. Those that a grade had give way to new ones. */
+export function adjusted(grades: readonly Grade[], all: Adjustments): Grade[] {
+  return grades.map((grade) => {
+    const adjustments = all.get(grade.submission);
+    if (adjustments === undefined) return grade;
+    const old = grade.adjustments?.map(adjustmentInWords) ?? [];
+    const notes = [...grade.notes.filter((note) => !old.includes(note)), ...adjustments.map(adjustmentInWords)];
+    return { ...grade, notes, adjustments: [...adjustments] };
+  });
+}

@@ -1,0 +1,66 @@
+import { mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { recalled, saltObjection, SOME_SALT, type Memory } from "./choices";
+import { MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
+
+const MEMORY: Memory = {
+  choices: { labs: "2a", seeds: "4", due: "2026-12-07T23:59:00Z", timeZone: "UTC", latePenalty: "10", anonymous: true },
+  fromSettings: [],
+};
+
+test("a command uses the choices that it neither names nor forgets", () => {
+  expect(recalled(MEMORY, {}, [])).toEqual(MEMORY.choices);
+  expect(recalled(MEMORY, { seeds: "9" }, ["due"])).toEqual({ labs: "2a", anonymous: true });
+});
+
+test("other labs drop a deadline that the settings gave, and keep one that was typed", () => {
+  const set: Memory = { ...MEMORY, fromSettings: ["due", "latePenalty"] };
+  expect(recalled(set, { labs: "2a" }, []).due).toBe(MEMORY.choices.due);
+  expect(recalled(set, { labs: "2b" }, []).due).toBeUndefined();
+  expect(recalled(MEMORY, { labs: "2b" }, []).due).toBe(MEMORY.choices.due);
+});
+
+test.each([
+  ["aa", "aa", "", undefined],
+  [undefined, undefined, "only", undefined],
+  ["aa", undefined, "", "the salt is missing"],
+  [SOME_SALT, undefined, "", "the salt is missing"],
+  ["aa", "bb", "", "another salt than the one in RAFTLAB_SALT"],
+  ["aa", "bb", "typed", undefined],
+  ["aa", "bb", "typed only", "than the one in --salt"],
+  [undefined, "bb", "", undefined],
+  [undefined, "bb", "only", "without a salt, and RAFTLAB_SALT has one"],
+])("the folder's salt is %s, and the command's is %s (%s): %s", (remembered, fingerprint, how, words) => {
+  const given = { fingerprint, isTyped: how.includes("typed"), isForSome: how.includes("only") };
+  expect(saltObjection(remembered, given)).toEqual(words && expect.stringContaining(words));
+});
+
+describe("the record", () => {
+  let top: string;
+  beforeEach(() => {
+    top = realpathSync(mkdtempSync(join(tmpdir(), "memory-")));
+    const [out, roster] = [join(top, "course", "grades"), join(top, "course", "roster.csv")];
+    mkdirSync(out, { recursive: true });
+    writeFileSync(roster, "");
+    writeFileSync(join(out, MEMORY_FILE), memoryText({ ...MEMORY, choices: { roster }, salt: "aa" }, out));
+  });
+  afterEach(() => rmSync(top, { recursive: true }));
+
+  test("finds the roster after the whole course has moved", () => {
+    renameSync(join(top, "course"), join(top, "moved"));
+    const choices = { roster: join(top, "moved", "roster.csv") };
+    expect(memoryIn(join(top, "moved", "grades"))).toMatchObject({ choices, salt: "aa" });
+  });
+
+  test("finds it after the folder alone has moved", () => {
+    renameSync(join(top, "course", "grades"), join(top, "grades"));
+    expect(memoryIn(join(top, "grades"))!.choices).toEqual({ roster: join(top, "course", "roster.csv") });
+  });
+
+  test("that is damaged is never taken for no record", () => {
+    expect(memoryIn(top)).toBeUndefined();
+    writeFileSync(join(top, MEMORY_FILE), "{");
+    expect(() => memoryIn(top)).toThrow(/grading\.json isn't what raftlab grade wrote/);
+  });
+});

@@ -1,0 +1,110 @@
+/** The choices that a graded folder remembers, and which of them a later command uses. */
+import * as z from "zod";
+
+/** Each is an option of `raftlab grade`, with its value as it would be typed. */
+export const choicesSchema = z
+  .object({
+    labs: z.string(),
+    seeds: z.string(),
+    credit: z.string(),
+    runAll: z.boolean(),
+    hunt: z.string(),
+    shard: z.string(),
+    roster: z.string(),
+    /** With its offset from UTC. */
+    due: z.string(),
+    /** The roster's times are read in it, and its days are counted. */
+    timeZone: z.string(),
+    dateOrder: z.string(),
+    latePenalty: z.string(),
+    gradebook: z.string(),
+    gradebookColumn: z.string(),
+    gradebookStudent: z.string(),
+    format: z.string(),
+    hiddenTests: z.string(),
+    timelines: z.string(),
+    showHiddenRuns: z.boolean(),
+    anonymous: z.boolean(),
+  })
+  .partial();
+
+type Values = z.infer<typeof choicesSchema>;
+
+/** A choice that wasn't made is absent, so that a spread never hides another one. */
+export type Choices = { [K in keyof Values]?: NonNullable<Values[K]> };
+export type Choice = keyof Choices;
+
+export const CHOICES: readonly Choice[] = choicesSchema.keyof().options;
+
+/** The choices that name a file. */
+export const FILE_CHOICES = ["hunt", "roster", "gradebook"] as const;
+
+/** A choice that is forgotten takes along those that mean nothing without it. */
+const DEPENDENT: Readonly<Partial<Record<Choice, readonly Choice[]>>> = {
+  due: ["latePenalty", "timeZone"],
+  gradebook: ["gradebookColumn", "gradebookStudent"],
+};
+
+/** Stands for the fingerprint where grades show hidden seeds and don't say which salt drew them. */
+export const SOME_SALT = "unknown";
+
+/** How a folder was graded. */
+export interface Memory {
+  choices: Choices;
+  /** The choices that raftlab.config.ts made. */
+  fromSettings: readonly Choice[];
+  /** The salt's fingerprint, or {@link SOME_SALT}; absent if no seed was hidden. */
+  salt?: string | undefined;
+  /** Files that were used, and whose paths nobody recorded. */
+  unnamed?: readonly Choice[];
+}
+
+/** Returns `late-penalty` for `latePenalty`. */
+export function optionOf(choice: Choice): string {
+  return choice.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+}
+
+/** Returns the choices among a command's options. */
+export function choicesIn(options: Values, wanted: readonly Choice[] = CHOICES): Choices {
+  return Object.fromEntries(wanted.flatMap((name) => (options[name] === undefined ? [] : [[name, options[name]]])));
+}
+
+/** Returns the choices that are set. */
+export function namesIn(choices: Choices): Choice[] {
+  return CHOICES.filter((name) => choices[name] !== undefined);
+}
+
+/** Returns the remembered choices that hold for a command: those that it neither names nor forgets. */
+export function recalled({ choices, fromSettings }: Memory, typed: Choices, forgotten: readonly Choice[]): Choices {
+  const dropped = [...namesIn(typed), ...forgotten, ...forgotten.flatMap((name) => DEPENDENT[name] ?? [])];
+  // The settings have a deadline for each lab part, so other parts have another one.
+  const hasOtherLabs = forgotten.includes("labs") || (typed.labs !== undefined && typed.labs !== choices.labs);
+  if (hasOtherLabs) dropped.push(...fromSettings.filter((name) => name === "due" || name === "latePenalty"));
+  return choicesIn(
+    choices,
+    CHOICES.filter((name) => !dropped.includes(name)),
+  );
+}
+
+/** The salt of a command. */
+export interface SaltGiven {
+  /** Absent if there is no salt. */
+  fingerprint: string | undefined;
+  /** It was typed with --salt, and doesn't come from the environment. */
+  isTyped: boolean;
+  /** The command is meant to grade only some submissions. */
+  isForSome: boolean;
+}
+
+/** Returns why a command must not go on with its salt, as what follows the folder's name; or undefined if it may. */
+export function saltObjection(remembered: string | undefined, given: SaltGiven): string | undefined {
+  const { fingerprint, isTyped, isForSome } = given;
+  if (fingerprint === remembered) return undefined;
+  if (fingerprint === undefined)
+    return "was graded with hidden seeds, and the salt is missing: set RAFTLAB_SALT or use --salt, or add --forget salt to grade the whole class without them.";
+  if (!isForSome && (isTyped || remembered === undefined)) return undefined;
+  const source = isTyped ? "--salt" : "RAFTLAB_SALT";
+  const advice = "add --forget salt to grade the whole class with this one.";
+  if (remembered === undefined) return `was graded without a salt, and ${source} has one: leave it out, or ${advice}`;
+  return `was graded with another salt than the one in ${source}: use that salt, or ${advice}`;
+}

@@ -1,0 +1,53 @@
+/** The grader's copies of the submissions. Those that belong to the old grades wait aside until there are new grades. */
+import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { withFile } from "../../run/machine-error";
+import { makeFolder } from "../../run/made-folder";
+import type { Earlier } from "./earlier";
+import type { IsOfSubmission } from "./unlisted-outputs";
+
+const COPIES = "submissions";
+
+export class Copies {
+  /** Where the new copies belong. */
+  readonly path: string;
+  private readonly aside: string;
+
+  /** Sets the old copies aside. If a killed command has done so, those are still the old ones. */
+  constructor(folder: string) {
+    this.path = join(folder, COPIES);
+    this.aside = `${this.path}.before`;
+    if (existsSync(this.aside)) rmSync(this.path, { recursive: true, force: true });
+    else if (existsSync(this.path) && lstatSync(this.path).isDirectory())
+      withFile(this.path, () => renameSync(this.path, this.aside));
+  }
+
+  /** Puts the old copies back, unless {@link settle} has dealt with them. */
+  restore(): void {
+    if (!existsSync(this.aside)) return;
+    rmSync(this.path, { recursive: true, force: true });
+    renameSync(this.aside, this.path);
+  }
+
+  /** Keeps the old copies that differ from the new ones in `earlier`, and puts back what is no submission's. */
+  settle(earlier: Earlier, isOfSubmission: IsOfSubmission): void {
+    if (!existsSync(this.aside)) return;
+    makeFolder(this.path);
+    for (const name of readdirSync(this.aside)) {
+      const [old, now] = [join(this.aside, name), join(this.path, name)];
+      if (isContainedIn(old, now)) continue;
+      if (existsSync(now) || isOfSubmission(name)) earlier.move(old, `${COPIES}/${name}`);
+      else renameSync(old, now);
+    }
+    rmSync(this.aside, { recursive: true });
+  }
+}
+
+/** Whether `other` has every file of `one`, with the same bytes. */
+function isContainedIn(one: string, other: string): boolean {
+  if (!existsSync(other)) return false;
+  const [first, second] = [lstatSync(one), lstatSync(other)];
+  if (first.isFile() && second.isFile()) return readFileSync(one).equals(readFileSync(other));
+  if (!first.isDirectory() || !second.isDirectory()) return false;
+  return readdirSync(one).every((name) => isContainedIn(join(one, name), join(other, name)));
+}

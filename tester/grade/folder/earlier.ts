@@ -1,0 +1,44 @@
+/** The folder `earlier/N`, in which a command keeps what it replaces. */
+import { copyFileSync, existsSync, readdirSync, renameSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { withFile } from "../../run/machine-error";
+import { makeFolder } from "../../run/made-folder";
+
+const EARLIER = "earlier";
+
+/** One command's folder. It is made when the first file is kept, with the next free number. */
+export class Earlier {
+  private made: string | undefined;
+
+  /** @param folder of the grades; paths count from it */
+  constructor(private readonly folder: string) {}
+
+  /** The folder, or undefined while nothing has been kept. */
+  get path(): string | undefined {
+    return this.made;
+  }
+
+  copy(path: string): void {
+    const place = this.placeOf(path);
+    if (!existsSync(place)) withFile(place, () => copyFileSync(join(this.folder, path), place));
+  }
+
+  /** Takes a file or a folder from anywhere, and keeps it under `path`. */
+  move(from: string, path: string): void {
+    const place = this.placeOf(path);
+    withFile(place, () => renameSync(from, place));
+  }
+
+  private placeOf(path: string): string {
+    this.made ??= this.next();
+    const place = join(this.made, path);
+    makeFolder(dirname(place));
+    return place;
+  }
+
+  private next(): string {
+    const all = join(this.folder, EARLIER);
+    const numbers = (existsSync(all) ? readdirSync(all) : []).filter((name) => /^\d{1,9}$/.test(name)).map(Number);
+    return join(all, String(Math.max(0, ...numbers) + 1));
+  }
+}

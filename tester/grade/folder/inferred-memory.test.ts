@@ -1,0 +1,90 @@
+import { FAILED_TEST, gradeOf, labWith, provenanceWith, testWith, THREW_TEST } from "../grade.fixture";
+import type { Plan } from "../plan";
+import type { GradesFile } from "../result";
+import { SOME_SALT, type Memory } from "./choices";
+import { folderWith } from "./files.fixture";
+import { hasOtherHiddenSeeds, inferredMemory, mayHaveHiddenSeeds } from "./inferred-memory";
+import { submissionsEverIn, unlistedOutputs } from "./unlisted-outputs";
+
+const FORMAT = "raftlab/grades/1";
+const WHOLE = labWith([testWith({ points: 100, earned: 100 })]);
+
+function memoryOf(file: Omit<GradesFile, "format">): Memory {
+  return inferredMemory({ format: FORMAT, ...file }, "", []);
+}
+
+test("a provenance tells the salt, the deadline and the shard; a roster must be named again", () => {
+  const late = { dueMs: Date.UTC(2026, 11, 7, 22, 59), percentADay: 10 };
+  const provenance = provenanceWith(["ada"], { late, shard: "1/2" });
+  expect(memoryOf({ provenance, grades: [gradeOf("ada", [WHOLE])], absent: [] })).toEqual({
+    choices: {
+      labs: "2a",
+      seeds: "100",
+      credit: "all",
+      shard: "1/2",
+      due: "2026-12-07T22:59:00.000Z",
+      latePenalty: "10",
+    },
+    fromSettings: [],
+    salt: "5a17",
+    unnamed: ["roster"],
+  });
+  expect(memoryOf({ provenance: { ...provenance, hunt: "ab" }, grades: [], absent: [] }).unnamed).toEqual(["hunt"]);
+});
+
+test("without a provenance the tests tell their names, the credit, --run-all and hidden seeds", () => {
+  const lost = labWith([{ ...FAILED_TEST, earned: 3 }, THREW_TEST]);
+  expect(memoryOf({ grades: [gradeOf("ada", [lost, { ...WHOLE, lab: "2b" }])] })).toMatchObject({
+    choices: { labs: "2a/re-election,2a/lone-server,2b", credit: "fraction", runAll: true },
+    salt: SOME_SALT,
+  });
+});
+
+test("a hidden seed that failed tells the salt from another one", () => {
+  const file: GradesFile = { format: FORMAT, grades: [gradeOf("ada", [labWith([THREW_TEST])])] };
+  const planWith = (name: string, seed: number): Plan => ({
+    labs: [{ lab: "2a", credit: "all", tests: [{ lab: "2a", name, title: "", points: 1, seeds: [seed] }] }],
+    runsAll: false,
+  });
+  expect(hasOtherHiddenSeeds(file, planWith("lone-server", 3_000_000_000))).toBe(false);
+  expect(hasOtherHiddenSeeds(file, planWith("lone-server", 4_000_000_000))).toBe(true);
+  expect(hasOtherHiddenSeeds(file, planWith("re-election", 4_000_000_000))).toBe(false);
+});
+
+test("a class that passed everything doesn't tell whether seeds were hidden", () => {
+  const file: GradesFile = {
+    format: FORMAT,
+    grades: [gradeOf("ada", [labWith([testWith(), testWith({ seedsPlanned: 4 })])])],
+  };
+  expect(memoryOf(file).choices.seeds).toBeUndefined();
+  expect(memoryOf(file).salt).toBeUndefined();
+  expect(mayHaveHiddenSeeds(file)).toBe(true);
+  expect(mayHaveHiddenSeeds({ ...file, provenance: provenanceWith([]) })).toBe(false);
+});
+
+test("raftlab's files are known by their names, also those of a student who has left, and they tell the formats", () => {
+  const ours = {
+    "grades.json": "",
+    "gradebook.csv": "",
+    "students/ada/index.html": "",
+    "anonymous/students/student-1/index.html": "",
+    "gradescope/ada.json": '{\n  "visibility": "visible",\n      "visibility": "after_published"',
+    "gradescope/gone.json": "",
+    "junit/junit.xml": "",
+  };
+  const others = {
+    "gradescope/settings.json": "",
+    "students/mail/index.html": "",
+    "autolab/notes.txt": "",
+    "canvas.csv": "",
+  };
+  const folder = folderWith({ ...ours, ...others, "journal.jsonl": '{"submission":"gone"}\n{"subm' });
+  const file: GradesFile = { format: FORMAT, provenance: provenanceWith(["ada"]), grades: [gradeOf("ada")] };
+  const paths = [...unlistedOutputs(folder, file, submissionsEverIn(folder, file)).keys()];
+  expect(paths).toEqual(Object.keys(ours));
+  expect(inferredMemory(file, folder, paths).choices).toMatchObject({
+    format: "gradescope,junit",
+    hiddenTests: "after_published",
+    anonymous: true,
+  });
+});

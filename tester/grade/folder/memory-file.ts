@@ -1,0 +1,59 @@
+/** grading.json: the file in which a graded folder remembers its choices. It never holds the salt. */
+import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { join, relative, resolve, sep } from "node:path";
+import * as z from "zod";
+import { MachineFault } from "../../run/fault";
+import { withFile } from "../../run/machine-error";
+import { jsonFile, parsedJson } from "../../text/json";
+import { objectionIn } from "../result";
+import { CHOICES, choicesIn, choicesSchema, FILE_CHOICES, type Choices, type Memory } from "./choices";
+
+export const MEMORY_FILE = "grading.json";
+const FORMAT = "raftlab/grading/1";
+
+const fileSchema = z.object({
+  format: z.literal(FORMAT),
+  /** Paths are absolute. */
+  choices: choicesSchema,
+  /** The same paths from the folder, with slashes: they hold if the folder has moved together with the files. */
+  nearby: z.record(z.string(), z.string()),
+  fromSettings: z.array(z.string()),
+  salt: z.string().optional(),
+  unnamed: z.array(z.string()).optional(),
+});
+
+/** Returns the file's text. Paths in `choices` count from the working directory. @param folder must exist */
+export function memoryText({ choices, fromSettings, salt, unnamed }: Memory, folder: string): string {
+  const paths = FILE_CHOICES.flatMap((name) => (choices[name] === undefined ? [] : [[name, resolve(choices[name])]]));
+  const nearby = paths.map(([name, path]) => [name, relative(realpathSync(folder), path).split(sep).join("/")]);
+  return jsonFile({
+    format: FORMAT,
+    choices: { ...choices, ...Object.fromEntries(paths) },
+    nearby: Object.fromEntries(nearby),
+    fromSettings,
+    salt,
+    unnamed,
+  });
+}
+
+/** Returns what a folder has recorded, or undefined if it has no record. @throws MachineFault if the file is damaged */
+export function memoryIn(folder: string): Memory | undefined {
+  const file = join(folder, MEMORY_FILE);
+  if (!existsSync(file)) return undefined;
+  const read = fileSchema.safeParse(parsedJson(withFile(file, () => readFileSync(file, "utf8"))));
+  if (!read.success)
+    throw new MachineFault(
+      `${file} isn't what raftlab grade wrote (${objectionIn(read.error)}): remove it, and type all options of the grading once more.`,
+    );
+  const { choices, nearby, fromSettings, salt, unnamed = [] } = read.data;
+  const found = FILE_CHOICES.flatMap((name) => {
+    const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
+    return path && existsSync(path) ? [[name, path]] : [];
+  });
+  return {
+    choices: { ...choicesIn(choices), ...(Object.fromEntries(found) as Choices) },
+    fromSettings: CHOICES.filter((name) => fromSettings.includes(name)),
+    salt,
+    unnamed: CHOICES.filter((name) => unnamed.includes(name)),
+  };
+}

@@ -1,0 +1,104 @@
+import { existsSync, mkdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { Copies } from "./copies";
+import { Earlier } from "./earlier";
+import { filesIn, folderWith, put } from "./files.fixture";
+import { listedOutputs, Outputs } from "./outputs";
+
+const OLD = {
+  "grades.json": "59",
+  "grades.csv": "59",
+  "gradebook.csv": "59",
+  "autolab/ada.txt": "59",
+  "students/bob/index.html": "59",
+};
+const NEW = { "grades.json": "74", "grades.csv": "74", "autolab/ada.txt": "74" };
+
+/** As one command does. */
+function replace(folder: string, files: Record<string, string>, inputs: string[] = []): string[] {
+  const outputs = new Outputs(folder, listedOutputs(folder) ?? new Map(), new Earlier(folder), inputs);
+  return outputs.replace(new Map(Object.entries(files)));
+}
+
+function graded(): string {
+  const folder = folderWith();
+  replace(folder, OLD);
+  return folder;
+}
+
+const LIST = { "outputs.json": expect.any(String) };
+const KEPT = { "earlier/1/grades.json": "59", "earlier/1/grades.csv": "59", "earlier/1/gradebook.csv": "59" };
+
+test("old numbers stay only in earlier/, and the same outputs again keep nothing", () => {
+  const folder = graded();
+  put(folder, { "students/bob/index.html.new": "5" });
+  replace(folder, NEW);
+  replace(folder, NEW);
+  expect(filesIn(folder)).toEqual({ ...NEW, ...KEPT, ...LIST });
+  expect(existsSync(join(folder, "students"))).toBe(false);
+  replace(folder, OLD);
+  expect(filesIn(folder)).toMatchObject({ ...KEPT, "earlier/2/grades.csv": "74" });
+});
+
+test("the instructor's files stay, and one that was edited or is in the way is kept", () => {
+  const folder = graded();
+  const own = { "students/bob/remarks.txt": "mine", "autolab/notes.txt": "mine" };
+  put(folder, { ...own, "students/bob/index.html": "edited", "report.html": "mine" });
+  expect(replace(folder, { ...NEW, "report.html": "74" })).toEqual(["students/bob/index.html", "report.html"]);
+  const kept = { "earlier/1/students/bob/index.html": "edited", "earlier/1/report.html": "mine" };
+  expect(filesIn(folder)).toEqual({ ...NEW, "report.html": "74", ...own, ...KEPT, ...kept, ...LIST });
+});
+
+test("a file that the command reads stays", () => {
+  const folder = graded();
+  replace(folder, NEW, [join(folder, "gradebook.csv")]);
+  expect(filesIn(folder)["gradebook.csv"]).toBe("59");
+});
+
+test("a command that ends halfway leaves no old numbers beside new ones, and the next one mends it", () => {
+  const folder = graded();
+  mkdirSync(join(folder, "grades.csv.new"));
+  expect(() => replace(folder, NEW)).toThrow();
+  expect(filesIn(folder)).toEqual({ "grades.json": "74", ...KEPT, ...LIST });
+  rmSync(join(folder, "grades.csv.new"), { recursive: true });
+  replace(folder, NEW);
+  expect(filesIn(folder)).toEqual({ ...NEW, ...KEPT, ...LIST });
+});
+
+test.each(["../roster.csv", "a/../../b", "/a", "C:/a", "..\\a"])("a list with the path %s is none", (path) => {
+  const list = { format: "raftlab/outputs/1", files: { [path]: "00" } };
+  expect(listedOutputs(folderWith({ "outputs.json": JSON.stringify(list) }))).toBeUndefined();
+});
+
+describe("the copies of the submissions", () => {
+  const before = {
+    "submissions/ada/raft.ts": "same",
+    "submissions/bob/raft.ts": "old",
+    "submissions/cyd/raft.ts": "gone",
+    "submissions/notes.txt": "mine",
+  };
+  const staged = { "submissions/ada/raft.ts": "same", "submissions/bob/raft.ts": "new" };
+
+  test("are as they were after a grading that didn't end, even if an earlier one was killed", () => {
+    const folder = folderWith(before);
+    put(new Copies(folder).path, { "ada/raft.ts": "half" });
+    const copies = new Copies(folder);
+    put(folder, staged);
+    copies.restore();
+    expect(filesIn(folder)).toEqual(before);
+  });
+
+  test("that were replaced are kept", () => {
+    const folder = folderWith(before);
+    const copies = new Copies(folder);
+    put(folder, staged);
+    copies.settle(new Earlier(folder), (name) => name !== "notes.txt");
+    copies.restore();
+    expect(filesIn(folder)).toEqual({
+      ...staged,
+      "submissions/notes.txt": "mine",
+      "earlier/1/submissions/bob/raft.ts": "old",
+      "earlier/1/submissions/cyd/raft.ts": "gone",
+    });
+  });
+});

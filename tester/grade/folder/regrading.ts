@@ -1,0 +1,64 @@
+/** Why a command is about to replace the grades of a folder. */
+import { few } from "../../report/few";
+import { waysToDiffer, type Provenance } from "../provenance";
+import type { GradesFile } from "../result";
+
+/** What a command asks to have graded again. */
+export interface Again {
+  force?: boolean | undefined;
+  failed?: boolean | undefined;
+  /** Names of submissions; absent for all. */
+  only?: readonly string[] | undefined;
+}
+
+const NAMES_SHOWN = 10;
+
+function listed(heading: string, names: readonly string[]): string[] {
+  return names.length === 0 ? [] : [`${heading}: ${few(names, NAMES_SHOWN).join(", ")}.`];
+}
+
+/** Returns the reasons in sentences; none if the command grades the same class in the same way. */
+export function reasonsToRegrade(before: GradesFile, now: Provenance, again: Again): string[] {
+  const { provenance } = before;
+  const ways = provenance === undefined ? ["another version of raftlab"] : waysToDiffer(provenance, now);
+  const isSpared = again.only === undefined || (provenance !== undefined && hasSameGround(provenance, now));
+  return [
+    ...ways.map((way) => `It grades with ${way}.`),
+    ...(isSpared ? [] : ["That changes how everybody is tested, so --only can't spare the others."]),
+    ...(provenance?.shard === now.shard ? [] : [`It grades ${now.shard ?? "all"} of the class.`]),
+    ...changesOfClass(before, now),
+    ...asked(again),
+  ];
+}
+
+function hasSameGround(one: Provenance, other: Provenance): boolean {
+  const groundOf = ({ kit, labs }: Provenance): string =>
+    [kit.version, kit.hash, kit.nodeMajor, ...labs.map(({ hash }) => hash)].join(" ");
+  return groundOf(one) === groundOf(other);
+}
+
+function changesOfClass({ grades, provenance }: GradesFile, now: Provenance): string[] {
+  const old: Provenance["submissions"] =
+    provenance?.submissions ??
+    grades.map(({ submission, submissionHash }) => ({ name: submission, hash: submissionHash }));
+  const [was, is] = [old, now.submissions].map((all) => new Map(all.map((each) => [each.name, each])));
+  const both = [...is.keys()].filter((name) => was.has(name));
+  const differing = (field: "hash" | "dialect"): string[] =>
+    both.filter((name) => was.get(name)![field] !== is.get(name)![field]);
+  const [added, gone] = [
+    [...is.keys()].filter((name) => !was.has(name)),
+    [...was.keys()].filter((name) => !is.has(name)),
+  ];
+  return [
+    ...listed("Other files", differing("hash")),
+    ...listed("Another dialect", differing("dialect")),
+    ...listed("New in the class", added),
+    ...listed("Gone from the class", gone),
+  ];
+}
+
+function asked({ force = false, failed = false, only }: Again): string[] {
+  if (only !== undefined) return listed("Named by --only", only);
+  if (force) return ["--force grades everything again."];
+  return failed ? ["--failed grades everything again that lost points."] : [];
+}

@@ -1,0 +1,61 @@
+/** Finds raftlab's own files in a graded folder that has no list of them. */
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import * as z from "zod";
+import { parsedJson } from "../../text/json";
+import { folderName } from "../folder-name";
+import { endingOf, FORMAT_NAMES } from "../formats/formats";
+import { olderFolderName } from "../older-folders";
+import { PAGE_FOLDERS } from "../report/student-folder";
+import type { GradesFile } from "../result";
+import { CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, type Written } from "./outputs";
+
+export const JOURNAL_FILE = "journal.jsonl";
+
+/** Whether a name in the folder is the one that a submission gave to its pages, its files or its copy. */
+export type IsOfSubmission = (name: string) => boolean;
+
+/** Returns the test for the submissions that were ever graded into a folder. */
+export function submissionsEverIn(folder: string, before: GradesFile | undefined): IsOfSubmission {
+  const graded = before?.grades.map(({ submission }) => submission) ?? [];
+  const staged = before?.provenance?.submissions.map(({ name }) => name) ?? [];
+  const names = [...graded, ...staged, ...namesInJournal(join(folder, JOURNAL_FILE))];
+  const known = new Set([...names.map(folderName), ...names.map(olderFolderName)]);
+  return (name) => known.has(name);
+}
+
+const lineSchema = z.object({ submission: z.string() });
+
+function namesInJournal(file: string): string[] {
+  const lines = isFile(file) ? readFileSync(file, "utf8").split("\n") : [];
+  return lines.flatMap((line) => lineSchema.safeParse(parsedJson(line)).data?.submission ?? []);
+}
+
+function isFile(path: string): boolean {
+  return existsSync(path) && statSync(path).isFile();
+}
+
+/** A file counts as raftlab's if it has the place and the name that raftlab gives one. */
+export function unlistedOutputs(folder: string, before: GradesFile | undefined, isOurs: IsOfSubmission): Written {
+  if (!existsSync(join(folder, GRADES_FILE))) return new Map();
+  const namesIn = (path: string): string[] =>
+    existsSync(join(folder, path)) && !isFile(join(folder, path)) ? readdirSync(join(folder, path)) : [];
+  const pages = (top: string, isPage: IsOfSubmission): string[] => [
+    `${top}report.html`,
+    ...PAGE_FOLDERS.flatMap((reader) =>
+      namesIn(`${top}${reader}`)
+        .filter(isPage)
+        .map((name) => `${top}${reader}/${name}/index.html`),
+    ),
+  ];
+  const formats = FORMAT_NAMES.flatMap((format) => {
+    const ending = `.${endingOf(format)}`;
+    const stems = namesIn(format).flatMap((name) => (name.endsWith(ending) ? [name.slice(0, -ending.length)] : []));
+    return stems.filter((stem) => stem === format || isOurs(stem)).map((stem) => `${format}/${stem}${ending}`);
+  });
+  // Grades without a provenance come from a version that gave the gradebook another name.
+  const gradebook = before !== undefined && before.provenance === undefined ? CANVAS_FILE : GRADEBOOK_FILE;
+  const anonymous = pages("anonymous/", (name) => /^student-\d+$/.test(name));
+  const paths = [GRADES_FILE, "grades.csv", gradebook, ...pages("", isOurs), ...anonymous, ...formats];
+  return new Map(paths.filter((path) => isFile(join(folder, path))).map((path) => [path, null]));
+}
