@@ -1,7 +1,9 @@
 /** The running cluster of a data folder: one at a time, and how other commands reach it. */
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { request, type IncomingMessage, type RequestOptions } from "node:http";
 import { join } from "node:path";
-import { withFile } from "../run/machine-error";
+import { text } from "node:stream/consumers";
+import { systemCode, withFile } from "../run/machine-error";
 
 /** Where a running cluster answers, and the secret that its commands need. */
 export interface Running {
@@ -37,12 +39,19 @@ export async function ask(
   const { port, secret } = running;
   const path = ["control", verb, ...words].map(encodeURIComponent).join("/");
   try {
-    const response = await fetch(`http://127.0.0.1:${port}/${path}`, {
-      method: "POST",
-      headers: { "x-secret": secret },
-    });
-    return { isDone: response.ok, text: (await response.text()).trimEnd() };
-  } catch {
-    return undefined; // It ended without a word, and its file stayed.
+    const response = await posted({ port, path: `/${path}`, headers: { "x-secret": secret } });
+    return { isDone: response.statusCode === 200, text: (await text(response)).trimEnd() };
+  } catch (error) {
+    if (systemCode(error) === "ECONNREFUSED") return undefined; // It ended without a word, and its file stayed.
+    throw error;
   }
+}
+
+/** On a connection of its own. `fetch` keeps connections alive, which Wine can't do. */
+function posted(options: RequestOptions): Promise<IncomingMessage> {
+  return new Promise((resolve, reject) => {
+    request({ ...options, host: "127.0.0.1", method: "POST", agent: false }, resolve)
+      .on("error", reject)
+      .end();
+  });
 }
