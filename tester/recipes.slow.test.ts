@@ -55,6 +55,26 @@ function errorsOf(content: string): string[] {
   return context.errors.getErrors().map(({ message }) => message);
 }
 
+test("the kit's own workflow is valid, covers each system and Node, and names scripts that exist", () => {
+  const text = readFileSync(join(kitRoot(), ".github", "workflows", "systems.yml"), "utf8");
+  expect(errorsOf(text)).toEqual([]);
+  const { jobs } = parse(text) as { jobs: { systems: { strategy: { matrix: object } } } };
+  expect(jobs.systems.strategy.matrix).toEqual({
+    os: ["ubuntu-latest", "windows-latest", "macos-latest"],
+    node: [20, 22, 24, 26],
+  });
+  const { scripts } = JSON.parse(readFileSync(join(kitRoot(), "package.json"), "utf8"));
+  const named = [...text.matchAll(/npm run ([\w-]+)/g)].map(([, name]) => name);
+  expect(named).toEqual(["build", "demo", "systems"]);
+  for (const name of named) expect(scripts).toHaveProperty([name]);
+});
+
+test("the recipes and the dev container have the Node of .nvmrc", () => {
+  const major = readFileSync(join(kitRoot(), ".nvmrc"), "utf8").trim();
+  const texts = ["Dockerfile", "kubernetes-job.yaml", "../../.devcontainer/devcontainer.json"].map(textOf);
+  expect(texts.map((text) => /node:(\d+)-/.exec(text)![1])).toEqual([major, major, major]);
+});
+
 describe("github-matrix.yml", () => {
   const text = textOf("github-matrix.yml");
 
@@ -288,9 +308,18 @@ describe("on platforms that grade one submission", () => {
     for (const name of named) expect(known).toHaveProperty([name]);
   });
 
-  test("the image has a Node that the kit runs on, and nothing private", () => {
-    const [, major] = /^FROM node:(\d+)-/m.exec(textOf("Dockerfile"))!;
-    expect(Number(major)).toBeGreaterThanOrEqual(20);
+  test("Classroom 50: a grader that fails leaves an error, and no score", async () => {
+    const broken = place("broken-kit", ".raftlab");
+    writeFileSync(join(broken, "cli.js"), `require("fs").writeFileSync("result.json", "{}"); process.exitCode = 3;`);
+    const repository = place("classroom50-broken");
+    const run = runIn(repository, "python3", ["-c", script("classroom50-autograder.py")], { KIT: join(broken, "..") });
+    await expect(run).rejects.toMatchObject({ code: 3 });
+    expect(readdirSync(repository)).toEqual([]);
+  });
+
+  test("the image has what Classroom 50 calls, and nothing private", () => {
+    const installed = /apt-get install (.*)/.exec(textOf("Dockerfile"))![1].split(" ");
+    expect(installed).toEqual(expect.arrayContaining(["ca-certificates", "curl", "gh", "git", "python3"]));
     const ignored = textOf("Dockerfile.dockerignore").split("\n");
     expect(ignored).toEqual(expect.arrayContaining(["solutions-private", "grades", ".git"]));
   });

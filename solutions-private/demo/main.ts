@@ -53,10 +53,10 @@ function tellFailure({ submission, labs }: Grade): void {
   say("", `The first test that "${submission}" fails is "${title}":`, "");
   // The message is written for the student, whose files are in starter/.
   say(`  ${message.replace(/^ *Replay:[^]*/m, "").trimEnd()}`, "");
-  say(`Report:    ${GRADES}/report.html`);
-  say(`Timeline:  ${GRADES}/${pageFolder("students", submission)}/${timelineFile(token)}`);
-  say(`Replay:    npx raftlab replay ${token} --impl ${CLASS}/${submission}`);
-  say("", "Open the report in a browser. To grade your class, read docs/for-instructors.md.");
+  say(`Report:   ${GRADES}/report.html`);
+  say(`Timeline: ${GRADES}/${pageFolder("students", submission)}/${timelineFile(token)}`);
+  say(`Replay:   npx raftlab replay ${token} --impl ${CLASS}/${submission}`);
+  say("", "Open the report in a browser. docs/for-instructors.md has the next steps.");
 }
 
 process.chdir(kitRoot());
