@@ -42,7 +42,7 @@ test.each<[string, string | Buffer]>([
   ["with CR LF at first, and then LF", TEXT.replace(/(?<!ID )\r/g, "")],
   ["with CR alone", TEXT.replaceAll("\n", "")],
   ["with titles", `Systems, autumn, 2026\n\nSection;A\n${TEXT}`],
-  ["with a footer, and the header once more", `${TEXT}Name;Student_ID\nTotal: 2;\n`],
+  ["with a footer, and the header once more", `${TEXT}Name;Student_ID\n-----\nTotal;2\n2 students\n`],
   ["with blanks around the cells", TEXT.replaceAll(";", " | ").replace('"D', ' "D')],
   ["with a separator behind each row", TEXT.replace(/(007|8)\r/g, "$1;\r")],
   ["with a formula that keeps the zeros", TEXT.replace("007", '="007"')],

@@ -98,29 +98,27 @@ function columnToFill(table: Table, wanted: string | undefined): Column {
 /** Returns nothing for a row that is no student's: Canvas's own rows, and its test student, whom an import refuses. */
 function entryIn(table: Table, row: Row, student: Column | undefined): Entry[] {
   const person = personIn(table, row);
-  if (student === undefined)
-    return person ? [{ ...person, row, label: person.name || person.handles[0], grades: [] }] : [];
-  const text = table.text(row, student);
   const hasIdentity = IDENTITY.some((meaning) => table.columnsOf(meaning).length > 0);
-  if (person === undefined && (hasIdentity || text === "")) return [];
-  const name = person?.name ?? "";
-  const isName = student.meaning === "name";
-  // Only the named column finds a student, so the others stay empty.
-  const found = {
-    name: isName ? name : "",
+  if (person === undefined && hasIdentity) return [];
+  const found = student === undefined ? person! : knownBy(student, table.text(row, student), person);
+  const label = person?.name || person?.handles[0] || found.handles[0];
+  return label === "" ? [] : [{ ...found, row, label, grades: [] }];
+}
+
+/** Returns a student of whom only one column is known, so that no other column finds them. */
+function knownBy({ meaning }: Column, text: string, person: Person | undefined): Person {
+  return {
+    name: meaning === "name" ? text : "",
     id: "",
     login: "",
     section: "",
-    team: student.meaning === "team" ? text : "",
-  };
-  const handles = [text, /\D (\d+)$/.exec(text)?.[1] ?? ""];
-  const numbers = {
-    handles,
+    team: person?.team ?? "",
+    // The column may be Moodle's first, in a language that we don't know.
+    handles: [text, /^(?:\D+ |\D+\/in)(\d+)$/.exec(text)?.[1] ?? ""],
     canvasId: "",
     participant: "",
-    submissionNames: student.meaning === "submission" ? [text] : [],
+    submissionNames: meaning === "submission" ? [text] : [],
   };
-  return [{ ...found, ...numbers, row, label: name || text, grades: [] }];
 }
 
 /** Adds each grade to the entries of its students. @returns the grades that are nobody's */

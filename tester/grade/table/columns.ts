@@ -72,7 +72,7 @@ const ASSIGNMENT = /^(?!.*(?:Current|Final|Override) (?:Score|Points|Grade) )(.*
 
 /** Returns the name and the number of a Canvas assignment, or undefined for any other column. */
 export function assignmentIn(name: string): [name: string, number: string] | undefined {
-  const found = ASSIGNMENT.exec(name);
+  const found = ASSIGNMENT.exec(name.replace("（", "(").replace("）", ")"));
   return found === null ? undefined : [found[1].trim(), found[2]];
 }
 

@@ -27,7 +27,9 @@ export const PERSONAL: readonly Meaning[] = ["name", "first", "last", "id", "log
 const PARTICIPANT = /^(?:\p{L}[\p{L}\p{M}/*:.() ]{5,40}|\p{Lo}{2,6}) ?\d+$/u;
 
 /** The rows of Canvas itself: the points to be had, and a student who doesn't exist. */
-const NOBODY = /^(points possible|student, test|test student)$/i;
+const NOBODY = /^(points possible|student, test)$/i;
+/** That student in a gradebook with split names. */
+const TEST_STUDENT = "Test Student";
 
 /** In some languages "Name" is only one of the two names. */
 function nameIn(table: Table, row: Row): string {
@@ -63,15 +65,17 @@ export function personIn(table: Table, row: Row): Person | undefined {
   const name = nameIn(table, row);
   const handles = [...all("id"), ...all("login")];
   if (name === "" ? handles.length === 0 : NOBODY.test(name)) return undefined;
+  const canvasId = canvasIdIn(table, row);
+  if (name === TEST_STUDENT && canvasId !== "") return undefined;
   const team = table.value(row, "team");
   return {
     name,
-    id: table.value(row, "id"),
+    id: table.value(row, "id").replace(/^(\d+)\.0$/, "$1"),
     login: table.value(row, "login"),
     section: table.value(row, "section") || team,
     team,
     handles,
-    canvasId: canvasIdIn(table, row),
+    canvasId,
     participant: all("id").find((id) => PARTICIPANT.test(id)) ?? "",
     submissionNames: all("submission"),
   };

@@ -24,10 +24,11 @@ const FAILED_FORMULA = /^#(N\/A|NV|#+|[A-Z/0]+[!?])$/;
 /** A line below the students, such as `Total: 31` or `31 students`. */
 const FOOTER = /^(#|(total|sum|summe|gesamt|count|generated|exported|printed|end of)\b|\d+ (students|rows|records)\b)/i;
 
-/** Removes the blanks and invisible characters around a text, and the `="…"` that keeps Excel from dropping zeros. */
+/** Removes invisible characters, the blanks around a text, and the `="…"` that keeps Excel from dropping zeros. */
 export function cleaned(text: string): string {
   return text
     .replace(/[\u200b\ufeff]/g, "")
+    .replace(/[\u00a0\u202f]/g, " ")
     .trim()
     .replace(/^="(.*)"$/, "$1");
 }
@@ -165,6 +166,8 @@ export class Table {
     if (row.number < this.header.number) return true;
     const texts = textsOf(row);
     if (this.columns.every(({ name, index }) => name.toLowerCase() === (texts[index] ?? "").toLowerCase())) return true;
+    // A line of dashes is nobody, and neither is a row of sums.
+    if (/^[-=_*`~ ]+$/.test(texts.join("")) || /^(totals?|summe|average):?$/i.test(texts[0])) return true;
     const isAlone = this.columns.length > 1 && texts.filter(Boolean).length === 1;
     return isAlone && FOOTER.test(texts[0]) && !FAILED_FORMULA.test(texts[0]);
   }
