@@ -20,3 +20,8 @@ test("a dialect that doesn't exist is refused by name", () => {
     'There is no dialect "raft-by-three". Did you mean raft-by-threes?',
   );
 });
+
+test("a student whom only the e-mail address finds has the roster's dialect, too", () => {
+  const held = [{ name: "A. King_901", path: "", isLate: false, emails: ["s0"] }];
+  expect(withDialects([candidate("A. King_901")], rosterOf("raft-by-threes"), held)[0].dialect).toBe("raft-by-threes");
+});

@@ -2,6 +2,7 @@
 import { createHmac } from "node:crypto";
 import { stringify } from "csv-stringify/sync";
 import type { Candidate } from "../grade/grader";
+import type { HandedIn } from "../grade/handed-in";
 import { studentKey, type Roster, type Student } from "../grade/roster";
 import { dialects as all } from "../protocols/protocols";
 import type { Dialect } from "../protocols/raft/dialects/dialect";
@@ -39,20 +40,25 @@ export function dialects({ roster: file, salt, among }: DialectsOptions): number
   const key = saltKeyFrom(salt ?? process.env.RAFTLAB_SALT);
   if (key === undefined) throw new UsageError("Dialects are drawn with --salt. See raftlab salt.");
   const { students } = rosterFrom(file, { dueMs: undefined, percentADay: 0 })!;
+  const hasTeams = students.some(({ team }) => team !== "");
   const rows = students.map((student) => {
-    const { name, id, login, section, extension } = student;
+    const { name, id, login, section, team, extension } = student;
     const { name: dialect, rule } = drawnFor(student, key, chosen);
-    return { name, id, login, section, extension, dialect, rule };
+    return { name, id, login, section, extension, dialect, rule, ...(hasTeams && { team }) };
   });
   printData(stringify(rows, { header: true, escape_formulas: true }));
   return EXIT.pass;
 }
 
-/** The submissions, each with the dialect that the roster says of its student; of a group the first one's counts. */
-export function withDialects(candidates: readonly Candidate[], roster: Roster | undefined): readonly Candidate[] {
+/**
+ * Returns the submissions, each with the dialect that the roster gives its student. In a team, the first member's counts.
+ * @param held what the download says about whose they are
+ */
+export function withDialects(candidates: readonly Candidate[], roster: Roster | undefined, held: readonly HandedIn[] = []): readonly Candidate[] {
   if (roster === undefined) return candidates;
+  const clues = new Map(held.map((each) => [each.name, each]));
   return candidates.map((candidate) => {
-    const name = roster.ownersOf(candidate.name).find(({ dialect }) => dialect !== "")?.dialect;
+    const name = roster.ownersOf(candidate.name, clues.get(candidate.name)).find(({ dialect }) => dialect !== "")?.dialect;
     return name === undefined || name === "raft" ? candidate : { ...candidate, dialect: dialectNamed(name).name };
   });
 }

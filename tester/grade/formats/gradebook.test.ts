@@ -92,8 +92,9 @@ test("each member of a team gets its grade, and the participant who has the team
 "Participant 9","Alan Turing",Kites,_70
 "Participant 10","Kim Lee",Wrens,
 `;
-  const notes = expectFilled(book, [worth("Kites_8", 70), worth("Swifts_9", 20), worth("Larks_10", 5)]);
-  expect(notes.at(-1)).toBe("The submission Larks_10 is nobody's in the gradebook.");
+  const grades = [worth("Kites_8", 70), worth("Swifts_9", 20), worth("Larks_10", 5)];
+  expectFilled(book, grades, { student: "Identifier" });
+  expect(expectFilled(book, grades).at(-1)).toBe("The submission Larks_10 is nobody's in the gradebook.");
 });
 
 const CANVAS = 'Student,ID,SIS Login ID,Raft (17)\n"Lovelace, Ada",5012,al1,@\n"Turing, Alan",5013,at3,@\n';

@@ -107,6 +107,8 @@ function entryIn(table: Table, row: Row, student: Column | undefined): Entry[] {
 
 /** Returns a student of whom only one column is known, so that no other column finds them. */
 function knownBy({ meaning }: Column, text: string, person: Person | undefined): Person {
+  // Moodle's number alone may also be a team's, so it needs the name.
+  if (text === person?.participant) return person;
   return {
     name: meaning === "name" ? text : "",
     id: "",
@@ -114,7 +116,7 @@ function knownBy({ meaning }: Column, text: string, person: Person | undefined):
     section: "",
     team: person?.team ?? "",
     // The column may be Moodle's first, in a language that we don't know.
-    handles: [text, /^(?:\D+ |\D+\/in)(\d+)$/.exec(text)?.[1] ?? ""],
+    handles: [text, /^\D+ (\d+)$/.exec(text)?.[1] ?? ""],
     canvasId: "",
     participant: "",
     submissionNames: meaning === "submission" ? [text] : [],
