@@ -54,11 +54,17 @@ export function dialects({ roster: file, salt, among }: DialectsOptions): number
  * Returns the submissions, each with the dialect that the roster gives its student. In a team, the first member's counts.
  * @param held what the download says about whose they are
  */
-export function withDialects(candidates: readonly Candidate[], roster: Roster | undefined, held: readonly HandedIn[] = []): readonly Candidate[] {
+export function withDialects(
+  candidates: readonly Candidate[],
+  roster: Roster | undefined,
+  held: readonly HandedIn[] = [],
+): readonly Candidate[] {
   if (roster === undefined) return candidates;
   const clues = new Map(held.map((each) => [each.name, each]));
   return candidates.map((candidate) => {
-    const name = roster.ownersOf(candidate.name, clues.get(candidate.name)).find(({ dialect }) => dialect !== "")?.dialect;
+    const name = roster
+      .ownersOf(candidate.name, clues.get(candidate.name))
+      .find(({ dialect }) => dialect !== "")?.dialect;
     return name === undefined || name === "raft" ? candidate : { ...candidate, dialect: dialectNamed(name).name };
   });
 }

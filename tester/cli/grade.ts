@@ -115,7 +115,7 @@ async function gradeInto(request: Request, copies: Copies, confinement: Confinem
   const { submissions, options, past, assignment, plan, late, roster, shard, wanted, compared, sample } = request;
   const { out } = options;
   const protocol = protocolBuiltIn(plan.labs.map(({ lab }) => lab));
-  const all = withDialects(candidatesOf(submissions, copies.path, protocol), roster);
+  const all = withDialects(candidatesOf(submissions, copies.path, protocol), roster, submissions);
   const settings = courseSettings();
   const of = shard.of === 1 ? undefined : `${shard.number}/${shard.of}`;
   const provenance = provenanceOf(all, plan, graderKit(), { late, shard: of, settings, hunt: assignment.hunt });

@@ -71,6 +71,7 @@ test("a student with two submissions is said to have two, in every shard", () =>
   expect(grades[0].notes).toEqual([
     "Ada Lovelace has 2 submissions, and no grade until it is settled which one counts.",
   ]);
+  expect(gradesCsv(grades)).toContain("al1,Ada Lovelace,201,al1,A,several submissions,,20,");
   expect(untimed).toEqual(["al1", "Ada Lovelace"]);
 });
 

@@ -18,6 +18,11 @@ export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" {
   return grade.labs.some(({ status }) => status === "graded") ? "graded" : "rejected";
 }
 
+/** Whether each of its students has another submission too, so that it is nobody's grade yet. */
+function isUnsettled({ students }: Grade): boolean {
+  return students?.every(({ submissions }) => submissions !== undefined) ?? false;
+}
+
 /** The tests that took points away, `2b/backup`; a lab that wasn't run or was rejected stands for its tests. */
 function lostIn({ lab, status, tests }: LabGrade): string[] {
   if (status === "fault") return [];
@@ -93,8 +98,8 @@ export function gradesCsv(grades: readonly Grade[], absent: readonly Student[] =
   const rows = grades.map((grade) => {
     const { earned, points } = pointsOf(grade);
     return rowOf(shownLine(grade.submission), grade.students, lateCell(grade), [
-      statusOf(grade),
-      isGraded(grade) ? String(earned) : "",
+      isUnsettled(grade) ? "several submissions" : statusOf(grade),
+      isGraded(grade) && !isUnsettled(grade) ? String(earned) : "",
       points,
       ...grade.labs.map(labCell),
       grade.labs.flatMap(lostIn).join(" "),

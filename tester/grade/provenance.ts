@@ -5,6 +5,7 @@ import type { KitIdentity } from "../run/result";
 import type { Candidate } from "./grader";
 import type { LateRule } from "./lateness";
 import { planHash, type LabPlan, type Plan } from "./plan";
+import { DATE_ORDERS } from "./time/day";
 
 const count = z.number().int().nonnegative();
 
@@ -29,7 +30,9 @@ export const provenanceSchema = z.strictObject({
   runsAll: z.boolean(),
   labs: z.array(labSchema),
   /** What was late, and what it cost; absent in grades of an older kit. */
-  late: z.strictObject({ dueMs: instantMs.optional(), percentADay: z.number() }).optional(),
+  late: z
+    .strictObject({ dueMs: instantMs.optional(), percentADay: z.number(), dateOrder: z.enum(DATE_ORDERS).optional() })
+    .optional(),
   /** All of raftlab.config.ts; absent in grades of an older kit. */
   settings: z.unknown().optional(),
   /** Fingerprint of a bug hunt's key; absent where labs were graded. */

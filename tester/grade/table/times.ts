@@ -77,9 +77,7 @@ export class RosterTimes {
 
   /** Says which zone the times were read in, if the file doesn't. */
   get notes(): string[] {
-    return this.hasReadLocalTime
-      ? [`Times without a zone are in ${DateTime.local().zoneName}, as this machine is.`]
-      : [];
+    return this.hasReadLocalTime ? [`Times without a zone are read in ${DateTime.local().zoneName}.`] : [];
   }
 
   /** @throws RowError */
