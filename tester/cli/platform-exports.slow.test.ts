@@ -30,8 +30,11 @@ const EXPORTS: Record<string, Export> = {
   Canvas: {
     files: {
       "lovelaceada_LATE_5012_90001_handin-2.zip": zipped,
-      "hopper-murraygrace_5013_90002_raft-1.ts": raft,
-      "turingalan_5014_90003_raft.js": Buffer.from(""),
+      "hopper-murraygrace_5013_90002_raft-7d1f02aa-3c55-4e0b-9a41-5be2c8d90f13.ts": Buffer.from(
+        `${raft.toString()}import "./step-3";\n`,
+      ),
+      "hopper-murraygrace_5013_90004_step-3.ts": Buffer.from("export {};\n"),
+      "team_4_5014_90003_raft.js": Buffer.from(""),
     },
     book: `Student,ID,SIS Login ID,Section,Raft (17)
     Points Possible,,,,3
@@ -42,12 +45,14 @@ const EXPORTS: Record<string, Export> = {
   },
   Moodle: {
     files: {
-      "Ada Lovelace_40213_assignsubmission_file_/handin.zip": zipped,
-      "علي حسن_40214_assignsubmission_file_/raft.ts": raft,
+      "Kites_40214_assignsubmission_file/handin.zip": zipped,
+      "Kites_40214_assignsubmission_onlinetext/onlinetext.html": Buffer.from(""),
+      "صقور_40213_assignsubmission_file/raft.js": raft,
     },
-    book: `Identifier,"Full name","Email address",Status,Grade,"Maximum Grade","Last modified (submission)"
-"Participant 40213","Ada Lovelace",ada@example.org,Submitted,_3,3.00,"Monday, 7 December 2026, 9:12 PM"
-"Participant 40214","علي حسن",ali@example.org,Submitted,_3,3.00,"Monday, 7 December 2026, 9:14 PM"
+    book: `Identifier,"Full name","Email address",Status,Group,Grade,"Maximum Grade","Last modified (submission)"
+"Participant 40213","Ada Lovelace",ada@example.org,Submitted,Kites,_3,3.00,"Monday, 7 December 2026, 9:12 PM"
+"Participant 40214","علي حسن",ali@example.org,Submitted,صقور,_0,3.00,"Monday, 7 December 2026, 9:14 PM"
+"Participant 40215","Kim Lee",kim@example.org,Submitted,Kites,_3,3.00,"Monday, 7 December 2026, 9:12 PM"
 `,
   },
   "GitHub Classroom": {
@@ -72,6 +77,7 @@ submission_901:
   - :name: Ada Lovelace
     :sid: u12
   :created_at: 2026-12-09 10:12:05.123456000 -05:00
+...
 submission_902:
   :submitters:
   - :name: Grace Hopper

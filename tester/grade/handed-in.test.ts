@@ -104,6 +104,7 @@ const UUID = "7d1f02aa-3c55-4e0b-9a41-5be2c8d90f13";
 test.each([
   [[`leekim_14_905_raft-${UUID}.ts`], [["leekim_14", "raft.ts"]]],
   [["leekim_14_905_raft.ts", "leekim_14_906_raft-12.ts"], [["leekim_14", "raft.ts"]]],
+  [["leekim_14_905_raft.ts", "leekim_14_906_logs.zip"], [["leekim_14", "raft.ts"]]],
   [["group_12_5014_90005_raft.ts"], [["group_12_5014", "raft.ts"]]],
   [["group_12_LATE_5014_90005_raft.ts"], [["group_12_5014", "raft.ts"]]],
   [["leekim_5014_90005_2026_12_raft.zip"], [["leekim_5014", "leekim_5014_90005_2026_12_raft.zip"]]],

@@ -6,7 +6,7 @@ import { archiveEnding, isZip, showName } from "./file-name";
 import { gradescopeExport, METADATA_FILE, type Exported } from "./gradescope-export";
 import type { Clues } from "./owners";
 import { platformNames, type PlatformName } from "./platform-name";
-import { isEntryFile } from "./submission";
+import { collectSubmission, isEntryFile } from "./submission";
 
 /** What one student handed in. */
 export interface HandedIn extends Clues {
@@ -89,7 +89,7 @@ export function handedIn(folder: string): Holdings {
 
 /** Returns the newest folder or zip, or the files that were handed in one by one after it, the oldest first. */
 function newestOf(owner: string, entries: readonly Entry[]): Entry[] {
-  const inOrder = [...entries].sort((a, b) => a.order - b.order || (a.name < b.name ? -1 : 1));
+  const inOrder = withoutOtherZips(entries).sort((a, b) => a.order - b.order || (a.name < b.name ? -1 : 1));
   const [whole, other] = inOrder.filter(({ isWhole }) => isWhole).reverse();
   if (other !== undefined && other.order === whole.order) {
     const isPair = isZip(whole.name) !== isZip(other.name);
@@ -100,6 +100,14 @@ function newestOf(owner: string, entries: readonly Entry[]): Entry[] {
   const later = newestFiles(whole === undefined ? loose : loose.filter(({ order }) => order > whole.order));
   if (whole !== undefined && !later.some(({ file }) => isEntryFile(file.toLowerCase()))) return [whole];
   return later.length > 0 ? later : inOrder.slice(0, 1);
+}
+
+/** A student may upload a zip of logs or pictures beside the code. It must not take the code's place. */
+function withoutOtherZips(entries: readonly Entry[]): Entry[] {
+  if (entries.length === 1 || entries[0].platform === undefined) return [...entries];
+  const hasCode = ({ path }: Entry): boolean => collectSubmission(path).problem === undefined;
+  const kept = entries.filter((entry) => !entry.isWhole || hasCode(entry));
+  return kept.some(({ isWhole, file }) => isWhole || /\.ts$/i.test(file)) ? kept : [...entries];
 }
 
 /** Returns the newest upload of each file, under the name that its student gave it. */

@@ -39,7 +39,9 @@ function turnsOf(name: string): string[] {
 }
 
 /** A roster may say `4` where the platform says `Team 4`. Dots stay, so that `1.1` isn't `11`. */
-function teamOf(name: string): string {
+function teamOf(text: string): string {
+  // Moodle escapes `&` for a page, and then drops it from a folder's name.
+  const name = text.replace(/&?amp;/g, "");
   return (squeezed(name.replace(/(?<=\d)\D+(?=\d)/g, "x")) || name).replace(/^(team|group|gruppe)(?=\d)/, "");
 }
 

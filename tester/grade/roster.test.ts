@@ -100,6 +100,7 @@ const TEAMS = `Identifier,Full name,Email address,Group
 Participant 21,Ada Lovelace,al1,Red_Kites
 Participant 22,Grace Hopper,gh2,Team 4
 Participant 23,Alan Turing,at3,Red_Kites
+Participant 25,Jo Wu,jw5,R&D
 Participant 24,Kim Lee,kl4,Default group
 `;
 
@@ -108,6 +109,7 @@ test.each([
   ["Team 4_21", ["gh2"]],
   ["team_4_7003", ["gh2"]],
   ["Default group", ["kl4"]],
+  ["Ramp;D_21", ["jw5"]],
   ["Swifts_23", []],
 ])("a team's number is no student's: %j is %j's", (submission, owners) => {
   expect(ownersIn(TEAMS, submission)).toEqual(owners);

@@ -44,14 +44,16 @@ interface Parts {
   zone?: string;
 }
 
+function withoutClock(text: string): Parts {
+  const [, day = text, zone = ""] = /^(.+) \(?([^\s()]+)\)?$/.exec(text) ?? [];
+  return isZone(zone) ? { day, zone } : { day: text };
+}
+
 /** Returns undefined for a time that no clock shows, such as 13:00 AM. */
 function partsOf(text: string): Parts | undefined {
   // With dots, a time may look like the start of a day, and so it must come last.
   const found = [...text.matchAll(CLOCK)].filter(({ 0: all, index }) => index > 0 || !/^\d+\./.test(all)).at(-1);
-  if (found === undefined) {
-    const [, day = text, zone = ""] = /^(.+) \(?([^\s()]+)\)?$/.exec(text) ?? [];
-    return isZone(zone) ? { day, zone } : { day: text };
-  }
+  if (found === undefined) return withoutClock(text);
   const [all, hours, minute = "0", second = "0", half] = found;
   if (half !== undefined && Number(hours) > 12) return undefined;
   const hour = half === undefined ? Number(hours) : (Number(hours) % 12) + (/p/i.test(half) ? 12 : 0);
