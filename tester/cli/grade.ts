@@ -75,7 +75,7 @@ function requestFrom(submissions: readonly HandedIn[], typed: GradeOptions) {
   const recall = new Recall(typed, past);
   const assignment = assignmentFrom(recall.options.hunt);
   const plan = planFrom({ ...recall.options, ...assignment.asked });
-  recall.checkSalt(plan);
+  recall.check(plan);
   const { options } = recall;
   const formats = formatsFrom(options.format);
   const context = contextFrom(plan, { ...HIDDEN_BY_DEFAULT, ...options }, process.env);

@@ -52,7 +52,6 @@ export class Recall<T extends MemoryAsked> {
     this.forgotten = forgottenFrom(typed.forget);
     const dropped = CHOICES.filter((name) => this.forgotten.includes(optionOf(name)));
     this.remembered = past.memory === undefined ? {} : withShortPaths(recalled(past.memory, choicesIn(typed), dropped));
-    this.checkUnnamed(dropped);
     this.checkFiles();
     this.tell();
     const zone = zoneFrom(typed.timeZone) ?? this.remembered.timeZone;
@@ -61,8 +60,15 @@ export class Recall<T extends MemoryAsked> {
     this.tellOtherSettings();
   }
 
-  /** Holds the command's salt against the folder's. @throws UsageError */
-  checkSalt(plan: Plan): void {
+  /** Stops a command that would lose the folder's salt, its roster or its hunt by accident. @throws UsageError */
+  check(plan: Plan): void {
+    this.checkSalt(plan);
+    this.checkUnnamed();
+    if (this.remembered.due !== undefined && this.past.memory!.choices.timeZone === undefined && !this.typed.timeZone)
+      sayAside(line`The old grades don't name their time zone. If it wasn't ${shownLine(ownZone())}, use --time-zone.`);
+  }
+
+  private checkSalt(plan: Plan): void {
     const { typed, past } = this;
     const fingerprint = plan.salt;
     if (past.memory === undefined) return;
@@ -99,8 +105,10 @@ export class Recall<T extends MemoryAsked> {
     return this.remembered[name] !== undefined && this.past.memory!.fromSettings.includes(name);
   }
 
-  private checkUnnamed(dropped: readonly Choice[]): void {
-    const name = this.past.memory?.unnamed?.find((each) => this.typed[each] === undefined && !dropped.includes(each));
+  private checkUnnamed(): void {
+    const name = this.past.memory?.unnamed?.find(
+      (each) => this.typed[each] === undefined && !this.forgotten.includes(optionOf(each)),
+    );
     if (name === undefined) return;
     throw new UsageError(
       `${this.typed.out} was graded with --${name}, and doesn't say with which file: name it once more, or add --forget ${name} to grade without it.`,

@@ -82,7 +82,7 @@ export class Publication {
         line`That includes files that raftlab didn't write like this: ${joined(few(edited.map(shownLine), SHOWN_MAX), ", ")}.`,
       );
     if (this.gradebook === undefined && [GRADEBOOK_FILE, CANVAS_FILE].some((path) => this.past.written.has(path)))
-      sayAside(line`The old gradebook is only there. To fill a new one, use --gradebook.`);
+      sayAside(line`The old gradebook is removed, because this grading has no --gradebook.`);
   }
 
   /** Writes the pages again, with links to the timelines that were drawn since. */
@@ -135,7 +135,7 @@ export class Publication {
   private tellNewTotals(): void {
     const changes = this.past.before === undefined ? [] : compare(this.past.before.grades, this.graded.grades);
     if (changes.length === 0) return;
-    sayAside(line`${count(changes.length, "total changes", "totals change")}:`);
+    sayAside(line`The total changes for ${count(changes.length, "submission", "submissions")}:`);
     const lines = changes.map((change) => {
       const [first = "", ...more] = change.because;
       return line`${totalsOf(change)}. ${shownLine(first)}${more.length === 0 ? "" : line` (and ${more.length} more)`}`;

@@ -83,6 +83,15 @@ export function differenceBetween(one: Provenance, other: Provenance): string | 
 
 /** All ways in which two gradings differ, whatever they graded, each in a clause. */
 export function waysToDiffer(one: Provenance, other: Provenance): string[] {
+  return differences(one, other).map(([what, first, second]) => `${what} (${first}, and ${second})`);
+}
+
+/** The same for a grading and a later one. */
+export function waysChanged(before: Provenance, now: Provenance): string[] {
+  return differences(before, now).map(([what, was, is]) => `${what}: ${is}, instead of ${was}`);
+}
+
+function differences(one: Provenance, other: Provenance): [what: string, first: unknown, second: unknown][] {
   const aspects: [what: string, of: (each: Provenance) => unknown][] = [
     ["another version of raftlab", ({ kit }) => `${kit.version} (${kit.hash.slice(0, 12)})`],
     ["another Node major", ({ kit }) => kit.nodeMajor],
@@ -101,7 +110,7 @@ export function waysToDiffer(one: Provenance, other: Provenance): string[] {
   const ways = aspects.filter(([, of]) => of(one) !== of(other));
   // The last aspect follows from most others, and says something only where it stands alone.
   const told = ways.length > 1 ? ways.filter((way) => way !== aspects.at(-1)) : ways;
-  return told.map(([what, of]) => `${what} (${of(one)}, and ${of(other)})`);
+  return told.map(([what, of]) => [what, of(one), of(other)]);
 }
 
 function hashOfSettings(settings: unknown): string {

@@ -28,7 +28,7 @@ test("it names the submissions that differ, and those that were asked for", () =
 test("another Node grades everybody again, in spite of --only", () => {
   const now = { ...PROVENANCE, kit: { ...PROVENANCE.kit, nodeMajor: 24 } };
   expect(reasonsToRegrade(BEFORE, now, { only: ["ada"] }).slice(0, 2)).toEqual([
-    "It grades with another Node major (20, and 24).",
+    "It grades with another Node major: 24, instead of 20.",
     "That changes how everybody is tested, so --only can't spare the others.",
   ]);
 });

@@ -1,6 +1,6 @@
 /** Why a command is about to replace the grades of a folder. */
 import { few } from "../../report/few";
-import { waysToDiffer, type Provenance } from "../provenance";
+import { waysChanged, type Provenance } from "../provenance";
 import type { GradesFile } from "../result";
 
 /** What a command asks to have graded again. */
@@ -20,7 +20,7 @@ function listed(heading: string, names: readonly string[]): string[] {
 /** Returns the reasons in sentences; none if the command grades the same class in the same way. */
 export function reasonsToRegrade(before: GradesFile, now: Provenance, again: Again): string[] {
   const { provenance } = before;
-  const ways = provenance === undefined ? ["another version of raftlab"] : waysToDiffer(provenance, now);
+  const ways = provenance === undefined ? ["another version of raftlab"] : waysChanged(provenance, now);
   const isSpared = again.only === undefined || (provenance !== undefined && hasSameGround(provenance, now));
   return [
     ...ways.map((way) => `It grades with ${way}.`),
