@@ -104,6 +104,12 @@ trust-bases: build ## run the wrong Rafts at the grade tier on ten bases, until 
 	@[ -f $(TRUST)/matrix.json ] || $(MAKE) trust ONLY=matrix
 	@$(BUILD) bases.js && node .raftlab/bases.js $(TRUST)
 
+# Version 0.1 had this target, so it stays, unlisted.
+.PHONY: trust-right
+trust-right:
+	@echo 'make trust-right is the old name of make trust ONLY=right.' >&2
+	@$(MAKE) trust ONLY=right
+
 trust-left: build ## list these campaigns, and how long they take
 	@$(BUILD) trust.js && node .raftlab/trust.js left $(ONLY)
 

@@ -6,7 +6,7 @@ import { jsonFile } from "../text/json";
 type Scripts = Readonly<Record<string, string>>;
 
 /** The names of those scripts: `test-2a`, `test-2`, `watch-2a`, `test-vr-1`. */
-const LAB_SCRIPT = /^(test|watch)-/;
+const LAB_SCRIPT = /^(pretest|test|watch)-/;
 
 /** The lab parts of the kit in `root`: the folders of labs/ that have a handout. */
 export function labParts(root: string): string[] {
@@ -20,7 +20,10 @@ export function labParts(root: string): string[] {
  */
 function scriptsOf(parts: readonly string[]): Scripts {
   const labs = [...new Set(parts.map((part) => part.replace(/-?.$/, "")))];
-  const tests = [...parts, ...labs].sort().map((name) => [`test-${name}`, `npm run --silent lab -- ./labs/${name}`]);
+  const tests = [...parts, ...labs].sort().flatMap((name) => [
+    [`pretest-${name}`, "npm run --silent build"],
+    [`test-${name}`, `npm run --silent jest:labs -- ./labs/${name}`],
+  ]);
   const watches = parts.map((part) => [`watch-${part}`, `npm run --silent watch -- ${part}`]);
   return Object.fromEntries([...tests, ...watches]) as Scripts;
 }

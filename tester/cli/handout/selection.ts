@@ -42,7 +42,7 @@ export const NEVER_LOADED =
 
 /** Scripts of package.json that stay; all others are for those who change the kit. */
 export const SCRIPTS =
-  /^(prepare|(pre)?lab|(pre)?explorer|watch|jest:kit|(test|watch)-.*|replay|hint|live|submit-check)$/;
+  /^(prepare|(pre)?lab|(pre)?explorer|watch|build:.*|jest:.*|(pretest|test|watch)-.*|replay|hint|live|submit-check)$/;
 
 /** And those that a handout has in place of the kit's own. */
 export const OWN_SCRIPTS = {

@@ -1,0 +1,101 @@
+/** What released versions wrote opens with today's readers. */
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { readHistory } from "../checks/histories/history";
+import { costs } from "../cli/costs";
+import { readExpected } from "../cli/expect";
+import { gradesFileIn } from "../cli/grades-file";
+import { huntKeyIn } from "../cli/hunt";
+import { failuresFolder, keptFailure } from "../cli/kept-failure";
+import { LATEST_FILE, latestResults } from "../cli/latest-results";
+import { merge } from "../cli/merge";
+import { saltFrom } from "../cli/salt";
+import { takeHint } from "../cli/taken-hints";
+import { Journal } from "../grade/journal";
+import { seedsOfGrade } from "../grade/plan";
+import { judgeRecord } from "../live/judged-record";
+import { historySchema } from "../report/history/json";
+import { findScenario } from "../run/registry";
+import { Trace } from "../trace/trace";
+
+const scratch = mkdtempSync(join(tmpdir(), "released-"));
+// Some readers mend what they read.
+cpSync(join(__dirname, "files"), scratch, { recursive: true });
+afterAll(() => rmSync(scratch, { recursive: true }));
+
+let aside: jest.SpyInstance;
+beforeEach(() => {
+  jest.spyOn(process.stdout, "write").mockReturnValue(true);
+  aside = jest.spyOn(process.stderr, "write").mockReturnValue(true);
+});
+afterEach(() => jest.restoreAllMocks());
+
+const at = (name: string): string => join(scratch, name);
+const textOf = (name: string): string => readFileSync(at(name), "utf8");
+/** Version 0.1 drew this seed for bob from the salt "a secret". */
+const HIDDEN_SEED = 1516325670;
+
+test.each([
+  ["0.1/trace-2a.jsonl", { role: "raft", facts: {} }],
+  ["0.1/trace-2d.jsonl", { role: "raft", facts: { snapshotEvery: 10 } }],
+  ["0.1/trace-3b.jsonl", { role: "kv", facts: { maxRaftState: 1_000 } }],
+  ["0.2/trace-3b.jsonl", { role: "kv", facts: { maxRaftState: 1_000 } }],
+])("%s", (name, run) => {
+  const { events } = Trace.parse(textOf(name));
+  expect(events[0]).toMatchObject({ format: 2, protocol: "raft", ...run });
+  expect(events).toHaveLength(textOf(name).trimEnd().split("\n").length);
+});
+
+test("a trace of format 1 has the operations that its own version found", () => {
+  const { operations, problems } = readHistory(textOf("0.1/trace-3b.jsonl"));
+  expect(problems).toEqual([]);
+  expect(operations).toHaveLength(historySchema.parse(JSON.parse(textOf("0.1/history.json"))).operations);
+});
+
+test.each(["0.1", "0.2"])("the shards of %s merge, and tell their costs", (version) => {
+  const out = at(`${version}/merged`);
+  expect(merge([at(`${version}/shard-1`), at(`${version}/shard-2`)], { out })).toBe(0);
+  expect(gradesFileIn(out).grades.map(({ submission }) => submission)).toEqual(["ada", "bob", "cyd", "Šárka"]);
+  expect(textOf(`${version}/merged/students/bob/index.html`)).not.toContain(String(HIDDEN_SEED));
+  expect(costs(at(`${version}/shard-1`))).toBe(0);
+});
+
+test("a salt of 0.1 draws the seed that it drew, with a warning", () => {
+  expect(textOf("0.1/shard-2/grades.json")).toContain(`2a/lone-server/${HIDDEN_SEED}`);
+  expect(seedsOfGrade(findScenario("2a", "lone-server")!, { ...saltFrom("a secret"), count: 30 })).toContain(
+    HIDDEN_SEED,
+  );
+  expect(aside.mock.calls.join("")).toContain("students could guess this salt");
+});
+
+test.each([
+  ["0.1", "2a/duelling-candidates/1"],
+  ["0.2", "2a/initial-election/1"],
+])("--expect reads the results of %s", (version, token) => {
+  expect(readExpected([at(`${version}/results.json`)], token)).toMatchObject({ node: "20" });
+});
+
+test("a live record, a hunt's key, hints, the latest results and a kept failure", () => {
+  expect(judgeRecord(at("0.2/live.jsonl")).breach).toBeDefined();
+  expect(huntKeyIn(at("0.2/hunt-key.json")).exercises[0].student.login).toBe("ada");
+  expect(takeHint("2a/duelling-candidates/1", "one-vote-a-term", 4, at("0.2"))).toBe(1);
+  mkdirSync(dirname(at(LATEST_FILE)));
+  cpSync(at("0.2/latest.json"), at(LATEST_FILE));
+  expect(latestResults("/home/ada/class/ada", scratch)["2a/lone-server"].verdict).toBe("pass");
+  const kept = join(failuresFolder(), "2a-initial-election-4477.json.gz");
+  cpSync(at("0.2/failure.json.gz"), kept);
+  expect(keptFailure("2a/initial-election/4477")?.program.role).toBe("raft");
+  rmSync(kept);
+});
+
+test("fields of a later version are skipped", () => {
+  const withMore = (name: string): string => textOf(name).replace(/"(lab|submission|format)":/g, '"later":1,$&');
+  mkdirSync(at("later"));
+  for (const name of ["grades.json", "journal.jsonl"])
+    writeFileSync(at(`later/${name}`), withMore(`0.2/shard-1/${name}`));
+  writeFileSync(at("later/key.json"), withMore("0.2/hunt-key.json"));
+  expect(gradesFileIn(at("later"))).toEqual(gradesFileIn(at("0.2/shard-1")));
+  expect(new Journal(at("later/journal.jsonl")).all()).toEqual(new Journal(at("0.2/shard-1/journal.jsonl")).all());
+  expect(huntKeyIn(at("later/key.json"))).toEqual(huntKeyIn(at("0.2/hunt-key.json")));
+});

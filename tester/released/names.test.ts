@@ -1,0 +1,71 @@
+/** Every name that a released version had is still taken. */
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { Command } from "commander";
+import * as api from "../api";
+import { program } from "../cli";
+import { addOldOptions } from "../cli/old-options";
+import { kitRoot } from "../realm/kit-root";
+import { labs, scenariosOf } from "../run/registry";
+
+type Names = Record<"targets" | "scripts" | "exports" | "tests", string[]> & { commands: Record<string, string[]> };
+
+/** `live load`, `live load --clients`, and so on. */
+function usesOf(command: Command, words: string): string[] {
+  const within = command.commands.flatMap((each) => usesOf(each, `${words} ${each.name()}`.trim()));
+  return [words, ...command.options.map(({ long }) => `${words} ${long}`), ...within];
+}
+
+const without = (names: readonly string[], known: readonly string[]) => names.filter((name) => !known.includes(name));
+
+describe.each(["0.1", "0.2"])("version %s", (version) => {
+  const names = JSON.parse(readFileSync(join(__dirname, "files", version, "names.json"), "utf8")) as Names;
+
+  test("commands and options", () => {
+    const uses = Object.entries(names.commands).flatMap(([words, all]) => [
+      words,
+      ...all.map((each) => `${words} ${each}`),
+    ]);
+    expect(without(uses, usesOf(program(), ""))).toEqual([]);
+  });
+
+  test("make targets", () => {
+    const rules = execFileSync("make", ["--print-data-base", "--dry-run", "help"], {
+      cwd: kitRoot(),
+      encoding: "utf8",
+    });
+    expect(without(names.targets, rules.match(/^[a-z][\w-]*(?=:)/gm)!)).toEqual([]);
+  });
+
+  test("npm scripts, exports and tests", () => {
+    const { scripts } = JSON.parse(readFileSync(join(kitRoot(), "package.json"), "utf8")) as { scripts: object };
+    const tests = labs.flatMap((lab) => scenariosOf(lab).map(({ name }) => `${lab}/${name}`));
+    expect(without(names.scripts, Object.keys(scripts))).toEqual([]);
+    expect(without(names.exports, Object.keys(api))).toEqual([]);
+    expect(without(names.tests, tests)).toEqual([]);
+  });
+});
+
+test("old options set today's, and name them", () => {
+  const aside = jest.spyOn(process.stderr, "write").mockReturnValue(true);
+  const raftlab = new Command();
+  const [grade] = ["grade", "merge"].map((name) =>
+    raftlab
+      .command(name)
+      .option("--out <dir>")
+      .action(() => undefined),
+  );
+  addOldOptions(raftlab);
+  const typed = "grade --out o --canvas b.csv --canvas-assignment A --canvas-student S --pages-for instructor";
+  raftlab.parse(typed.split(" "), { from: "user" });
+  const said = aside.mock.calls.join("");
+  aside.mockRestore();
+  expect(grade.opts()).toMatchObject({
+    gradebook: "b.csv",
+    gradebookColumn: "A",
+    gradebookStudent: "S",
+    showHiddenRuns: false,
+  });
+  expect(said).toContain("--canvas is the old name of --gradebook.");
+});
