@@ -2,17 +2,16 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { CONTROL_FILES, CONTROL_PROTOCOL, CONTROL_TRACE_HASH } from "../run/control/program";
-import { CONTROL, CONTROL_REQUEST } from "../run/control/scenario";
+import { CONTROL_REQUEST } from "../run/control/scenario";
 import { KitFault, MachineFault } from "../run/fault";
+import { freshRuns } from "../run/fresh-runs";
 import { GATE_CPU_LIMIT_MS } from "../run/gate-child";
 import { isOutOfTime } from "../run/gate-step";
 import { makeFolder } from "../run/made-folder";
 import type { Confinement } from "../run/sandbox/sandbox";
 import { gate, type Program } from "../run/suite";
-import { candidateOf } from "./candidates";
-import type { Candidate } from "./grader";
-import { freshRuns } from "./repetition";
 import { stage } from "./staging";
+import { collectSubmission, hashOf } from "./submission";
 
 /** The conditions of a control run: those of the submissions. */
 export interface ControlConditions {
@@ -63,17 +62,23 @@ export function controlFault(failure: string): MachineFault {
   return new MachineFault(`Nobody gets a grade, because a control program that is correct ${failure}: ${advice}.`);
 }
 
-function staged(scratch: string): Candidate {
-  const handedIn = join(scratch, "handed-in");
-  const files = Object.entries(CONTROL_FILES).map(([name, text]) => ({ name, text }));
-  stage(files, handedIn);
-  const candidate = candidateOf(CONTROL.name, handedIn, join(scratch, "staged"), CONTROL_PROTOCOL);
-  const problem = candidate.fault ?? candidate.problem;
-  if (problem !== undefined) throw new ControlFailure(`can't be copied here (${causeIn(problem)})`);
-  return candidate;
+/** The grader's own copy of a submission's files, and their hash. */
+interface Staged {
+  impl: string;
+  hash: string;
 }
 
-async function compiled({ impl, hash }: Candidate, conditions: ControlConditions): Promise<Program> {
+function staged(scratch: string): Staged {
+  const [handedIn, impl] = [join(scratch, "handed-in"), join(scratch, "staged")];
+  const written = Object.entries(CONTROL_FILES).map(([name, text]) => ({ name, text }));
+  stage(written, handedIn);
+  const { files, fault, problem = fault } = collectSubmission(handedIn, CONTROL_PROTOCOL);
+  if (problem !== undefined) throw new ControlFailure(`can't be copied here (${causeIn(problem)})`);
+  stage(files, impl);
+  return { impl, hash: hashOf(files) };
+}
+
+async function compiled({ impl, hash }: Staged, conditions: ControlConditions): Promise<Program> {
   const { confinement, signal, isAboutTime } = conditions;
   const cpuLimitMs = GATE_CPU_LIMIT_MS * (isAboutTime ? WITNESS_SHARE : 1);
   const gated = await gate(impl, "raft", confinement, { protocol: CONTROL_PROTOCOL, seal: hash, signal, cpuLimitMs });

@@ -3,7 +3,8 @@ import type { RunOutcome } from "../run/outcome";
 import { outcomeWith, resultWith, VIOLATION } from "../run/result.fixture";
 import type { ScenarioResult } from "../run/result";
 import type { LabPlan } from "./plan";
-import { asMachinesMatter, NOTE, REPEATED_RUNS, repeatSome, type FreshRuns } from "./repetition";
+import type { FreshRuns } from "../run/fresh-runs";
+import { asMachinesMatter, NOTE, REPEATED_RUNS, repeatSome } from "./repetition";
 import { FAILED_TEST, testWith } from "./grade.fixture";
 
 const SEEDS = Array.from({ length: 30 }, (_, i) => i + 1);

@@ -8,12 +8,10 @@
 import { createHash } from "node:crypto";
 import { wordsOfLaw } from "../report/outline";
 import { replayCommand, DEFAULT_IMPL } from "../report/command";
+import type { FreshRuns } from "../run/fresh-runs";
 import type { RunRequest } from "../run/message";
 import type { RunOutcome } from "../run/outcome";
-import { Pool } from "../run/pool";
 import type { ScenarioResult } from "../run/result";
-import type { Confinement } from "../run/sandbox/sandbox";
-import type { Program } from "../run/suite";
 import { line, paragraph, shown } from "../text/shown";
 import { planHash, type LabPlan } from "./plan";
 import type { TestGrade } from "./result";
@@ -27,25 +25,6 @@ const WHAT = "This run had another result when it was repeated in a fresh proces
 /** What is said of a test beside its verdict. It names no run, as students read it. */
 export const NOTE =
   "It depends on the machine: a run of it had another result when it was repeated in a fresh process.";
-
-/** Does these runs, in their order, where none was done before. */
-export type FreshRuns = (requests: readonly RunRequest[]) => Promise<RunOutcome[]>;
-
-/** Runs of this program, in children that are kept like all others. */
-export function freshRuns(program: Program, confinement: Confinement, signal: AbortSignal): FreshRuns {
-  return async (requests) => {
-    const pool = new Pool(program, 1, confinement);
-    const close = (): void => pool.close();
-    signal.addEventListener("abort", close);
-    try {
-      const replies = await Promise.all(requests.map((request) => pool.run(request)));
-      return replies.map(({ outcome }) => outcome);
-    } finally {
-      signal.removeEventListener("abort", close);
-      close();
-    }
-  };
-}
 
 /** What was repeated. */
 export interface Repetition {

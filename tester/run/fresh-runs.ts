@@ -1,0 +1,25 @@
+/** Runs in a process that has done nothing before. */
+import type { Program } from "../realm/compile";
+import type { RunRequest } from "./message";
+import type { RunOutcome } from "./outcome";
+import { Pool } from "./pool";
+import type { Confinement } from "./sandbox/sandbox";
+
+/** Does these runs, in their order, where none was done before. */
+export type FreshRuns = (requests: readonly RunRequest[]) => Promise<RunOutcome[]>;
+
+/** Runs of this program, in children that are kept like all others. */
+export function freshRuns(program: Program, confinement: Confinement, signal: AbortSignal): FreshRuns {
+  return async (requests) => {
+    const pool = new Pool(program, 1, confinement);
+    const close = (): void => pool.close();
+    signal.addEventListener("abort", close);
+    try {
+      const replies = await Promise.all(requests.map((request) => pool.run(request)));
+      return replies.map(({ outcome }) => outcome);
+    } finally {
+      signal.removeEventListener("abort", close);
+      close();
+    }
+  };
+}
