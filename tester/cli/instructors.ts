@@ -65,8 +65,7 @@ const CREDIT = "all: every seed must pass; fraction: the share of the seeds that
 
 const SALT = "draw hidden seeds from what raftlab salt prints (or from RAFTLAB_SALT in the environment)";
 
-const GRADEBOOK =
-  "a gradebook exported from Canvas, Moodle or GitHub Classroom; writes it with the grades to OUT/gradebook.csv";
+const GRADEBOOK = "a gradebook exported from Canvas or Moodle; writes it with the grades to OUT/gradebook.csv";
 
 const TIMELINES =
   "draw failed runs: the first failed test of each lab part (first), all, or none (default: raftlab.config.ts)";

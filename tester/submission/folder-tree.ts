@@ -5,7 +5,7 @@ import { systemCode, withFile } from "../platform/system-error";
 import { Refusal, tooLarge, tooMany, Unreadable, type Bytes, type Item, type Path, type Tree } from "./tree";
 
 /** Opens for reading: no link is followed, no pipe waited for. */
-export const PLAIN = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0);
+const PLAIN = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0);
 
 /**
  * What the system may answer because of how something was handed in: permissions, links, names, kinds of files. Every other
