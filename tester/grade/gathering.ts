@@ -1,6 +1,6 @@
 /** Copies what lies beside the grades of shards into one folder: the submissions' files, which replays need, and the timelines. */
-import { cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
 import { folderName } from "./folder-name";
 import type { Merged } from "./merge";
 import { folderWithin, olderFolderName } from "./older-folders";
@@ -28,18 +28,25 @@ function namesIn(folder: string): string[] {
   return existsSync(folder) ? readdirSync(folder) : [];
 }
 
+/** Copies a file or a folder. On Windows, `cpSync` of Node 22 garbles the name of a folder that isn't ASCII. */
+function copyAll(from: string, to: string): void {
+  mkdirSync(dirname(to), { recursive: true });
+  if (!lstatSync(from).isDirectory()) return copyFileSync(from, to);
+  mkdirSync(to, { recursive: true });
+  for (const name of readdirSync(from)) copyAll(join(from, name), join(to, name));
+}
+
 /** Copies the shards' submissions into the folder `to`. */
 export function gatherSubmissions(shards: readonly string[], to: string, grades: readonly Grade[]): void {
   const renamed = new Map(grades.map(({ submission }) => [olderFolderName(submission), folderName(submission)]));
   for (const from of shards.map((shard) => join(shard, "submissions")))
-    for (const name of namesIn(from))
-      cpSync(join(from, name), join(to, renamed.get(name) ?? name), { recursive: true });
+    for (const name of namesIn(from)) copyAll(join(from, name), join(to, renamed.get(name) ?? name));
 }
 
 function copyTimelines(from: string, to: string): void {
   for (const name of namesIn(from)) {
     const own = join(from, name, TIMELINES);
-    if (existsSync(own)) cpSync(own, join(to, name, TIMELINES), { recursive: true });
+    if (existsSync(own)) copyAll(own, join(to, name, TIMELINES));
   }
 }
 
