@@ -74,12 +74,23 @@ test("the sandbox refuses what a run needs", async () => {
 
 test("the child does other runs than it should, and grade-one tells its platform that there is no grade", async () => {
   change(at("inside.js"), (text) => `${text}\nMath.random = () => 0.5;`);
-  const results = join(root, "results.json");
+  const [results, score] = [join(root, "results.json"), join(root, "score.json")];
   expectNoGrade(
-    await command("grade-one", handedIn, ...LITTLE, "--sandbox", "none", "--write", `prairielearn=${results}`),
+    await command(
+      "grade-one",
+      handedIn,
+      ...LITTLE,
+      "--sandbox",
+      "none",
+      "--write",
+      `prairielearn=${results}`,
+      "--write",
+      `gradescope=${score}`,
+    ),
     /has another trace/,
   );
   expect(JSON.parse(readFileSync(results, "utf8"))).toMatchObject({ gradable: false });
+  expect(existsSync(score)).toBe(false);
 });
 
 onLinux("the clock runs far too fast", async () => {

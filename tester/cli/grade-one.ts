@@ -1,7 +1,7 @@
-import { statSync } from "node:fs";
+import { rmSync, statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { Draft } from "../grade/draft";
-import { formatted, type FormatContext, type FormatName } from "../grade/formats/formats";
+import { canSayNoGrade, formatted, type FormatContext, type FormatName } from "../grade/formats/formats";
 import { gradeAll, type Candidate } from "../grade/grader";
 import { Journal } from "../grade/journal";
 import { LocalExecutor } from "../grade/local";
@@ -82,7 +82,7 @@ class Session {
   constructor(
     private readonly candidate: Candidate,
     private readonly plan: Plan,
-    private readonly targets: readonly Target[],
+    private targets: readonly Target[],
     private readonly context: FormatContext,
     private readonly scratch: string,
   ) {
@@ -94,8 +94,8 @@ class Session {
     const local = new LocalExecutor(this.conditions(jobs, timeoutMs, confinement, signal));
     this.write(this.draft.grade());
     const { grade, fault } = await this.graded(local, signal).finally(() => local.close());
+    if (fault !== undefined) this.withdrawScores(fault);
     this.write(grade);
-    if (fault !== undefined) sayAside(line`raftlab: ${shown(fault)}`);
     this.print(grade);
     const hasFault = grade.labs.some(({ status }) => status === "fault");
     return hasFault ? EXIT.testerError : isGraded(grade) ? EXIT.pass : EXIT.unknown;
@@ -123,6 +123,14 @@ class Session {
       if (fault === undefined) throw error;
       return { grade: { ...this.draft.grade(), labs: this.plan.labs.map((lab) => faultGrade(lab, fault)) }, fault };
     }
+  }
+
+  /** Says what failed, and removes the drafts that a platform would show as a score. */
+  private withdrawScores(fault: string): void {
+    sayAside(line`raftlab: ${shown(fault)}`);
+    const scores = this.targets.filter(({ format, file }) => !canSayNoGrade(format) && file !== "-");
+    for (const { file } of scores) rmSync(file, { force: true });
+    this.targets = this.targets.filter(({ format }) => canSayNoGrade(format));
   }
 
   /** The time is for everything: each lab part has what is left of it. */

@@ -22,13 +22,19 @@ interface Format {
   /** Of a file with one submission. */
   ending: string;
   text(grade: Grade, context: FormatContext): string;
+  /** Its platform shows any file as a score, so there must be none where there is no grade. */
+  isAlwaysAScore?: true;
   /** One file for the whole class, where a platform takes that in place of a file for each submission. */
   ofClass?(grades: readonly Grade[]): string;
 }
 
 const FORMATS = {
-  gradescope: { ending: "json", text: (grade, context) => gradescope(grade, context.gradescope) },
-  classroom50: { ending: "json", text: (grade, context) => classroom50(grade, context.classroom50) },
+  gradescope: { ending: "json", isAlwaysAScore: true, text: (grade, context) => gradescope(grade, context.gradescope) },
+  classroom50: {
+    ending: "json",
+    isAlwaysAScore: true,
+    text: (grade, context) => classroom50(grade, context.classroom50),
+  },
   prairielearn: { ending: "json", text: prairielearn },
   autolab: { ending: "txt", text: autolab },
   junit: { ending: "xml", text: (grade) => junit([grade]), ofClass: junit },
@@ -43,6 +49,12 @@ export const FORMAT_NAMES = Object.keys(FORMATS) as FormatName[];
 /** Returns the ending of a format's files, without the dot. */
 export function endingOf(name: FormatName): string {
   return FORMATS[name].ending;
+}
+
+/** Whether a format has a way to tell its platform that there is no grade. */
+export function canSayNoGrade(name: FormatName): boolean {
+  const format: Format = FORMATS[name];
+  return format.isAlwaysAScore !== true;
 }
 
 /** What a platform reads of one submission. */
