@@ -24,7 +24,9 @@ export function bundle(platform: string, zip: string, options: BundleOptions): n
   writeWhole(zip, bytes);
   const hidden = salt === undefined ? "" : ", with hidden seeds";
   const size = Math.round(bytes.length / 1_024);
-  say(line`${shownLine(zip)}: ${size} kB, labs ${joined(labs.map(shown), ", ")}${hidden}, Node ${shown(BUNDLED_NODE)}.`);
+  say(
+    line`${shownLine(zip)}: ${size} kB, labs ${joined(labs.map(shown), ", ")}${hidden}, Node ${shown(BUNDLED_NODE)}.`,
+  );
   return EXIT.pass;
 }
 
