@@ -20,8 +20,7 @@ export function inferredMemory(file: GradesFile, folder: string, outputs: readon
     labs: isHunt ? undefined : labsOf(grades),
     // A hunt's grades add up the seeds of the lab part's tests.
     seeds: seedsOf(isHunt || tests.length === 0 ? averageSeeds(provenance) : tests.map((test) => test.seedsPlanned)),
-    credit: provenance?.labs.at(0)?.credit ?? (tests.some(wentOn) ? "fraction" : "all"),
-    runAll: (provenance?.runsAll ?? grades.some(ranWithoutGround)) || undefined,
+    ...scoringOf(file),
     shard: provenance?.shard,
     ...deadlineOf(provenance),
     ...outputChoices(folder, outputs),
@@ -32,6 +31,14 @@ export function inferredMemory(file: GradesFile, folder: string, outputs: readon
     salt: provenance === undefined && tests.some(isHidden) ? SOME_SALT : provenance?.salt,
     unnamed: isHunt ? ["hunt"] : hasRoster ? ["roster"] : [],
   };
+}
+
+/** The provenance says how points were given. Without one, the grades show it. */
+function scoringOf({ grades, provenance }: GradesFile): Choices {
+  return choicesIn({
+    credit: provenance?.labs.at(0)?.credit ?? (testsIn(grades).some(wentOn) ? "fraction" : "all"),
+    runAll: (provenance?.runsAll ?? grades.some(ranWithoutGround)) || undefined,
+  });
 }
 
 function testsIn(grades: readonly Grade[]): TestGrade[] {

@@ -24,8 +24,13 @@ const fileSchema = z.object({
 
 /** Returns the file's text. Paths in `choices` count from the working directory. @param folder must exist */
 export function memoryText({ choices, fromSettings, salt, unnamed }: Memory, folder: string): string {
-  const paths = FILE_CHOICES.flatMap((name) => (choices[name] === undefined ? [] : [[name, resolve(choices[name])]]));
-  const nearby = paths.map(([name, path]) => [name, relative(realpathSync(folder), path).split(sep).join("/")]);
+  const paths = FILE_CHOICES.flatMap((name): [string, string][] =>
+    choices[name] === undefined ? [] : [[name, resolve(choices[name])]],
+  );
+  const nearby = paths.map(([name, path]): [string, string] => [
+    name,
+    relative(realpathSync(folder), path).split(sep).join("/"),
+  ]);
   return jsonFile({
     format: FORMAT,
     choices: { ...choices, ...Object.fromEntries(paths) },
