@@ -27,7 +27,7 @@ export interface ControlConditions {
  * The share of the gate's time that a witness for a time limit may use. Correct programs need up to twice the control's time,
  * so on a slower machine than this allows, one of them could be the next to run out of time.
  */
-const WITNESS_SHARE = 1 / 3;
+const WITNESS_SHARE = 1 / 2;
 
 /** Of what a process says as it breaks down, so many characters go into the sentence. */
 const CAUSE_MAX = 200;
