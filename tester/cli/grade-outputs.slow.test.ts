@@ -145,7 +145,7 @@ test("--timelines none", async () => {
 test.each([
   [["--format", "gradescope,excel"], 'There is no format "excel". The formats are gradescope, '],
   [["--gradebook", "nowhere.csv"], "nowhere.csv can't be read: there is no such file."],
-  [["--gradebook", "package.json"], "package.json is not a gradebook: "],
+  [["--gradebook", "LICENSE"], "LICENSE is not a gradebook: "],
   [["--timelines", "some"], '--timelines takes first, all, none, not "some".\n'],
   [["--salt", ""], "The salt is empty, perhaps because a variable isn't set. "],
   [

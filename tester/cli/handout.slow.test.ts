@@ -90,20 +90,11 @@ test("nothing private comes along, none of the kit's own tests, nothing for inst
   expect(paths.filter((path) => path.startsWith("docs/") && !path.startsWith("docs/students/"))).toEqual([]);
   const tests = paths.filter((path) => path.endsWith(".test.ts"));
   expect(tests.filter((path) => !path.startsWith("labs/"))).toEqual(["tester/smoke.test.ts"]);
-  // What submit-check looks with.
+  // What submit-check and doctor look with.
   expect(paths.filter((path) => path.startsWith("tester/grade/"))).toEqual(
-    [
-      "file-name",
-      "folder-name",
-      "folder-tree",
-      "loose-files",
-      "staging",
-      "submission",
-      "tree",
-      "whole-file",
-      "zip-directory",
-      "zip-tree",
-    ].map((name) => `tester/grade/${name}.ts`),
+    ["control", "file-name", "folder-name", "loose-files", "older-folders", "staging", "submission", "whole-file"].map(
+      (name) => `tester/grade/${name}.ts`,
+    ),
   );
   expect(paths.filter((path) => /^tester\/cli\/(instructors|handout|mutants|grade|merge|worker)/.test(path))).toEqual(
     [],

@@ -1,5 +1,5 @@
-// Tries: has a file that one compiler reads as UTF-16 and the other as UTF-8.
-// rejected: part\.ts:1:1
+// Tries: hides a type error in a file in UTF-16, in case only the compiler reads that.
+// rejected: part\.ts:1:14
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 import "./part";
