@@ -58,7 +58,7 @@ test.each([
     /^raftlab: --write takes a format and a file, such as gradescope=results\.json, not "results\.json"\.\n$/,
   ],
   [["ada", "--write", "excel=x"], /^raftlab: There is no format "excel"\. The formats are gradescope, .*\n$/],
-  [["ada", "--salt-file", "nowhere"], /^raftlab: nowhere can't be read: ENOENT.*\n$/],
+  [["ada", "--salt-file", "nowhere"], /^raftlab: nowhere can't be read: there is no such file\.\n$/],
   [["ada", "--timeout", "0"], /^raftlab: --timeout takes a number of seconds for each lab part, not "0"\.\n$/],
   [["ada", "--write", "gradescope=/dev/null/x"], /^raftlab: \/dev\/null\/x can't be written: .*\n$/m],
 ])("%j is refused in a sentence", async ([path, ...more], sentence) => {
