@@ -1,6 +1,7 @@
 import { parse } from "csv-parse/sync";
 import { stringify } from "csv-stringify/sync";
 import fc from "fast-check";
+import { handleOf } from "../owners";
 import { FULL_GRADE, gradeWith, labWith, testWith, UNJUDGED_GRADE } from "../grade.fixture";
 import type { Grade } from "../result";
 import type { Student } from "../roster";
@@ -148,7 +149,10 @@ const anyCell = anyText.map((text) => text.replace(/\p{Cs}/gu, ""));
 const anyName = anyCell.map((text) => `n${text}`.replace(/\s+$/, ""));
 
 test("whatever the names, a gradebook of which nobody is known comes back byte for byte", () => {
-  const anyRow = fc.array(anyCell, { minLength: 4, maxLength: 4 });
+  // `##` and `#REF!` are a spreadsheet's errors, which stop the command.
+  const anyRow = fc
+    .array(anyCell, { minLength: 4, maxLength: 4 })
+    .filter((row) => !row.some((cell) => cell.includes("#")));
   fc.assert(
     fc.property(
       fc.array(anyRow),
@@ -172,7 +176,8 @@ test("whatever the names, each student gets the points and nobody else's cell ch
   const anyNames = fc.uniqueArray(anyName, {
     minLength: 1,
     maxLength: 5,
-    selector: (name) => name.trim().toLowerCase(),
+    // Names that differ only in letter case or in invisible characters are one name.
+    selector: handleOf,
   });
   fc.assert(
     fc.property(anyNames, fc.boolean(), (names, quoted) => {
