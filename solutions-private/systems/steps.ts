@@ -16,6 +16,10 @@ export interface Setting {
   gradeOptions: readonly string[];
 }
 
+interface Manifest {
+  scripts: Record<string, string>;
+}
+
 type Step = (setting: Setting) => Promise<string>;
 
 const TOKEN = "2a/re-election/1";
@@ -44,8 +48,12 @@ const doctor: Step = async () => {
 
 /** As `npm run test-2a` does it, through jest. */
 const test: Step = async (setting) => {
-  const { scripts } = JSON.parse(readFileSync(join(kitRoot(), "package.json"), "utf8")) as { scripts: { lab: string } };
-  const args = [join("node_modules", "jest", "bin", "jest.js"), ...scripts.lab.split(" ").slice(1), "./labs/2a"];
+  const { scripts } = JSON.parse(readFileSync(join(kitRoot(), "package.json"), "utf8")) as Manifest;
+  const args = [
+    join("node_modules", "jest", "bin", "jest.js"),
+    ...scripts["jest:labs"].split(" ").slice(1),
+    "./labs/2a",
+  ];
   const printed = await new Command(args, { IMPL: studentsFolder(setting, "test") }).ends();
   assert.match(printed, /100 of 100 points/);
   return "Lab 2A has 100 of 100 points";
