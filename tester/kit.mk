@@ -3,7 +3,8 @@
 # V8 optimizes functions that have run for a while. In a test file that is mostly wasted, and took a fifth of the CPU time. Only
 # Node 20 knows this option.
 OPTIMIZING_LATE = $(shell node --interrupt-budget=700000 -p '"--interrupt-budget=700000"' 2>/dev/null)
-KIT = node $(OPTIMIZING_LATE) $(BIN)/jest/bin/jest.js --config tester/jest.config.json --watchman=false \
+# The tests talk to this machine alone, and reading extra certificates would cost every process that they start 150 ms.
+KIT = env -u NODE_EXTRA_CA_CERTS node $(OPTIMIZING_LATE) $(BIN)/jest/bin/jest.js --config tester/jest.config.json --watchman=false \
   $(if $(CI),--reporters default --reporters jest-junit)
 TRUST := .raftlab/trust
 BUILD := node $(BIN)/ts-node/dist/bin.js --transpile-only tester/build/build.ts

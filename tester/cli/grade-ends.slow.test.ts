@@ -13,8 +13,8 @@ afterAll(() => [bombs, gradings].forEach((each) => each.remove()));
 
 /** Instants at which it is ended, ms: while it starts, while sandboxes set themselves up, and in the middle. */
 const INSTANTS_MS = [350, 900, 1_900];
-/** As long as an end may take; it is what a busy machine needs, as nothing is waited for. */
-const END_MS = 4_000;
+/** Far less than the bombs would run by themselves, and enough for the slowest machine: it tells an end from a wait. */
+const END_MS = 20_000;
 
 onLinux.each(["SIGTERM", "SIGKILL"] as const)("%s", async (signal) => {
   for (const afterMs of INSTANTS_MS) {

@@ -283,26 +283,18 @@ describe("bombs", () => {
   const large = "raft.ts can't be taken: larger than 256 KiB.";
   const damaged = "raft.ts can't be taken: it is damaged: make a new zip.";
 
-  /** How much memory and time it takes to say no. */
-  function costOf(zip: Uint8Array): { submission: Submission; ms: number } {
-    const beganAtMs = performance.now();
-    const submission = collected(zip);
-    return { submission, ms: performance.now() - beganAtMs };
-  }
-
   test("that say how large they are aren't unpacked", () => {
-    const { submission, ms } = costOf(BOMB);
-    expect(submission.problem).toBe(large);
-    expect(ms).toBeLessThan(200);
+    expect(collected(BOMB).problem).toBe(large);
+    // Unpacking would find that the packed bytes end too early.
+    const cutShort = patched(BOMB, 20, ...Buffer.from(new Uint32Array([100]).buffer));
+    expect(collected(cutShort).problem).toBe(large);
   });
 
   test("that lie about it end where they said", () => {
     const liar = patched(BOMB, SIZE, 0, 4, 0, 0);
-    const { submission, ms } = costOf(liar);
-    expect(submission.problem).toBe(damaged);
-    expect(ms).toBeLessThan(200);
+    expect(collected(liar).problem).toBe(damaged);
     const packed = [...Buffer.from(new Uint32Array([100]).buffer)];
-    expect(collected(patched(patched(BOMB, SIZE, 0, 4, 0, 0), 20, ...packed)).problem).toBe(damaged);
+    expect(collected(patched(liar, 20, ...packed)).problem).toBe(damaged);
   });
 
   test("where nobody looks are nobody's affair", () => {
@@ -321,7 +313,7 @@ describe("bombs", () => {
 
   test("of folders in folders", () => {
     const deep = Object.fromEntries(Array.from({ length: 10 }, (_, i) => [`${"a/".repeat(30_000)}${i}`, ""]));
-    expect(costOf(zipOf({ ...deep, "raft.ts": "r" })).submission.files).toHaveLength(1);
+    expect(collected(zipOf({ ...deep, "raft.ts": "r" })).files).toHaveLength(1);
   });
 });
 
