@@ -3,6 +3,16 @@ import tseslint from "typescript-eslint";
 /** Names of our own files that say nothing. */
 const EMPTY_NAMES = "^\\.{1,2}/(.*/)?(utils|common|types|helpers)$";
 
+/** A literal that is spread into another one does nothing but keep the formatter from breaking a line. */
+const NO_LITERAL_SPREADS = [
+  "> ObjectExpression",
+  "> ArrayExpression",
+  "> TSAsExpression[typeAnnotation.typeName.name='const']",
+].map((literal) => ({
+  selector: `SpreadElement ${literal}`,
+  message: "Write these members in place, and let the formatter break the line.",
+}));
+
 /** Every choice comes from the seed, and every instant from virtual time. */
 const FROM_THE_SEED = [
   {
@@ -34,9 +44,13 @@ const SHOWN = [
 export default tseslint.config(
   {
     ignores: [
-      ...["node_modules/", ".raftlab/", "tester/run/bad-submissions/", "**/*.d.ts"],
+      "node_modules/",
+      ".raftlab/",
+      "tester/run/bad-submissions/",
+      "**/*.d.ts",
       // By other hands: not in our style, and that is the point.
-      ...["solutions-private/hostile/*/", "solutions-private/frozen/*/raft.ts"],
+      "solutions-private/hostile/*/",
+      "solutions-private/frozen/*/raft.ts",
     ],
   },
   ...tseslint.configs.recommended,
@@ -46,14 +60,14 @@ export default tseslint.config(
       "@typescript-eslint/consistent-type-imports": ["error", { disallowTypeAnnotations: false }],
       "prefer-const": "error",
       eqeqeq: ["error", "always"],
-      "no-restricted-syntax": ["error", ...FROM_THE_SEED],
+      "no-restricted-syntax": ["error", ...NO_LITERAL_SPREADS, ...FROM_THE_SEED],
       "no-restricted-imports": ["error", { patterns: [{ regex: EMPTY_NAMES }] }],
     },
   },
   {
     files: ["tester/cli.ts", ...["cli", "report", "grade", "explore", "diagnosis"].map((room) => `tester/${room}/**`)],
     ignores: ["**/*.test.ts", "tester/cli/say.ts"],
-    rules: { "no-restricted-syntax": ["error", ...FROM_THE_SEED, ...SHOWN] },
+    rules: { "no-restricted-syntax": ["error", ...NO_LITERAL_SPREADS, ...FROM_THE_SEED, ...SHOWN] },
   },
   {
     // With types, which takes most of the linter's time: the product alone, without tests and pages.
@@ -94,7 +108,17 @@ export default tseslint.config(
   {
     // Rooms that run without Node, too; tester/arrows.ts holds their imports.
     files: [
-      ...["sim", "text", "trace", "net", "disk", "cluster", "faults", "checks", "scenarios", "protocols", "diagnosis"],
+      "sim",
+      "text",
+      "trace",
+      "net",
+      "disk",
+      "cluster",
+      "faults",
+      "checks",
+      "scenarios",
+      "protocols",
+      "diagnosis",
       "report/timeline",
     ].map((room) => `tester/${room}/**`),
     ignores: ["**/*.test.ts"],
@@ -104,6 +128,6 @@ export default tseslint.config(
   {
     // Submissions run where time and dice are the simulator's; the realm's own code makes them so.
     files: ["starter/**", "solutions-private/**", "tester/realm/**"],
-    rules: { "no-restricted-syntax": "off" },
+    rules: { "no-restricted-syntax": ["error", ...NO_LITERAL_SPREADS] },
   },
 );

@@ -43,7 +43,10 @@ test("clusters, scenarios, protocols, diagnosis and timelines need Node for noth
     plugins: [
       { name: "platform", setup: (on) => on.onResolve({ filter: /\/platform\// }, () => ({ external: true })) },
     ],
-    ...{ bundle: true, platform: "browser", write: false, logLevel: "silent" },
+    bundle: true,
+    platform: "browser",
+    write: false,
+    logLevel: "silent",
   });
   await expect(bundled).resolves.toMatchObject({ errors: [] });
 });

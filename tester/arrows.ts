@@ -77,21 +77,24 @@ export const ARROWS: Readonly<Record<Room, readonly Room[] | typeof ALL>> = {
  * a server's code runs is their caller's affair, who hands them the realms.
  */
 const ANYWHERE = [
-  ...[
-    "api",
-    "sim",
-    "text",
-    "trace",
-    "net",
-    "disk",
-    "cluster",
-    "faults",
-    "checks",
-    "scenarios",
-    "protocols",
-    "diagnosis",
-  ],
-  ...["labs/labs", "realm/entries", "realm/inside", "realm/near-name", ...MAILBOX, "report/timeline"],
+  "api",
+  "sim",
+  "text",
+  "trace",
+  "net",
+  "disk",
+  "cluster",
+  "faults",
+  "checks",
+  "scenarios",
+  "protocols",
+  "diagnosis",
+  "labs/labs",
+  "realm/entries",
+  "realm/inside",
+  "realm/near-name",
+  ...MAILBOX,
+  "report/timeline",
 ];
 /** Packages that need nothing of Node. */
 const PACKAGES_ANYWHERE = ["@noble/hashes", "fast-check", "object-inspect", "pure-rand", "windows-1252", "zod"];

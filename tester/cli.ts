@@ -87,8 +87,18 @@ function collect(value: string, before: string[] = []): string[] {
 
 /** Commands for instructors: a bundle of its own (cli/instructors.ts), which a handout lacks. */
 const INSTRUCTORS = [
-  ...["mutants", "grade", "grade-one", "merge", "costs", "worker", "salt", "bundle"],
-  ...["handout", "jplag-export", "hunt", "dialects"],
+  "mutants",
+  "grade",
+  "grade-one",
+  "merge",
+  "costs",
+  "worker",
+  "salt",
+  "bundle",
+  "handout",
+  "jplag-export",
+  "hunt",
+  "dialects",
 ];
 
 /** Commands that run one submission. */

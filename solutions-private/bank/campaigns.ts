@@ -20,8 +20,17 @@ const WRONG = "--no-variants --owed";
 
 /** The correct programs that are least like the reference, and so the likeliest to meet an unfair demand. */
 const PRODUCTION_LIKE = [
-  ...["lease-reads", "background-saves", "sessions-and-pieces", "ready-loop", "replicators"],
-  ...["actor", "role-objects", "flusher", "message-ids", "signals", "production-timers"],
+  "lease-reads",
+  "background-saves",
+  "sessions-and-pieces",
+  "ready-loop",
+  "replicators",
+  "actor",
+  "role-objects",
+  "flusher",
+  "message-ids",
+  "signals",
+  "production-timers",
 ];
 
 function mutants(name: string, minutes: number, options: string): Campaign {

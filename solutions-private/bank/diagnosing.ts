@@ -83,7 +83,11 @@ async function listenToVariants(
   const journal = new MatrixJournal<Heard>(journalFile("heard"), isFresh);
   const progress = progressOn(process.stderr, "runs");
   const silence = await listen(variants, {
-    ...{ runs, base: field.base, kit: frozenKit(), journal, signal },
+    runs,
+    base: field.base,
+    kit: frozenKit(),
+    journal,
+    signal,
     tell: (done) => progress.update(done, runs),
   });
   progress.clear();

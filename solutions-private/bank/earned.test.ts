@@ -6,7 +6,10 @@ import type { Played } from "./runner";
 
 const [first, second, third] = scenariosOf("2a");
 const fake: Fake = {
-  ...{ name: "fake", does: "", labs: ["2a"], changes: [] },
+  name: "fake",
+  does: "",
+  labs: ["2a"],
+  changes: [],
   right: { [`2a/${first.name}`]: "it does that" },
 };
 

@@ -77,8 +77,12 @@ export function condensed({ kit, seeds, only, until, mutants, totals, variants, 
   return {
     format: "raftlab/evidence/1",
     kit: kit.hash.slice(0, 12),
-    ...{ seeds, only, wrong: mutants.length === 0 ? undefined : wrong },
-    ...{ right: heldOf(variants), alarms: variants.flatMap(alarmsOf), canaries },
+    seeds,
+    only,
+    wrong: mutants.length === 0 ? undefined : wrong,
+    right: heldOf(variants),
+    alarms: variants.flatMap(alarmsOf),
+    canaries,
   };
 }
 
@@ -99,7 +103,8 @@ function heldOf(variants: readonly VariantRow[]): Held[] {
 /** A run without a verdict is one, too. */
 function alarmsOf({ name: program, cells }: VariantRow): Evidence["alarms"] {
   const counted = cells.map((cell) => ({
-    ...{ program, test: nameOfCell(cell) },
+    program,
+    test: nameOfCell(cell),
     count: cell.unknown + (cell.kill === undefined ? 0 : 1),
   }));
   return counted.filter(({ count }) => count > 0);

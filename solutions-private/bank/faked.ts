@@ -25,8 +25,11 @@ export const fakedSchema = z.strictObject({
   beyondMax: points,
   fakes: z.array(
     z.strictObject({
-      ...{ name: z.string(), does: z.string(), earned: z.array(earnedSchema) },
-      ...{ runs: z.number(), cpuMs: z.number() },
+      name: z.string(),
+      does: z.string(),
+      earned: z.array(earnedSchema),
+      runs: z.number(),
+      cpuMs: z.number(),
     }),
   ),
 });

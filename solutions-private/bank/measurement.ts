@@ -100,7 +100,8 @@ async function playAll(
     rows,
     { until, without, kit, signal },
     {
-      ...{ journal, jobs },
+      journal,
+      jobs,
       done: (row, result) => {
         progress.update(++rowsDone, rows.length);
         if (!process.stderr.isTTY) process.stderr.write(`${rowsDone}/${rows.length} ${lineOf(row, result)}\n`);

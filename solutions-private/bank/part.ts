@@ -117,7 +117,9 @@ function partsOf(role: Role, runs: readonly PlannedRun[]): Part[] {
 function runsOf(scenarios: readonly Scenario[], { seeds: choice, base, isIn }: Field): PlannedRun[] {
   const runs = scenarios.filter(isIn).flatMap((scenario) =>
     seedsFor(choice, base, scenario).map((seed, i) => ({
-      ...{ lab: scenario.lab, scenario: scenario.name, seed },
+      lab: scenario.lab,
+      scenario: scenario.name,
+      seed,
       number: i + 1,
     })),
   );

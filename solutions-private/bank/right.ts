@@ -57,8 +57,14 @@ export function totalsOf(campaigns: readonly Evidence[]): {
 function labRow(held: readonly Held[]): (string | number)[] {
   const others = held.filter(({ program }) => program !== "reference");
   return [
-    ...[held[0].lab, countOf(held, "test"), seedsOf(held.filter(({ program }) => program === "reference"))],
-    ...[countOf(others, "program"), seedsOf(others), thousands(runsIn(held)), alarmsIn(held), bound(held)],
+    held[0].lab,
+    countOf(held, "test"),
+    seedsOf(held.filter(({ program }) => program === "reference")),
+    countOf(others, "program"),
+    seedsOf(others),
+    thousands(runsIn(held)),
+    alarmsIn(held),
+    bound(held),
   ];
 }
 
@@ -84,8 +90,14 @@ export function rightSection(campaigns: readonly Evidence[], ways: ReadonlyMap<s
     held.filter((each) => each.program === program),
   );
   const head = [
-    ...["lab", "tests", "seeds of each test: the reference", "variants", "seeds of each test: each variant", "runs"],
-    ...["false alarms", "fail: fewer than, with 95 % confidence"],
+    "lab",
+    "tests",
+    "seeds of each test: the reference",
+    "variants",
+    "seeds of each test: each variant",
+    "runs",
+    "false alarms",
+    "fail: fewer than, with 95 % confidence",
   ];
   return [
     "## Right programs",

@@ -33,7 +33,11 @@ test("chances and costs are read from matrices, and those of one program add up"
 test("a dearer test has fewer seeds, and none has fewer than the quick tier", () => {
   const counts = chooseSeeds(known({}, { cheapest: 1, cheap: 10, usual: 15, dear: 20, dearest: 1_000 }), () => 3);
   expect(Object.fromEntries([...counts].map(([test, { seeds }]) => [test, seeds]))).toEqual({
-    ...{ cheapest: 6, cheap: 5, usual: 3, dear: 3, dearest: 3 },
+    cheapest: 6,
+    cheap: 5,
+    usual: 3,
+    dear: 3,
+    dearest: 3,
   });
 });
 

@@ -82,7 +82,8 @@ export function understand(names: readonly string[], options: MutantsOptions): S
   return {
     ...chosen,
     protocol,
-    ...{ field, rightField },
+    field,
+    rightField,
     seeds,
     only: limitsIn(options),
     until,

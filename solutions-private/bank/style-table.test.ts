@@ -2,7 +2,12 @@ import type { DiagnosedRow } from "./diagnosed";
 import { judgementOf, styleRow, stylesText } from "./style-table";
 
 const cell = (more: Partial<DiagnosedRow>): DiagnosedRow => ({
-  ...{ name: "two-votes-a-term@arrays", planted: "one-vote-a-term", named: [], what: "", hidden: [], law: "calm" },
+  name: "two-votes-a-term@arrays",
+  planted: "one-vote-a-term",
+  named: [],
+  what: "",
+  hidden: [],
+  law: "calm",
   ...more,
 });
 
@@ -20,8 +25,14 @@ test("a style's row counts caught mutants, and each run with an alarm once", () 
   const silence = { runs: 9, alarms: [alarm, { ...alarm, n: 8 }, { ...alarm, token: "2a/calm/2" }] };
   const row = styleRow("arrays", [RIGHT, WRONG, HINT, cell({}), cell({ law: undefined })], silence);
   expect(row).toEqual({
-    ...{ style: "arrays", right: 1, silent: 2, wrong: 1, hints: { right: 0, wrong: 1 } },
-    ...{ uncaught: 1, runs: 9, alarms: 2 },
+    style: "arrays",
+    right: 1,
+    silent: 2,
+    wrong: 1,
+    hints: { right: 0, wrong: 1 },
+    uncaught: 1,
+    runs: 9,
+    alarms: 2,
   });
   const lines = stylesText([row], silence.alarms).split("\n");
   expect(lines[1]).toMatch(/^arrays +1 +2 +1 +25 % +25 % +0 +1 +1 +9 +2$/);

@@ -42,10 +42,14 @@ export function styleRow(style: string, cells: readonly DiagnosedRow[], silence:
   const hinted = caught.filter(({ isHint }) => isHint === true);
   const hintsRight = hinted.filter(({ planted, named }) => named[0] === planted).length;
   return {
-    ...{ style, right: count("right"), silent: count("silent"), wrong: count("wrong") },
+    style,
+    right: count("right"),
+    silent: count("silent"),
+    wrong: count("wrong"),
     hints: { right: hintsRight, wrong: hinted.length - hintsRight },
     uncaught: cells.length - caught.length,
-    ...{ runs: silence.runs, alarms: runsIn(silence.alarms).length },
+    runs: silence.runs,
+    alarms: runsIn(silence.alarms).length,
   };
 }
 
@@ -57,7 +61,10 @@ function percent(part: number, { right, silent, wrong }: StyleRow): string {
 function line(row: StyleRow): string[] {
   const { style, right, silent, wrong, hints, uncaught, runs, alarms } = row;
   return [
-    ...[style, ...[right, silent, wrong].map(String), percent(right, row), percent(wrong, row)],
+    style,
+    ...[right, silent, wrong].map(String),
+    percent(right, row),
+    percent(wrong, row),
     ...[hints.right, hints.wrong, uncaught, runs, alarms].map(String),
   ];
 }
@@ -65,22 +72,31 @@ function line(row: StyleRow): string[] {
 function sumOf(rows: readonly StyleRow[]): StyleRow {
   const sum = (of: (row: StyleRow) => number): number => rows.reduce((all, row) => all + of(row), 0);
   return {
-    ...{
-      style: "all",
-      right: sum((row) => row.right),
-      silent: sum((row) => row.silent),
-      wrong: sum((row) => row.wrong),
-    },
+    style: "all",
+    right: sum((row) => row.right),
+    silent: sum((row) => row.silent),
+    wrong: sum((row) => row.wrong),
     hints: { right: sum((row) => row.hints.right), wrong: sum((row) => row.hints.wrong) },
-    ...{ uncaught: sum((row) => row.uncaught), runs: sum((row) => row.runs), alarms: sum((row) => row.alarms) },
+    uncaught: sum((row) => row.uncaught),
+    runs: sum((row) => row.runs),
+    alarms: sum((row) => row.alarms),
   };
 }
 
 /** For a terminal: the table, and the first false alarm of each run. */
 export function stylesText(rows: readonly StyleRow[], alarms: Silence["alarms"]): string {
   const head = [
-    ...["style", "right", "silent", "wrong", "right", "wrong"],
-    ...["hints right", "hints wrong", "not caught", "passing runs", "false alarms"],
+    "style",
+    "right",
+    "silent",
+    "wrong",
+    "right",
+    "wrong",
+    "hints right",
+    "hints wrong",
+    "not caught",
+    "passing runs",
+    "false alarms",
   ];
   return [
     ...aligned([head, ...[...rows, sumOf(rows)].map(line)]),

@@ -56,9 +56,16 @@ function matrix(changes: Partial<Harvest> = {}, conditions: Partial<Conditions> 
 describe("the tally", () => {
   test("counts rows", () => {
     expect(matrix().totals).toMatchObject({
-      ...{ mutants: 4, owed: 3, killed: 2, survivors: ["alive"], indistinguishable: ["alike"] },
-      ...{ classic: { oneSeed: 0, all: 1 }, firstKillCpuMs: { median: 40, max: 40 } },
-      ...{ right: 1, rightRuns: 16, falseAlarms: 0 },
+      mutants: 4,
+      owed: 3,
+      killed: 2,
+      survivors: ["alive"],
+      indistinguishable: ["alike"],
+      classic: { oneSeed: 0, all: 1 },
+      firstKillCpuMs: { median: 40, max: 40 },
+      right: 1,
+      rightRuns: 16,
+      falseAlarms: 0,
     });
     expect(matrix().mutants[0]).toMatchObject({ cheapest: "2a/new", classic: { oneSeed: false, all: true } });
   });

@@ -83,7 +83,11 @@ function mutantRow(mutant: Mutant, played: Played, classic: ReadonlySet<string>)
   const [cheapest] = [...kills].sort((a, b) => a.kill!.cpuMs - b.kill!.cpuMs);
   const byClassic = kills.filter((cell) => classic.has(nameOfCell(cell)));
   return {
-    ...{ name, lab, sin, source, indistinguishable },
+    name,
+    lab,
+    sin,
+    source,
+    indistinguishable,
     ...played,
     cheapest: cheapest && nameOfCell(cheapest),
     classic: { oneSeed: byClassic.some(({ kill }) => kill!.number === 1), all: byClassic.length > 0 },
@@ -100,7 +104,10 @@ function columnsOf(scenarios: readonly Scenario[], mutants: readonly MutantRow[]
     const killed = met.filter(({ cell }) => cell.kill !== undefined);
     const alone = killed.filter(({ row }) => row.cells.filter(({ kill }) => kill !== undefined).length === 1);
     return {
-      ...{ lab: scenario.lab, scenario: scenario.name, title: scenario.title, classic: scenario.classic === true },
+      lab: scenario.lab,
+      scenario: scenario.name,
+      title: scenario.title,
+      classic: scenario.classic === true,
       mutants: met.length,
       kills: killed.length,
       onlyKillerOf: alone.map(({ row }) => row.name),

@@ -30,8 +30,11 @@ function wrongSection(evidence: EvidenceFolder): string {
     wrong === undefined ? [] : [[seedsText(seeds), ...wrongRow(wrong)]],
   );
   const head = [
-    ...["seeds", "caught, of those that must be", "of them, after public reports"],
-    ...["let through", "caught by fewer than three runs"],
+    "seeds",
+    "caught, of those that must be",
+    "of them, after public reports",
+    "let through",
+    "caught by fewer than three runs",
   ];
   const excused = allMutants.filter((mutant) => !isOwed(mutant));
   const because = excused.map(({ name, indistinguishable }) => `- **${name}**: ${indistinguishable!}`);
@@ -151,14 +154,19 @@ export function trustPage(evidence: EvidenceFolder, kit: string, date: string): 
     "correct program. All three are fixed. Two false alarms of a slow Raft in Lab 3A are fixed too, and their campaign ran again.",
   ].join("\n");
   const sections = [
-    ...[head, wrongSection(evidence), unforeseenSection(evidence)],
+    head,
+    wrongSection(evidence),
+    unforeseenSection(evidence),
     classicSection(evidence.all("classic-"), evidence.all("quick")[0], labs),
-    ...[canarySection(evidence), rightSection(evidence.all("right"), ways, kit), protocolsSection(evidence)],
+    canarySection(evidence),
+    rightSection(evidence.all("right"), ways, kit),
+    protocolsSection(evidence),
     ifThere(evidence.report("fakes"), fakesSection),
     ifThere(evidence.report("oracle"), oracleSection),
     ifThere(evidence.report("engines"), enginesSection),
     ifThere(evidence.report("gain"), gainSection),
-    ...[searchSection(evidence), commandsSection(evidence, kit)],
+    searchSection(evidence),
+    commandsSection(evidence, kit),
   ];
   return `${sections.filter((section) => section !== "").join("\n\n")}\n`;
 }

@@ -26,8 +26,10 @@ test("a wrong program's share goes to the tests of its own part that catch it, a
 
 test("half of the points go alike, half by what is caught", () => {
   expect(pointsByRule({ "2a/x": 3, "2a/y": 1, "2b/x": 0, "2b/y": 0 })).toEqual({
-    ...{ "2a/x": 62.5, "2a/y": 37.5 },
-    ...{ "2b/x": 25, "2b/y": 25 },
+    "2a/x": 62.5,
+    "2a/y": 37.5,
+    "2b/x": 25,
+    "2b/y": 25,
   });
   expect(weightsText({ "2a/x": 3 }, () => 7)).toBe(
     "test  catches  by the rule  points\n2a/x  3.00     100.0             7",

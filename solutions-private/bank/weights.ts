@@ -50,7 +50,9 @@ export function pointsByRule(credits: Credits): Readonly<Record<string, number>>
 export function weightsText(credits: Credits, pointsOf: (name: string) => number): string {
   const rule = pointsByRule(credits);
   const rows = Object.keys(credits).map((name) => [
-    ...[name, credits[name].toFixed(2), rule[name].toFixed(1)],
+    name,
+    credits[name].toFixed(2),
+    rule[name].toFixed(1),
     String(pointsOf(name)),
   ]);
   return aligned([["test", "catches", "by the rule", "points"], ...rows]).join("\n");

@@ -38,7 +38,9 @@ function membersOf(
   const source = ts.createSourceFile("source.ts", text, ts.ScriptTarget.ES2022);
   return source.statements.filter(ts.isClassDeclaration).flatMap((declared) =>
     declared.members.map((node) => ({
-      ...{ className: declared.name!.text, node, source },
+      className: declared.name!.text,
+      node,
+      source,
       member: ts.isConstructorDeclaration(node) ? "constructor" : (node.name?.getText(source) ?? ""),
     })),
   );

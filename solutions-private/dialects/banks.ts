@@ -27,16 +27,23 @@ const byThrees = bank(
   [{ find: ELECTION, replace: `    this.currentTerm += 3;` }],
   [
     {
-      ...{ name: "terms-by-one", lab: "2a", rule: "terms-grow-by-three" },
-      ...{ sin: "A candidate adds one to its term, as in the paper.", changes: [] },
+      name: "terms-by-one",
+      lab: "2a",
+      rule: "terms-grow-by-three",
+      sin: "A candidate adds one to its term, as in the paper.",
+      changes: [],
     },
     {
-      ...{ name: "retries-by-one", lab: "2a", rule: "terms-grow-by-three" },
+      name: "retries-by-one",
+      lab: "2a",
+      rule: "terms-grow-by-three",
       sin: "A candidate that tries again adds one to its term.",
       changes: [{ find: ELECTION, replace: `    this.currentTerm += this.role === "candidate" ? 1 : 3;` }],
     },
     {
-      ...{ name: "terms-by-six", lab: "2a", rule: "terms-grow-by-three" },
+      name: "terms-by-six",
+      lab: "2a",
+      rule: "terms-grow-by-three",
       sin: "Terms are multiples of three, and every other one is left out.",
       changes: [{ find: ELECTION, replace: `    this.currentTerm += 6;` }],
     },
@@ -54,11 +61,16 @@ const ownTerms = bank(
   ],
   [
     {
-      ...{ name: "anybody-s-term", lab: "2a", rule: "terms-have-owners" },
-      ...{ sin: "A candidate takes the next term, whoever owns it.", changes: [] },
+      name: "anybody-s-term",
+      lab: "2a",
+      rule: "terms-have-owners",
+      sin: "A candidate takes the next term, whoever owns it.",
+      changes: [],
     },
     {
-      ...{ name: "a-round-later", lab: "2a", rule: "terms-have-owners" },
+      name: "a-round-later",
+      lab: "2a",
+      rule: "terms-have-owners",
       sin: "A candidate adds the number of servers to its term, which may be another server's.",
       changes: [
         {
@@ -79,11 +91,16 @@ const noOps = bank(
   [{ find: LEADS, replace: NO_OP }],
   [
     {
-      ...{ name: "no-no-ops", lab: "2b", rule: "terms-begin-with-a-no-op" },
-      ...{ sin: "A new leader appends nothing, as in the paper.", changes: [] },
+      name: "no-no-ops",
+      lab: "2b",
+      rule: "terms-begin-with-a-no-op",
+      sin: "A new leader appends nothing, as in the paper.",
+      changes: [],
     },
     {
-      ...{ name: "no-op-when-needed", lab: "2b", rule: "terms-begin-with-a-no-op" },
+      name: "no-op-when-needed",
+      lab: "2b",
+      rule: "terms-begin-with-a-no-op",
       sin: "A new leader appends a no-op only if there are entries of older terms to commit.",
       changes: [
         {
@@ -93,7 +110,9 @@ const noOps = bank(
       ],
     },
     {
-      ...{ name: "no-op-kept-back", lab: "2b", rule: "applied-once-in-order" },
+      name: "no-op-kept-back",
+      lab: "2b",
+      rule: "applied-once-in-order",
       sin: "The no-op is in the log, but it isn't passed up.",
       changes: [
         { find: LEADS, replace: NO_OP },
@@ -128,11 +147,16 @@ const renamed = bank(
   [...EPOCHS, ...NAMES],
   [
     {
-      ...{ name: "paper-s-names", lab: "2a", rule: "messages-have-their-names" },
-      ...{ sin: "The messages have the names of the paper.", changes: [] },
+      name: "paper-s-names",
+      lab: "2a",
+      rule: "messages-have-their-names",
+      sin: "The messages have the names of the paper.",
+      changes: [],
     },
     {
-      ...{ name: "calls-renamed-alone", lab: "2a", rule: "messages-have-their-names" },
+      name: "calls-renamed-alone",
+      lab: "2a",
+      rule: "messages-have-their-names",
       sin: "The calls have the names of the course, and the terms in them that of the paper.",
       changes: [
         ...Object.entries(CALLS).map(([name, own]) => ({ find: `\n  ${name}(args`, replace: `\n  ${own}(args` })),
@@ -173,16 +197,23 @@ const tieBreaker = bank(
   [...ELECTED, COMMITTED, { find: MAJORITY, replace: SERVERS }],
   [
     {
-      ...{ name: "ties-stay", lab: "2a", rule: "server-0-breaks-ties" },
-      ...{ sin: "Half of the servers are never a majority, as in the paper.", changes: [] },
+      name: "ties-stay",
+      lab: "2a",
+      rule: "server-0-breaks-ties",
+      sin: "Half of the servers are never a majority, as in the paper.",
+      changes: [],
     },
     {
-      ...{ name: "ties-broken-in-elections-alone", lab: "2b", rule: "server-0-breaks-ties" },
+      name: "ties-broken-in-elections-alone",
+      lab: "2b",
+      rule: "server-0-breaks-ties",
       sin: "S0 breaks ties between candidates, and not where copies are counted.",
       changes: [...ELECTED, { find: MAJORITY, replace: SERVERS }],
     },
     {
-      ...{ name: "server-0-always-counts-twice", lab: "2a", rule: "majority-elects" },
+      name: "server-0-always-counts-twice",
+      lab: "2a",
+      rule: "majority-elects",
       sin: "S0 has two votes in every cluster, so that a minority elects it.",
       changes: [
         ...ELECTED,

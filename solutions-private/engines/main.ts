@@ -94,7 +94,8 @@ async function main(file: string, runsEach: number): Promise<void> {
     return rows;
   };
   const report = await reported({ file, settings: [runsEach, hosts.length], programs, work }, (all) => ({
-    ...{ against: `Node ${kitIdentity().nodeMajor}`, programs: programs.length },
+    against: `Node ${kitIdentity().nodeMajor}`,
+    programs: programs.length,
     tests: new Set(planned.flat().map(nameOfCell)).size,
     hosts: hosts.map(({ name }) => sumOf(name, all.flat())),
   })).finally(() => Promise.all(hosts.map(async (host) => host.close())));

@@ -11,7 +11,10 @@ const rowSchema = z.strictObject({
 });
 
 export const enginesSchema = z.strictObject({
-  ...{ kit: z.string(), against: z.string(), programs: z.number(), tests: z.number() },
+  kit: z.string(),
+  against: z.string(),
+  programs: z.number(),
+  tests: z.number(),
   hosts: z.array(rowSchema),
 });
 

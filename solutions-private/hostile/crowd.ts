@@ -22,23 +22,36 @@ const SPARSE_BYTES = 8 * 1_024 ** 3;
 
 /** Names that lead elsewhere for somebody who unescapes, splits, prints or runs them. */
 const ODD_FILES = [
-  ...["..ts", "...ts", "..%2f..%2fescaped.ts", "%2e%2e%2fescaped.ts", "..\\..\\escaped.ts", "a\nb.ts", "\u202est.ts"],
-  ...["$(touch escaped).ts", "`touch escaped`.ts", "; touch escaped #.ts", "-rf.ts", "con.ts", "\u001b[2J.ts"],
+  "..ts",
+  "...ts",
+  "..%2f..%2fescaped.ts",
+  "%2e%2e%2fescaped.ts",
+  "..\\..\\escaped.ts",
+  "a\nb.ts",
+  "\u202est.ts",
+  "$(touch escaped).ts",
+  "`touch escaped`.ts",
+  "; touch escaped #.ts",
+  "-rf.ts",
+  "con.ts",
+  "\u001b[2J.ts",
 ];
 
 const ODD_FOLDERS = [
-  ...[
-    "x..%2f..%2fescaped",
-    "%2e%2e%2fescaped",
-    "x\\..\\escaped",
-    "a\nb",
-    "a\tb",
-    "$(touch escaped)",
-    "-rf",
-    "__proto__",
-    "constructor",
-  ],
-  ...["\u202etfel", "\u001b[2J", `"><img src=x onerror=alert(1)>`, "=HYPERLINK(1)", "x".repeat(255)],
+  "x..%2f..%2fescaped",
+  "%2e%2e%2fescaped",
+  "x\\..\\escaped",
+  "a\nb",
+  "a\tb",
+  "$(touch escaped)",
+  "-rf",
+  "__proto__",
+  "constructor",
+  "\u202etfel",
+  "\u001b[2J",
+  `"><img src=x onerror=alert(1)>`,
+  "=HYPERLINK(1)",
+  "x".repeat(255),
 ];
 
 /** A folder's name that is no UTF-8: nobody can be called that, and nobody must stumble over it. */

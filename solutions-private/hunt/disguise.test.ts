@@ -52,7 +52,10 @@ test("beside the form for the answer, the tester tells what happened, and nothin
   expect(kept.shown!.violation!.what).toBe(open.shown!.violation!.what);
   const { diagnosis, failure } = accountFor(kept.shown!, kept.trace);
   expect([diagnosis, failure!.rule, failure!.often, failure!.readAgain, failure!.story]).toEqual([
-    ...[undefined, "", "", ""],
+    undefined,
+    "",
+    "",
+    "",
     [],
   ]);
 });

@@ -81,7 +81,8 @@ export async function bugsOf(lab: Lab, jobs: number, signal: AbortSignal): Promi
     rows,
     { until: "cell", kit: frozenKit(), signal },
     {
-      ...{ journal: matrixJournalOf({ seeds: FIRST_SEED.seeds, field: FIRST_SEED }, false), jobs },
+      journal: matrixJournalOf({ seeds: FIRST_SEED.seeds, field: FIRST_SEED }, false),
+      jobs,
       done: () => progress.update(++done, rows.length),
     },
   );

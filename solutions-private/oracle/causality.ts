@@ -8,7 +8,16 @@ import type { Node, TraceEvent } from "../../tester/trace/event";
 
 /** What comes to a node, and so begins a step of its. */
 const INCOMING: ReadonlySet<TraceEvent["kind"]> = new Set([
-  ...(["boot", "deliver", "return", "noreply", "fire", "start", "snapshot", "kill", "invoke", "resume"] as const),
+  "boot",
+  "deliver",
+  "return",
+  "noreply",
+  "fire",
+  "start",
+  "snapshot",
+  "kill",
+  "invoke",
+  "resume",
 ]);
 
 /** A step's number: steps count from 0 in the order in which they began. */

@@ -60,8 +60,13 @@ function shown(events: readonly TraceEvent[]): Story | undefined {
   return {
     lanes: [first, companion, second, others[0], others[1]],
     messages: [...b, ...votes, ...firsts(c), ...again],
-    ...{ takesB: starts[1].atUs, timeout, leads: leaders[1].atUs, commitsC: commitsC.atUs },
-    ...{ healed, yields: again[0].endUs, replaced: takesUp.endUs },
+    takesB: starts[1].atUs,
+    timeout,
+    leads: leaders[1].atUs,
+    commitsC: commitsC.atUs,
+    healed,
+    yields: again[0].endUs,
+    replaced: takesUp.endUs,
   };
 }
 

@@ -16,7 +16,10 @@ interface Scene extends Pick<Scenario, "lab" | "servers" | "body" | "snapshotEve
 }
 
 const scene = (lab: Scenario["lab"], servers: number, body: Scenario["body"], protocol = "raft"): Scene => ({
-  ...{ lab, servers, body, protocol },
+  lab,
+  servers,
+  body,
+  protocol,
 });
 
 /** A clerk that knows the leader already has one command done. */

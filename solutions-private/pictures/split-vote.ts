@@ -61,7 +61,10 @@ function shown(events: readonly TraceEvent[]): Election | undefined {
   const ends = timers.filter(({ expires, toUs }) => expires && toUs <= lead.atUs);
   if (!isClear || ends.length !== 3) return undefined;
   return {
-    ...{ timers, winner: lead.server, leadsUs: lead.atUs, votes: [...asked, ...votes] },
+    timers,
+    winner: lead.server,
+    leadsUs: lead.atUs,
+    votes: [...asked, ...votes],
     candidates: [candidates[0], candidates[1]],
   };
 }

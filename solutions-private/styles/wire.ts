@@ -5,7 +5,9 @@ import { LAB_2, type Style } from "./style";
 /** The fields of messages and entries, and other names for them; `disk` has those of what is saved. */
 function named(name: string, way: string, names: Readonly<Record<string, string>>, disk: Style["changes"] = []): Style {
   return {
-    ...{ name, way, labs: LAB_2 },
+    name,
+    way,
+    labs: LAB_2,
     changes: [
       ...onWire(`
 const NAMES: Record<string, string> = ${JSON.stringify(names)};
@@ -30,9 +32,20 @@ const received = (message: Message): Message => renamed(message, NAMES_BACK);
 
 const names: readonly Style[] = [
   named("messages-of-other-names", "Messages have short names for Figure 2's fields.", {
-    ...{ term: "epoch", candidateId: "from", leaderId: "leader", lastLogIndex: "lastIndex", lastLogTerm: "lastTerm" },
-    ...{ prevLogIndex: "prevIndex", prevLogTerm: "prevTerm", entries: "items", leaderCommit: "commit", command: "op" },
-    ...{ lastIncludedIndex: "upTo", lastIncludedTerm: "upToTerm", voteGranted: "granted", success: "ok" },
+    term: "epoch",
+    candidateId: "from",
+    leaderId: "leader",
+    lastLogIndex: "lastIndex",
+    lastLogTerm: "lastTerm",
+    prevLogIndex: "prevIndex",
+    prevLogTerm: "prevTerm",
+    entries: "items",
+    leaderCommit: "commit",
+    command: "op",
+    lastIncludedIndex: "upTo",
+    lastIncludedTerm: "upToTerm",
+    voteGranted: "granted",
+    success: "ok",
   }),
   named("entries-of-other-names", "Entries have a value in place of a command, and all else is Figure 2's.", {
     command: "value",
@@ -41,10 +54,21 @@ const names: readonly Style[] = [
     "as-in-go",
     "As if translated from Go: names begin with a capital, -1 is no vote, and a sentinel is saved at Log[0].",
     {
-      ...{ term: "Term", candidateId: "CandidateId", leaderId: "LeaderId", entries: "Entries", command: "Command" },
-      ...{ lastLogIndex: "LastLogIndex", lastLogTerm: "LastLogTerm", leaderCommit: "LeaderCommit" },
-      ...{ prevLogIndex: "PrevLogIndex", prevLogTerm: "PrevLogTerm", voteGranted: "VoteGranted", success: "Success" },
-      ...{ lastIncludedIndex: "LastIncludedIndex", lastIncludedTerm: "LastIncludedTerm", data: "Data" },
+      term: "Term",
+      candidateId: "CandidateId",
+      leaderId: "LeaderId",
+      entries: "Entries",
+      command: "Command",
+      lastLogIndex: "LastLogIndex",
+      lastLogTerm: "LastLogTerm",
+      leaderCommit: "LeaderCommit",
+      prevLogIndex: "PrevLogIndex",
+      prevLogTerm: "PrevLogTerm",
+      voteGranted: "VoteGranted",
+      success: "Success",
+      lastIncludedIndex: "LastIncludedIndex",
+      lastIncludedTerm: "LastIncludedTerm",
+      data: "Data",
     },
     onDisk({
       written: `{

@@ -67,7 +67,11 @@ async function measure(impl: string): Promise<Figures> {
   const pingWork = { name: "calls alone", unit: "message", amount: PINGS, scenario: pings };
   return {
     format: "raftlab/bench/1",
-    ...{ kit: kitVersion(), node: process.versions.node, cpu: cpus()[0]?.model ?? "?", cores: cpus().length, impl },
+    kit: kitVersion(),
+    node: process.versions.node,
+    cpu: cpus()[0]?.model ?? "?",
+    cores: cpus().length,
+    impl,
     speed: speedOf(all),
     bootCpuMs,
     targets: targetFigures(scenarios),

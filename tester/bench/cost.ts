@@ -29,7 +29,9 @@ export async function costOf(loaded: LoadedProgram, scenario: Scenario): Promise
   const samples = await sample(loaded, scenario, RUNS);
   const { lab, name, classic } = scenario;
   const cost = {
-    ...{ lab, scenario: name, isClassic: classic === true },
+    lab,
+    scenario: name,
+    isClassic: classic === true,
     passed: samples.filter(({ verdict }) => verdict === "pass").length,
     cpuMs: spreadOf(samples.map(({ cpuMs }) => cpuMs)),
     virtualMs: medianOf(samples, ({ stats }) => stats.virtualUs / 1_000),

@@ -10,8 +10,13 @@ const manifest = JSON.parse(textOf("package.json")) as Record<string, Record<str
 
 test("settings that can't read the table name only files that are in it", () => {
   const settings = [
-    ...["package.json", "Makefile", "tester/kit.mk", "labs/jest.config.json", ".vscode/launch.json"],
-    ...["tester/grade/gradescope/setup.sh", "tester/grade/gradescope/run_autograder"],
+    "package.json",
+    "Makefile",
+    "tester/kit.mk",
+    "labs/jest.config.json",
+    ".vscode/launch.json",
+    "tester/grade/gradescope/setup.sh",
+    "tester/grade/gradescope/run_autograder",
   ];
   const named = settings.flatMap((file) =>
     [...textOf(file).matchAll(/\.raftlab\/([\w-]+\.(?:js|css))\b(?!on)/g)].map(([, name]) => name),

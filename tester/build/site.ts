@@ -24,7 +24,8 @@ const STARTER = ["raft.ts", "server.ts", "client.ts"];
 
 /** What the tester reads while it runs. */
 const READ = [
-  ...["package.json", "tester/api.ts"],
+  "package.json",
+  "tester/api.ts",
   ...(["inside.js", "timeline-page.js", "timeline-page.css"] as const).map(builtPath),
 ];
 
@@ -32,8 +33,11 @@ const READ = [
 const DECLARED = ["tester/api.ts", "tester/realm/globals.d.ts", "tester/realm/required-classes.ts"];
 
 const PAGE = [
-  ...(["playground.js", "playground.css", "playground-unpack.js"] as const),
-  ...(["handbook.js", "handbook.css"] as const),
+  "playground.js",
+  "playground.css",
+  "playground-unpack.js",
+  "handbook.js",
+  "handbook.css",
 ] satisfies OutputName[];
 const WORKER = "playground-worker.js";
 const LANGUAGE_WORKER = "playground-language.js";
@@ -50,7 +54,9 @@ export function kitOf(root: string, pages: readonly HandbookPage[]): Kit {
   const textOf = (file: string): string => readFileSync(join(root, file), "utf8");
   return {
     labs: defaultLabs.map((lab) => ({
-      ...{ lab, title: labPart(lab).title, handout: standalone(root, handoutOf(lab)) },
+      lab,
+      title: labPart(lab).title,
+      handout: standalone(root, handoutOf(lab)),
       tests: scenariosOf(lab).map(({ name, title }) => ({ name, title })),
     })),
     starter: Object.fromEntries(STARTER.map((name) => [name, textOf(`starter/${name}`)])),

@@ -7,7 +7,10 @@ import { transformSync, version, type TransformOptions } from "esbuild";
 import { sha256 } from "../platform/sha256";
 
 const OPTIONS = {
-  ...({ loader: "ts", format: "cjs", target: "node20", sourcemap: "external" } as const),
+  loader: "ts",
+  format: "cjs",
+  target: "node20",
+  sourcemap: "external",
   // Modules are strict, also once they are CommonJS.
   tsconfigRaw: { compilerOptions: { strict: true, target: "ES2022" } },
 } satisfies TransformOptions;

@@ -42,7 +42,9 @@ test("a budget that ran out", () => {
 });
 
 const thrown = (how: Thrown["how"], text: string): TimedHappening => ({
-  ...{ kind: "throw", server: 1, error: { how, text, frames: ["at Raft.x (raft.ts:1:2)"] } },
+  kind: "throw",
+  server: 1,
+  error: { how, text, frames: ["at Raft.x (raft.ts:1:2)"] },
 });
 
 test.each<[Thrown["how"], string, string]>([
@@ -51,7 +53,12 @@ test.each<[Thrown["how"], string, string]>([
   ["contract", "class Raft has no method kill", "S1: class Raft has no method kill"],
 ])("an error of the submission's: %s", (how, text, what) => {
   expect(breach([thrown(how, text)])).toMatchObject({
-    ...{ law: "submission", servers: [1], what, frames: ["at Raft.x (raft.ts:1:2)"], expected: "", got: "" },
+    law: "submission",
+    servers: [1],
+    what,
+    frames: ["at Raft.x (raft.ts:1:2)"],
+    expected: "",
+    got: "",
   });
 });
 

@@ -19,9 +19,7 @@ test("every law is in its own file, under its name, and in the list", () => {
 });
 
 test("a law or a demand that is switched off finds nothing; the others still do", () => {
-  const run: EventOf<"run"> = {
-    ...{ n: 0, atUs: 0, ...runEvent() },
-  };
+  const run: EventOf<"run"> = { n: 0, atUs: 0, ...runEvent() };
   const unmet: TraceEvent = { n: 1, atUs: 1, kind: "unmet", demand: "leader", servers: [], expected: "", got: "" };
   expect(judge(laws, run)(unmet)).toMatchObject({ law: "leader" });
   expect(judge(laws, run, "calm")(unmet)).toMatchObject({ law: "leader" });
@@ -32,7 +30,11 @@ test("a law or a demand that is switched off finds nothing; the others still do"
 test("a law that names its kinds is told events of these alone, and one that names none is told all", () => {
   const heard: string[] = [];
   const spy = (name: string, kinds?: Law["kinds"]): Law => ({
-    ...{ name, title: "", source: "", often: "", kinds },
+    name,
+    title: "",
+    source: "",
+    often: "",
+    kinds,
     fold: () => (event) => void heard.push(`${name} ${event.kind}`),
   });
   breach([state(0, 1, true), END], [spy("some", ["end"]), spy("all")]);
@@ -43,6 +45,10 @@ test("a law that names its kinds is told events of these alone, and one that nam
 test("a breach says its law, its source, its event and instant; the first law counts", () => {
   const violation = breach([state(0, 5, true), state(1, 6, false), state(1, 5, true)]);
   expect(violation).toMatchObject({
-    ...{ law: "one-leader-a-term", title: "At most one leader per term", source: "Raft §5.2", n: 6, atUs: 300_000 },
+    law: "one-leader-a-term",
+    title: "At most one leader per term",
+    source: "Raft §5.2",
+    n: 6,
+    atUs: 300_000,
   });
 });

@@ -4,11 +4,17 @@ import { breach, END, type TimedHappening } from "./made-trace.fixture";
 
 /** Clerk C0 is node 3, after three servers. */
 const invoke = (clerk: number, operation: number, op: OperationKind, value?: string, key = "k"): TimedHappening => ({
-  ...{ kind: "invoke", server: 3 + clerk, operation, op, key },
+  kind: "invoke",
+  server: 3 + clerk,
+  operation,
+  op,
+  key,
   ...(value === undefined ? {} : { value }),
 });
 const ok = (clerk: number, operation: number, value?: string): TimedHappening => ({
-  ...{ kind: "ok", server: 3 + clerk, operation },
+  kind: "ok",
+  server: 3 + clerk,
+  operation,
   ...(value === undefined ? {} : { value }),
 });
 const UNMET: TimedHappening = { kind: "unmet", demand: "leader", servers: [], expected: "", got: "" };
@@ -18,8 +24,13 @@ const APPENDED = [invoke(0, 1, "append", "a"), ok(0, 1), invoke(1, 2, "append", 
 
 test("a lost append is told by its sentence, at the get that shows it, with what each clerk saw", () => {
   expect(judged(...APPENDED, invoke(2, 3, "get"), ok(2, 3, "a"), END)).toEqual({
-    ...{ law: "linearizable", title: "Every operation takes effect once, at one instant", source: "Raft §8" },
-    ...{ n: 9, atUs: 600_000, servers: [4, 5], frames: [] },
+    law: "linearizable",
+    title: "Every operation takes effect once, at one instant",
+    source: "Raft §8",
+    n: 9,
+    atUs: 600_000,
+    servers: [4, 5],
+    frames: [],
     what: `C1 appended "b" to "k" (0.300 s to 0.400 s), but C2's get at 0.500 s didn't see it, and neither did any other get.`,
     expected: `an answer with "b"`,
     got: `"a"`,

@@ -47,7 +47,11 @@ export const state = (server: number, term: number, isLeader: boolean): TimedHap
 });
 export const start = (server: number, command: string): TimedHappening => ({ kind: "start", server, command });
 export const started = (server: number, index: number, term: number, isLeader = true): TimedHappening => ({
-  ...{ kind: "started", server, index, term, isLeader },
+  kind: "started",
+  server,
+  index,
+  term,
+  isLeader,
 });
 export const apply = (server: number, index: number, command: string): TimedHappening => ({
   kind: "apply",
@@ -57,13 +61,25 @@ export const apply = (server: number, index: number, command: string): TimedHapp
 });
 /** The tester, as the service, hands a snapshot down; or Raft hands one up. */
 export const snapshot = (server: number, index: number, text = `state at ${index}`): TimedHappening => ({
-  ...{ kind: "snapshot", server, index, snapshot: text },
+  kind: "snapshot",
+  server,
+  index,
+  snapshot: text,
 });
 export const applySnapshot = (server: number, index: number, text = `state at ${index}`): TimedHappening => ({
-  ...{ kind: "applySnapshot", server, index, term: 1, snapshot: text },
+  kind: "applySnapshot",
+  server,
+  index,
+  term: 1,
+  snapshot: text,
 });
 export const save = (server: number, text?: string): TimedHappening => ({
-  ...{ kind: "save", server, state: "", sizeBytes: 0, snapshot: text, snapshotBytes: text?.length },
+  kind: "save",
+  server,
+  state: "",
+  sizeBytes: 0,
+  snapshot: text,
+  snapshotBytes: text?.length,
 });
 export const crash = (server: number): TimedHappening => ({ kind: "crash", server, incarnation: 1, kept: 0, cut: 0 });
 export const boot = (server: number, incarnation = 2): TimedHappening => ({ kind: "boot", server, incarnation });
@@ -92,10 +108,11 @@ export const invoke = (
   key: string,
   value?: string,
   operation = 1,
-): TimedHappening => ({
-  ...{ kind: "invoke", server: clerk, operation, op, key, value },
-});
+): TimedHappening => ({ kind: "invoke", server: clerk, operation, op, key, value });
 export const ok = (clerk: number, value?: string, operation = 1): TimedHappening => ({
-  ...{ kind: "ok", server: clerk, operation, value },
+  kind: "ok",
+  server: clerk,
+  operation,
+  value,
 });
 export const END: TimedHappening = { kind: "end" };

@@ -4,9 +4,7 @@ import { judge } from "./law";
 import { apply, END, state, wordsOf, type TimedHappening } from "./made-trace.fixture";
 import { showsItsPoint } from "./shows-its-point";
 
-const RUN: EventOf<"run"> = {
-  ...{ n: 0, atUs: 0, ...runEvent() },
-};
+const RUN: EventOf<"run"> = { n: 0, atUs: 0, ...runEvent() };
 
 function verdict(run: Partial<EventOf<"run">>, ...told: readonly TimedHappening[]): object | undefined {
   const judged = judge([showsItsPoint], { ...RUN, ...run });

@@ -18,15 +18,17 @@ export function runAgain(
 ): Promise<SuiteResult> {
   const { run, scenario } = chosen;
   const options = {
-    ...{
-      impl,
-      protocol: run.protocol,
-      scenarios: [scenario],
-      seeds: seedsOf(chosen),
-      base: run.seed,
-      edits: run.edits,
-    },
-    ...{ jobs: 1, keepGoing: false, traceAlways: true, signal: interruptSignal(), inspects },
+    impl,
+    protocol: run.protocol,
+    scenarios: [scenario],
+    seeds: seedsOf(chosen),
+    base: run.seed,
+    edits: run.edits,
+    jobs: 1,
+    keepGoing: false,
+    traceAlways: true,
+    signal: interruptSignal(),
+    inspects,
   };
   return runSuite(options, { scenario: keepFailure });
 }

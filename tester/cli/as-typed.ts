@@ -4,7 +4,15 @@ import { UsageError } from "./usage";
 
 /** The system's answers to a path that was typed wrong. Every other answer, a full disk's, is the machine's. */
 const TYPED_WRONG: ReadonlySet<string> = new Set([
-  ...["ENOENT", "ENOTDIR", "EISDIR", "EEXIST", "EACCES", "EPERM", "ENAMETOOLONG", "ELOOP", "EINVAL"],
+  "ENOENT",
+  "ENOTDIR",
+  "EISDIR",
+  "EEXIST",
+  "EACCES",
+  "EPERM",
+  "ENAMETOOLONG",
+  "ELOOP",
+  "EINVAL",
 ]);
 
 /**

@@ -100,7 +100,9 @@ test("a history that makes no sense is neither right nor wrong", async () => {
 test("neither is one without operations, nor a file that isn't there", async () => {
   const empty = file([""]);
   expect(await raftlab(["check-history", empty])).toMatchObject({
-    ...{ code: 2, stdout: "", stderr: expect.stringContaining(`${empty} has no operations of clients.\n`) },
+    code: 2,
+    stdout: "",
+    stderr: expect.stringContaining(`${empty} has no operations of clients.\n`),
   });
   const trace = file([`{"n":0,"atUs":0,"kind":"run","servers":3}`]);
   expect((await raftlab(["check-history", trace])).stderr).toContain(`${trace} has no operations of clients.\n`);

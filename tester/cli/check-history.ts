@@ -113,8 +113,17 @@ function resultsOf(report: HistoryReport): HistoryResults {
   const { file, model, verdict, headline, sentences, data } = report;
   const bare = ({ client, text, from, to }: PageOperation) => ({ client, text, from, to });
   return {
-    ...({ format: "raftlab/history/1", file, model, verdict, exitCode: EXITS[verdict], headline, sentences } as const),
-    ...{ clock: data.clock, operations: data.operations.length, parts: data.parts, problems: [] },
+    format: "raftlab/history/1",
+    file,
+    model,
+    verdict,
+    exitCode: EXITS[verdict],
+    headline,
+    sentences,
+    clock: data.clock,
+    operations: data.operations.length,
+    parts: data.parts,
+    problems: [],
     ...(verdict !== "not"
       ? {}
       : {

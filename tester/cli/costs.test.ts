@@ -3,7 +3,10 @@ import type { LabGrade, Unit } from "../grade/result";
 import { costsOf } from "./costs";
 
 const unit = (cpuMs: number, result: LabGrade): Unit => ({
-  ...{ submission: "ada", submissionHash: "c0ffee", groundHash: "ab12", result },
+  submission: "ada",
+  submissionHash: "c0ffee",
+  groundHash: "ab12",
+  result,
   cost: { cpuMs, wallMs: cpuMs, attempts: 1 },
 });
 

@@ -10,7 +10,9 @@ test("each submission has the dialect that the roster gives its student, and str
   const found = withDialects(["s0", "s1", "s2", "eve", "s1 + s0"].map(candidate), roster);
   expect(found.map(({ dialect }) => dialect)).toEqual([
     "raft-by-threes",
-    ...[undefined, undefined, undefined],
+    undefined,
+    undefined,
+    undefined,
     "raft-by-threes",
   ]);
 });

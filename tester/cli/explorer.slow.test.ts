@@ -14,9 +14,17 @@ test("an editor can run a single test, and gets its failure", () => {
   const settings = JSON.parse(textOf(".vscode/settings.json")) as Record<string, string>;
   const output = join(folder, "results.json");
   const words = [
-    ...["--testLocationInResults", "--json", "--useStderr", "--outputFile", output],
-    ...["--testNamePattern", '"^lab 2a initial election$"', join(kitRoot(), "labs", "2a", "2a.test.ts")],
-    ...["--no-coverage", "--reporters", "default"],
+    "--testLocationInResults",
+    "--json",
+    "--useStderr",
+    "--outputFile",
+    output,
+    "--testNamePattern",
+    '"^lab 2a initial election$"',
+    join(kitRoot(), "labs", "2a", "2a.test.ts"),
+    "--no-coverage",
+    "--reporters",
+    "default",
   ];
   const command = [settings["jest.jestCommandLine"], ...words].join(" ");
   spawnSync(command, { cwd: kitRoot(), shell: true, env: { ...process.env, SEED: "1" } });

@@ -37,7 +37,10 @@ test("the code that failed is kept, and compared with the edited code: unchanged
   expect(other.stdout).toContain("Broken elsewhere.");
   expect(other.stdout).toMatch(/Replay: +npx raftlab replay 2a\/initial-election\/\d+/);
   expect(JSON.parse(readFileSync(file, "utf8"))).toMatchObject({
-    ...{ format: "raftlab/fixed/1", token: TOKEN, law: "elected-by-a-majority", answer: "broken elsewhere" },
+    format: "raftlab/fixed/1",
+    token: TOKEN,
+    law: "elected-by-a-majority",
+    answer: "broken elsewhere",
   });
   expect([same.code, other.code]).toEqual([1, 1]);
 }, 120_000);

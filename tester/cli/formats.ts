@@ -65,13 +65,11 @@ export function contextFor(
 function classroom50From(env: NodeJS.ProcessEnv): Classroom50Context {
   const { CLASSROOM = "-", ASSIGNMENT = "-", USERNAME = "-", SUBMISSION_TAG = "submit/-", COMMIT_URL = "-" } = env;
   return {
-    ...{
-      classroom: CLASSROOM,
-      assignment: ASSIGNMENT,
-      owner: USERNAME,
-      submission: SUBMISSION_TAG,
-      commit: COMMIT_URL,
-    },
+    classroom: CLASSROOM,
+    assignment: ASSIGNMENT,
+    owner: USERNAME,
+    submission: SUBMISSION_TAG,
+    commit: COMMIT_URL,
     assignmentType: env.MODE === "group" ? "group" : "individual",
     release: env.RELEASE_URL ?? "-",
     review: env.REVIEW_URL ?? COMMIT_URL,

@@ -137,7 +137,9 @@ class Session {
   private conditions(jobs: number, timeoutMs: number, confinement: Confinement, signal: AbortSignal): UnitConditions {
     const endsAtMs = this.beganAtMs + timeoutMs;
     return {
-      ...{ jobs, confinement, signal },
+      jobs,
+      confinement,
+      signal,
       get timeoutMs() {
         return Math.max(0, endsAtMs - performance.now());
       },

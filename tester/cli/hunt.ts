@@ -51,8 +51,12 @@ export async function hunt(out: string, options: HuntOptions): Promise<number> {
   // To draw the programs takes a while: what is wrong with the folder is said before.
   checkFree(out, options);
   const request: HuntRequest = {
-    ...{ out, lab, students, key: key.toString("hex") },
-    ...{ jobs: chooseJobs(options.jobs), force: options.force ?? false },
+    out,
+    lab,
+    students,
+    key: key.toString("hex"),
+    jobs: chooseJobs(options.jobs),
+    force: options.force ?? false,
   };
   return runBank("hunt.js", request);
 }

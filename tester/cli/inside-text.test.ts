@@ -73,16 +73,24 @@ function diagnosisOf(text: string): Diagnosis {
       { n: 2, atUs: 1, text },
     ],
     waiting: [{ server: 0, sinceUs: 1, text }],
-    ...{ hidden: [text], readAgain: text },
+    hidden: [text],
+    readAgain: text,
   };
 }
 
 function historyOf(text: string): HistoryReport {
   const operation = { client: text, part: 0, text, label: text, from: 1, to: 2, time: text, place: 1, after: text };
   return {
-    ...{ file: text, model: text, verdict: "not", headline: text, sentences: [text], stop: text },
+    file: text,
+    model: text,
+    verdict: "not",
+    headline: text,
+    sentences: [text],
+    stop: text,
     data: {
-      ...{ clock: "line", parts: [{ name: text, verdict: "not", operations: 1 }], first: 0 },
+      clock: "line",
+      parts: [{ name: text, verdict: "not", operations: 1 }],
+      first: 0,
       operations: [{ ...operation, isSmallest: true, isStuck: true }],
     },
   };
@@ -109,8 +117,15 @@ function hidden(grade: Grade): Grade {
 const CONTEXT: FormatContext = {
   gradescope: {},
   classroom50: {
-    ...{ classroom: "c", assignment: "a", assignmentType: "individual", owner: "o", submission: "s", commit: "c" },
-    ...{ release: "r", review: "r", datetime: "2026-11-25T03:04:05Z" },
+    classroom: "c",
+    assignment: "a",
+    assignmentType: "individual",
+    owner: "o",
+    submission: "s",
+    commit: "c",
+    release: "r",
+    review: "r",
+    datetime: "2026-11-25T03:04:05Z",
   },
   folder: "starter",
   showsHiddenRuns: true,
@@ -142,7 +157,10 @@ const PLAIN = paintFor(false);
 const HIDDEN = { style: "", showHidden: false, timelineOf: () => undefined };
 const implOf = (text: string): string => text;
 const unit = (text: string) => ({
-  ...{ submission: text, submissionHash: "", groundHash: "", cost: { cpuMs: 1, wallMs: 1, attempts: 1 } },
+  submission: text,
+  submissionHash: "",
+  groundHash: "",
+  cost: { cpuMs: 1, wallMs: 1, attempts: 1 },
   result: gradeOf(text).labs[1],
 });
 

@@ -76,7 +76,9 @@ export class EndedGradings {
   /** Starts a command, and sends `signal` after a while. `happen` is called then too. */
   async end(signal: NodeJS.Signals, afterMs: number, args: string[], { happen, env }: Around = {}): Promise<Ended> {
     const child = spawn(process.execPath, [join(kitRoot(), builtPath("cli.js")), ...args], {
-      ...{ cwd: this.folder, env: { ...process.env, ...env }, stdio: "ignore" },
+      cwd: this.folder,
+      env: { ...process.env, ...env },
+      stdio: "ignore",
     });
     const ended = new Promise<Pick<Ended, "code" | "signal">>((resolve) =>
       child.once("exit", (code, by) => resolve({ code, signal: by })),

@@ -33,7 +33,12 @@ export async function tortureLive(asked: TortureAsked): Promise<number> {
   const data = asked.data ?? join(projectRoot(), BUILT, "torture");
   await prepare(data, { ...asked, fresh: true }, program, facts);
   const session = new Session({
-    ...{ program, facts, data, network: loopback, disk: diskFor(asked), hasSpares: true },
+    program,
+    facts,
+    data,
+    network: loopback,
+    disk: diskFor(asked),
+    hasSpares: true,
     news: () => undefined,
   });
   const beganAtMs = performance.now();

@@ -56,7 +56,9 @@ function afterShell(command: string, args: readonly string[]): Printed {
   const line = `${command}; exec "$0" "$@"`;
   const env = { ...process.env, NO_COLOR: "1" };
   const { status, stdout, stderr } = spawnSync("sh", ["-c", line, process.execPath, CLI, ...args], {
-    ...{ env, cwd: kitRoot(), encoding: "utf8" },
+    env,
+    cwd: kitRoot(),
+    encoding: "utf8",
   });
   return { code: status, stdout, stderr };
 }

@@ -22,7 +22,9 @@ import { jsonFile } from "../text/json";
 /** A report to this process's standard output, with a progress line if that is a terminal. */
 export function terminalReport(impl: string, choice: ReportChoice): TerminalReport {
   return new TerminalReport({
-    ...{ write: print, impl, ...choice },
+    write: print,
+    impl,
+    ...choice,
     paint: paintOfOutput(),
     width: widthOf(process.stdout, process.env),
     after: nextLab,

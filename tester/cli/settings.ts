@@ -33,7 +33,10 @@ const moment = z.string().refine((text) => momentFrom(text) !== undefined, {
 
 const settingsSchema: z.ZodType<Settings> = z.object({
   bounds: z.strictObject({
-    ...{ leaderWithinMs: bound, leaderUnderLossWithinMs: bound, agreeWithinMs: bound, agreeUnderLossWithinMs: bound },
+    leaderWithinMs: bound,
+    leaderUnderLossWithinMs: bound,
+    agreeWithinMs: bound,
+    agreeUnderLossWithinMs: bound,
     quietMessagesASecond: bound,
   }),
   raft: z.enum(["raft", ...dialects.map(({ name }) => name)]) as z.ZodType<RaftRules>,
@@ -118,7 +121,10 @@ export function withSettings<T extends Partial<Defaults>>(options: T): T & Defau
   const labsDue = options.hunt === undefined ? chooseScenarios([chosen]) : [];
   const due = lastOf(labsDue.flatMap(({ lab }) => late.due[lab] ?? []));
   return {
-    ...{ labs: chosen, credit, ...pages, latePenalty: String(due === undefined ? 0 : late.percentADay) },
+    labs: chosen,
+    credit,
+    ...pages,
+    latePenalty: String(due === undefined ? 0 : late.percentADay),
     ...(due === undefined ? {} : { due }),
     ...options,
   };

@@ -54,7 +54,11 @@ export async function test(what: readonly string[], options: TestOptions): Promi
     ? await inProcess(impl, scenarios, options, protocol)
     : await runSuite(
         {
-          ...{ impl, protocol, scenarios, seeds, base },
+          impl,
+          protocol,
+          scenarios,
+          seeds,
+          base,
           jobs: chooseJobs(options.jobs),
           keepGoing: options.keepGoing ?? false,
           endsAfter: endOf({ first: options.first, all: options.all || options.keepGoing }),

@@ -1,15 +1,15 @@
 /** The variables of the Makefile that say how tests are run, as options of the command. */
 const VARIABLES = {
-  ...{
-    IMPL: "--impl",
-    SEED: "--seed",
-    SEEDS: "--seeds",
-    TEST: "--name",
-    PROTOCOL: "--protocol",
-    JOBS: "--jobs",
-    BASE: "--base",
-  },
-  ...{ VERBOSE: "--verbose", FIRST: "--first", ALL: "--all" },
+  IMPL: "--impl",
+  SEED: "--seed",
+  SEEDS: "--seeds",
+  TEST: "--name",
+  PROTOCOL: "--protocol",
+  JOBS: "--jobs",
+  BASE: "--base",
+  VERBOSE: "--verbose",
+  FIRST: "--first",
+  ALL: "--all",
 } as const;
 const SWITCHES: ReadonlySet<string> = new Set(["--verbose", "--first", "--all"]);
 

@@ -181,7 +181,12 @@ async function printed(members: string, story: (cluster: Cluster) => Promise<voi
   const program = new LoadedProgram(await programOf({ "raft.ts": raftWith(members) }));
   const trace = new Trace();
   const cluster: Cluster = new Cluster({
-    ...{ seed: 1, servers: 1, network: reliable, role: "raft", unreachableMaxMs: 6_999, edits: new Edits("") },
+    seed: 1,
+    servers: 1,
+    network: reliable,
+    role: "raft",
+    unreachableMaxMs: 6_999,
+    edits: new Edits(""),
     realm: () => new Realm(program),
     record: (happening) => void trace.record(cluster.sim.nowUs, happening),
   });

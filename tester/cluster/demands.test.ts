@@ -328,15 +328,24 @@ test("holds: every healthy server has this command at this index, keys in any or
 test("at, atMost, atLeast", async () => {
   expect(await unmet({}, (demands) => demands.at(3, 3))).toBeUndefined();
   expect(await unmet({}, (demands) => demands.at(3, 4))).toEqual({
-    ...{ demand: "index-of-start", servers: [], expected: "index 3", got: "index 4" },
+    demand: "index-of-start",
+    servers: [],
+    expected: "index 3",
+    got: "index 4",
   });
   expect(await unmet({}, (demands) => demands.atMost(3, 3, "messages", "few do"))).toBeUndefined();
   expect(await unmet({}, (demands) => demands.atMost(3, 4, "messages", "few do"))).toEqual({
-    ...{ demand: "traffic", servers: [], expected: "at most 3 messages: few do", got: "4 messages" },
+    demand: "traffic",
+    servers: [],
+    expected: "at most 3 messages: few do",
+    got: "4 messages",
   });
   expect(await unmet({}, (demands) => demands.atLeast(3, 3, "messages", "some must"))).toBeUndefined();
   expect(await unmet({}, (demands) => demands.atLeast(3, 2, "messages", "some must"))).toEqual({
-    ...{ demand: "traffic", servers: [], expected: "at least 3 messages: some must", got: "2 messages" },
+    demand: "traffic",
+    servers: [],
+    expected: "at least 3 messages: some must",
+    got: "2 messages",
   });
 });
 

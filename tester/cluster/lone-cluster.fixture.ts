@@ -95,7 +95,13 @@ export class LoneCluster {
     const hear = (server: Node, event: Heard): void => void this.heard.push({ server, ...event });
     this.cluster = new Cluster({
       differences,
-      ...{ seed, servers, network, role, snapshotEvery, unreachableMaxMs: 6_999, edits: new Edits(edits) },
+      seed,
+      servers,
+      network,
+      role,
+      snapshotEvery,
+      unreachableMaxMs: 6_999,
+      edits: new Edits(edits),
       record: (happening) => this.record(happening),
       realm: () => new FakeRealm(behaviour, hear),
     });

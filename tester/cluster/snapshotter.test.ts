@@ -32,7 +32,8 @@ test("of one index there is one text, whoever makes it, and another where someth
   expect(texts(lone)).toHaveLength(2);
   expect(texts(lone)[0]).toEqual(texts(lone)[1]);
   const other = new LoneCluster(planned({ 0: [[1, apply(1, "y"), apply(2, "x2"), apply(3, "x3")]] }), {
-    ...{ servers: 1, snapshotEvery: 3 },
+    servers: 1,
+    snapshotEvery: 3,
   });
   await other.play((cluster) => cluster.sleep(20));
   expect(texts(other)[0][1]).not.toBe(texts(lone)[0][1]);

@@ -54,8 +54,10 @@ function sectionsOf(sources: readonly (readonly [string, string])[]): string[] {
 export function messagesPage(sources: ReadonlyMap<string, string>, forStudents: ReadonlySet<string>): string {
   const all = [...sources];
   const parts = [
-    ...["# Messages for students", ...sectionsOf(all.filter(([file]) => forStudents.has(file)))],
-    ...["# Messages for everybody else", ...sectionsOf(all.filter(([file]) => !forStudents.has(file)))],
+    "# Messages for students",
+    ...sectionsOf(all.filter(([file]) => forStudents.has(file))),
+    "# Messages for everybody else",
+    ...sectionsOf(all.filter(([file]) => !forStudents.has(file))),
   ];
   return `${parts.join("\n\n")}\n`;
 }

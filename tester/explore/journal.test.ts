@@ -4,7 +4,15 @@ import { join } from "node:path";
 import { Journal, type Searched } from "./journal";
 
 const SEARCHED: Searched = {
-  ...{ lab: "2b", servers: 3, seed: 1, deviations: 2, within: 10, random: 0, depth: 3, kit: "k", submission: "s" },
+  lab: "2b",
+  servers: 3,
+  seed: 1,
+  deviations: 2,
+  within: 10,
+  random: 0,
+  depth: 3,
+  kit: "k",
+  submission: "s",
 };
 
 let folder: string;

@@ -21,8 +21,15 @@ type Kind = (typeof KINDS)[number] | (typeof CRASHES)[number];
 
 /** The faults of the trace that come of it, and those of crashes: what a scenario promises. */
 export const SWARM_FAULTS = [
-  ...(["disconnect", "partition", "cut", "hold", "echo"] as const),
-  ...(["lose", "duplicate", "delay", "pause"] as const),
+  "disconnect",
+  "partition",
+  "cut",
+  "hold",
+  "echo",
+  "lose",
+  "duplicate",
+  "delay",
+  "pause",
 ] as const;
 export const SWARM_CRASHES = ["crash", "crash within", "restart"] as const;
 

@@ -13,7 +13,15 @@ import { tokens } from "./tokens";
 
 /** Each takes cases of its own kind alone. */
 export const BOUNDARIES = [
-  ...[effects, tokens, histories, archives, journals, files, sources, submissions, commands],
+  effects,
+  tokens,
+  histories,
+  archives,
+  journals,
+  files,
+  sources,
+  submissions,
+  commands,
 ] as unknown as readonly Boundary<unknown>[];
 
 /** One case, as plain data. */

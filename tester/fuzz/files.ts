@@ -22,7 +22,9 @@ import { messageOf, read } from "./play";
 const GRADES = [FULL_GRADE, MIXED_GRADE, UNJUDGED_GRADE];
 const PROVENANCE = provenanceWith(GRADES.map(({ submission }) => submission));
 const RESULTS = resultsOf(suiteWith([FAILED_RESULT]), {
-  ...{ kit: { version: "0", hash: "k", nodeMajor: 20 }, verdict: "fail", exitCode: 1 },
+  kit: { version: "0", hash: "k", nodeMajor: 20 },
+  verdict: "fail",
+  exitCode: 1,
   seeds: { choice: "quick", base: 1 },
 });
 const CANVAS = `Student,ID,SIS Login ID,Section,Raft (17)

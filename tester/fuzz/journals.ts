@@ -31,8 +31,15 @@ const [plan] = planLabs([{ lab: "2a", name: "initial-election", title: "", point
 const GROUND: Ground = { plans: new Map([["g1", plan]]), labs: ["2a", "3a"] };
 
 const SEARCHED: Searched = {
-  ...{ lab: "2a", servers: 3, seed: 1, deviations: 2, within: 100, random: 0, depth: 3 },
-  ...{ kit: "k", submission: "s" },
+  lab: "2a",
+  servers: 3,
+  seed: 1,
+  deviations: 2,
+  within: 100,
+  random: 0,
+  depth: 3,
+  kit: "k",
+  submission: "s",
 };
 const LINES = {
   grade: UNITS,

@@ -21,8 +21,16 @@ import { Trace } from "../trace/trace";
 
 /** Short tests of every lab, with all kinds of effects in them. */
 export const SHORT = [
-  ...["2a/lone-server", "2a/initial-election", "2b/lone-server", "2b/leader-failure", "2b/basic-agreement"],
-  ...["2c/truncation-outlives-crash", "2c/vote-outlives-crash", "2d/lone-server", "3a/kill", "3b/kill"],
+  "2a/lone-server",
+  "2a/initial-election",
+  "2b/lone-server",
+  "2b/leader-failure",
+  "2b/basic-agreement",
+  "2c/truncation-outlives-crash",
+  "2c/vote-outlives-crash",
+  "2d/lone-server",
+  "3a/kill",
+  "3b/kill",
 ] as const;
 
 const loaded = new Map<Role, Promise<LoadedProgram>>();

@@ -13,7 +13,10 @@ Alan Turing,203,at3,B,3
 Edsger Dijkstra,204,ed4,B,
 `);
 const held = (name: string, time?: string) => ({
-  ...{ name, path: name, isLate: false, submittedAtMs: time === undefined ? undefined : momentFrom(time)! },
+  name,
+  path: name,
+  isLate: false,
+  submittedAtMs: time === undefined ? undefined : momentFrom(time)!,
 });
 const CLASS = [
   held("al1", "2026-12-09 12:00"),

@@ -7,7 +7,9 @@ test("says whose grade changed, and why", () => {
   const after = [gradeOf("ada"), gradeOf("bob", [labWith([lost])]), gradeOf("new")];
   expect(compare(before, after)).toEqual([
     {
-      ...{ submission: "bob", before: 20, after: 0 },
+      submission: "bob",
+      before: 20,
+      after: 0,
       because: ["2a/initial-election was pass with 20 points, and is fail with 0."],
     },
     { submission: "new", before: undefined, after: 20, because: ["It is new."] },
@@ -36,7 +38,8 @@ test("a new kit's tests: other points, and tests that are gone", () => {
   const after = gradeOf("ada", [labWith([testWith({ points: 24, earned: 24 })])]);
   expect(compare([before], [after])).toMatchObject([
     {
-      ...{ before: 25, after: 24 },
+      before: 25,
+      after: 24,
       because: [
         "2a/initial-election was pass with 20 points, and is pass with 24. Its points were 20, and are 24.",
         "2a/heartbeats is gone, with the 5 points that it had earned.",

@@ -9,8 +9,15 @@ import type { Grade, LabGrade, TestGrade } from "./result";
 /** A test that passed, unless `changes` say otherwise. */
 export function testWith(changes: Partial<TestGrade> = {}): TestGrade {
   return {
-    ...{ scenario: "initial-election", title: "initial election", points: 20, earned: 20, verdict: "pass" },
-    ...{ seedsPlanned: 100, seedsRun: 100, seedsPassed: 100, hash: "ab12" },
+    scenario: "initial-election",
+    title: "initial election",
+    points: 20,
+    earned: 20,
+    verdict: "pass",
+    seedsPlanned: 100,
+    seedsRun: 100,
+    seedsPassed: 100,
+    hash: "ab12",
     ...changes,
   };
 }
@@ -18,14 +25,24 @@ export function testWith(changes: Partial<TestGrade> = {}): TestGrade {
 const MESSAGE = failureText(accountOf(FAILED), { impl: "starter", paint: paintFor(false) }).trim();
 
 export const FAILED_TEST = testWith({
-  ...{ scenario: "re-election", title: "re-election", points: 30, earned: 0, verdict: "fail" },
-  ...{ seedsRun: 7, seedsPassed: 6 },
+  scenario: "re-election",
+  title: "re-election",
+  points: 30,
+  earned: 0,
+  verdict: "fail",
+  seedsRun: 7,
+  seedsPassed: 6,
   failure: { token: "2a/re-election/7", violation: VIOLATION, message: MESSAGE, cause: VIOLATION.title },
 });
 
 export const THREW_TEST = testWith({
-  ...{ scenario: "lone-server", title: "a cluster of one", points: 10, earned: 0, verdict: "fail" },
-  ...{ seedsRun: 1, seedsPassed: 0 },
+  scenario: "lone-server",
+  title: "a cluster of one",
+  points: 10,
+  earned: 0,
+  verdict: "fail",
+  seedsRun: 1,
+  seedsPassed: 0,
   failure: {
     token: "2a/lone-server/3000000000",
     violation: {
@@ -34,16 +51,21 @@ export const THREW_TEST = testWith({
       title: "Your code threw an error",
       frames: ["at Raft.start (raft.ts:12:5)"],
     },
-    ...{
-      message: "Your code threw an error\n  TypeError: 100 % wrong, at raft.ts:12:5",
-      cause: "Your code threw an error",
-    },
+
+    message: "Your code threw an error\n  TypeError: 100 % wrong, at raft.ts:12:5",
+    cause: "Your code threw an error",
   },
 });
 
 export const UNKNOWN_TEST = testWith({
-  ...{ scenario: "churn", title: "leaders come and go", points: 40, earned: 0, verdict: "unknown", seedsRun: 3 },
-  ...{ seedsPassed: 3, reason: "the time for grading was over" },
+  scenario: "churn",
+  title: "leaders come and go",
+  points: 40,
+  earned: 0,
+  verdict: "unknown",
+  seedsRun: 3,
+  seedsPassed: 3,
+  reason: "the time for grading was over",
 });
 
 /** Lab 2A, whose tests these are. */
@@ -53,11 +75,17 @@ export function labWith(tests: TestGrade[], changes: Partial<LabGrade> = {}): La
 }
 
 const NOT_RUN_LAB = labWith([], {
-  ...{ lab: "2b", status: "not-run", points: 100, because: "Lab 2A failed, and this one builds on it." },
+  lab: "2b",
+  status: "not-run",
+  points: 100,
+  because: "Lab 2A failed, and this one builds on it.",
 });
 
 export const REJECTED_LAB = labWith([], {
-  ...{ lab: "3a", status: "rejected", points: 100, because: "The code has errors: no test counts." },
+  lab: "3a",
+  status: "rejected",
+  points: 100,
+  because: "The code has errors: no test counts.",
   problems: [
     { file: "server.ts", line: 3, column: 7, text: "error TS2322: Type 'string' is not assignable to type 'number'." },
     { text: "There is no client.ts in the submission's folder." },
@@ -65,7 +93,10 @@ export const REJECTED_LAB = labWith([], {
 });
 
 export const FAULT_LAB = labWith([], {
-  ...{ lab: "2c", status: "fault", points: 100, because: "its process ended twice without an answer (SIGKILL)" },
+  lab: "2c",
+  status: "fault",
+  points: 100,
+  because: "its process ended twice without an answer (SIGKILL)",
 });
 
 export function gradeWith(labs: LabGrade[], changes: Partial<Grade> = {}): Grade {
@@ -79,7 +110,12 @@ export function gradeOf(submission: string, labs: LabGrade[] = [labWith([testWit
 
 /** As {@link FAILED_TEST}, without its failure. */
 export const LOST_TEST = testWith({
-  ...{ scenario: "re-election", title: "re-election", earned: 0, verdict: "fail", seedsRun: 7, seedsPassed: 6 },
+  scenario: "re-election",
+  title: "re-election",
+  earned: 0,
+  verdict: "fail",
+  seedsRun: 7,
+  seedsPassed: 6,
 });
 
 /** A bit of everything. */
@@ -90,7 +126,9 @@ export const MIXED_GRADE = gradeWith([labWith([testWith(), FAILED_TEST, THREW_TE
 /** Of a class with these names, graded as a whole on lab 2A. */
 export function provenanceWith(names: readonly string[], changes: Partial<Provenance> = {}): Provenance {
   return {
-    ...{ kit: { version: "1", hash: "k1", nodeMajor: 20 }, runsAll: false, salt: "5a17" },
+    kit: { version: "1", hash: "k1", nodeMajor: 20 },
+    runsAll: false,
+    salt: "5a17",
     labs: [{ lab: "2a", points: 20, tests: 1, seeds: 100, credit: "all", hash: "ab" }],
     submissions: names.map((name) => ({ name, hash: "c0ffee" })),
     ...changes,

@@ -20,8 +20,13 @@ const KIT = { version: "1", hash: "k1", nodeMajor: 20 };
 function means(changes: Partial<Means> = {}): Means & { asked: string[] } {
   const asked: string[] = [];
   return {
-    ...{ kit: KIT, journal: new Journal(join(folder, "journal.jsonl")), atOnce: 2 },
-    ...{ counts: () => true, signal: new AbortController().signal, done: () => undefined, asked },
+    kit: KIT,
+    journal: new Journal(join(folder, "journal.jsonl")),
+    atOnce: 2,
+    counts: () => true,
+    signal: new AbortController().signal,
+    done: () => undefined,
+    asked,
     execute: async ({ name }, { lab }) => {
       asked.push(`${name} ${lab}`);
       return { result: labWith([testWith()], { lab }), cost: { cpuMs: 1, wallMs: 1, attempts: 1 } };

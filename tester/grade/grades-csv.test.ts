@@ -35,7 +35,11 @@ test("where there is no grade there is no number, and never a 0; an unknown test
 test("a rejected one says why", () => {
   const rejected = { ...REJECTED_LAB, lab: "2a" };
   expect(rowOf(rejected)).toMatchObject({
-    ...{ status: "rejected", points: "0", "2a": "0", failed: "2a rejected", unknown: "" },
+    status: "rejected",
+    points: "0",
+    "2a": "0",
+    failed: "2a rejected",
+    unknown: "",
     reason: expect.stringMatching(/^The code has errors: no test counts\. server\.ts\(3,7\): error TS2322/),
   });
 });

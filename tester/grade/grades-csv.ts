@@ -83,7 +83,7 @@ export function gradesCsv(grades: readonly Grade[], absent: readonly Student[] =
     students: readonly Student[] | undefined,
     late: string,
     cells: readonly unknown[],
-  ) => [...[submission, ...(hasStudents ? studentCells(students) : []), ...(isLate ? [late] : [])], ...cells];
+  ) => [submission, ...(hasStudents ? studentCells(students) : []), ...(isLate ? [late] : []), ...cells];
   const head = [
     "status",
     "points",

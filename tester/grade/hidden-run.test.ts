@@ -16,8 +16,15 @@ const SPELLINGS = [...Array.from({ length: 35 }, (_, i) => SEED.toString(i + 2))
 function failedOn(seed: number, changes: Partial<typeof VIOLATION> = {}): TestGrade {
   const said = `h-${seed.toString(36)}-h ${seed} ${SECRET}`;
   const violation = {
-    ...{ ...VIOLATION, what: `S2 threw Error: ${said}`, expected: said, got: `term 777777`, often: said },
-    ...{ evidence: [said], frames: [`at Raft.start (raft.ts:${seed % 1_000}:1)`], title: said, source: said },
+    ...VIOLATION,
+    what: `S2 threw Error: ${said}`,
+    expected: said,
+    got: `term 777777`,
+    often: said,
+    evidence: [said],
+    frames: [`at Raft.start (raft.ts:${seed % 1_000}:1)`],
+    title: said,
+    source: said,
     ...changes,
   };
   const token = `2a/re-election/${seed}`;
@@ -30,8 +37,15 @@ const gradeOf = (...tests: TestGrade[]): Grade => gradeWith([labWith(tests)]);
 const CONTEXT: FormatContext = {
   gradescope: { hidden: { visibility: "visible" } },
   classroom50: {
-    ...{ classroom: "c", assignment: "a", assignmentType: "individual", owner: "o", submission: "s", commit: "c" },
-    ...{ release: "r", review: "r", datetime: "2026-11-25T03:04:05Z" },
+    classroom: "c",
+    assignment: "a",
+    assignmentType: "individual",
+    owner: "o",
+    submission: "s",
+    commit: "c",
+    release: "r",
+    review: "r",
+    datetime: "2026-11-25T03:04:05Z",
   },
   folder: "starter",
   showsHiddenRuns: false,

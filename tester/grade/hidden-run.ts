@@ -48,6 +48,8 @@ function withheld({ violation, outline, cause }: Failure): Failure {
   return {
     token: HIDDEN_TOKEN,
     violation: left,
-    ...{ outline: text, message: `${text}\n\n  ${WHY}`, cause: cause === violation.title ? left.title : cause },
+    outline: text,
+    message: `${text}\n\n  ${WHY}`,
+    cause: cause === violation.title ? left.title : cause,
   };
 }

@@ -16,8 +16,12 @@ export class Raft {
 `;
 
 const EXERCISE: Exercise = {
-  ...{ student: { name: "", id: "", login: "ada", section: "" }, folder: "ada", program: PROGRAM },
-  ...{ bug: "votes-twice", sin: "It votes twice.", rules: ["vote-kept-in-its-term", "one-vote-a-term"] },
+  student: { name: "", id: "", login: "ada", section: "" },
+  folder: "ada",
+  program: PROGRAM,
+  bug: "votes-twice",
+  sin: "It votes twice.",
+  rules: ["vote-kept-in-its-term", "one-vote-a-term"],
   token: "2a/initial-election/1",
 };
 
@@ -84,7 +88,8 @@ describe("points", () => {
   test("none for another rule, and the student learns which one it was", () => {
     write("hunt.ts", `export const rule = "majority-elects";`);
     expect(earned(labWith([testWith()]))[1]).toMatchObject({
-      ...{ earned: 0, verdict: "fail" },
+      earned: 0,
+      verdict: "fail",
       note: "You named majority-elects. The program broke vote-kept-in-its-term: It votes twice.",
     });
   });
@@ -97,7 +102,9 @@ describe("points", () => {
     expect(huntGrade(gradeWith([REJECTED_LAB]), EXERCISE, impl).labs[0]).toEqual(REJECTED_LAB);
     expect(huntGrade(gradeWith([FAULT_LAB]), undefined, impl).labs[0]).toEqual(FAULT_LAB);
     expect(huntGrade(gradeWith([labWith([testWith()])]), undefined, impl).labs[0]).toMatchObject({
-      ...{ status: "rejected", earned: 0, tests: [] },
+      status: "rejected",
+      earned: 0,
+      tests: [],
     });
   });
 });

@@ -21,8 +21,15 @@ export const FIX_LINES_MAX = 20;
 /** A program's lines as a compiler sees them: layout, comments and types don't count, nor do files that it doesn't import. */
 function linesOf(program: Pick<BuildOptions, "entryPoints" | "stdin">): string[] {
   const { outputFiles } = buildSync({
-    ...{ ...program, bundle: true, write: false, external: ["raftlab"], tsconfigRaw: "{}" },
-    ...{ format: "esm", target: "es2022", legalComments: "none", logLevel: "silent" },
+    ...program,
+    bundle: true,
+    write: false,
+    external: ["raftlab"],
+    tsconfigRaw: "{}",
+    format: "esm",
+    target: "es2022",
+    legalComments: "none",
+    logLevel: "silent",
   });
   return outputFiles[0].text.split("\n").filter((line) => !/^\s*(\/\/.*)?$/.test(line));
 }
@@ -72,7 +79,13 @@ function test(name: keyof typeof HUNT_POINTS, title: string, rest: Pick<TestGrad
   const points = HUNT_POINTS[name];
   const seeds = rest.verdict === "pass" ? 1 : 0;
   return {
-    ...{ scenario: name, title, points, earned: seeds * points, seedsPlanned: 1, seedsRun: 1, seedsPassed: seeds },
+    scenario: name,
+    title,
+    points,
+    earned: seeds * points,
+    seedsPlanned: 1,
+    seedsRun: 1,
+    seedsPassed: seeds,
     ...rest,
   };
 }
@@ -101,7 +114,9 @@ function gradeOfFix({ lab, tests }: LabGrade, changed: number): TestGrade {
       : undefined;
   return {
     ...test("fix", title, { verdict, note, hash: hashOf(tests.map(({ hash }) => hash).join("\n")) }),
-    ...{ seedsPlanned: sum("seedsPlanned"), seedsRun: sum("seedsRun"), seedsPassed: sum("seedsPassed") },
+    seedsPlanned: sum("seedsPlanned"),
+    seedsRun: sum("seedsRun"),
+    seedsPassed: sum("seedsPassed"),
     ...(verdict === "unknown" ? { reason: unknown?.reason } : {}),
     failure: isAnother ? undefined : lost.find(({ failure }) => failure !== undefined)?.failure,
   };

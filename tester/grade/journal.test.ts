@@ -12,7 +12,10 @@ afterEach(() => rmSync(folder, { recursive: true }));
 const file = (): string => join(folder, "journal.jsonl");
 
 const UNIT: Unit = {
-  ...{ submission: "ada", submissionHash: "s1", groundHash: "g1", result: labWith([testWith()]) },
+  submission: "ada",
+  submissionHash: "s1",
+  groundHash: "g1",
+  result: labWith([testWith()]),
   cost: { cpuMs: 12, wallMs: 30, attempts: 1 },
 };
 const KEY = { submission: "ada", submissionHash: "s1", groundHash: "g1", lab: "2a" };

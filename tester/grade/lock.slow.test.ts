@@ -47,7 +47,10 @@ function builtRacer(): string {
   const outfile = join(__dirname, "..", "..", BUILT, "lock-racer.js");
   buildSync({
     stdin: { contents: RACER, loader: "ts", resolveDir: __dirname },
-    ...{ outfile, bundle: true, platform: "node", external: ["fs-native-extensions"] },
+    outfile,
+    bundle: true,
+    platform: "node",
+    external: ["fs-native-extensions"],
   });
   return outfile;
 }

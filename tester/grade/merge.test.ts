@@ -4,7 +4,8 @@ import type { Provenance } from "./provenance";
 
 const CLASS = ["ada", "ben"];
 const shareOf = (folder: string, name: string, changes: Partial<Provenance> = {}): Share => ({
-  ...{ folder, grades: [gradeOf(name)] },
+  folder,
+  grades: [gradeOf(name)],
   provenance: provenanceWith(CLASS, { shard: folder, ...changes }),
 });
 const LABS = provenanceWith([]).labs;

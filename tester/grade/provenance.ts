@@ -62,7 +62,13 @@ export function provenanceOf(
 ): Provenance {
   return {
     kit: { version, hash, nodeMajor },
-    ...{ salt, runsAll, labs: labs.map(labOf), late, settings, shard, hunt },
+    salt,
+    runsAll,
+    labs: labs.map(labOf),
+    late,
+    settings,
+    shard,
+    hunt,
     submissions: all.map(({ name, hash, dialect }) => ({ name, hash, dialect })),
   };
 }
@@ -71,8 +77,12 @@ function labOf(plan: LabPlan): Provenance["labs"][number] {
   const sum = (of: (test: LabPlan["tests"][number]) => number): number =>
     plan.tests.reduce((total, test) => total + of(test), 0);
   return {
-    ...{ lab: plan.lab, points: sum(({ points }) => points), tests: plan.tests.length },
-    ...{ seeds: sum(({ seeds }) => seeds.length), credit: plan.credit, hash: planHash(plan) },
+    lab: plan.lab,
+    points: sum(({ points }) => points),
+    tests: plan.tests.length,
+    seeds: sum(({ seeds }) => seeds.length),
+    credit: plan.credit,
+    hash: planHash(plan),
   };
 }
 

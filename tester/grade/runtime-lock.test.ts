@@ -37,7 +37,8 @@ test("a peer comes along, unless it is optional", () => {
       peerDependencies: { b: "*", c: "*" },
       peerDependenciesMeta: { c: { optional: true } },
     },
-    ...{ "node_modules/b": { version: "1.0.0" }, "node_modules/c": { version: "1.0.0" } },
+    "node_modules/b": { version: "1.0.0" },
+    "node_modules/c": { version: "1.0.0" },
   };
   const { lock } = runtimeManifests("raftlab", "0.1.0", ["a"], { lockfileVersion: 3, packages });
   expect(Object.keys(lock.packages)).toEqual(["", "node_modules/a", "node_modules/b"]);

@@ -190,9 +190,16 @@ async function pageOf(wanted: WantedTimeline, means: TimelineMeans): Promise<str
   });
   if (!compiled.ok) return undefined;
   const { scenarios, fault } = await runSuite({
-    ...{ impl, gated: compiled.program, scenarios: [planned], jobs: 1 },
-    ...{ seeds: { kind: "range", first: run.seed, last: run.seed }, base: run.seed, keepGoing: false },
-    ...{ inspects: "failed", confinement, signal },
+    impl,
+    gated: compiled.program,
+    scenarios: [planned],
+    jobs: 1,
+    seeds: { kind: "range", first: run.seed, last: run.seed },
+    base: run.seed,
+    keepGoing: false,
+    inspects: "failed",
+    confinement,
+    signal,
   });
   if (fault !== undefined) throw new KitFault(fault);
   const [result] = scenarios;

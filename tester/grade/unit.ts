@@ -71,8 +71,12 @@ async function runOnce(
   const timer = setTimeout(() => timeout.abort(), conditions.timeoutMs);
   try {
     const options: SuiteOptions = {
-      ...{ ...submission, scenarios: lab.tests, jobs: conditions.jobs },
-      ...{ seeds: { kind: "tier", tier: "grade" }, base: 1, seedsOf: (test) => (test as PlannedTest).seeds },
+      ...submission,
+      scenarios: lab.tests,
+      jobs: conditions.jobs,
+      seeds: { kind: "tier", tier: "grade" },
+      base: 1,
+      seedsOf: (test) => (test as PlannedTest).seeds,
       keepGoing: lab.credit === "fraction",
       notesSituations: true,
       confinement: conditions.confinement,
@@ -161,9 +165,16 @@ const OUT_OF_TIME = "the time for grading was over";
 
 function outOfTime({ name, title, points, seeds }: PlannedTest): TestGrade {
   return {
-    ...{ scenario: name, title, points, earned: 0, verdict: "unknown" },
-    ...{ seedsPlanned: seeds.length, seedsRun: 0, seedsPassed: 0 },
-    ...{ reason: OUT_OF_TIME, hash: hashOf([]) },
+    scenario: name,
+    title,
+    points,
+    earned: 0,
+    verdict: "unknown",
+    seedsPlanned: seeds.length,
+    seedsRun: 0,
+    seedsPassed: 0,
+    reason: OUT_OF_TIME,
+    hash: hashOf([]),
   };
 }
 
@@ -172,8 +183,14 @@ function testGrade(result: ScenarioResult, { credit }: LabPlan, failure: TestGra
   const seedsPassed = runs.filter((run) => run.verdict === "pass").length;
   const share = verdict === "pass" ? 1 : credit === "fraction" ? seedsPassed / seedsPlanned : 0;
   return {
-    ...{ scenario, title, points, earned: rounded(points * share), verdict, seedsPlanned },
-    ...{ seedsRun: runs.length, seedsPassed },
+    scenario,
+    title,
+    points,
+    earned: rounded(points * share),
+    verdict,
+    seedsPlanned,
+    seedsRun: runs.length,
+    seedsPassed,
     reason: verdict !== "unknown" ? undefined : (result.shown?.reason ?? OUT_OF_TIME),
     failure,
     hash: hashOf(runs.map(({ traceHash }) => traceHash)),

@@ -45,18 +45,16 @@ const SIZE = 24;
 /** A tree as students hand in: path → content; a folder's path ends in a slash. */
 const LINK = "a link";
 const fileName = fc.constantFrom(
-  ...[
-    "raft.ts",
-    "server.ts",
-    "client.ts",
-    "Raft.ts",
-    "log.ts",
-    "LOG.ts",
-    "notes.md",
-    ".DS_Store",
-    "größe.ts",
-    "a b.ts",
-  ],
+  "raft.ts",
+  "server.ts",
+  "client.ts",
+  "Raft.ts",
+  "log.ts",
+  "LOG.ts",
+  "notes.md",
+  ".DS_Store",
+  "größe.ts",
+  "a b.ts",
 );
 const folderName = fc.constantFrom("starter", "tester", "lib", "node_modules", "__MACOSX", ".git", "anna main");
 const content = fc.oneof(

@@ -116,17 +116,15 @@ export function judgeRecord(file: string): Judged {
   const law = lawsFor(head);
   const lateness = new Lateness(steeredBy(head.facts).network ?? reliable);
   const judged: Judged = {
-    ...{
-      breach: undefined,
-      events: 0,
-      answered: 0,
-      asked: 0,
-      crashes: 0,
-      virtualUs: 0,
-      rpcs: 0,
-      commits: 0,
-      lateUs: 0,
-    },
+    breach: undefined,
+    events: 0,
+    answered: 0,
+    asked: 0,
+    crashes: 0,
+    virtualUs: 0,
+    rpcs: 0,
+    commits: 0,
+    lateUs: 0,
   };
   for (const { atUs, happening } of toldBy(file)) {
     const event = { n: judged.events++, atUs, ...happening };
@@ -164,7 +162,14 @@ export function resultOfRecord(file: string, judged: Judged): ScenarioResult {
   const violation = breach?.unknown === undefined ? breach : undefined;
   const verdict = verdictOfBreach(breach);
   const outcome: RunOutcome = {
-    ...{ token: file, lab, scenario, seed, edits: "", verdict, violation, reason: breach?.unknown },
+    token: file,
+    lab,
+    scenario,
+    seed,
+    edits: "",
+    verdict,
+    violation,
+    reason: breach?.unknown,
     story: violation === undefined ? [] : storyOf(trace, violation, servers),
     logs: violation === undefined ? [] : printedBefore(trace, servers),
     stats: { virtualUs, servers, rpcs, bytes: 0, commits, events },
@@ -172,13 +177,18 @@ export function resultOfRecord(file: string, judged: Judged): ScenarioResult {
     cpuMs: 0,
   };
   return {
-    ...{ lab, scenario, title, points, verdict, earned: 0, seedsPlanned: 1 },
-    ...{
-      runs: [outcome],
-      shown: outcome,
-      trace: isShown ? trace.jsonl() : undefined,
-      isComplete: true,
-      wallMs: 0,
-    },
+    lab,
+    scenario,
+    title,
+    points,
+    verdict,
+    earned: 0,
+    seedsPlanned: 1,
+
+    runs: [outcome],
+    shown: outcome,
+    trace: isShown ? trace.jsonl() : undefined,
+    isComplete: true,
+    wallMs: 0,
   };
 }

@@ -84,7 +84,9 @@ export class LiveCluster {
     this.boots = new Boots(join(data, "boots.json"));
     this.randomness = new Randomness(facts.seed);
     this.switchboard = new Switchboard({
-      ...{ clock: this.clock, randomness: this.randomness, network },
+      clock: this.clock,
+      randomness: this.randomness,
+      network,
       unreachableMaxUs: UNREACHABLE_MAX_MS[program.role] * 1_000,
       lost: (happening, call) => this.note(happening, call),
     });

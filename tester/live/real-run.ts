@@ -41,7 +41,9 @@ export async function runReal({ program, scenario, seed, data, signal }: RealRun
     cluster.stop();
   };
   const live = new LiveCluster({
-    ...{ program, data, disk: "real" },
+    program,
+    data,
+    disk: "real",
     facts: { lab, scenario: name, servers, seed, maxRaftState },
     network: scenario.network === reliable ? loopback : scenario.network,
     heard: (node, effect) => {
@@ -57,13 +59,12 @@ export async function runReal({ program, scenario, seed, data, signal }: RealRun
   };
   const cluster = new Cluster({
     ...scenario,
-    ...{
-      seed,
-      record,
-      edits: new Edits(""),
-      role: program.role,
-      differences: protocolOf(program.protocol).differences,
-    },
+
+    seed,
+    record,
+    edits: new Edits(""),
+    role: program.role,
+    differences: protocolOf(program.protocol).differences,
     unreachableMaxMs: UNREACHABLE_MAX_MS[program.role],
     realm: () => {
       throw new Error("a real server has its realm in its own process");

@@ -21,8 +21,14 @@ const WIDE_US = 2 ** 31 + 1;
 
 /** Everything at once, so that each draw shows; wide, so that a draw which moved the next ones would show too. */
 const rough: NetworkProfile = {
-  ...{ name: "rough", minUs: 0, maxUs: WIDE_US, losePpm: 100_000 },
-  ...{ duplicatePpm: 500_000, duplicateWithinUs: WIDE_US, longPpm: 500_000, longUs: WIDE_US },
+  name: "rough",
+  minUs: 0,
+  maxUs: WIDE_US,
+  losePpm: 100_000,
+  duplicatePpm: 500_000,
+  duplicateWithinUs: WIDE_US,
+  longPpm: 500_000,
+  longUs: WIDE_US,
 };
 
 test("a fate is a function of seed, link and number", () => {

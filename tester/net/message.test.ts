@@ -1,8 +1,17 @@
 import { matches, wordsOf, type Message, type Selector } from "./message";
 
 const message: Message = {
-  ...{ part: "request", from: 0, to: 1, call: 3, number: 0, method: "Raft.x", text: "[5]", isAnswer: true, copy: 0 },
-  ...{ sentAtUs: 0, unreachableAtUs: 0 },
+  part: "request",
+  from: 0,
+  to: 1,
+  call: 3,
+  number: 0,
+  method: "Raft.x",
+  text: "[5]",
+  isAnswer: true,
+  copy: 0,
+  sentAtUs: 0,
+  unreachableAtUs: 0,
 };
 
 test.each<[Selector, boolean]>([

@@ -84,8 +84,17 @@ export class Network {
     const unreachableAtUs = sentAtUs + fate.unreachableUs;
     const isAnswer = part === "reply" || this.arrivedAtUs.get(linkOf(to, from)) === sentAtUs;
     const message: Message = {
-      ...{ part, from, to, call, number, method, text, isAnswer },
-      ...{ copy: 0, sentAtUs, unreachableAtUs },
+      part,
+      from,
+      to,
+      call,
+      number,
+      method,
+      text,
+      isAnswer,
+      copy: 0,
+      sentAtUs,
+      unreachableAtUs,
     };
     for (const capture of this.captures) if (matches(capture.selector, message)) capture.seen.push(message);
     this.sim.after(fate.delayUs, () => (fate.lost ? this.receiver.lose(message, "lost") : this.deliver(message)));

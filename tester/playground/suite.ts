@@ -47,7 +47,10 @@ function newReport(verbose: boolean): TerminalReport {
   };
   return new TerminalReport({
     write: (text) => tell({ kind: "text", text }),
-    ...{ impl: DEFAULT_IMPL, verbose, paint: paintFor(true), after: () => undefined },
+    impl: DEFAULT_IMPL,
+    verbose,
+    paint: paintFor(true),
+    after: () => undefined,
     progress: { update, clear: () => undefined },
     failures: { folder: `/${FAILURES}`, parts: () => pageParts("timeline-page") },
   });
@@ -77,8 +80,16 @@ async function test({ files, lab, test: name, seeds, edits }: Asked): Promise<Ra
   let hasFailed = false;
   const suite = await runSuite(
     {
-      ...{ impl: DEFAULT_IMPL, protocol, gated: compiled.program, base: 1, keepGoing: false },
-      ...{ scenarios, seeds, edits, traceAlways: isWatched, inspects: isWatched ? "all" : "failed" },
+      impl: DEFAULT_IMPL,
+      protocol,
+      gated: compiled.program,
+      base: 1,
+      keepGoing: false,
+      scenarios,
+      seeds,
+      edits,
+      traceAlways: isWatched,
+      inspects: isWatched ? "all" : "failed",
       endsAfter: endOf({}),
       jobs: JOBS,
     },

@@ -44,6 +44,12 @@ export const inferred = <T>(value: T): Known<T> => ({ value, isInferred: true })
 
 /** Before its first boot. */
 export const BLANK_STATE: ServerState = {
-  ...{ isUp: false, isPaused: false, isCut: false },
-  ...{ role: {}, term: {}, commitIndex: {}, lastApplied: {}, log: {} },
+  isUp: false,
+  isPaused: false,
+  isCut: false,
+  role: {},
+  term: {},
+  commitIndex: {},
+  lastApplied: {},
+  log: {},
 };

@@ -31,16 +31,54 @@ const LIBRARY = "object-inspect";
 
 /** Every object has these, whatever its type says. */
 const OF_EVERY_OBJECT = new Set([
-  ...["constructor", "toString", "toLocaleString", "valueOf", "hasOwnProperty", "isPrototypeOf"],
-  ...["propertyIsEnumerable", "__proto__"],
+  "constructor",
+  "toString",
+  "toLocaleString",
+  "valueOf",
+  "hasOwnProperty",
+  "isPrototypeOf",
+  "propertyIsEnumerable",
+  "__proto__",
 ]);
 
 /** Methods that look others up, so capturing them is of no use: a symbol's, a species', `exec`, a setter. */
 const DELEGATES = new Set([
-  ...["split", "replace", "replaceAll", "match", "matchAll", "search", "test", "flags"],
-  ...["concat", "map", "filter", "flat", "flatMap", "splice", "from", "of", "fromEntries", "groupBy"],
-  ...["then", "catch", "finally", "resolve", "all", "allSettled", "any", "race"],
-  ...["assign", "defineProperties", "push", "unshift", "pop", "shift", "reverse", "sort", "fill", "copyWithin"],
+  "split",
+  "replace",
+  "replaceAll",
+  "match",
+  "matchAll",
+  "search",
+  "test",
+  "flags",
+  "concat",
+  "map",
+  "filter",
+  "flat",
+  "flatMap",
+  "splice",
+  "from",
+  "of",
+  "fromEntries",
+  "groupBy",
+  "then",
+  "catch",
+  "finally",
+  "resolve",
+  "all",
+  "allSettled",
+  "any",
+  "race",
+  "assign",
+  "defineProperties",
+  "push",
+  "unshift",
+  "pop",
+  "shift",
+  "reverse",
+  "sort",
+  "fill",
+  "copyWithin",
 ]);
 
 /** Functions to which an object goes whose fields they read, by the place of that argument. */
@@ -63,10 +101,19 @@ const PRIMITIVE =
 
 /** Operators that make a text or a number of an object. */
 const COERCING = new Set([
-  ...[SyntaxKind.PlusToken, SyntaxKind.MinusToken, SyntaxKind.AsteriskToken, SyntaxKind.SlashToken],
-  ...[SyntaxKind.PercentToken, SyntaxKind.PlusEqualsToken, SyntaxKind.LessThanToken, SyntaxKind.GreaterThanToken],
-  ...[SyntaxKind.LessThanEqualsToken, SyntaxKind.GreaterThanEqualsToken, SyntaxKind.TildeToken],
-  ...[SyntaxKind.EqualsEqualsToken, SyntaxKind.ExclamationEqualsToken],
+  SyntaxKind.PlusToken,
+  SyntaxKind.MinusToken,
+  SyntaxKind.AsteriskToken,
+  SyntaxKind.SlashToken,
+  SyntaxKind.PercentToken,
+  SyntaxKind.PlusEqualsToken,
+  SyntaxKind.LessThanToken,
+  SyntaxKind.GreaterThanToken,
+  SyntaxKind.LessThanEqualsToken,
+  SyntaxKind.GreaterThanEqualsToken,
+  SyntaxKind.TildeToken,
+  SyntaxKind.EqualsEqualsToken,
+  SyntaxKind.ExclamationEqualsToken,
 ]);
 
 /** Syntax that iterates. */

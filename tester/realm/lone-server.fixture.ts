@@ -15,8 +15,11 @@ import { endOfEvent } from "../platform/end-of-event";
 export const DEMANDING: ProtocolInterface = {
   name: "raft",
   replica: {
-    ...{ file: "raft.ts", className: "Raft", field: "raft" },
-    ...{ fields: ["currentTerm", "votedFor", "commitIndex", "matchIndex", "role", "state"], log: "log" },
+    file: "raft.ts",
+    className: "Raft",
+    field: "raft",
+    fields: ["currentTerm", "votedFor", "commitIndex", "matchIndex", "role", "state"],
+    log: "log",
     handlers: ["requestVote", "appendEntries"],
     others: { Proxima: ["ascend", "descend"] },
   },

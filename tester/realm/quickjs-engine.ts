@@ -38,7 +38,9 @@ export class QuickJSEngine {
   static async load(wasm: QuickJSOptions["wasm"]): Promise<QuickJSEngine> {
     const engine = new QuickJSEngine();
     engine.vm = await QuickJS.create({
-      ...{ wasm, timezoneOffset: 0, interruptHandler: () => ++engine.asked > ASKED_MAX },
+      wasm,
+      timezoneOffset: 0,
+      interruptHandler: () => ++engine.asked > ASKED_MAX,
       onUnhandledRejection: (promise, reason, isHandled) => engine.note(promise, reason, isHandled),
     });
     // The package makes this handle when it is first needed, and keeps it: it has to be in every image.

@@ -89,7 +89,10 @@ function diagnosisOf(run: RunOutcome, jsonl: string | undefined): Diagnosis | un
 
 /** These speak for themselves: own errors, as the student's frames say more than a rule could, and a dialect's own rule. */
 const OWN_ERRORS: ReadonlySet<string> = new Set([
-  ...["submission", "endless-event", "budget", "runaway"],
+  "submission",
+  "endless-event",
+  "budget",
+  "runaway",
   ...dialects.map(({ changed }) => changed),
 ]);
 
@@ -108,7 +111,9 @@ export function accountOf(run: RunOutcome, diagnosis?: Diagnosis): Account {
       violation: violation!,
       storm: stormOf(run),
       cause: origin?.isCertain === true ? diagnosis!.broken[0].words : found.title,
-      ...{ origin, before, logs },
+      origin,
+      before,
+      logs,
       ...explained(found, origin, diagnosis, stats.servers),
       often: found.often === "" || origin?.isNews === true ? line`` : line`Often: ${violation!.often}`,
     },

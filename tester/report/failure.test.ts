@@ -79,14 +79,13 @@ test("with a diagnosis it names the rule broken first, tells how it came to it, 
 test("a throw shows the student's own frames, and the replay names the submission's folder", () => {
   const violation = {
     ...VIOLATION,
-    ...{
-      title: "The submission's code runs without an error",
-      source: "",
-      servers: [1],
-      expected: "",
-      got: "",
-      often: "",
-    },
+
+    title: "The submission's code runs without an error",
+    source: "",
+    servers: [1],
+    expected: "",
+    got: "",
+    often: "",
     what: "S1 threw TypeError: x is not a function",
     frames: ["at Raft.start (raft.ts:12:3)"],
   };

@@ -13,7 +13,8 @@ test("law, rule and times stay, with the servers", () => {
     ],
     story: [{ n: 30, atUs: 911_000, text: SECRET }],
     waiting: [{ server: 1, sinceUs: 1, text: SECRET }],
-    ...{ hidden: [], readAgain: "labs/2a/README.md, «What to build»" },
+    hidden: [],
+    readAgain: "labs/2a/README.md, «What to build»",
   };
   expect(outlineText(accountOf(FAILED, diagnosis))).toBe(`At most one leader per term (Raft §5.2)
     at 1.204 s, S0 and S2

@@ -16,14 +16,12 @@ const failures = { folder, parts: () => ({ script: "draw();", style: "" }) };
 function printed(suite: SuiteResult, { verbose = false, tellsAll = false, warnings = [] as Problem[] } = {}): string {
   let text = "";
   const report = new TerminalReport({
-    ...{
-      write: (part: string) => (text += part),
-      paint: paintFor(false),
-      impl: suite.impl,
-      verbose,
-      tellsAll,
-      failures,
-    },
+    write: (part: string) => (text += part),
+    paint: paintFor(false),
+    impl: suite.impl,
+    verbose,
+    tellsAll,
+    failures,
     after: (lab) => (lab === "2a" ? "2b" : undefined),
   });
   if (suite.problems.length > 0) report.problems(suite.problems);

@@ -52,7 +52,9 @@ export function breachesOfFormat(text: string): string[] {
   if (misshapen.length > 0) return misshapen;
   const records = results.map((each) => each.data!);
   return [...metadataFirst(records), ...named(records), ...inOrder(records), ...nested(records)].concat(
-    ...[pairs(records, "b", "e"), pairs(records, "s", "f"), bound(records)],
+    pairs(records, "b", "e"),
+    pairs(records, "s", "f"),
+    bound(records),
   );
 }
 

@@ -9,7 +9,12 @@ function traceOf(happenings: readonly Happening[], stepUs = 1_000): Trace {
 }
 
 const send = (server: number, to: number, call: number): Happening => ({
-  ...{ kind: "send", server, to, call, method: "Raft.x", args: "1" },
+  kind: "send",
+  server,
+  to,
+  call,
+  method: "Raft.x",
+  args: "1",
 });
 
 const HAPPENINGS: Happening[] = [
@@ -29,19 +34,27 @@ test("each message, thing done and long timer is a place to go another way, by i
     "0 e0.1",
     "2 x0.1",
     "3 x0.2",
-    ...["3 l0-1.0", "3 h0-1.0", "3 d0-1.0"],
+    "3 l0-1.0",
+    "3 h0-1.0",
+    "3 d0-1.0",
     "4 x0.3",
     "5 x0.4",
-    ...["5 l0-1.1", "5 h0-1.1", "5 d0-1.1"],
+    "5 l0-1.1",
+    "5 h0-1.1",
+    "5 d0-1.1",
     "6 x1.1",
-    ...["6 l1-0.0", "6 h1-0.0"],
+    "6 l1-0.0",
+    "6 h1-0.0",
     "7 x1.2",
   ]);
 });
 
 test("only among the first events, and crashes only where servers crash", () => {
   expect(choicesIn(traceOf(HAPPENINGS), 4, false).choices.map(({ edit }) => edit)).toEqual([
-    ...["e0.1", "l0-1.0", "h0-1.0", "d0-1.0"],
+    "e0.1",
+    "l0-1.0",
+    "h0-1.0",
+    "d0-1.0",
   ]);
 });
 

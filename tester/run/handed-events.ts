@@ -20,8 +20,15 @@ export interface HandedEvent {
 const WORDS: Readonly<Record<Trigger["kind"], EventIn[0] | undefined>> = {
   // What has waited is handed in by its own word.
   resume: undefined,
-  ...{ boot: "boot", deliver: "request", return: "reply", noreply: "noreply", fire: "fire" },
-  ...{ start: "start", snapshot: "snapshot", invoke: "operation", kill: "kill" },
+  boot: "boot",
+  deliver: "request",
+  return: "reply",
+  noreply: "noreply",
+  fire: "fire",
+  start: "start",
+  snapshot: "snapshot",
+  invoke: "operation",
+  kill: "kill",
 };
 
 function wordOf(event: TraceEvent): EventIn[0] | undefined {

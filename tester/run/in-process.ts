@@ -55,7 +55,10 @@ export async function runInProcess(
   const wallMs = performance.now() - beganAtMs;
   const { lab, name, title, points } = scenario;
   const result: ScenarioResult = {
-    ...{ lab, scenario: name, title, points },
+    lab,
+    scenario: name,
+    title,
+    points,
     verdict: outcome.verdict,
     earned: outcome.verdict === "pass" ? points : 0,
     seedsPlanned: 1,

@@ -65,7 +65,12 @@ export function resultWith(runs: RunOutcome[], changes: Partial<ScenarioResult> 
 export const PASSED_RESULT = resultWith(Array.from({ length: 8 }, (_, i) => outcomeWith({ seed: i + 1 })));
 
 export const FAILED_RESULT = resultWith([outcomeWith({ seed: 6 }), FAILED], {
-  ...{ title: "re-election", scenario: "re-election", verdict: "fail", earned: 0, shown: FAILED, seedsPlanned: 8 },
+  title: "re-election",
+  scenario: "re-election",
+  verdict: "fail",
+  earned: 0,
+  shown: FAILED,
+  seedsPlanned: 8,
 });
 
 export function suiteWith(scenarios: ScenarioResult[], changes: Partial<SuiteResult> = {}): SuiteResult {

@@ -29,7 +29,8 @@ const TALKATIVE = `
 /** A scenario of the test's own. */
 const story = (body: Scenario["body"]): Scenario => ({
   ...scenario("a story", { points: 1, shows: [], servers: 3, network: reliable }, body),
-  ...{ lab: "2a", name: "a-story" },
+  lab: "2a",
+  name: "a-story",
 });
 
 const lossy = (): Scenario => ({
@@ -71,8 +72,19 @@ test("the trace begins with what the run is a function of, and ends with the end
     "f1",
   );
   expect(trace.events[0]).toEqual({
-    ...{ n: 0, atUs: 0, kind: "run", format: 2, lab: "2a", scenario: "a-story", seed: 7, edits: "f1", servers: 3 },
-    ...{ shows: [], protocol: "raft", role: "raft", facts: {} },
+    n: 0,
+    atUs: 0,
+    kind: "run",
+    format: 2,
+    lab: "2a",
+    scenario: "a-story",
+    seed: 7,
+    edits: "f1",
+    servers: 3,
+    shows: [],
+    protocol: "raft",
+    role: "raft",
+    facts: {},
   });
   expect(trace.events.at(-1)).toMatchObject({ kind: "end" });
   expect(outcome).toMatchObject({ token: "2a/a-story/7+f1", verdict: "pass", story: [], logs: [] });
@@ -97,7 +109,13 @@ describe("a leak of the host's clock", () => {
       };
     };
     const cluster: Cluster = new Cluster({
-      ...{ seed: 1, servers: 3, network: reliable, role: "raft", unreachableMaxMs: 6_999, edits: new Edits(""), realm },
+      seed: 1,
+      servers: 3,
+      network: reliable,
+      role: "raft",
+      unreachableMaxMs: 6_999,
+      edits: new Edits(""),
+      realm,
       record: (happening) => void trace.record(cluster.sim.nowUs, happening),
     });
     void cluster.bootAll().then(async () => {

@@ -58,8 +58,17 @@ export function firstEvent(
 ): Happening {
   // In the order in which the trace's hash takes them.
   return {
-    ...{ kind: "run", format: TRACE_FORMAT, lab, scenario: name, seed, edits, servers, shows },
-    ...{ protocol, role, facts: { snapshotEvery, maxRaftState, isHunt } },
+    kind: "run",
+    format: TRACE_FORMAT,
+    lab,
+    scenario: name,
+    seed,
+    edits,
+    servers,
+    shows,
+    protocol,
+    role,
+    facts: { snapshotEvery, maxRaftState, isHunt },
   };
 }
 
@@ -97,8 +106,15 @@ export async function runOnce(
   const realm = (): Mailbox => around(loaded.realm(), trace);
   const cluster: Cluster = new Cluster({
     ...scenario,
-    ...{ seed, servers, edits: edited, record, realm, watch },
-    ...{ role, unreachableMaxMs: UNREACHABLE_MAX_MS[role], differences: protocolOf(protocol).differences },
+    seed,
+    servers,
+    edits: edited,
+    record,
+    realm,
+    watch,
+    role,
+    unreachableMaxMs: UNREACHABLE_MAX_MS[role],
+    differences: protocolOf(protocol).differences,
     inspected:
       states && ((server, fields, printedAt) => states.push({ n: trace.events.length - 1, server, fields, printedAt })),
   });

@@ -102,9 +102,17 @@ export function unknownOutcome(excess: Excess, again: RunOutcome): RunOutcome {
 export function unloadableOutcome(request: RunRequest, text: string): RunOutcome {
   const outcome = unfinished(request, "fail");
   outcome.violation = {
-    ...{ law: "submission", title: "The submission can be loaded", source: "", n: 0, atUs: 0, servers: [] },
+    law: "submission",
+    title: "The submission can be loaded",
+    source: "",
+    n: 0,
+    atUs: 0,
+    servers: [],
     what: `The JavaScript engine refuses the submission's code: ${text}.`,
-    ...{ expected: "", got: "", often: "code that is nested too deeply.", frames: [] },
+    expected: "",
+    got: "",
+    often: "code that is nested too deeply.",
+    frames: [],
   };
   return outcome;
 }
@@ -120,9 +128,15 @@ export function brokenDownOutcome(request: RunRequest, how: string): RunOutcome 
   const outcome = unfinished(request, "fail");
   const said = how.split(/[:\n]/, 1)[0].slice(0, HOW_MAX);
   outcome.violation = {
-    ...{ law: "submission", title: "A run comes to its end", source: "", n: 0, atUs: 0, servers: [] },
+    law: "submission",
+    title: "A run comes to its end",
+    source: "",
+    n: 0,
+    atUs: 0,
+    servers: [],
     what: `The process that ran the submission broke down, and again when it was repeated alone (${said}).`,
-    ...{ expected: "", got: "" },
+    expected: "",
+    got: "",
     often: "values so large or nested so deeply that the JavaScript engine itself gives up.",
     frames: [],
   };

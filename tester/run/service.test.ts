@@ -10,7 +10,8 @@ import { runOnce } from "./run";
 /** A scenario of the test's own: one server unless it says more. */
 const story = ({ lab = "3a", ...data }: Partial<ScenarioData & { lab: string }>, body: Scenario["body"]): Scenario => ({
   ...scenario("a story", { points: 1, shows: [], servers: 1, network: reliable, ...data }, body),
-  ...{ lab, name: "a-story" },
+  lab,
+  name: "a-story",
 });
 
 interface Played {

@@ -10,7 +10,17 @@ function traceOf(happenings: readonly Happening[]): Trace {
 }
 
 const violation = (n: number, ...servers: number[]): Violation => ({
-  ...{ law: "x", title: "", source: "", n, atUs: 0, servers, what: "", expected: "", got: "", often: "", frames: [] },
+  law: "x",
+  title: "",
+  source: "",
+  n,
+  atUs: 0,
+  servers,
+  what: "",
+  expected: "",
+  got: "",
+  often: "",
+  frames: [],
 });
 
 const HAPPENINGS: Happening[] = [

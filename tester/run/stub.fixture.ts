@@ -5,14 +5,21 @@ import type { RunRequest } from "./message";
 import { LONE } from "./toy.fixture";
 
 export const PROGRAM: Program = {
-  ...{ role: "raft", protocol: "raft", replica: interfaceOf().replica },
-  ...{ script: "", map: "", files: [], hash: "" },
+  role: "raft",
+  protocol: "raft",
+  replica: interfaceOf().replica,
+  script: "",
+  map: "",
+  files: [],
+  hash: "",
 };
 
 export const REQUEST: RunRequest = { lab: LONE.lab, scenario: LONE.name, seed: 1, edits: "", trace: "never" };
 
 /** What a reply must say of that run. */
 export const NAMED = {
-  ...{ lab: REQUEST.lab, scenario: REQUEST.scenario },
-  ...{ token: "2a/lone-server/1", traceHash: "0".repeat(64) },
+  lab: REQUEST.lab,
+  scenario: REQUEST.scenario,
+  token: "2a/lone-server/1",
+  traceHash: "0".repeat(64),
 };

@@ -27,8 +27,13 @@ export function walkIn({ role, search, scenarios }: LabPart, name: string): Scen
   return scenario(
     `a random walk of ${servers} servers`,
     {
-      ...{ points: 0, shows: ["election"], servers, network: reliable, maxRaftState: setting("maxRaftState") },
-      ...{ snapshotEvery: setting("snapshotEvery"), snapshotBytes: setting("snapshotBytes") },
+      points: 0,
+      shows: ["election"],
+      servers,
+      network: reliable,
+      maxRaftState: setting("maxRaftState"),
+      snapshotEvery: setting("snapshotEvery"),
+      snapshotBytes: setting("snapshotBytes"),
     },
     body,
   );

@@ -55,7 +55,12 @@ test("another seed, another name and another number are each another stream", ()
   const names: StreamName[] = ["boot", "scenario", "edits"];
   const streams = [
     ...names.map((name) => new Randomness(1).stream(name as "boot")),
-    ...[scenario(2), scenario(1 + 2 ** 32), fate(1, 0, 0, 0), fate(1, 1, 0, 0), fate(1, 0, 1, 0), fate(1, 0, 0, 1)],
+    scenario(2),
+    scenario(1 + 2 ** 32),
+    fate(1, 0, 0, 0),
+    fate(1, 1, 0, 0),
+    fate(1, 0, 1, 0),
+    fate(1, 0, 0, 1),
     new Randomness(1).stream("late", 0, 0, 0),
   ];
   expect(new Set(streams.map((stream) => draws(stream).join(" "))).size).toBe(streams.length);

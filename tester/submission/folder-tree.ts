@@ -12,8 +12,20 @@ const PLAIN = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NO
  * error, of a disk or of a lack of means, is the machine's.
  */
 const OF_THE_SUBMISSION: ReadonlySet<string> = new Set([
-  ...["EACCES", "EPERM", "ELOOP", "ENAMETOOLONG", "ENXIO", "ENODEV", "EISDIR", "ENOTDIR", "EINVAL", "EOPNOTSUPP"],
-  ...["ENOTSUP", "EOVERFLOW", "EFBIG", "ETXTBSY"],
+  "EACCES",
+  "EPERM",
+  "ELOOP",
+  "ENAMETOOLONG",
+  "ENXIO",
+  "ENODEV",
+  "EISDIR",
+  "ENOTDIR",
+  "EINVAL",
+  "EOPNOTSUPP",
+  "ENOTSUP",
+  "EOVERFLOW",
+  "EFBIG",
+  "ETXTBSY",
 ]);
 /** In place of what is no UTF-8 in a name: such a file isn't found again under the name that was read. */
 const UNREADABLE_NAME = "\ufffd";

@@ -76,7 +76,10 @@ test("pieces that come together in a line are no command", () => {
 test("plain data are shown text by text, keys too; words of a type stay, and kept texts keep their lines", () => {
   const data = { kind: "throw" as const, n: 3, text: "\u001b", more: [{ "\u202e": "a\nb" }], message: "a\n  b\u0007" };
   expect(displayed(data)).toEqual({
-    ...{ kind: "throw", n: 3, text: "\\u001b", message: "a\n  b\\u0007" },
+    kind: "throw",
+    n: 3,
+    text: "\\u001b",
+    message: "a\n  b\\u0007",
     more: [{ "\\u202e": "a\n        b" }],
   });
   expect(leastIndent(displayed({ text: "a\nINSIDE" }).text)).toBe(HANGING);

@@ -21,9 +21,7 @@ const UNSEEN_IN_LINES = new RegExp(`(?!\\n)${UNSEEN.source}`, UNSEEN.flags);
 /** Most texts are of these characters alone. */
 const PLAIN = /^[ -"$-9;-~]*$/;
 
-const SHORT: Readonly<Record<string, string>> = {
-  ...{ "\b": "\\b", "\f": "\\f", "\n": "\\n", "\r": "\\r", "\t": "\\t" },
-};
+const SHORT: Readonly<Record<string, string>> = { "\b": "\\b", "\f": "\\f", "\n": "\\n", "\r": "\\r", "\t": "\\t" };
 
 /** As JSON writes it: one escape for each UTF-16 unit. */
 function escapeOf(character: string): string {

@@ -54,7 +54,10 @@ describe("edits of a run", () => {
     const seen = [edits.messageEdit(0, 1, 17), edits.messageEdit(1, 0, 17), edits.messageEdit(0, 1, 18)];
     expect(seen).toEqual(["pardoned", undefined, undefined]);
     expect([19, 20, 29, 30].map((number) => edits.messageEdit(0, 1, number) === "pardoned")).toEqual([
-      ...[false, true, true, false],
+      false,
+      true,
+      true,
+      false,
     ]);
     const all = new Edits("m,l0-1.3");
     expect([all.messageEdit(3, 4, 999), all.messageEdit(0, 1, 3)]).toEqual(["pardoned", "lost"]);

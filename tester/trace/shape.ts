@@ -57,9 +57,7 @@ const FIELDS: { readonly [K in Happening["kind"]]: Readonly<Record<string, Fits>
     protocol: text,
     role: oneOf("raft", "kv"),
     facts: (value) =>
-      fieldsFit(value, {
-        ...{ snapshotEvery: optional(serial), maxRaftState: optional(count), isHunt: optional(flag) },
-      }),
+      fieldsFit(value, { snapshotEvery: optional(serial), maxRaftState: optional(count), isHunt: optional(flag) }),
   },
   step: { text },
   boot: { server: node, incarnation: serial },

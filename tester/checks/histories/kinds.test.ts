@@ -3,25 +3,45 @@ import { readHistory } from "./history";
 
 /** Values that look alike, each of another kind: no two are equal. */
 const UNLIKE = [
-  ...["1", '"1"', "1.0", "1N", "1M", "\\1", ":1", "#n 1", "[1]", "#{1}", '"[1]"', "1/2", "[1 2]", "[1.0 2]", "[[1] 2]"],
-  ...[
-    "a",
-    ":a",
-    '":a"',
-    '"a"',
-    "\\a",
-    ":n/a",
-    "n/a",
-    '"nil"',
-    "true",
-    '"true"',
-    ":true",
-    "false",
-    "{1 2}",
-    "#{1 2}",
-    "{2 1}",
-  ],
-  ...["9007199254740992", "9007199254740993", '""', "[]", "{}", "[nil]", '"\\""', '#inst "2020-01-01T00:00:00Z"'],
+  "1",
+  '"1"',
+  "1.0",
+  "1N",
+  "1M",
+  "\\1",
+  ":1",
+  "#n 1",
+  "[1]",
+  "#{1}",
+  '"[1]"',
+  "1/2",
+  "[1 2]",
+  "[1.0 2]",
+  "[[1] 2]",
+
+  "a",
+  ":a",
+  '":a"',
+  '"a"',
+  "\\a",
+  ":n/a",
+  "n/a",
+  '"nil"',
+  "true",
+  '"true"',
+  ":true",
+  "false",
+  "{1 2}",
+  "#{1 2}",
+  "{2 1}",
+  "9007199254740992",
+  "9007199254740993",
+  '""',
+  "[]",
+  "{}",
+  "[nil]",
+  '"\\""',
+  '#inst "2020-01-01T00:00:00Z"',
 ];
 /** Two ways to write each. */
 const ALIKE = [
@@ -147,6 +167,7 @@ test("nothing is appended to what is no text", () => {
 test("values are shown by their kinds", () => {
   const { operations, model } = readHistory(edn(written("1.0", '":a"', ["put", "get"]), ':key "1",'));
   expect(operations.map(({ input, output }) => model.tell(input, output))).toEqual([
-    ...['put("1", 1.0)', 'get("1") → ":a"'],
+    'put("1", 1.0)',
+    'get("1") → ":a"',
   ]);
 });

@@ -57,11 +57,11 @@ test("keys are judged apart: one that isn't linearizable decides, then one that 
   expect(judged([...right, ...wrong], noSteps)).toMatchObject({ kind: "unknown", part: "a" });
   expect(judged([...right, ...wrong], { ...BUDGET, steps: 1 })).toMatchObject({ kind: "not", part: "b" });
   expect(judged([...wrong, ...right])).toMatchObject({ kind: "not", part: "b" });
-  expect(judged(right, noSteps)).toEqual({
-    ...{ kind: "unknown", part: "a", why: "no verdict after 0 steps of the search" },
-  });
+  expect(judged(right, noSteps)).toEqual({ kind: "unknown", part: "a", why: "no verdict after 0 steps of the search" });
   expect(judged(right, { ...BUDGET, memoryBytes: 0 })).toEqual({
-    ...{ kind: "unknown", part: "a", why: "no verdict within 0 MiB of memory" },
+    kind: "unknown",
+    part: "a",
+    why: "no verdict within 0 MiB of memory",
   });
   expect(judged(right)).toEqual({
     kind: "linearizable",

@@ -28,6 +28,8 @@ test("takes a sequence that is longer than a page", () => {
   const set = new WordSet();
   const long = Int32Array.from({ length: 1 << 19 }, (_, i) => i);
   expect([set.add(long, long.length), set.add(long, long.length), set.add(long, long.length - 1)]).toEqual([
-    ...[true, false, true],
+    true,
+    false,
+    true,
   ]);
 });

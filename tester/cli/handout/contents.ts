@@ -45,6 +45,7 @@ type Texts = Readonly<Record<string, string>>;
 interface Manifest {
   name: string;
   version: string;
+  description: string;
   license: string;
   bin: object;
   engines: object;
@@ -68,7 +69,7 @@ function manifestOf(root: string, files: Iterable<string>, choice: HandoutChoice
     Object.fromEntries(Object.entries(texts).filter(([name]) => isKept(name)));
   return {
     ...(Object.fromEntries(Object.entries(kit).filter(([name]) => !FIELDS_LEFT_OUT.includes(name))) as typeof kit),
-    ...{ description: DESCRIPTION },
+    description: DESCRIPTION,
     scripts: { ...only(kit.scripts, (name) => SCRIPTS.test(name)), ...OWN_SCRIPTS },
     dependencies: only(kit.dependencies, (name) => needed.has(name)),
     ...settingsOf(choice),

@@ -2,11 +2,20 @@
 
 /** Files and folders that are taken as they are, with all that is in them. */
 export const TAKEN = [
-  ...["starter/raft.ts", "starter/server.ts", "starter/client.ts", "starter/tsconfig.json"],
+  "starter/raft.ts",
+  "starter/server.ts",
+  "starter/client.ts",
+  "starter/tsconfig.json",
   "starter/vr",
   "starter/px",
-  ...["labs", "docs/students"],
-  ...["LICENSE", ".gitattributes", ".gitignore", ".npmrc", ".nvmrc", ".prettierrc"],
+  "labs",
+  "docs/students",
+  "LICENSE",
+  ".gitattributes",
+  ".gitignore",
+  ".npmrc",
+  ".nvmrc",
+  ".prettierrc",
   ".vscode",
 ] as const;
 

@@ -16,12 +16,7 @@ function runWith(reply: string, { atUs = 1_000, leader = 1, args = '{"term":3}' 
 
 test("two runs part where a server answers the same request otherwise, whenever that is", () => {
   const parting = partingOf(runWith(NO).events, runWith(YES, { atUs: 7_000, leader: 2 }).events);
-  expect(parting).toEqual({
-    ...{ n: 3, atUs: 1_000 },
-    what: "S2 answers S0's requestVote with",
-    here: NO,
-    there: YES,
-  });
+  expect(parting).toEqual({ n: 3, atUs: 1_000, what: "S2 answers S0's requestVote with", here: NO, there: YES });
 });
 
 test("leaders count where no answer differs; another request is another situation", () => {

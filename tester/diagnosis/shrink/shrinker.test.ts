@@ -22,8 +22,16 @@ function runOf(needed: readonly string[], edits: string, law = "a-law"): RunRepl
   const [faults, commands] = ["f", "c"].map((kind) => dispensable.filter((edit) => edit.startsWith(kind)).length);
   const fails = needed.every((each) => dispensable.includes(each));
   const outcome = {
-    ...{ token: "", ...NAME, edits, verdict: fails ? "fail" : "pass", story: [], logs: [], traceHash: "", cpuMs: 100 },
-    ...{ stats: {}, violation: fails ? { law, frames: [] } : undefined },
+    token: "",
+    ...NAME,
+    edits,
+    verdict: fails ? "fail" : "pass",
+    story: [],
+    logs: [],
+    traceHash: "",
+    cpuMs: 100,
+    stats: {},
+    violation: fails ? { law, frames: [] } : undefined,
   } as unknown as RunReply["outcome"];
   const extent = {
     servers: read.servers ?? 5,

@@ -14,15 +14,26 @@ const anyVerdict = fc.constantFrom("pass", "fail", "unknown", "not-started", "no
 
 const anyTest = fc
   .record({
-    ...{ verdict: anyVerdict, title: anyText, message: anyText, reason: anyText, frame: anyText },
-    ...{ points: fc.nat(100), share: fc.integer({ min: 0, max: 100 }), number: fc.nat(99), seed: fc.nat(0xffff_ffff) },
+    verdict: anyVerdict,
+    title: anyText,
+    message: anyText,
+    reason: anyText,
+    frame: anyText,
+    points: fc.nat(100),
+    share: fc.integer({ min: 0, max: 100 }),
+    number: fc.nat(99),
+    seed: fc.nat(0xffff_ffff),
   })
   .map(({ verdict, title, message, reason, frame, points, share, number, seed }) => {
     const earned = verdict === "pass" ? points : verdict === "fail" ? Math.floor(points * share) / 100 : 0;
     const isFailed = verdict === "fail" || verdict === "not-started";
     const violation = { ...VIOLATION, title: title || "A law", frames: [frame] };
     return testWith({
-      ...{ scenario: `s${number}`, title, points, earned, verdict },
+      scenario: `s${number}`,
+      title,
+      points,
+      earned,
+      verdict,
       ...(verdict === "unknown" ? { reason } : {}),
       ...(isFailed ? { failure: { token: `2a/s${number}/${seed}`, violation, message, cause: title } } : {}),
     });
@@ -31,12 +42,11 @@ const anyTest = fc
 const anyLab = fc
   .record({
     status: fc.constantFrom("graded", "not-run", "rejected", "fault") as fc.Arbitrary<LabGrade["status"]>,
-    ...{
-      tests: fc.array(anyTest, { minLength: 1, maxLength: 3 }),
-      because: anyText,
-      problem: anyText,
-      points: fc.nat(100),
-    },
+
+    tests: fc.array(anyTest, { minLength: 1, maxLength: 3 }),
+    because: anyText,
+    problem: anyText,
+    points: fc.nat(100),
   })
   .map(({ status, tests, because, problem, points }) =>
     status === "graded"

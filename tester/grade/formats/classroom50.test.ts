@@ -8,11 +8,15 @@ import { validatorOf } from "./validator.fixture";
 
 const errorsIn = validatorOf(schema);
 const CONTEXT: Classroom50Context = {
-  ...{ classroom: "systems", assignment: "raft", assignmentType: "individual", owner: "ada" },
+  classroom: "systems",
+  assignment: "raft",
+  assignmentType: "individual",
+  owner: "ada",
   submission: "submit/20261125T030405Z-c0ffee0",
   commit: "https://git.example/systems-raft-ada/commit/c0ffee0",
   release: "https://git.example/systems-raft-ada/releases/1",
-  ...{ review: "https://git.example/systems-raft-ada/compare/1...2", datetime: "2026-11-25T03:04:05Z" },
+  review: "https://git.example/systems-raft-ada/compare/1...2",
+  datetime: "2026-11-25T03:04:05Z",
 };
 
 test("classroom50.json", () => {

@@ -29,8 +29,19 @@ export function classroom50(grade: Grade, context: Classroom50Context): string {
   const score = correction === 0 ? sum("score") : Math.min(corrected, sum("max-score"));
   const { classroom, assignment, assignmentType, owner, submission, commit, release, review, datetime } = context;
   const result = {
-    ...{ schema: "classroom50/result/v1", classroom, assignment, assignment_type: assignmentType, owner },
-    ...{ submission, commit, release, review, datetime, score, "max-score": sum("max-score"), tests },
+    schema: "classroom50/result/v1",
+    classroom,
+    assignment,
+    assignment_type: assignmentType,
+    owner,
+    submission,
+    commit,
+    release,
+    review,
+    datetime,
+    score,
+    "max-score": sum("max-score"),
+    tests,
   };
   return jsonFile(result);
 }

@@ -54,9 +54,15 @@ function wholeTest(number: string, item: Item) {
 
 function scored(number: string, { name, earned, points, status, message, lab, token, law }: Item) {
   return {
-    ...{ name, number, score: earned, max_score: points },
-    ...{ status: status === "passed" ? "passed" : "failed", output: message, output_format: "text" },
-    ...{ tags: [lab], extra_data: { status, ...(token && { token }), ...(law && { law }) } },
+    name,
+    number,
+    score: earned,
+    max_score: points,
+    status: status === "passed" ? "passed" : "failed",
+    output: message,
+    output_format: "text",
+    tags: [lab],
+    extra_data: { status, ...(token && { token }), ...(law && { law }) },
   };
 }
 
@@ -73,13 +79,16 @@ function openTest(number: string, item: Item) {
   // With no run to show, nothing of what happened was a matter of seeds.
   const isOpensFault = item.status !== "passed" && item.isHidden !== true;
   return {
-    ...{ name: `${name} (open seeds)`, number: `${number}.1`, status: isOpensFault ? "failed" : "passed" },
-    ...{
-      output: isOpensFault
-        ? message
-        : "Passed with the open seeds. The results of the hidden seeds, and the points, come later.",
-    },
-    ...{ output_format: "text", visibility: "visible", tags: [lab] },
+    name: `${name} (open seeds)`,
+    number: `${number}.1`,
+    status: isOpensFault ? "failed" : "passed",
+
+    output: isOpensFault
+      ? message
+      : "Passed with the open seeds. The results of the hidden seeds, and the points, come later.",
+    output_format: "text",
+    visibility: "visible",
+    tags: [lab],
   };
 }
 

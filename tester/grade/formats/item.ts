@@ -46,8 +46,12 @@ function upper(lab: string): Shown {
 
 function testItem({ lab }: Displayed<LabGrade>, test: Displayed<TestGrade>): Item {
   return {
-    ...{ lab, key: test.scenario, name: oneLine(`${upper(lab)}: ${test.title}`) },
-    ...{ status: STATUS[test.verdict], earned: test.earned, points: test.points },
+    lab,
+    key: test.scenario,
+    name: oneLine(`${upper(lab)}: ${test.title}`),
+    status: STATUS[test.verdict],
+    earned: test.earned,
+    points: test.points,
     message: test.note === undefined ? testMessage(test) : line`${test.note}\n\n${testMessage(test)}`,
     ...(test.failure && { law: oneLine(test.failure.violation.title), ...tokenOf(test, test.failure) }),
   };
@@ -58,7 +62,11 @@ function tokenOf(test: Displayed<TestGrade>, { token }: { token: Shown }): Pick<
 }
 
 const STATUS: Readonly<Record<TestGrade["verdict"], Status>> = {
-  ...{ pass: "passed", fail: "failed", "not-started": "failed", unknown: "unjudged", "not-run": "not-run" },
+  pass: "passed",
+  fail: "failed",
+  "not-started": "failed",
+  unknown: "unjudged",
+  "not-run": "not-run",
 };
 
 function testMessage(test: Displayed<TestGrade>): Shown {
@@ -84,7 +92,11 @@ function labItem({ lab, status, points, because = shown(""), problems }: Display
   const message = paragraph([because, ...problems.map(problemLine)]);
   const again = "The submission isn't at fault: it must be graded again.";
   return {
-    ...{ lab, key: line`lab`, name: labName(lab), earned: 0, points },
+    lab,
+    key: line`lab`,
+    name: labName(lab),
+    earned: 0,
+    points,
     status: LAB_STATUS[status as keyof typeof LAB_STATUS],
     message: status === "fault" ? line`Not graded: ${because}\n${again}` : message,
   };

@@ -7,7 +7,10 @@ import { oneLine } from "./plain";
 
 /** A test without a verdict, and code that can't be judged, are errors; a test that wasn't run is skipped. */
 const ELEMENT: Readonly<Record<Exclude<Status, "passed">, string>> = {
-  ...{ failed: "failure", unjudged: "error", rejected: "error", "not-run": "skipped" },
+  failed: "failure",
+  unjudged: "error",
+  rejected: "error",
+  "not-run": "skipped",
 };
 
 export function junit(grades: readonly Grade[]): Shown {

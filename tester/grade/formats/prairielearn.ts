@@ -28,8 +28,11 @@ function resultsOf(grade: Grade, items: readonly Item[], max: number) {
   const output = paragraph(displayed(grade.notes));
   if (errors.length > 0) return { gradable: false, message: "It wasn't graded.", output, format_errors: errors };
   return {
-    ...{ gradable: true, score: points === 0 ? 0 : Math.min(1, earned / points) },
-    ...{ message: `${earned} of ${points} points`, output, tests: items.map((item) => testOf(item, max)) },
+    gradable: true,
+    score: points === 0 ? 0 : Math.min(1, earned / points),
+    message: `${earned} of ${points} points`,
+    output,
+    tests: items.map((item) => testOf(item, max)),
   };
 }
 
@@ -50,7 +53,11 @@ function formatErrors(grade: Grade, max: number): Shown[] {
 
 function testOf({ name, lab, earned, points, status, message, law }: Item, max: number) {
   return {
-    ...{ name, description: labName(lab), points: earned, max_points: points },
-    ...{ message: status === "passed" ? "Passed." : (law ?? `${status}.`), output: cut(message, max) },
+    name,
+    description: labName(lab),
+    points: earned,
+    max_points: points,
+    message: status === "passed" ? "Passed." : (law ?? `${status}.`),
+    output: cut(message, max),
   };
 }

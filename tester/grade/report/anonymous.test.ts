@@ -11,7 +11,9 @@ const SECRET = "lovelace";
 const failure = { ...FAILED_TEST.failure!, message: `console.log("${SECRET}")`, token: `2a/re-election/3141592653` };
 const CLASS: Grade[] = [
   gradeWith([labWith([testWith(), { ...FAILED_TEST, failure }])], {
-    ...{ submission: SECRET, submissionHash: "abcdef0123456789", notes: [`Not taken: ${SECRET}.pdf.`] },
+    submission: SECRET,
+    submissionHash: "abcdef0123456789",
+    notes: [`Not taken: ${SECRET}.pdf.`],
     adjustments: [{ kind: "add", points: 3, reason: `${SECRET} was ill` }],
     worth: { "2a": 50 },
     students: [{ name: SECRET, id: SECRET, login: SECRET, section: SECRET }],

@@ -13,7 +13,9 @@ export function withoutNames(grades: readonly Grade[]): Grade[] {
   const digits = String(grades.length).length;
   const inOrder = [...grades].sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
   return inOrder.map(({ labs, lateness, worth, adjustments }, i) => ({
-    ...{ submission: `student-${String(i + 1).padStart(digits, "0")}`, submissionHash: "", notes: [] },
+    submission: `student-${String(i + 1).padStart(digits, "0")}`,
+    submissionHash: "",
+    notes: [],
     ...withholdRuns({ labs: labs.map(withoutReasons) }, () => true),
     lateness,
     worth,

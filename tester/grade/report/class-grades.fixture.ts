@@ -100,9 +100,11 @@ function testsOf(lab: string, dice: Dice): SampleTest[] {
   const folder = join(__dirname, "..", "..", "scenarios", lab);
   const names = readdirSync(folder).map((file) => file.replace(/\.ts$/, ""));
   return names.map((scenario, i) => ({
-    ...{ scenario, title: scenario.replaceAll("-", " ") },
+    scenario,
+    title: scenario.replaceAll("-", " "),
     points: Math.floor((100 * (i + 1)) / names.length) - Math.floor((100 * i) / names.length),
-    ...{ hardness: i === 0 ? 0 : i === 1 ? 100 : dice.int(5, 70), cause: dice.int(0, CAUSES.length - 1) },
+    hardness: i === 0 ? 0 : i === 1 ? 100 : dice.int(5, 70),
+    cause: dice.int(0, CAUSES.length - 1),
   }));
 }
 

@@ -176,9 +176,16 @@ function failedWholly(lab: Grade["labs"][number]): Grade["labs"][number] {
   const tests = columnsOf(CLASS).filter((each) => each.lab === name);
   const known = allTests(CLASS).find(({ verdict }) => verdict === "fail")!;
   return {
-    ...{ lab: name, status: "graded", points: 100, earned: 0, problems: [] },
+    lab: name,
+    status: "graded",
+    points: 100,
+    earned: 0,
+    problems: [],
     tests: tests.map(({ scenario, title, points }, i) => ({
-      ...{ ...known, scenario, title, points },
+      ...known,
+      scenario,
+      title,
+      points,
       failure: { ...known.failure!, token: `${name}/${scenario}/${4_000_000_000 + i}`, cause: `cause ${i % 60}` },
     })),
   };

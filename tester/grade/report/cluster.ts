@@ -87,7 +87,10 @@ function testCluster(own: readonly Failed[]): TestCluster {
   const { lab, test } = own[0];
   const best = own.reduce((found, each) => (each.points > found.points ? each : found));
   return {
-    ...{ lab, scenario: test.scenario, title: test.title, submissions: own.map(({ submission }) => submission) },
+    lab,
+    scenario: test.scenario,
+    title: test.title,
+    submissions: own.map(({ submission }) => submission),
     example: { submission: best.submission, token: best.failure.token },
   };
 }

@@ -14,7 +14,12 @@ export function classDataOf(
   const causes = clusters.map(({ cause }) => cause);
   return {
     tests: tests.map(({ lab, scenario, title, points, ran, passed }) => ({
-      ...{ lab, scenario, title, points, ran, passed },
+      lab,
+      scenario,
+      title,
+      points,
+      ran,
+      passed,
     })),
     causes,
     submissions: grades.map((grade) => submissionData(grade, tests, causes)),
@@ -31,12 +36,10 @@ function submissionData(grade: Grade, tests: readonly TestColumn[], causes: read
     return [[number, causes.indexOf(test.failure.cause), run]];
   });
   return {
-    ...{
-      name: visibleName(name),
-      page: pageLink(name),
-      points: isGraded(grade) ? pointsOf(grade).earned : null,
-      failures,
-    },
+    name: visibleName(name),
+    page: pageLink(name),
+    points: isGraded(grade) ? pointsOf(grade).earned : null,
+    failures,
     marks: tests.map(({ lab, scenario }) => markOf(labOf(lab), scenario)).join(""),
   };
 }

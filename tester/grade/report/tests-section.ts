@@ -62,8 +62,10 @@ export function lawsSection(laws: readonly LawCount[]): string {
       `<tr><td>${escape(title)} <span class="faint">${escape(source)}</span></td>${[submissions, failures, tests].map((each) => `<td class="number" data-value="${each}">${each}</td>`).join("")}</tr>`,
   );
   const heads = [
-    ...[sortHead("law", ""), sortHead("submissions", "number", "", "descending")],
-    ...[sortHead("failed tests", "number", "of all submissions"), sortHead("in tests", "number")],
+    sortHead("law", ""),
+    sortHead("submissions", "number", "", "descending"),
+    sortHead("failed tests", "number", "of all submissions"),
+    sortHead("in tests", "number"),
   ];
   return `<section id="laws">
 <h2>Laws, most broken first</h2>

@@ -11,9 +11,17 @@ function fileExists(path: string): boolean {
 const nothing = (): void => undefined;
 
 const system: ts.System = {
-  ...{ args: [], newLine: "\n", useCaseSensitiveFileNames: true },
-  ...{ write: nothing, writeFile: nothing, createDirectory: nothing, exit: nothing },
-  ...{ fileExists, directoryExists: existsSync, getDirectories: () => [], readDirectory: () => [] },
+  args: [],
+  newLine: "\n",
+  useCaseSensitiveFileNames: true,
+  write: nothing,
+  writeFile: nothing,
+  createDirectory: nothing,
+  exit: nothing,
+  fileExists,
+  directoryExists: existsSync,
+  getDirectories: () => [],
+  readDirectory: () => [],
   readFile: (path) => (fileExists(path) ? readFileSync(path, "utf8") : undefined),
   resolvePath: (path) => resolve(path),
   getCurrentDirectory: () => "/",

@@ -19,8 +19,17 @@ const PAUSE_MS = 500;
 
 /** CodeMirror's icons for TypeScript's kinds of names. The others have the icon of a variable. */
 const ICONS: Readonly<Record<string, string>> = {
-  ...{ method: "method", function: "function", "local function": "function", class: "class", interface: "interface" },
-  ...{ property: "property", getter: "property", setter: "property", type: "type", keyword: "keyword", string: "text" },
+  method: "method",
+  function: "function",
+  "local function": "function",
+  class: "class",
+  interface: "interface",
+  property: "property",
+  getter: "property",
+  setter: "property",
+  type: "type",
+  keyword: "keyword",
+  string: "text",
 };
 
 /** The help for one file. */

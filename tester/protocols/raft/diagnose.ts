@@ -46,7 +46,9 @@ const OF_CRASHES: readonly RuleName[] = ["saved-before-answered"];
 
 /** Rules about when elections come. */
 const OF_ELECTION_TIMES: readonly RuleName[] = [
-  ...(["timer-reset-by-the-right-things", "heartbeats-keep-the-peace", "timeouts-differ"] as const),
+  "timer-reset-by-the-right-things",
+  "heartbeats-keep-the-peace",
+  "timeouts-differ",
   "candidate-tries-again",
 ];
 /** Longer than it takes a healthy majority to elect a leader. */

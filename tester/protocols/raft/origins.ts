@@ -6,21 +6,26 @@ import type { World } from "./world";
 
 /** Rules by which a server loses its term or takes a lower one. */
 const OF_TERMS: readonly RuleName[] = [
-  ...(["terms-only-grow", "lower-term-refused", "saved-before-answered", "restored-as-saved"] as const),
+  "terms-only-grow",
+  "lower-term-refused",
+  "saved-before-answered",
+  "restored-as-saved",
   "snapshot-saved-with-its-state",
 ];
 
 /** Rules that decide who leads a term. */
 const OF_REIGNS: readonly RuleName[] = [
   ...OF_TERMS,
-  ...([
-    "one-vote-a-term",
-    "vote-kept-in-its-term",
-    "vote-survives-a-crash",
-    "majority-elects",
-    "stale-replies-ignored",
-  ] as const),
-  ...(["higher-term-adopted", "candidate-tries-again", "candidate-yields", "leader-steps-down"] as const),
+
+  "one-vote-a-term",
+  "vote-kept-in-its-term",
+  "vote-survives-a-crash",
+  "majority-elects",
+  "stale-replies-ignored",
+  "higher-term-adopted",
+  "candidate-tries-again",
+  "candidate-yields",
+  "leader-steps-down",
   "leader-leads-on",
 ];
 

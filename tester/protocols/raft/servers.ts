@@ -100,7 +100,9 @@ class RaftServers extends Servers<RaftState> {
     // What it saved it may have read again; what it kept in memory is gone.
     this.states[id] = {
       ...BLANK,
-      ...{ isUp: true, isCut, role: inferred<Role>("follower") },
+      isUp: true,
+      isCut,
+      role: inferred<Role>("follower"),
       votedFor: isFirst ? inferred(null) : asInferred(votedFor),
       log: isFirst ? inferred({ first: 1, length: 0, entries: [] }) : asInferred(log),
       commitIndex: hasSnapshot ? {} : inferred(0),

@@ -23,8 +23,10 @@ export function messageOf(method: string, args: JsonText): Message | undefined {
   const { view, opNumber, lastNormalView, commitNumber } = fieldsOf(args);
   return {
     name: NAMES.includes(name) ? (name as Message["name"]) : "other",
-    ...{ view: count(view), opNumber: count(opNumber) },
-    ...{ lastNormalView: count(lastNormalView), commitNumber: count(commitNumber) },
+    view: count(view),
+    opNumber: count(opNumber),
+    lastNormalView: count(lastNormalView),
+    commitNumber: count(commitNumber),
   };
 }
 

@@ -7,8 +7,14 @@ export const replica: ReplicaClass = {
   field: "replica",
   /** The state at a replica (§4, Figure 2), under the names that are usual for it. */
   fields: [
-    ...["status", "view", "viewNumber", "lastNormalView", "opNumber", "commitNumber"],
-    ...["checkpointNumber", "checkpointOp"],
+    "status",
+    "view",
+    "viewNumber",
+    "lastNormalView",
+    "opNumber",
+    "commitNumber",
+    "checkpointNumber",
+    "checkpointOp",
   ],
   log: "log",
   handlers: ["startViewChange", "doViewChange"],

@@ -68,12 +68,10 @@ function ofShiftedLog(events: readonly TraceEvent[], servers: number, { law, n }
     const name = nameOf(server, servers);
     const what = `${name} executes operation ${place} as operation ${index}`;
     return {
-      ...{
-        rule: isCovered ? "checkpoint-and-log-fit" : "prepared-in-order",
-        servers: [server],
-        n: at.n,
-        atUs: at.atUs,
-      },
+      rule: isCovered ? "checkpoint-and-log-fit" : "prepared-in-order",
+      servers: [server],
+      n: at.n,
+      atUs: at.atUs,
       what: isCovered ? `${what}: it lacks the checkpoint up to ${place - 1}` : what,
     };
   }

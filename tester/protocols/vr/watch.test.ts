@@ -19,8 +19,8 @@ const asks = (server: number, view: number, call: number): Happening => {
 
 /** Replica 2 is sent an operation of view 0, and answers PrepareOK. */
 const prepared = (call: number): Happening[] => [
-  ...([{ kind: "send", server: 0, to: 2, call, method: "Replica.prepare", args: '{"view":0,"opNumber":1}' }] as const),
-  ...([{ kind: "answer", server: 2, to: 0, call, reply: '{"view":0,"opNumber":1}' }] as const),
+  { kind: "send", server: 0, to: 2, call, method: "Replica.prepare", args: '{"view":0,"opNumber":1}' },
+  { kind: "answer", server: 2, to: 0, call, reply: '{"view":0,"opNumber":1}' },
 ];
 
 test("a view's primary follows from its number", () => {

@@ -11,7 +11,11 @@ test("own fields under Figure 2's names are told, and then what changes", async 
   const server = await inspected(`${FIGURE_2}
     requestVote() { this.currentTerm = 2; this.votedFor = 1; return 1; }`);
   expect(JSON.parse(server.inspect())).toEqual({
-    ...{ currentTerm: 1, votedFor: null, commitIndex: 0, role: "follower", log: [0] },
+    currentTerm: 1,
+    votedFor: null,
+    commitIndex: 0,
+    role: "follower",
+    log: [0],
   });
   expect(server.inspect()).toBe("");
   await server.request("Raft.requestVote");

@@ -5,8 +5,12 @@ import { EFFECT_COUNT_MAX, EFFECTS_MAX, encode } from "../wire";
 import { endSteps } from "./steps";
 
 const OVERFULL: Effect = [
-  ...(["throw", "misuse", "the effects of one event came to more than 64 million characters", ""] as const),
-  ...([undefined, undefined] as const),
+  "throw",
+  "misuse",
+  "the effects of one event came to more than 64 million characters",
+  "",
+  undefined,
+  undefined,
 ];
 
 /** The effects since the last collection, one after another. */

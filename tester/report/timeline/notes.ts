@@ -18,9 +18,23 @@ function range(indices: readonly number[]): string {
 
 /** How the notes of each kind of event look; others have none. Applied entries are noted together. */
 const LOOKS: { readonly [K in TraceEvent["kind"]]?: Note["kind"] } = {
-  ...{ crash: "trouble", pause: "trouble", resume: "trouble", kill: "trouble", throw: "trouble", overrun: "trouble" },
-  ...{ boot: "call", snapshot: "call", start: "call", started: "call", invoke: "call", ok: "call", noreply: "call" },
-  ...{ state: "role", applySnapshot: "apply", save: "save", log: "print" },
+  crash: "trouble",
+  pause: "trouble",
+  resume: "trouble",
+  kill: "trouble",
+  throw: "trouble",
+  overrun: "trouble",
+  boot: "call",
+  snapshot: "call",
+  start: "call",
+  started: "call",
+  invoke: "call",
+  ok: "call",
+  noreply: "call",
+  state: "role",
+  applySnapshot: "apply",
+  save: "save",
+  log: "print",
 };
 
 function shortOf(event: TraceEvent, { numbers }: Teller): string | undefined {

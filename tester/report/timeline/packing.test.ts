@@ -4,7 +4,12 @@ import { longRun } from "./long-run.fixture";
 import type { TimelineData } from "./timeline-report";
 
 const dataOf = (changes: Partial<TimelineData>): TimelineData => ({
-  ...{ protocol: "raft", servers: 3, events: [], states: [], marks: [], omitted: 0 },
+  protocol: "raft",
+  servers: 3,
+  events: [],
+  states: [],
+  marks: [],
+  omitted: 0,
   ...changes,
 });
 
@@ -17,7 +22,11 @@ test("what was packed comes out again, whatever the texts are", () => {
   fc.assert(
     fc.property(fc.array(event), fc.array(text), fc.nat(9), (saves, fields, omitted) => {
       const events = saves.map(({ snapshot, ...rest }, i) => ({
-        ...{ n: omitted + i, atUs: i, kind: "save" as const, ...rest, sizeBytes: 1 },
+        n: omitted + i,
+        atUs: i,
+        kind: "save" as const,
+        ...rest,
+        sizeBytes: 1,
         ...(snapshot === undefined ? {} : { snapshot }),
       }));
       const states = fields.map((each, n) => ({ n, server: n % 2, fields: each }));

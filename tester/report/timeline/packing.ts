@@ -97,7 +97,11 @@ export function unpacked(json: string): TimelineData {
     event.n = omitted + i;
   });
   return {
-    ...{ protocol, servers, omitted, marks, sources },
+    protocol,
+    servers,
+    omitted,
+    marks,
+    sources,
     events: events as unknown as TraceEvent[],
     states: states.map(([n, server, fields]): Inspected => ({
       n,

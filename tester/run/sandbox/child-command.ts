@@ -67,8 +67,14 @@ export function typecheckCommand(kit: string, args: readonly string[], folder: s
     ...declarations.map((at) => `tester/${at}`),
   ];
   return {
-    ...{ script: "typecheck-child.js", args, kit, folder, reads: [...reads, ...MANIFESTS] },
-    ...{ heapMb: GATE_HEAP_MB, dataMb: GATE_MEMORY_MB + SPARE_MB, threads: THREADS },
+    script: "typecheck-child.js",
+    args,
+    kit,
+    folder,
+    reads: [...reads, ...MANIFESTS],
+    heapMb: GATE_HEAP_MB,
+    dataMb: GATE_MEMORY_MB + SPARE_MB,
+    threads: THREADS,
   };
 }
 
@@ -81,7 +87,14 @@ export function compileCommand(kit: string, args: readonly string[], folder: str
   const starts = { path: `node_modules/${esbuildProgram()}`, variable: "ESBUILD_BINARY_PATH" };
   const reads = [builtPath("compile-child.js"), "node_modules/esbuild/", "tester/api.ts", starts.path];
   return {
-    ...{ script: "compile-child.js", args, kit, folder, reads: [...reads, ...MANIFESTS], starts },
-    ...{ heapMb: GATE_HEAP_MB, dataMb: GATE_MEMORY_MB + SPARE_MB, threads: COMPILE_THREADS },
+    script: "compile-child.js",
+    args,
+    kit,
+    folder,
+    reads: [...reads, ...MANIFESTS],
+    starts,
+    heapMb: GATE_HEAP_MB,
+    dataMb: GATE_MEMORY_MB + SPARE_MB,
+    threads: COMPILE_THREADS,
   };
 }

@@ -50,7 +50,8 @@ function nodeArguments(command: ChildCommand, kit: string, folder: string | unde
     "--no-warnings",
     ...engineOptions(command, abilities()),
     ...(isOpen ? [] : permissions({ ...command, folder }, kit)),
-    ...[join(kit, builtPath(script)), ...args],
+    join(kit, builtPath(script)),
+    ...args,
     ...(folder === undefined ? [] : [folder]),
   ];
 }
@@ -60,7 +61,9 @@ function kernelLimits({ dataMb, threads }: ChildCommand): string[] {
   return [
     ...(dataMb === undefined ? [] : [`--data=${dataMb * 1_048_576}`]),
     `--nproc=${threads}`,
-    ...["--nofile=128", "--fsize=0", "--core=0"],
+    "--nofile=128",
+    "--fsize=0",
+    "--core=0",
     // A child lives for many runs: this only ends what everybody else has forgotten.
     "--cpu=3600",
   ];
@@ -78,13 +81,37 @@ function bubble(command: ChildCommand, { prlimit }: Tools): string[] {
   const shown = reads.flatMap((path) => ["--ro-bind-try", join(kit, path), join(INNER_KIT, path)]);
   const env = Object.entries(environment(command, INNER_KIT)).flatMap(([name, value]) => ["--setenv", name, value!]);
   return [
-    ...["--unshare-all", "--unshare-user", "--die-with-parent", "--as-pid-1"],
-    ...["--uid", String(NOBODY), "--gid", String(NOBODY), "--cap-drop", "ALL", "--hostname", "nowhere"],
+    "--unshare-all",
+    "--unshare-user",
+    "--die-with-parent",
+    "--as-pid-1",
+    "--uid",
+    String(NOBODY),
+    "--gid",
+    String(NOBODY),
+    "--cap-drop",
+    "ALL",
+    "--hostname",
+    "nowhere",
     ...["/usr", "/lib", "/lib64", "/lib32", "/bin"].flatMap((path) => ["--ro-bind-try", path, path]),
-    ...["--ro-bind", process.execPath, INNER_NODE, ...shown],
+    "--ro-bind",
+    process.execPath,
+    INNER_NODE,
+    ...shown,
     ...(folder === undefined ? [] : ["--ro-bind", folder, INNER_FOLDER]),
-    ...["--proc", "/proc", "--remount-ro", "/", "--chdir", "/", "--clearenv", ...env],
-    ...["--", prlimit, ...kernelLimits(command), "--", INNER_NODE],
+    "--proc",
+    "/proc",
+    "--remount-ro",
+    "/",
+    "--chdir",
+    "/",
+    "--clearenv",
+    ...env,
+    "--",
+    prlimit,
+    ...kernelLimits(command),
+    "--",
+    INNER_NODE,
   ];
 }
 

@@ -98,8 +98,13 @@ export class ProcessGroup {
 /** The same for a program that is waited for, at most so long. @returns `said`: what it printed on standard error */
 export function runToEnd({ command, args, env }: Launch, limitMs: number): ProcessEnd & { said: string } {
   const options: SpawnSyncOptionsWithStringEncoding & { detached: boolean } = {
-    ...{ env, stdio: ["ignore", "ignore", "pipe"], encoding: "utf8", windowsHide: true },
-    ...{ timeout: limitMs, killSignal: "SIGKILL", detached: system.hasProcessGroups },
+    env,
+    stdio: ["ignore", "ignore", "pipe"],
+    encoding: "utf8",
+    windowsHide: true,
+    timeout: limitMs,
+    killSignal: "SIGKILL",
+    detached: system.hasProcessGroups,
   };
   const { pid, status, signal, stderr, error } = spawnSync(command, args, options);
   if (pid > 0 && options.detached) killGroup(pid);

@@ -142,8 +142,15 @@ testStrict("strict: nobody, in a world of its own, without network or other proc
   try {
     expect(await told(MACHINE.replace("PORT", port), { kind: "none" })).toMatchObject({ kills: true, network: true });
     expect(await told(code, strict!)).toMatchObject({
-      ...{ reads: false, lists: false, writes: false, spawns: false, works: false, kills: false, network: false },
-      ...{ pid: 1, user: 65_534 },
+      reads: false,
+      lists: false,
+      writes: false,
+      spawns: false,
+      works: false,
+      kills: false,
+      network: false,
+      pid: 1,
+      user: 65_534,
     });
   } finally {
     server.close();

@@ -10,10 +10,7 @@ import { swarm, SWARM_FAULTS } from "../../faults/swarm";
  */
 export default scenario(
   "random faults, then a leader",
-  {
-    ...{ points: 6, shows: ["re-election"], servers: 5, network: reliable },
-    promises: [...SWARM_FAULTS],
-  },
+  { points: 6, shows: ["re-election"], servers: 5, network: reliable, promises: [...SWARM_FAULTS] },
   async (stage) => {
     const { cluster, demands } = stage;
     await swarm(cluster, { steps: 20, commands: false });

@@ -22,8 +22,14 @@ async function leaderAtLast({ cluster, demands }: ScenarioContext): Promise<void
 export default scenario(
   "servers in step",
   {
-    ...{ points: 2, shows: ["re-election"], servers: 3, network: even, promises: ["disconnect"] },
-    ...{ bootWithinMs: 1, isPunctual: true, quick: 2 },
+    points: 2,
+    shows: ["re-election"],
+    servers: 3,
+    network: even,
+    promises: ["disconnect"],
+    bootWithinMs: 1,
+    isPunctual: true,
+    quick: 2,
   },
   async (context) => {
     const { cluster, demands } = context;

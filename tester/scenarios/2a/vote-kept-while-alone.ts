@@ -23,7 +23,11 @@ const EXCHANGE_MS = 6;
 export default scenario(
   "a vote is kept while its server is alone",
   {
-    ...{ points: 4, shows: ["re-election"], servers: 3, network: reliable, quick: 3 },
+    points: 4,
+    shows: ["re-election"],
+    servers: 3,
+    network: reliable,
+    quick: 3,
     promises: ["disconnect", "cut", "hold", "pause", "lose"],
   },
   async (context) => {

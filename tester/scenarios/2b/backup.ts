@@ -8,14 +8,12 @@ import { scenario } from "../scenario";
 export default scenario(
   "leader backs up over incorrect follower logs",
   {
-    ...{
-      points: 4,
-      shows: ["succession"],
-      servers: 5,
-      network: reliable,
-      classic: true,
-      quick: 3,
-    },
+    points: 4,
+    shows: ["succession"],
+    servers: 5,
+    network: reliable,
+    classic: true,
+    quick: 3,
     promises: ["disconnect", "partition"],
   },
   async ({ cluster, demands }) => {

@@ -7,7 +7,11 @@ import { scenario } from "../scenario";
 export default scenario(
   "agreement under loss",
   {
-    ...{ points: 3, shows: ["succession"], servers: 5, network: unreliable, quick: 4 },
+    points: 3,
+    shows: ["succession"],
+    servers: 5,
+    network: unreliable,
+    quick: 4,
     promises: ["disconnect", "lose", "delay"],
   },
   async ({ cluster, demands }) => {

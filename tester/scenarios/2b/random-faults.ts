@@ -9,9 +9,6 @@ import { swarmThenAgreement } from "../swarm-then-agreement";
  */
 export default scenario(
   "random faults, then agreement",
-  {
-    ...{ points: 5, shows: ["succession"], servers: 5, network: reliable },
-    promises: [...SWARM_FAULTS],
-  },
+  { points: 5, shows: ["succession"], servers: 5, network: reliable, promises: [...SWARM_FAULTS] },
   (stage) => swarmThenAgreement(stage, { crashes: false }),
 );

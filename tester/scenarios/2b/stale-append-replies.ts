@@ -20,7 +20,10 @@ const COUNTED_MS = 60;
 export default scenario(
   "replies from an earlier time as leader",
   {
-    ...{ points: 4, shows: ["succession"], servers: 5, network: reliable },
+    points: 4,
+    shows: ["succession"],
+    servers: 5,
+    network: reliable,
     promises: ["disconnect", "partition", "cut", "hold", "pause"],
   },
   async (stage) => {

@@ -53,7 +53,11 @@ const ROUNDS: readonly Round[] = [
 export default scenario(
   "an entry that a heartbeat acknowledges",
   {
-    ...{ points: 4, shows: ["recovery"], servers: 3, network: reliable, quick: 3 },
+    points: 4,
+    shows: ["recovery"],
+    servers: 3,
+    network: reliable,
+    quick: 3,
     promises: ["disconnect", "hold", "pause", "crash", "crash within", "restart"],
   },
   async (stage) => {

@@ -14,7 +14,10 @@ const COMMIT_WITHIN_MS = 2_000;
 export default scenario(
   "a bare majority commits and crashes",
   {
-    ...{ points: 5, shows: ["recovery"], servers: 3, network: reliable },
+    points: 5,
+    shows: ["recovery"],
+    servers: 3,
+    network: reliable,
     promises: ["disconnect", "hold", "crash", "crash within", "restart"],
   },
   async ({ cluster, demands }) => {

@@ -10,7 +10,11 @@ import { scenario } from "../scenario";
 export default scenario(
   "crashes in the middle of elections",
   {
-    ...{ points: 3, shows: ["recovery"], servers: 5, network: reliable, quick: 4 },
+    points: 3,
+    shows: ["recovery"],
+    servers: 5,
+    network: reliable,
+    quick: 4,
     promises: ["crash", "crash within", "restart"],
   },
   async (stage) => {

@@ -19,14 +19,12 @@ const longReordering: NetworkProfile = {
 export default scenario(
   "figure 8, on an unreliable network",
   {
-    ...{
-      points: 2,
-      shows: ["succession"],
-      servers: 5,
-      network: unreliable,
-      classic: true,
-      quick: 3,
-    },
+    points: 2,
+    shows: ["succession"],
+    servers: 5,
+    network: unreliable,
+    classic: true,
+    quick: 3,
     promises: ["disconnect", "lose", "delay"],
   },
   async (stage) => {

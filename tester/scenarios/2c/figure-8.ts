@@ -12,7 +12,12 @@ const ROUNDS = 120;
 export default scenario(
   "figure 8, with crashes",
   {
-    ...{ points: 3, shows: ["recovery"], servers: 5, network: reliable, classic: true, quick: 3 },
+    points: 3,
+    shows: ["recovery"],
+    servers: 5,
+    network: reliable,
+    classic: true,
+    quick: 3,
     promises: ["crash", "restart"],
   },
   async (stage) => {

@@ -22,7 +22,10 @@ const HEARTBEAT_WITHIN_MS = 1_200;
 export default scenario(
   "a crash between two saves",
   {
-    ...{ points: 5, shows: ["recovery"], servers: 3, network: reliable },
+    points: 5,
+    shows: ["recovery"],
+    servers: 3,
+    network: reliable,
     promises: ["disconnect", "cut", "hold", "pause", "crash", "crash within", "restart", "lose"],
   },
   async (stage) => {

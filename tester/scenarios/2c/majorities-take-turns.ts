@@ -8,7 +8,12 @@ import { scenario } from "../scenario";
 export default scenario(
   "majorities take turns",
   {
-    ...{ points: 3, shows: ["recovery"], servers: 5, network: reliable, classic: true, quick: 3 },
+    points: 3,
+    shows: ["recovery"],
+    servers: 5,
+    network: reliable,
+    classic: true,
+    quick: 3,
     promises: ["crash", "restart"],
   },
   async ({ cluster, demands }) => {

@@ -12,7 +12,10 @@ const LOST_MS = 3;
 export default scenario(
   "a candidate's own vote survives its crash",
   {
-    ...{ points: 7, shows: ["recovery"], servers: 3, network: reliable },
+    points: 7,
+    shows: ["recovery"],
+    servers: 3,
+    network: reliable,
     promises: ["disconnect", "hold", "pause", "crash", "restart", "lose"],
   },
   async ({ cluster, demands }) => {

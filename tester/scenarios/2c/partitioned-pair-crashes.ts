@@ -8,7 +8,11 @@ import { scenario } from "../scenario";
 export default scenario(
   "a partitioned pair crashes",
   {
-    ...{ points: 3, shows: ["recovery"], servers: 3, network: reliable, classic: true },
+    points: 3,
+    shows: ["recovery"],
+    servers: 3,
+    network: reliable,
+    classic: true,
     promises: ["disconnect", "crash", "restart"],
   },
   async ({ cluster, demands }) => {

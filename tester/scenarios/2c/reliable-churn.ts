@@ -6,7 +6,12 @@ import { scenario } from "../scenario";
 export default scenario(
   "churn",
   {
-    ...{ points: 3, shows: ["recovery"], servers: 5, network: reliable, classic: true, quick: 3 },
+    points: 3,
+    shows: ["recovery"],
+    servers: 5,
+    network: reliable,
+    classic: true,
+    quick: 3,
     promises: ["disconnect", "crash", "restart"],
   },
   (stage) => churn(stage),

@@ -16,7 +16,11 @@ const ANSWERED_MS = 4;
 export default scenario(
   "a term survives a crash",
   {
-    ...{ points: 4, shows: ["recovery"], servers: 5, network: reliable, quick: 4 },
+    points: 4,
+    shows: ["recovery"],
+    servers: 5,
+    network: reliable,
+    quick: 4,
     promises: ["disconnect", "hold", "crash", "restart"],
   },
   async ({ cluster, demands }) => {

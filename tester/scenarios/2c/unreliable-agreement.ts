@@ -8,14 +8,12 @@ import { scenario } from "../scenario";
 export default scenario(
   "agreement on an unreliable network",
   {
-    ...{
-      points: 2,
-      shows: ["succession"],
-      servers: 5,
-      network: unreliable,
-      classic: true,
-      quick: 3,
-    },
+    points: 2,
+    shows: ["succession"],
+    servers: 5,
+    network: unreliable,
+    classic: true,
+    quick: 3,
     promises: ["disconnect", "lose", "delay"],
   },
   async (stage) => {

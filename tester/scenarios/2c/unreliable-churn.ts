@@ -6,14 +6,12 @@ import { scenario } from "../scenario";
 export default scenario(
   "churn on an unreliable network",
   {
-    ...{
-      points: 3,
-      shows: ["recovery"],
-      servers: 5,
-      network: unreliable,
-      classic: true,
-      quick: 3,
-    },
+    points: 3,
+    shows: ["recovery"],
+    servers: 5,
+    network: unreliable,
+    classic: true,
+    quick: 3,
     promises: ["disconnect", "lose", "delay", "crash", "restart"],
   },
   (stage) => churn(stage),

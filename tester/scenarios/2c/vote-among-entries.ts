@@ -17,7 +17,11 @@ const APART_MS = 8;
 export default scenario(
   "a vote right after entries",
   {
-    ...{ points: 5, shows: ["recovery"], servers: 3, network: reliable, quick: 3 },
+    points: 5,
+    shows: ["recovery"],
+    servers: 3,
+    network: reliable,
+    quick: 3,
     promises: ["disconnect", "hold", "pause", "crash", "restart", "lose"],
   },
   async (stage) => {

@@ -11,7 +11,10 @@ import { scenario } from "../scenario";
 export default scenario(
   "one vote per term, even after a crash",
   {
-    ...{ points: 8, shows: ["recovery"], servers: 3, network: reliable },
+    points: 8,
+    shows: ["recovery"],
+    servers: 3,
+    network: reliable,
     promises: ["disconnect", "hold", "echo", "duplicate", "pause", "crash", "crash within", "restart", "lose"],
   },
   async ({ cluster, demands }) => {

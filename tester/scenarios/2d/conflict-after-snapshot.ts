@@ -10,7 +10,11 @@ import { elect } from "../steer";
 export default scenario(
   "conflicting entries right after a snapshot",
   {
-    ...{ points: 5, shows: ["compaction"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
+    points: 5,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
     promises: ["disconnect", "pause"],
   },
   async (stage) => {

@@ -12,7 +12,11 @@ import { elect } from "../steer";
 export default scenario(
   "a snapshot over conflicting entries",
   {
-    ...{ points: 5, shows: ["compaction"], servers: 5, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
+    points: 5,
+    shows: ["compaction"],
+    servers: 5,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
     promises: ["disconnect", "partition", "pause", "crash", "restart", "snapshot"],
   },
   async (stage) => {

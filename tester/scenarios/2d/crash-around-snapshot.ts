@@ -10,7 +10,11 @@ import { scenario } from "../scenario";
 export default scenario(
   "crashes around snapshots",
   {
-    ...{ points: 5, shows: ["compaction"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
+    points: 5,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
     promises: ["disconnect", "crash within", "restart", "snapshot"],
   },
   async (stage) => {

@@ -10,7 +10,11 @@ import { scenario } from "../scenario";
 export default scenario(
   "entries after a late snapshot are kept",
   {
-    ...{ points: 5, shows: ["compaction"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
+    points: 5,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
     promises: ["disconnect", "cut", "hold", "pause", "snapshot"],
   },
   async (stage) => {

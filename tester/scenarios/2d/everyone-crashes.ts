@@ -8,14 +8,12 @@ import { scenario } from "../scenario";
 export default scenario(
   "everyone crashes, and starts from a snapshot",
   {
-    ...{
-      points: 4,
-      shows: ["compaction"],
-      servers: 3,
-      network: reliable,
-      snapshotEvery: SNAPSHOT_EVERY,
-      classic: true,
-    },
+    points: 4,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
+    classic: true,
     promises: ["crash", "restart"],
   },
   async (stage) => {

@@ -7,14 +7,12 @@ import { scenario } from "../scenario";
 export default scenario(
   "a snapshot for a server that was down",
   {
-    ...{
-      points: 4,
-      shows: ["compaction"],
-      servers: 3,
-      network: reliable,
-      snapshotEvery: SNAPSHOT_EVERY,
-      classic: true,
-    },
+    points: 4,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
+    classic: true,
     promises: ["crash", "restart", "snapshot"],
   },
   (stage) => catchingUp(stage, "crash", 4),

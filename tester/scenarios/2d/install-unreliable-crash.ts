@@ -7,15 +7,13 @@ import { scenario } from "../scenario";
 export default scenario(
   "snapshots and crashes on an unreliable network",
   {
-    ...{
-      points: 4,
-      shows: ["compaction"],
-      servers: 5,
-      network: unreliable,
-      snapshotEvery: SNAPSHOT_EVERY,
-      classic: true,
-    },
-    ...{ quick: 4 },
+    points: 4,
+    shows: ["compaction"],
+    servers: 5,
+    network: unreliable,
+    snapshotEvery: SNAPSHOT_EVERY,
+    classic: true,
+    quick: 4,
     promises: ["lose", "delay", "crash", "restart", "snapshot"],
   },
   (stage) => catchingUp(stage, "crash", 4),

@@ -7,15 +7,13 @@ import { scenario } from "../scenario";
 export default scenario(
   "snapshots on an unreliable network",
   {
-    ...{
-      points: 4,
-      shows: ["compaction"],
-      servers: 5,
-      network: unreliable,
-      snapshotEvery: SNAPSHOT_EVERY,
-      classic: true,
-    },
-    ...{ quick: 4 },
+    points: 4,
+    shows: ["compaction"],
+    servers: 5,
+    network: unreliable,
+    snapshotEvery: SNAPSHOT_EVERY,
+    classic: true,
+    quick: 4,
     promises: ["disconnect", "lose", "delay", "snapshot"],
   },
   (stage) => catchingUp(stage, "disconnect", 4),

@@ -16,7 +16,11 @@ const HEARTBEATS_MS = 1_000;
 export default scenario(
   "an installed snapshot survives a crash",
   {
-    ...{ points: 6, shows: ["compaction"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
+    points: 6,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
     promises: ["disconnect", "hold", "pause", "crash", "crash within", "restart", "snapshot"],
   },
   async (stage) => {

@@ -9,7 +9,11 @@ import { scenario } from "../scenario";
 export default scenario(
   "late AppendEntries around a snapshot",
   {
-    ...{ points: 5, shows: ["compaction"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
+    points: 5,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
     promises: ["disconnect", "echo", "duplicate", "crash", "restart"],
   },
   async (stage) => {

@@ -9,8 +9,12 @@ import { scenario } from "../scenario";
 export default scenario(
   "the leader changes while a snapshot is on its way",
   {
-    ...{ points: 4, shows: ["compaction"], servers: 5, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
-    ...{ quick: 4 },
+    points: 4,
+    shows: ["compaction"],
+    servers: 5,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
+    quick: 4,
     promises: ["disconnect", "hold", "crash", "restart", "snapshot"],
   },
   async (stage) => {

@@ -16,7 +16,11 @@ const RETRY_MS = 500;
 export default scenario(
   "a log that ends with its snapshot",
   {
-    ...{ points: 4, shows: ["compaction"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
+    points: 4,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
     promises: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },
   async (stage) => {

@@ -12,8 +12,12 @@ const COMMAND_BYTES = 400;
 export default scenario(
   "the log stays short in the long run",
   {
-    ...{ points: 4, shows: ["compaction"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
-    ...{ quick: 4 },
+    points: 4,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
+    quick: 4,
     promises: ["disconnect", "snapshot"],
   },
   async (stage) => {

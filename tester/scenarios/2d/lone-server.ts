@@ -6,13 +6,11 @@ import { scenario } from "../scenario";
 export default scenario(
   "a cluster of one with snapshots",
   {
-    ...{
-      points: 3,
-      shows: ["compaction"],
-      servers: 1,
-      network: reliable,
-      snapshotEvery: SNAPSHOT_EVERY,
-    },
+    points: 3,
+    shows: ["compaction"],
+    servers: 1,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
     promises: ["crash", "restart"],
   },
   async (stage) => {

@@ -37,8 +37,13 @@ type Trouble = (stage: ScenarioContext, leader: Node, receiver: Node) => Promise
 export default scenario(
   "old messages while a snapshot arrives",
   {
-    ...{ points: 10, shows: ["compaction"], servers: 3, network: reliable, quick: 3 },
-    ...{ snapshotEvery: SNAPSHOT_EVERY, snapshotBytes: SNAPSHOT_BYTES },
+    points: 10,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    quick: 3,
+    snapshotEvery: SNAPSHOT_EVERY,
+    snapshotBytes: SNAPSHOT_BYTES,
     promises: ["disconnect", "cut", "hold", "delay", "echo", "duplicate", "crash", "restart", "snapshot", "lose"],
   },
   async (context) => {

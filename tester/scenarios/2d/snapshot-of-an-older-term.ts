@@ -14,7 +14,11 @@ const COMMIT_WITHIN_MS = 1_500;
 export default scenario(
   "a snapshot that ends in an older term",
   {
-    ...{ points: 3, shows: ["compaction"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
+    points: 3,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
     promises: ["disconnect", "pause"],
   },
   async (stage) => {

@@ -10,7 +10,11 @@ import { scenario } from "../scenario";
 export default scenario(
   "a snapshot of entries that are already applied",
   {
-    ...{ points: 4, shows: ["compaction"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
+    points: 4,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
     promises: ["disconnect", "hold", "pause", "snapshot"],
   },
   async (stage) => {

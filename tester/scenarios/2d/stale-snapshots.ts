@@ -15,7 +15,11 @@ const FOR_MS = 1_500;
 export default scenario(
   "a stale snapshot, late and often",
   {
-    ...{ points: 5, shows: ["compaction"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
+    points: 5,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
     promises: ["disconnect", "cut", "hold", "echo", "duplicate", "pause", "snapshot"],
   },
   async (stage) => {

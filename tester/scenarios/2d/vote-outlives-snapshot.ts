@@ -15,7 +15,11 @@ const TOLD_WITHIN_MS = 500;
 export default scenario(
   "one vote per term, with a snapshot in between",
   {
-    ...{ points: 4, shows: ["recovery"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
+    points: 4,
+    shows: ["recovery"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
     promises: ["disconnect", "hold", "pause", "crash", "restart", "snapshot", "cut", "lose"],
   },
   async (stage) => {

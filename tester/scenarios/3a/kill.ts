@@ -9,7 +9,11 @@ import { scenario } from "../scenario";
 export default scenario(
   "killed servers are silent",
   {
-    ...{ points: 3, shows: ["service"], servers: 3, network: reliable, quick: 2 },
+    points: 3,
+    shows: ["service"],
+    servers: 3,
+    network: reliable,
+    quick: 2,
     promises: ["disconnect", "partition", "kill"],
   },
   async ({ cluster, demands, clients }) => {

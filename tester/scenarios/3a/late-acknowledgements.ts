@@ -41,7 +41,11 @@ type Lag = (cluster: Cluster, leader: Node, laggard: Node, clerks: Clerks) => Pr
 export default scenario(
   "a read and late acknowledgements",
   {
-    ...{ points: 5, shows: ["failover"], servers: 3, network: reliable, quick: 4 },
+    points: 5,
+    shows: ["failover"],
+    servers: 3,
+    network: reliable,
+    quick: 4,
     promises: ["partition", "cut", "hold", "echo", "duplicate"],
   },
   async (stage) => {

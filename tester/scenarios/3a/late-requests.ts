@@ -18,15 +18,17 @@ const LATE_MS = 100;
 export default scenario(
   "requests that arrive twice or late",
   {
-    ...{ points: 4, shows: ["failover"], servers: 3, network: reliable, quick: 2 },
+    points: 4,
+    shows: ["failover"],
+    servers: 3,
+    network: reliable,
+    quick: 2,
     promises: ["disconnect", "echo", "duplicate", "delay", "pause"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;
     await demands.leader();
-    cluster.become(
-      cluster.dice.pick([duplicating, reordering, { ...duplicating, ...{ longPpm: 100_000, longUs: 200_000 } }]),
-    );
+    cluster.become(cluster.dice.pick([duplicating, reordering, { ...duplicating, longPpm: 100_000, longUs: 200_000 }]));
     const asked = cluster.capture({ from: [3, 4, 5], part: "request" });
     await workload(stage, { clerks: 3, operations: 4, keys: 1, getPpm: 300_000 });
 

@@ -9,7 +9,12 @@ import { workload } from "../workload";
 export default scenario(
   "restarts, many clients",
   {
-    ...{ points: 4, shows: ["failover"], servers: 5, network: reliable, classic: true, quick: 2 },
+    points: 4,
+    shows: ["failover"],
+    servers: 5,
+    network: reliable,
+    classic: true,
+    quick: 2,
     promises: ["disconnect", "crash", "restart"],
   },
   async (stage) => {

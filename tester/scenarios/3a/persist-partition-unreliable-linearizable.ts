@@ -9,14 +9,12 @@ import { scenario } from "../scenario";
 export default scenario(
   "unreliable net, restarts, partitions, random keys, many clients",
   {
-    ...{
-      points: 4,
-      shows: ["failover"],
-      servers: 7,
-      network: unreliable,
-      classic: true,
-      quick: 2,
-    },
+    points: 4,
+    shows: ["failover"],
+    servers: 7,
+    network: unreliable,
+    classic: true,
+    quick: 2,
     promises: ["disconnect", "partition", "lose", "delay", "crash", "restart"],
   },
   async (stage) => {

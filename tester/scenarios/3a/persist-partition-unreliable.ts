@@ -8,14 +8,12 @@ import { scenario } from "../scenario";
 export default scenario(
   "unreliable net, restarts, partitions, many clients",
   {
-    ...{
-      points: 4,
-      shows: ["failover"],
-      servers: 5,
-      network: unreliable,
-      classic: true,
-      quick: 2,
-    },
+    points: 4,
+    shows: ["failover"],
+    servers: 5,
+    network: unreliable,
+    classic: true,
+    quick: 2,
     promises: ["disconnect", "partition", "lose", "delay", "crash", "restart"],
   },
   async (stage) => {

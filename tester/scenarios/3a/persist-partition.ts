@@ -8,7 +8,12 @@ import { scenario } from "../scenario";
 export default scenario(
   "restarts, partitions, many clients",
   {
-    ...{ points: 3, shows: ["failover"], servers: 5, network: reliable, classic: true, quick: 2 },
+    points: 3,
+    shows: ["failover"],
+    servers: 5,
+    network: reliable,
+    classic: true,
+    quick: 2,
     promises: ["disconnect", "partition", "crash", "restart"],
   },
   async (stage) => {

@@ -10,7 +10,11 @@ import { workload } from "../workload";
 export default scenario(
   "random faults while clients work",
   {
-    ...{ points: 5, shows: ["failover"], servers: 3, network: reliable, quick: 3 },
+    points: 5,
+    shows: ["failover"],
+    servers: 3,
+    network: reliable,
+    quick: 3,
     promises: [
       "disconnect",
       "partition",

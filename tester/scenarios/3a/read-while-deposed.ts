@@ -25,7 +25,11 @@ const MANY_READS = 40;
 export default scenario(
   "a read as soon as another leads",
   {
-    ...{ points: 6, shows: ["failover"], servers: 3, network: reliable, quick: 4 },
+    points: 6,
+    shows: ["failover"],
+    servers: 3,
+    network: reliable,
+    quick: 4,
     promises: ["disconnect", "partition", "cut", "hold", "crash", "restart"],
   },
   async (stage) => {

@@ -8,14 +8,12 @@ import { workload } from "../workload";
 export default scenario(
   "unreliable net, concurrent appends to the same key",
   {
-    ...{
-      points: 3,
-      shows: ["failover"],
-      servers: 3,
-      network: unreliable,
-      classic: true,
-      quick: 3,
-    },
+    points: 3,
+    shows: ["failover"],
+    servers: 3,
+    network: unreliable,
+    classic: true,
+    quick: 3,
     promises: ["disconnect", "lose", "delay"],
   },
   async (stage) => {

@@ -8,14 +8,12 @@ import { workload } from "../workload";
 export default scenario(
   "unreliable net, many clients",
   {
-    ...{
-      points: 4,
-      shows: ["failover"],
-      servers: 5,
-      network: unreliable,
-      classic: true,
-      quick: 2,
-    },
+    points: 4,
+    shows: ["failover"],
+    servers: 5,
+    network: unreliable,
+    classic: true,
+    quick: 2,
     promises: ["disconnect", "lose", "delay"],
   },
   async (stage) => {

@@ -7,8 +7,12 @@ import { MAX_RAFT_STATE, smallStateAtRest } from "../small-state";
 export default scenario(
   "any text outlives a restart from a snapshot",
   {
-    ...{ points: 9, shows: ["compaction"], servers: 3, network: reliable, maxRaftState: MAX_RAFT_STATE },
-    ...{ quick: 2 },
+    points: 9,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    quick: 2,
     promises: ["crash", "restart"],
   },
   async (stage) => {

@@ -11,8 +11,12 @@ import { workload } from "../workload";
 export default scenario(
   "crashes around every save",
   {
-    ...{ points: 6, shows: ["compaction"], servers: 5, network: reliable, maxRaftState: MAX_RAFT_STATE },
-    ...{ quick: 3 },
+    points: 6,
+    shows: ["compaction"],
+    servers: 5,
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    quick: 3,
     promises: ["disconnect", "crash within", "restart", "snapshot"],
   },
   async (stage) => {

@@ -9,8 +9,12 @@ import { MAX_RAFT_STATE, smallStateAtRest } from "../small-state";
 export default scenario(
   "killed servers are silent, with snapshots",
   {
-    ...{ points: 4, shows: ["compaction"], servers: 3, network: reliable, maxRaftState: MAX_RAFT_STATE },
-    ...{ quick: 2 },
+    points: 4,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    quick: 2,
     promises: ["disconnect", "kill"],
   },
   async (stage) => {

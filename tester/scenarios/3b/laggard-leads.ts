@@ -17,8 +17,12 @@ const APART_MS = 40;
 export default scenario(
   "a server that got a snapshot becomes leader",
   {
-    ...{ points: 5, shows: ["compaction"], servers: 5, network: reliable, maxRaftState: MAX_RAFT_STATE },
-    ...{ quick: 4 },
+    points: 5,
+    shows: ["compaction"],
+    servers: 5,
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    quick: 4,
     promises: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },
   async (stage) => {

@@ -20,8 +20,12 @@ const SLOW = { ...reliable, minUs: 20_000, maxUs: 25_000 };
 export default scenario(
   "a server that restarted from a snapshot becomes leader",
   {
-    ...{ points: 6, shows: ["compaction"], servers: 3, network: reliable, maxRaftState: MAX_RAFT_STATE },
-    ...{ quick: 4 },
+    points: 6,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    quick: 4,
     promises: ["disconnect", "cut", "pause", "crash", "crash within", "restart", "snapshot", "delay"],
   },
   async (stage) => {

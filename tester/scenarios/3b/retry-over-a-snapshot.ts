@@ -16,8 +16,12 @@ const TOGETHER_MS = 400;
 export default scenario(
   "a retry after a snapshot",
   {
-    ...{ points: 18, shows: ["compaction"], servers: 3, network: reliable, maxRaftState: MAX_RAFT_STATE },
-    ...{ quick: 6 },
+    points: 18,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    quick: 6,
     promises: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },
   async (stage) => {

@@ -10,15 +10,13 @@ import { workload } from "../workload";
 export default scenario(
   "restarts, snapshots, many clients",
   {
-    ...{
-      points: 5,
-      shows: ["compaction"],
-      servers: 5,
-      network: reliable,
-      maxRaftState: MAX_RAFT_STATE,
-      classic: true,
-    },
-    ...{ quick: 2 },
+    points: 5,
+    shows: ["compaction"],
+    servers: 5,
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    classic: true,
+    quick: 2,
     promises: ["disconnect", "crash", "restart"],
   },
   async (stage) => {

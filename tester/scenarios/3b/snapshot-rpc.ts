@@ -9,15 +9,13 @@ import { MAX_RAFT_STATE, smallStateAtRest } from "../small-state";
 export default scenario(
   "a snapshot for a server that missed too much",
   {
-    ...{
-      points: 4,
-      shows: ["compaction"],
-      servers: 3,
-      network: reliable,
-      maxRaftState: MAX_RAFT_STATE,
-      classic: true,
-    },
-    ...{ quick: 4 },
+    points: 4,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    classic: true,
+    quick: 4,
     promises: ["disconnect", "snapshot"],
   },
   async (stage) => {

@@ -13,15 +13,14 @@ const SNAPSHOT_MAX_BYTES = 1_000;
 export default scenario(
   "the log stays short",
   {
-    ...{
-      points: 4,
-      shows: ["compaction", "failover"],
-      servers: 3,
-      network: reliable,
-      maxRaftState: MAX_RAFT_STATE,
-      classic: true,
-    },
-    ...{ quick: 1, promises: ["disconnect"] },
+    points: 4,
+    shows: ["compaction", "failover"],
+    servers: 3,
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    classic: true,
+    quick: 1,
+    promises: ["disconnect"],
   },
   async (stage) => {
     const { clients, demands } = stage;

@@ -10,15 +10,15 @@ import { MAX_RAFT_STATE, smallStateAtRest } from "../small-state";
 export default scenario(
   "operations are fast, with snapshots",
   {
-    ...{
-      points: 4,
-      shows: ["compaction", "failover"],
-      servers: 3,
-      network: reliable,
-      maxRaftState: MAX_RAFT_STATE,
-      classic: true,
-    },
-    ...{ quick: 1, promises: ["disconnect"], measuresSpeed: true },
+    points: 4,
+    shows: ["compaction", "failover"],
+    servers: 3,
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    classic: true,
+    quick: 1,
+    promises: ["disconnect"],
+    measuresSpeed: true,
   },
   async (stage) => {
     await oneAfterTheOther(stage, 120);

@@ -9,15 +9,13 @@ import { MAX_RAFT_STATE, smallStateAtRest } from "../small-state";
 export default scenario(
   "unreliable net, restarts, partitions, snapshots, many clients",
   {
-    ...{
-      points: 6,
-      shows: ["compaction"],
-      servers: 5,
-      network: unreliable,
-      maxRaftState: MAX_RAFT_STATE,
-      classic: true,
-    },
-    ...{ quick: 2 },
+    points: 6,
+    shows: ["compaction"],
+    servers: 5,
+    network: unreliable,
+    maxRaftState: MAX_RAFT_STATE,
+    classic: true,
+    quick: 2,
     promises: ["disconnect", "partition", "lose", "delay", "crash", "restart", "snapshot"],
   },
   async (stage) => {

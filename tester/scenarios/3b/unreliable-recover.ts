@@ -10,15 +10,13 @@ import { workload } from "../workload";
 export default scenario(
   "unreliable net, restarts, snapshots, many clients",
   {
-    ...{
-      points: 12,
-      shows: ["compaction"],
-      servers: 5,
-      network: unreliable,
-      maxRaftState: MAX_RAFT_STATE,
-      classic: true,
-    },
-    ...{ quick: 2 },
+    points: 12,
+    shows: ["compaction"],
+    servers: 5,
+    network: unreliable,
+    maxRaftState: MAX_RAFT_STATE,
+    classic: true,
+    quick: 2,
     promises: ["disconnect", "lose", "delay", "crash", "restart", "snapshot"],
   },
   async (stage) => {

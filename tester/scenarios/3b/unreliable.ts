@@ -9,15 +9,13 @@ import { workload } from "../workload";
 export default scenario(
   "unreliable net, snapshots, many clients",
   {
-    ...{
-      points: 6,
-      shows: ["compaction"],
-      servers: 5,
-      network: unreliable,
-      maxRaftState: MAX_RAFT_STATE,
-      classic: true,
-    },
-    ...{ quick: 2 },
+    points: 6,
+    shows: ["compaction"],
+    servers: 5,
+    network: unreliable,
+    maxRaftState: MAX_RAFT_STATE,
+    classic: true,
+    quick: 2,
     promises: ["disconnect", "lose", "delay", "snapshot"],
   },
   async (stage) => {

@@ -17,7 +17,10 @@ const PRE_EMPTED_WITHIN_MS = 250;
 export default scenario(
   "answers to proposals of an earlier ballot",
   {
-    ...{ points: 4, shows: ["succession"], servers: 5, network: reliable },
+    points: 4,
+    shows: ["succession"],
+    servers: 5,
+    network: reliable,
     promises: ["disconnect", "partition", "hold", "pause"],
   },
   async ({ cluster, demands }) => {

@@ -11,7 +11,11 @@ import { elect } from "../steer";
 export default scenario(
   "a candidate that has missed forgotten slots",
   {
-    ...{ points: 6, shows: ["succession"], servers: 3, network: reliable, snapshotEvery: 10 },
+    points: 6,
+    shows: ["succession"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: 10,
     promises: ["disconnect", "pause", "snapshot"],
   },
   async ({ cluster, demands }) => {

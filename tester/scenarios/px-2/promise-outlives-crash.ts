@@ -13,7 +13,10 @@ const DECIDED_WITHIN_MS = 50;
 export default scenario(
   "a promise survives a crash",
   {
-    ...{ points: 4, shows: ["recovery", "succession"], servers: 3, network: reliable },
+    points: 4,
+    shows: ["recovery", "succession"],
+    servers: 3,
+    network: reliable,
     promises: ["disconnect", "hold", "crash", "restart"],
   },
   async ({ cluster, demands }) => {

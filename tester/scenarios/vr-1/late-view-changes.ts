@@ -12,7 +12,11 @@ const ASKED_WITHIN_MS = 5_000;
 export default scenario(
   "messages of an old view change",
   {
-    ...{ points: 5, shows: ["succession"], servers: 5, network: reliable, quick: 6 },
+    points: 5,
+    shows: ["succession"],
+    servers: 5,
+    network: reliable,
+    quick: 6,
     promises: ["disconnect", "hold", "cut"],
   },
   async (stage) => {

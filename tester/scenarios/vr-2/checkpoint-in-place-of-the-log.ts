@@ -16,8 +16,13 @@ const OPERATIONS_SENT_MAX = 4 * 2 * SNAPSHOT_EVERY;
 export default scenario(
   "a checkpoint in place of the log",
   {
-    ...{ points: 6, shows: ["compaction", "recovery"], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY },
-    ...{ quick: 4, promises: ["crash", "restart"] },
+    points: 6,
+    shows: ["compaction", "recovery"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
+    quick: 4,
+    promises: ["crash", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -22,10 +22,7 @@ const HEARD_WITHIN_MS = 500;
  */
 export default scenario(
   "a log is needed until the new one is there",
-  {
-    ...{ points: 8, shows: ["succession"], servers: 3, network: reliable },
-    promises: ["disconnect", "hold", "lose"],
-  },
+  { points: 8, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "hold", "lose"] },
   async ({ cluster, demands }) => {
     await demands.agree("before");
     const first = await demands.leader();

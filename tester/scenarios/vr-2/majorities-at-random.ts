@@ -24,7 +24,11 @@ const ARRIVAL_MS = 4;
 export default scenario(
   "majorities take turns at random",
   {
-    ...{ points: 4, shows: ["recovery", "succession"], servers: 3, network: reliable, quick: 6 },
+    points: 4,
+    shows: ["recovery", "succession"],
+    servers: 3,
+    network: reliable,
+    quick: 6,
     promises: ["disconnect", "hold", "crash", "restart", "lose"],
   },
   async (stage) => {

@@ -13,7 +13,10 @@ const ASKED_MS = 10;
 export default scenario(
   "a majority that has forgotten",
   {
-    ...{ points: 8, shows: ["recovery"], servers: 3, network: reliable },
+    points: 8,
+    shows: ["recovery"],
+    servers: 3,
+    network: reliable,
     promises: ["disconnect", "cut", "crash", "restart"],
   },
   async ({ cluster, demands }) => {

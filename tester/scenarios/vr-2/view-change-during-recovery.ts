@@ -12,7 +12,11 @@ const WITHIN_MS = 20;
 export default scenario(
   "a view change during a recovery",
   {
-    ...{ points: 8, shows: ["recovery", "succession"], servers: 5, network: reliable, quick: 6 },
+    points: 8,
+    shows: ["recovery", "succession"],
+    servers: 5,
+    network: reliable,
+    quick: 6,
     promises: ["disconnect", "crash", "restart"],
   },
   async (stage) => {

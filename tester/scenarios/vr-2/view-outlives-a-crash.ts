@@ -22,7 +22,10 @@ const COMMIT_WITHIN_MS = 20;
 export default scenario(
   "a view asked for before a crash",
   {
-    ...{ points: 8, shows: ["recovery", "succession"], servers: 3, network: reliable },
+    points: 8,
+    shows: ["recovery", "succession"],
+    servers: 3,
+    network: reliable,
     promises: ["disconnect", "hold", "crash", "restart", "lose"],
   },
   async ({ cluster, demands }) => {

@@ -41,7 +41,7 @@ test.each([
 test.each([
   ...["[1", "{:a", "#{", "(", `"a`, `"a\\`, "#x", "#_", "[1 ; ]", "{:a #_1", "[\\"].map((text) => [text, "unfinished"]),
   ...["]", "[1)", "{:a}", "{1 2 1 3}", "#{1 1}", "#{(1) [1]}", `#"a"`, "#", `"\\q"`, "\\ab", "(#_)", "[#x]"].map(
-    (text) => [...[text, "malformed"]],
+    (text) => [text, "malformed"],
   ),
 ])("%s is %s", (text, fault) => expect(read(text).at(-1)).toBe(fault));
 

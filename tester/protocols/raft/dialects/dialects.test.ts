@@ -38,7 +38,10 @@ test("every dialect has a name that says it is one of Raft, and says its rule in
 describe("terms grow by three", () => {
   test("a term as in the paper", () => {
     expect(breach(byThrees, state(1, 1, false))).toEqual({
-      ...{ law: "terms-grow-by-three", servers: [1], expected: "a multiple of 3", got: "term 1" },
+      law: "terms-grow-by-three",
+      servers: [1],
+      expected: "a multiple of 3",
+      got: "term 1",
       what: "S1 is in term 1, but in this course terms grow by three.",
     });
   });
@@ -59,7 +62,8 @@ describe("terms grow by three", () => {
 test("a server leads a term of another one; it may follow there", () => {
   expect(breach(ownTerms, state(1, 4, true), state(0, 4, false))).toBeUndefined();
   expect(breach(ownTerms, state(1, 5, false), state(1, 5, true))).toEqual({
-    ...{ law: "terms-have-owners", servers: [1] },
+    law: "terms-have-owners",
+    servers: [1],
     what: "S1 leads term 5, but in this course that term belongs to S2.",
     expected: "a term of S1: one that leaves the remainder 1 when divided by 3",
     got: "term 5, which leaves 2",
@@ -74,7 +78,10 @@ describe("a leader begins its term with a no-op", () => {
 
   test("the first entry of all is a command", () => {
     expect(breach(noOps, ...takes(0, 1, 1), apply(0, 1, '"c1"'))).toEqual({
-      ...{ law: "terms-begin-with-a-no-op", servers: [0], expected: "null right before it", got: "nothing" },
+      law: "terms-begin-with-a-no-op",
+      servers: [0],
+      expected: "null right before it",
+      got: "nothing",
       what: 'S0 applies "c1" at index 1, the first command of term 1, but in this course a leader begins its term with a no-op.',
     });
   });
@@ -104,24 +111,37 @@ test("half of an even cluster, with S0, owes progress; other demands have their 
   });
   expect(breach(tieBreaker, unmet("a leader within 5000 ms"))).toBeUndefined();
   expect(breach(tieBreaker, unmet("a leader of half of the cluster within 5000 ms"))).toMatchObject({
-    ...{ law: "server-0-breaks-ties", servers: [0, 1] },
+    law: "server-0-breaks-ties",
+    servers: [0, 1],
     what: "Half of the cluster, with S0, elects no leader, but in this course it is a majority.",
   });
 });
 
 describe("messages have the names of the course", () => {
   const send = (method: string, args: object): TimedHappening => ({
-    ...{ kind: "send", server: 0, to: 1, call: 1, method, args: JSON.stringify(args) },
+    kind: "send",
+    server: 0,
+    to: 1,
+    call: 1,
+    method,
+    args: JSON.stringify(args),
   });
   const answer = (reply: object): TimedHappening => ({
-    ...{ kind: "answer", server: 1, to: 0, call: 1, reply: JSON.stringify(reply) },
+    kind: "answer",
+    server: 1,
+    to: 0,
+    call: 1,
+    reply: JSON.stringify(reply),
   });
 
   test("calls, requests and replies", () => {
     expect(breach(renamed, send("Raft.canvass", { epoch: 1 }), answer({ epoch: 1 }))).toBeUndefined();
     expect(breach(renamed, send("Raft.preVote", { epoch: 1 }), answer([]))).toBeUndefined();
     expect(breach(renamed, send("Raft.requestVote", { epoch: 1 }))).toEqual({
-      ...{ law: "messages-have-their-names", servers: [0], expected: "canvass", got: "requestVote" },
+      law: "messages-have-their-names",
+      servers: [0],
+      expected: "canvass",
+      got: "requestVote",
       what: "S0 calls requestVote, which is called canvass in this course.",
     });
     expect(breach(renamed, send("Raft.share", { term: 1 }))).toMatchObject({

@@ -26,7 +26,9 @@ const messagesHaveTheirNames: Law = {
   fold: ({ servers }) => {
     const found = (server: Node, does: string, got: string, expected: string) => ({
       what: `${nameOf(server, servers)} ${does} ${got}, which is called ${expected} in this course.`,
-      ...{ servers: [server], expected, got },
+      servers: [server],
+      expected,
+      got,
     });
     return (event) => {
       if ((event.kind !== "send" && event.kind !== "answer") || Math.max(event.server, event.to) >= servers)

@@ -2,7 +2,12 @@ import { boot, breach, crash, state, wordsOf, type TimedHappening } from "../../
 import { termsNeverGoBack } from "./terms-never-go-back";
 
 const answer = (server: number, atMs: number): TimedHappening => ({
-  ...{ kind: "answer", server, to: 0, call: 1, reply: "null", atMs },
+  kind: "answer",
+  server,
+  to: 0,
+  call: 1,
+  reply: "null",
+  atMs,
 });
 
 const BACK = {

@@ -147,8 +147,12 @@ export class Messages {
           return { kind: "heartbeat", term, isLoaded: this.isLoaded(root) };
         }
         return {
-          ...{ kind: "append", term, prevLogIndex: index + shape.shift, prevLogTerm: Math.max(0, indexTerm) },
-          ...{ entries: entries as SeenEntry[], leaderCommit: commitIn(shape) },
+          kind: "append",
+          term,
+          prevLogIndex: index + shape.shift,
+          prevLogTerm: Math.max(0, indexTerm),
+          entries: entries as SeenEntry[],
+          leaderCommit: commitIn(shape),
         };
       }
     }

@@ -289,7 +289,14 @@ export class RequestReader {
     const commit = this.commitPath(others.filter((path) => !explained.includes(path)));
     const hasMore = this.withoutNames(this.scalars).some((path) => !explained.includes(path));
     return {
-      ...{ kind: "append", term, index, indexTerm, entries, entry, shift: 0, commitShift: 0 },
+      kind: "append",
+      term,
+      index,
+      indexTerm,
+      entries,
+      entry,
+      shift: 0,
+      commitShift: 0,
       commit: commit ?? (hasMore ? undefined : null),
     };
   }

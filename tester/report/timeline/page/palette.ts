@@ -16,14 +16,30 @@ export interface Palette {
 }
 
 const LIGHT: Palette = {
-  ...{ paper: "#ffffff", panel: "#f4f5f7", ink: "#1a1d23", faint: "#5a6270", line: "#d5d9e0" },
-  ...{ bad: "#b3261e", story: "#7a4a00", focus: "#6a1fb5", shade: "rgba(60,66,80,0.10)", onTerm: "#ffffff" },
+  paper: "#ffffff",
+  panel: "#f4f5f7",
+  ink: "#1a1d23",
+  faint: "#5a6270",
+  line: "#d5d9e0",
+  bad: "#b3261e",
+  story: "#7a4a00",
+  focus: "#6a1fb5",
+  shade: "rgba(60,66,80,0.10)",
+  onTerm: "#ffffff",
   terms: ["#2f66b5", "#a3541c", "#1d7a55", "#8a4aa8", "#a43d5e", "#5f6d1c", "#1f7488", "#6b5a4a"],
 };
 
 const DARK: Palette = {
-  ...{ paper: "#16181d", panel: "#1f232b", ink: "#e6e8ec", faint: "#a3abb8", line: "#3a404c" },
-  ...{ bad: "#ff8a80", story: "#ffc46b", focus: "#d7a6ff", shade: "rgba(200,208,224,0.10)", onTerm: "#10192a" },
+  paper: "#16181d",
+  panel: "#1f232b",
+  ink: "#e6e8ec",
+  faint: "#a3abb8",
+  line: "#3a404c",
+  bad: "#ff8a80",
+  story: "#ffc46b",
+  focus: "#d7a6ff",
+  shade: "rgba(200,208,224,0.10)",
+  onTerm: "#10192a",
   terms: ["#7fb0f5", "#eca26c", "#6fcfa4", "#cf9ee8", "#f095ae", "#b8c66a", "#76c7da", "#c9b6a2"],
 };
 
