@@ -4,7 +4,7 @@
  *
  * A step is all that a node does on one thing that comes to it. What a step sends is sent on all that the step knows.
  */
-import type { Node, TraceEvent } from "../../tester/trace/event";
+import type { NodeId, TraceEvent } from "../../tester/trace/event";
 
 /** What comes to a node, and so begins a step of its. */
 const INCOMING: ReadonlySet<TraceEvent["kind"]> = new Set([
@@ -24,10 +24,10 @@ const INCOMING: ReadonlySet<TraceEvent["kind"]> = new Set([
 export type Step = number;
 
 export class Causality {
-  private readonly nodes: Node[] = [];
+  private readonly nodes: NodeId[] = [];
   /** For each step, those that led to it directly: its node's step before it, and the one that sent what came. */
   private readonly causes: Step[][] = [];
-  private readonly latest = new Map<Node, Step>();
+  private readonly latest = new Map<NodeId, Step>();
   private readonly requests = new Map<number, Step>();
   /** A call can be answered more than once, and any of the answers may be the one that returns. */
   private readonly answers = new Map<number, Step[]>();
@@ -40,16 +40,16 @@ export class Causality {
   }
 
   /** The step in which a node is now. */
-  stepOf(node: Node): Step {
+  stepOf(node: NodeId): Step {
     return this.latest.get(node) ?? this.begin(node);
   }
 
   /** The nodes that had a step after `origin` and before `end`, each included: who knew of it, as far as `end` can know. */
-  between(origin: Step, end: Step): Set<Node> {
+  between(origin: Step, end: Step): Set<NodeId> {
     const after = new Set([origin]);
     for (let step = origin + 1; step <= end; step++)
       if (this.causes[step].some((cause) => after.has(cause))) after.add(step);
-    const found = new Set<Node>();
+    const found = new Set<NodeId>();
     const seen = new Set<Step>();
     const open = after.has(end) ? [end] : [];
     for (let step = open.pop(); step !== undefined; step = open.pop()) {
@@ -61,7 +61,7 @@ export class Causality {
     return found;
   }
 
-  private begin(node: Node, event?: TraceEvent): Step {
+  private begin(node: NodeId, event?: TraceEvent): Step {
     const step = this.nodes.length;
     const before = this.latest.get(node);
     const senders =

@@ -3,7 +3,7 @@
  * executed. It judges a whole trace, and shares no code with tester/checks: `make oracle` compares the two.
  */
 import { isDeepStrictEqual } from "node:util";
-import type { EventOf, JsonText, Node, TraceEvent } from "../../tester/trace/event";
+import type { EventOf, JsonText, NodeId, TraceEvent } from "../../tester/trace/event";
 import { Causality, type Step } from "./causality";
 
 /** The properties, each with the laws of tester/checks of which one must find the same. */
@@ -45,8 +45,8 @@ interface Server {
 
 class Specification {
   private readonly causality = new Causality();
-  private readonly servers = new Map<Node, Server>();
-  private readonly leaders = new Map<number, Node>();
+  private readonly servers = new Map<NodeId, Server>();
+  private readonly leaders = new Map<number, NodeId>();
   private readonly commands = new Map<number, JsonText>();
   /** The last index that each of the tester's snapshots covers. */
   private readonly covered = new Map<string, number>();
@@ -84,7 +84,7 @@ class Specification {
     }
   }
 
-  private server(id: Node): Server {
+  private server(id: NodeId): Server {
     return this.servers.get(id)!;
   }
 
@@ -145,7 +145,7 @@ class Specification {
     return starts.length === 0 || this.isMajority(new Set(knowing));
   }
 
-  private isMajority(nodes: ReadonlySet<Node>): boolean {
+  private isMajority(nodes: ReadonlySet<NodeId>): boolean {
     const servers = [...nodes].filter((node) => node < this.run.servers);
     return servers.length > this.run.servers / 2;
   }

@@ -1,5 +1,5 @@
 /** The pictures of two nodes, one of which comes back or asks again: a restart, a snapshot that was missed, a lost answer. */
-import type { EventOf, Node } from "../../tester/trace/event";
+import type { EventOf, NodeId } from "../../tester/trace/event";
 import { messagesOf, type Message } from "./messages";
 import { findRun } from "./scenes";
 import { SpaceTime } from "./space-time";
@@ -7,7 +7,7 @@ import { Svg } from "./svg";
 
 /** Something that a node does, in words. */
 interface Deed {
-  node: Node;
+  node: NodeId;
   atUs: number;
   words: string;
   isLeft?: boolean;
@@ -15,7 +15,7 @@ interface Deed {
 
 interface Story {
   /** The two nodes: left and right. */
-  nodes: [Node, Node];
+  nodes: [NodeId, NodeId];
   messages: { message: Message; label: string }[];
   deeds: Deed[];
 }
@@ -37,7 +37,7 @@ function drawn(svg: Svg, { nodes, messages, deeds }: Story, names: [[string, str
   return svg.toString(diagram.bottom + 6);
 }
 
-const isBetween = ({ from, to }: Message, a: Node, b: Node): boolean =>
+const isBetween = ({ from, to }: Message, a: NodeId, b: NodeId): boolean =>
   (from === a && to === b) || (from === b && to === a);
 
 /** A server that crashed starts as a follower with its log, and applies it again. */

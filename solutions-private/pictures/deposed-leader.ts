@@ -1,5 +1,5 @@
 /** The picture of a leader that is deposed while it is cut off. */
-import type { EventOf, Node, TraceEvent } from "../../tester/trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../tester/trace/event";
 import { messagesOf, type Message } from "./messages";
 import { findRun } from "./scenes";
 import { SpaceTime } from "./space-time";
@@ -7,7 +7,7 @@ import { Svg } from "./svg";
 
 interface Story {
   /** The deposed leader, its companion, the new leader, and the two others. */
-  lanes: [Node, Node, Node, Node, Node];
+  lanes: [NodeId, NodeId, NodeId, NodeId, NodeId];
   messages: Message[];
   takesB: number;
   timeout: number;

@@ -1,5 +1,5 @@
 /** The picture of logs that differ, and agree again. */
-import type { EventOf, Node, TraceEvent } from "../../tester/trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../tester/trace/event";
 import { findRun } from "./scenes";
 import { Svg, type Point } from "./svg";
 
@@ -15,16 +15,22 @@ interface Moment {
   words: string;
   logs: Entry[][];
   committed: number[];
-  leader: Node;
+  leader: NodeId;
   isCut: boolean;
 }
 
 interface Story {
-  first: Node;
+  first: NodeId;
   moments: Moment[];
 }
 
-function momentAt(events: readonly TraceEvent[], untilUs: number, words: string, leader: Node, isCut: boolean): Moment {
+function momentAt(
+  events: readonly TraceEvent[],
+  untilUs: number,
+  words: string,
+  leader: NodeId,
+  isCut: boolean,
+): Moment {
   const logs: Entry[][] = SERVERS.map(() => []);
   const committed = SERVERS.map(() => 0);
   for (const event of events) {

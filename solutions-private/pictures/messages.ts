@@ -1,11 +1,11 @@
-import type { Node, TraceEvent } from "../../tester/trace/event";
+import type { NodeId, TraceEvent } from "../../tester/trace/event";
 
 /** One message of a run: a request, or the reply to one. */
 export interface Message {
   part: "request" | "reply";
   method: string;
-  from: Node;
-  to: Node;
+  from: NodeId;
+  to: NodeId;
   sentUs: number;
   /** When it arrived, or was lost. */
   endUs: number;

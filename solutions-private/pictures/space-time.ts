@@ -1,4 +1,4 @@
-import type { Node } from "../../tester/trace/event";
+import type { NodeId } from "../../tester/trace/event";
 import type { Message } from "./messages";
 import type { Svg, Point } from "./svg";
 
@@ -12,7 +12,7 @@ const BREAK_GAP = 58;
 
 /** A lane: where a node's time runs down. */
 export interface Lane {
-  node: Node;
+  node: NodeId;
   x: number;
   name: string;
   what?: string;
@@ -85,12 +85,12 @@ export class SpaceTime {
   }
 
   /** While a node leads, its lane is thick. */
-  leads(node: Node, fromUs: number, toUs: number | undefined): void {
+  leads(node: NodeId, fromUs: number, toUs: number | undefined): void {
     const end = toUs === undefined ? this.bottom : this.y(toUs);
     this.svg.rect({ x: this.x(node) - 4, y: this.y(fromUs) }, 8, end - this.y(fromUs), "leader");
   }
 
-  x(node: Node): number {
+  x(node: NodeId): number {
     return this.lanes.find((lane) => lane.node === node)!.x;
   }
 
@@ -100,7 +100,7 @@ export class SpaceTime {
     return y;
   }
 
-  at(node: Node, us: number): Point {
+  at(node: NodeId, us: number): Point {
     return { x: this.x(node), y: this.y(us) };
   }
 
@@ -120,7 +120,7 @@ export class SpaceTime {
   }
 
   /** What a node does at an instant: a dot on its lane, and words beside it that keep clear of arrows. */
-  mark(node: Node, us: number, words: string, place: Place = "right"): void {
+  mark(node: NodeId, us: number, words: string, place: Place = "right"): void {
     const { x, y } = this.at(node, us);
     const { dx, dy, style } = PLACES[place];
     this.svg.dot({ x, y }, "mark");

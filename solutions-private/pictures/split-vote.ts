@@ -1,5 +1,5 @@
 /** The picture of an election that nobody wins. */
-import type { EventOf, Node, TraceEvent } from "../../tester/trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../tester/trace/event";
 import { messagesOf, type Message } from "./messages";
 import { findRun } from "./scenes";
 import { Svg } from "./svg";
@@ -8,7 +8,7 @@ const SERVERS = [0, 1, 2, 3];
 
 /** A server's election timer, from when it was set to when it expired or was set anew. */
 interface Timer {
-  server: Node;
+  server: NodeId;
   fromUs: number;
   toUs: number;
   expires: boolean;
@@ -17,8 +17,8 @@ interface Timer {
 interface Election {
   timers: Timer[];
   /** The two candidates of the first term, and who becomes leader of the second. */
-  candidates: [Node, Node];
-  winner: Node;
+  candidates: [NodeId, NodeId];
+  winner: NodeId;
   leadsUs: number;
   votes: Message[];
 }
@@ -89,7 +89,7 @@ export async function splitVote(): Promise<string> {
 function whole(svg: Svg, { timers, leadsUs, winner, candidates }: Election, top: number): number {
   const endUs = leadsUs + 15_000;
   const x = (us: number): number => LEFT + ((RIGHT - 40 - LEFT) * us) / endUs;
-  const y = (server: Node): number => top + server * ROW;
+  const y = (server: NodeId): number => top + server * ROW;
   const bottom = y(SERVERS.length - 1) + 24;
   const expiries = timers.filter(({ expires, toUs }) => expires && toUs <= leadsUs);
   const firstUs = expiries[0].toUs;
@@ -125,7 +125,7 @@ function split(svg: Svg, { votes, candidates }: Election, top: number): number {
   const order = [candidates[0], ...SERVERS.filter((server) => !candidates.includes(server)), candidates[1]];
   const voterOf = new Map(votes.filter(({ part }) => part === "reply").map(({ from, to }) => [to, from]));
   if (order[1] !== voterOf.get(candidates[0])) [order[1], order[2]] = [order[2], order[1]];
-  const y = (server: Node): number => top + 14 + order.indexOf(server) * (ROW + 14);
+  const y = (server: NodeId): number => top + 14 + order.indexOf(server) * (ROW + 14);
   svg.text({ x: 24, y: top - 20 }, `The shaded instants, larger: ${((toUs - fromUs) / 1_000).toFixed(1)} ms`, "strong");
   for (const server of order) {
     svg.text({ x: 24, y: y(server) + 5 }, `S${server}`, "big");

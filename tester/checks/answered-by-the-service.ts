@@ -1,5 +1,5 @@
 import { brief } from "../trace/brief";
-import { nameOf, type EventOf, type Node } from "../trace/event";
+import { nameOf, type EventOf, type NodeId } from "../trace/event";
 import type { HappenedBefore } from "./happened-before";
 import type { Finding, Law } from "./law";
 
@@ -58,6 +58,6 @@ function wordsOf({ op, key, value }: EventOf<"invoke">): string {
   return `${op}(${args.join(", ")})`;
 }
 
-function gotFrom(reached: readonly Node[], servers: number): string {
+function gotFrom(reached: readonly NodeId[], servers: number): string {
   return reached.length === 0 ? "none" : reached.map((id) => nameOf(id, servers)).join(", ");
 }

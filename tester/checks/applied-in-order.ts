@@ -1,4 +1,4 @@
-import { nameOf, type EventOf, type Node } from "../trace/event";
+import { nameOf, type EventOf, type NodeId } from "../trace/event";
 import type { Finding, Law } from "./law";
 
 /** How far one server has come. */
@@ -24,7 +24,7 @@ export const appliedInOrder: Law = {
   often: "lastApplied changes too late, too early or in two loops at once, or it doesn't change with a snapshot.",
   kinds: ["boot", "snapshot", "save", "apply", "applySnapshot"],
   fold: ({ servers, role }) => {
-    const progress = new Map<Node, Progress>();
+    const progress = new Map<NodeId, Progress>();
     const indices = new Map<string, number>();
     /** Highest index that any server has applied. */
     let highest = 0;

@@ -1,12 +1,12 @@
 import { canonical } from "../trace/canonical";
 import { brief } from "../trace/brief";
-import { nameOf, type EventOf, type Node } from "../trace/event";
+import { nameOf, type EventOf, type NodeId } from "../trace/event";
 import type { HappenedBefore } from "./happened-before";
 import type { Law } from "./law";
 
 /** A call of `start`: which server was given the command, and its epoch that began with it. */
 interface Start {
-  server: Node;
+  server: NodeId;
   epoch: number;
 }
 
@@ -49,7 +49,7 @@ export const committedByAMajority: Law = {
 };
 
 /** The servers that have heard of the command, as far as the server that applies it can know. */
-function storedBy({ server }: EventOf<"apply">, starts: readonly Start[], before: HappenedBefore): Node[] {
+function storedBy({ server }: EventOf<"apply">, starts: readonly Start[], before: HappenedBefore): NodeId[] {
   if (starts.length === 1) return before.reached(server, starts[0].server, starts[0].epoch);
   return [...new Set(starts.flatMap((start) => before.reached(server, start.server, start.epoch)))];
 }

@@ -1,4 +1,4 @@
-import type { EventOf, Node, TraceEvent } from "../trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../trace/event";
 
 /** What is known of one server: as of the last message that came from there, by whatever way. Never changed. */
 interface Row {
@@ -26,7 +26,7 @@ class Knower {
   private current: Stamp | undefined;
 
   constructor(
-    private readonly id: Node,
+    private readonly id: NodeId,
     private readonly isServer: boolean,
   ) {
     this.clock = new Array<number>(id + 1).fill(0);
@@ -143,19 +143,19 @@ export class HappenedBefore {
   }
 
   /** The number of a node's present epoch. */
-  epochOf(node: Node): number {
+  epochOf(node: NodeId): number {
     return this.knower(node).epoch;
   }
 
   /** Whether a node has called another one in its present turn. */
-  isAsking(node: Node): boolean {
+  isAsking(node: NodeId): boolean {
     return (this.sent[node] ?? []).some((call) => call >= 0);
   }
 
   /** The servers of which `observer` can know that they knew of what `origin` did in that epoch or later; itself included. */
-  reached(observer: Node, origin: Node, epoch: number): Node[] {
+  reached(observer: NodeId, origin: NodeId, epoch: number): NodeId[] {
     const { clock, rows } = this.knower(observer);
-    const reached: Node[] = [];
+    const reached: NodeId[] = [];
     for (let server = 0; server < this.run.servers; server++) {
       const known = server === observer ? clock : rows[server]?.clock;
       if ((known?.[origin] ?? 0) >= epoch) reached.push(server);
@@ -164,23 +164,23 @@ export class HappenedBefore {
   }
 
   /** With a key/value service: whether `observer` can know that a server applied an entry when it knew of what `origin` did in that epoch. */
-  hasApplied(observer: Node, origin: Node, epoch: number): boolean {
+  hasApplied(observer: NodeId, origin: NodeId, epoch: number): boolean {
     return this.knower(observer).rows.some((row) => (row?.applied?.[origin] ?? 0) >= epoch);
   }
 
   /** Something comes to a node: what it does next, it does on that. */
-  private beginTurn(node: Node): void {
+  private beginTurn(node: NodeId): void {
     this.knower(node);
     if (this.sent[node].length > 0) this.sent[node].length = 0;
   }
 
-  private receive(node: Node, stamp: Stamp | undefined): void {
+  private receive(node: NodeId, stamp: Stamp | undefined): void {
     this.beginTurn(node);
     if (stamp !== undefined) this.knower(node).learn(stamp);
   }
 
   /** A new epoch, with all that the node has sent in its present turn: none of it has arrived yet. */
-  private beginEpochWithTurn(node: Node): void {
+  private beginEpochWithTurn(node: NodeId): void {
     const knower = this.knower(node);
     knower.beginEpoch();
     for (const call of this.sent[node]) {
@@ -189,7 +189,7 @@ export class HappenedBefore {
     }
   }
 
-  private knower(node: Node): Knower {
+  private knower(node: NodeId): Knower {
     const known = this.knowers[node];
     if (known !== undefined) return known;
     this.sent[node] = [];

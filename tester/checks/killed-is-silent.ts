@@ -1,4 +1,4 @@
-import { nameOf, type Node } from "../trace/event";
+import { nameOf, type NodeId } from "../trace/event";
 import type { Law } from "./law";
 
 /** After `kill()` a server has this long to fall silent, µs (docs/students/interface.md#crash-restart-pause-kill). */
@@ -12,7 +12,7 @@ export const killedIsSilent: Law = {
   often: "kill() doesn't stop a timer or a loop.",
   kinds: ["kill", "boot", "send", "save", "apply"],
   fold: ({ servers }) => {
-    const killedAt = new Map<Node, number>();
+    const killedAt = new Map<NodeId, number>();
     return (event) => {
       if (event.kind === "kill") killedAt.set(event.server, event.atUs);
       if (event.kind === "boot") killedAt.delete(event.server);

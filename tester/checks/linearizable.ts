@@ -1,5 +1,5 @@
 /** The law that clients see a single store, which does one operation at a time. */
-import { nameOf, secondsOf, type EventOf, type Node } from "../trace/event";
+import { nameOf, secondsOf, type EventOf, type NodeId } from "../trace/event";
 import type { Finding, Law } from "./law";
 import { anomalyOf } from "./linearizability/anomalies";
 import { check, type Verdict } from "./linearizability/check";
@@ -48,7 +48,7 @@ function known(finding: Finding | undefined): Finding | undefined {
 /** What the clerks of one run saw. */
 class Seen {
   private readonly operations = new Map<number, Asked>();
-  private readonly nodes = new Map<Asked, Node>();
+  private readonly nodes = new Map<Asked, NodeId>();
   /** Of the events that invoke or return. */
   private readonly instantsUs = new Map<number, number>();
 

@@ -1,4 +1,4 @@
-import { nameOf, secondsOf, type Node } from "../trace/event";
+import { nameOf, secondsOf, type NodeId } from "../trace/event";
 import type { Law } from "./law";
 
 /** Election Safety (Raft §5.2, Figure 3): a term has at most one leader, ever. */
@@ -9,7 +9,7 @@ export const oneLeaderATerm: Law = {
   often: "a server votes twice in one term, or a candidate counts a vote from another election.",
   kinds: ["state"],
   fold: ({ servers }) => {
-    const leaderOf = new Map<number, { server: Node; atUs: number }>();
+    const leaderOf = new Map<number, { server: NodeId; atUs: number }>();
     return (event) => {
       if (event.kind !== "state" || !event.isLeader) return undefined;
       const { server, term, atUs } = event;

@@ -1,5 +1,5 @@
 import { canonical } from "../trace/canonical";
-import type { EventOf, Node, TraceEvent } from "../trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../trace/event";
 
 /** The subject of a test. A run counts as passed only if it shows this. */
 export interface PointWords {
@@ -25,7 +25,7 @@ export const POINTS = {
     what: "No second leader was elected in this run.",
     expected: "two servers that lead, one after the other",
     fold: () => {
-      const leaders = new Set<Node>();
+      const leaders = new Set<NodeId>();
       return (event) => event.kind === "state" && event.isLeader && leaders.add(event.server).size > 1;
     },
   },
@@ -56,8 +56,8 @@ export const POINTS = {
     what: "No server applied anything after a crash in this run.",
     expected: "a server that applies an entry, crashes, and applies another entry after its restart",
     fold: () => {
-      const applied = new Set<Node>();
-      const restarted = new Set<Node>();
+      const applied = new Set<NodeId>();
+      const restarted = new Set<NodeId>();
       return (event) => {
         if (event.kind === "boot" && applied.has(event.server)) restarted.add(event.server);
         if (event.kind === "apply") applied.add(event.server);
@@ -70,7 +70,7 @@ export const POINTS = {
     what: "No log got shorter in this run.",
     expected: "a server that saves a snapshot together with a shorter Raft state than before",
     fold: () => {
-      const sizes = new Map<Node, number>();
+      const sizes = new Map<NodeId, number>();
       return (event) => {
         if (event.kind !== "save") return false;
         const before = sizes.get(event.server) ?? 0;
@@ -108,10 +108,10 @@ export type Point = keyof typeof POINTS;
 
 /** Follows entries from the term in which they are taken to the majority that applies them. */
 class Agreements {
-  private readonly commands = new Map<Node, string>();
+  private readonly commands = new Map<NodeId, string>();
   /** In which term a command was taken at an index last. */
   private readonly terms = new Map<string, number>();
-  private readonly appliers = new Map<string, Set<Node>>();
+  private readonly appliers = new Map<string, Set<NodeId>>();
 
   constructor(private readonly servers: number) {}
 

@@ -1,5 +1,5 @@
 import { canonical } from "../trace/canonical";
-import { nameOf, secondsOf, type Node } from "../trace/event";
+import { nameOf, secondsOf, type NodeId } from "../trace/event";
 import { contrasted } from "../trace/brief";
 import type { Law } from "./law";
 
@@ -12,7 +12,7 @@ export const sameCommandSameIndex: Law = {
     "a leader commits an entry that a later leader may not have, a follower keeps an entry that conflicts, or a server forgets in a crash what it had confirmed.",
   kinds: ["apply"],
   fold: ({ servers }) => {
-    const first = new Map<number, { server: Node; atUs: number; text: string }>();
+    const first = new Map<number, { server: NodeId; atUs: number; text: string }>();
     return (event) => {
       if (event.kind !== "apply") return undefined;
       const { server, index, atUs } = event;

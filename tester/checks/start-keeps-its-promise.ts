@@ -1,5 +1,5 @@
 import { canonical } from "../trace/canonical";
-import { nameOf, type EventOf, type Node, type TraceEvent } from "../trace/event";
+import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../trace/event";
 import { brief } from "../trace/brief";
 import type { Finding, Law } from "./law";
 
@@ -36,8 +36,8 @@ export const startKeepsItsPromise: Law = {
   source: "Raft §5.3",
   often: "start answers from old state, or it counts something other than the entries of the log.",
   fold: ({ servers }) => {
-    const known = new Map<Node, Known>();
-    const lastCommand = new Map<Node, string>();
+    const known = new Map<NodeId, Known>();
+    const lastCommand = new Map<NodeId, string>();
     // What a server does in one event shows before the state that it ends in: a leader that steps down and then applies
     // another's entry is right. So a breach counts once the server's event is over and it still leads.
     let pending: Finding | undefined;

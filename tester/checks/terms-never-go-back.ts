@@ -1,4 +1,4 @@
-import { nameOf, type EventOf, type Node } from "../trace/event";
+import { nameOf, type EventOf, type NodeId } from "../trace/event";
 import type { Finding, Law } from "./law";
 
 /** A server's term only grows while the server runs. Its protocol says whether the term must survive a crash. */
@@ -9,7 +9,7 @@ export const termsNeverGoBack: Law = {
   often: "a server adopts the term of an old message without comparing it first.",
   kinds: ["boot", "state"],
   fold: ({ servers }) => {
-    const shown = new Map<Node, number>();
+    const shown = new Map<NodeId, number>();
     return (event) => {
       if (event.kind === "boot") shown.delete(event.server);
       if (event.kind !== "state") return undefined;

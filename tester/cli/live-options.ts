@@ -15,7 +15,7 @@ import { projectRoot } from "../realm/kit-root";
 import { compileIn } from "../run/compile-in-child";
 import { labPart, protocolOfLab } from "../run/registry";
 import { line } from "../text/shown";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import { checkLab, chooseProtocol, chooseSeed } from "./choose";
 import { terminalReport } from "./output";
 import { say } from "./say";
@@ -117,8 +117,8 @@ export async function farServers(
   { hosts }: Pick<LiveAsked, "hosts">,
   data: string,
   program: Program,
-): Promise<Map<Node, Far>> {
-  const far = new Map<Node, Far>();
+): Promise<Map<NodeId, Far>> {
+  const far = new Map<NodeId, Far>();
   const file = join(data, CLUSTER_ID);
   for (const [id, address] of (hosts === undefined ? [] : addressesIn(hosts)).entries()) {
     if (address === "here") continue;

@@ -1,6 +1,6 @@
 import { EFFECT_COUNT_MAX } from "../realm/wire";
-import type { Node } from "../trace/event";
-import type { Record } from "../trace/trace";
+import type { NodeId } from "../trace/event";
+import type { Recorder } from "../trace/trace";
 
 /** What a server may do, and of what it is a runaway to do more. */
 interface Allowance {
@@ -76,8 +76,8 @@ export class Budget {
   private spent: { [name in BudgetName]: number } = Budget.nothing();
 
   constructor(
-    private readonly server: Node,
-    private readonly record: Record,
+    private readonly server: NodeId,
+    private readonly record: Recorder,
   ) {}
 
   /** Spends `amount`; an overrun is recorded once, and ends the run. */

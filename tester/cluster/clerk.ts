@@ -1,4 +1,4 @@
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import type { Request } from "./host";
 
 /**
@@ -13,9 +13,9 @@ export class Clerk {
   longestMs = 0;
 
   constructor(
-    readonly id: Node,
+    readonly id: NodeId,
     private readonly nowMs: () => number,
-    private readonly operate: (clerk: Node, request: Request, answered: (value: string | undefined) => void) => void,
+    private readonly operate: (clerk: NodeId, request: Request, answered: (value: string | undefined) => void) => void,
   ) {}
 
   /** Resolves when the service has answered: perhaps never. */

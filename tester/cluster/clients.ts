@@ -1,4 +1,4 @@
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import {
   AGREE_UNDER_LOSS_WITHIN_MS,
   AGREE_WITHIN_MS,
@@ -108,14 +108,14 @@ export class Clients {
     this.cluster.unmet("operation-speed", [], expected, `${eachMs.toFixed(1)} ms each`);
   }
 
-  private demandReach(clerk: Node, members: readonly Node[]): void {
+  private demandReach(clerk: NodeId, members: readonly NodeId[]): void {
     const { links } = this.cluster.network;
     if (members.every((id) => links.isOpen(clerk, id) && links.isOpen(id, clerk))) return;
     throw new Error("this scenario demands an answer for a clerk that doesn't reach the majority");
   }
 
   /** An operation needs a leader and agreement; first a clerk may sit out calls to servers that are cut off. */
-  private withinMs(members: readonly Node[]): number {
+  private withinMs(members: readonly NodeId[]): number {
     const { cluster } = this;
     const stuckMs = (cluster.size - members.length + 1) * CLERK_STUCK_MS;
     const leaderMs = cluster.isLossy ? LEADER_UNDER_LOSS_WITHIN_MS : LEADER_WITHIN_MS;

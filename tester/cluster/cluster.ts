@@ -6,9 +6,9 @@ import { endOfEvent } from "../platform/end-of-event";
 import type { Mailbox } from "../realm/mailbox";
 import { Randomness, type Stream } from "../sim/random";
 import { Simulator, type RunClock } from "../sim/simulator";
-import type { DemandName, FaultVerb, Node, Role } from "../trace/event";
+import type { DemandName, FaultVerb, NodeId, Role } from "../trace/event";
 import { nameOf } from "../trace/event";
-import type { Record } from "../trace/trace";
+import type { Recorder } from "../trace/trace";
 import { REAL_BOOT_MS, REAL_PATIENCE } from "./bounds";
 import { Clerk } from "./clerk";
 import type { Differences } from "./differences";
@@ -59,7 +59,7 @@ export interface ClusterOptions extends ClusterSetting {
   differences?: Differences | undefined;
   /** What this run does without, or otherwise. */
   edits: Edits;
-  record: Record;
+  record: Recorder;
   /** A fresh realm of the submission. */
   realm: () => Mailbox;
   watch?: { server: number; atUs: number } | undefined;
@@ -82,7 +82,7 @@ export class Cluster {
   private readonly snapshotter: Snapshotter | undefined;
   private commandNumber = 0;
   /** Of servers that have had all that a recovery takes, the incarnation. */
-  private readonly recovered = new Map<Node, number>();
+  private readonly recovered = new Map<NodeId, number>();
 
   constructor(private readonly options: ClusterOptions) {
     const {
@@ -116,7 +116,7 @@ export class Cluster {
       watch,
       inspected,
     };
-    const mayCrash = (id: Node): boolean => this.isDispensable(id);
+    const mayCrash = (id: NodeId): boolean => this.isDispensable(id);
     const hosted = { ...world, mayCrash, isPunctual, realm, role, maxRaftState, stateMachine, afterEvent };
     this.host = real?.host(hosted) ?? new Host(hosted);
   }
@@ -170,7 +170,7 @@ export class Cluster {
   }
 
   /** As {@link Host.busyFrames}. */
-  busyFrames(id: Node): string[] {
+  busyFrames(id: NodeId): string[] {
     return this.host.busyFrames(id);
   }
 
@@ -217,12 +217,12 @@ export class Cluster {
   }
 
   /** A demand that isn't met: the run fails here. The words of each demand live in checks/. */
-  unmet(demand: DemandName, servers: readonly Node[], expected: string, got: string): void {
+  unmet(demand: DemandName, servers: readonly NodeId[], expected: string, got: string): void {
     this.options.record({ kind: "unmet", demand, servers: [...servers], expected, got });
   }
 
   /** `S0` for 0, `S0, S2` for several. */
-  name(...servers: readonly Node[]): string {
+  name(...servers: readonly NodeId[]): string {
     if (servers.some((server) => server === undefined)) throw new Error("this story names a server that isn't there");
     return servers.map((server) => nameOf(server, this.size)).join(", ");
   }
@@ -237,16 +237,16 @@ export class Cluster {
     return majorityOf(this.size);
   }
 
-  get servers(): readonly Node[] {
+  get servers(): readonly NodeId[] {
     return this.host.servers.map(({ id }) => id);
   }
 
   /** All servers but these, in order. */
-  except(...servers: readonly Node[]): Node[] {
+  except(...servers: readonly NodeId[]): NodeId[] {
     return this.servers.filter((id) => !servers.includes(id));
   }
 
-  server(id: Node): Readonly<Server> {
+  server(id: NodeId): Readonly<Server> {
     return this.host.servers[id];
   }
 
@@ -261,7 +261,7 @@ export class Cluster {
   }
 
   /** Whether this node reaches a majority of the servers in both directions: itself counts, where it is one that runs. */
-  reachesMajority(node: Node): boolean {
+  reachesMajority(node: NodeId): boolean {
     const { links } = this.network;
     const reached = this.servers.filter(
       (id) => this.server(id).isRunning && links.isOpen(node, id) && links.isOpen(id, node),
@@ -270,12 +270,12 @@ export class Cluster {
   }
 
   /** Whether these servers can decide something without the others. */
-  canDecide(members: readonly Node[]): boolean {
+  canDecide(members: readonly NodeId[]): boolean {
     return canDecide(members, this.size, this.differences);
   }
 
   /** The servers that owe progress now; see health.ts. */
-  healthy(): Node[] | undefined {
+  healthy(): NodeId[] | undefined {
     return healthyMajority(this.host.servers, this.network.links, this.differences);
   }
 
@@ -285,7 +285,7 @@ export class Cluster {
   }
 
   /** The server among `members` that claims the highest term's leadership, or `undefined`. */
-  claimant(members: readonly Node[] = this.servers): Node | undefined {
+  claimant(members: readonly NodeId[] = this.servers): NodeId | undefined {
     let best: Readonly<Server> | undefined;
     for (const id of members) {
       const server = this.server(id);
@@ -295,12 +295,12 @@ export class Cluster {
   }
 
   /** The servers that have applied index `index`, in order. */
-  appliedBy(index: number): Node[] {
+  appliedBy(index: number): NodeId[] {
     return this.servers.filter((id) => this.server(id).applied >= index);
   }
 
   /** The command, as JSON, that a server's state has from an index: applied by itself, or covered by its snapshot. */
-  commandAt(id: Node, index: number): string | undefined {
+  commandAt(id: NodeId, index: number): string | undefined {
     const { commands, restored } = this.server(id);
     return commands.get(index) ?? (index <= restored ? this.snapshotter?.commandAt(index) : undefined);
   }
@@ -314,7 +314,7 @@ export class Cluster {
    * Whether a server has what it knew before its last crash: always, where it is on the disk. Elsewhere it shows once the
    * server applies entries again, up to where it had been.
    */
-  remembers(id: Node): boolean {
+  remembers(id: NodeId): boolean {
     const { isUp, incarnation, commands, applied, appliedBefore } = this.server(id);
     if (this.differences.forgets === undefined || incarnation === 0) return true;
     if (isUp && this.recovered.get(id) === incarnation) return true;
@@ -322,13 +322,13 @@ export class Cluster {
   }
 
   /** Whether enough servers remember without this one. */
-  private isDispensable(id: Node): boolean {
+  private isDispensable(id: NodeId): boolean {
     if (this.differences.forgets === undefined) return true;
     return this.except(id).filter((other) => this.remembers(other)).length >= this.majority;
   }
 
   /** All servers, in groups that may crash at once. */
-  get crashGroups(): readonly (readonly Node[])[] {
+  get crashGroups(): readonly (readonly NodeId[])[] {
     return this.differences.forgets === undefined ? [this.servers] : this.servers.map((id) => [id]);
   }
 
@@ -346,12 +346,12 @@ export class Cluster {
    * Calls `start` at a server, as an event of its own; `undefined` when it isn't running, or the run's edits leave the
    * command out.
    */
-  start(id: Node, command: unknown): Promise<Started | undefined> {
+  start(id: NodeId, command: unknown): Promise<Started | undefined> {
     return this.edits.next("command") === undefined ? Promise.resolve(undefined) : this.startAgain(id, command);
   }
 
   /** Calls `start` once more, for a command that is being tried: it counts once. */
-  startAgain(id: Node, command: unknown): Promise<Started | undefined> {
+  startAgain(id: NodeId, command: unknown): Promise<Started | undefined> {
     if (!this.server(id).isRunning) return Promise.resolve(undefined);
     return this.asEvent(async () => {
       const started = this.server(id).isRunning ? await this.host.start(id, JSON.stringify(command)) : undefined;
@@ -383,7 +383,7 @@ export class Cluster {
   }
 
   /** An operation that the run's edits leave out is answered as if it had been there, by nothing. */
-  private operate(clerk: Node, request: Request, answered: (value: string | undefined) => void): void {
+  private operate(clerk: NodeId, request: Request, answered: (value: string | undefined) => void): void {
     if (this.edits.next("command", clerk) === undefined) return answered("");
     this.sim.after(0, () => this.host.operate(clerk, request, (value) => this.waiting.resume(() => answered(value))));
   }
@@ -411,7 +411,7 @@ export class Cluster {
   }
 
   /** Cuts all links of these servers, in both directions. */
-  disconnect(...servers: readonly Node[]): void {
+  disconnect(...servers: readonly NodeId[]): void {
     this.injure((fault) => {
       for (const server of servers) this.network.links.disconnect(server);
       this.fault("disconnect", `disconnect ${this.name(...servers)}`, fault);
@@ -419,13 +419,13 @@ export class Cluster {
   }
 
   /** Undoes {@link disconnect}; cuts and partitions stay. */
-  reconnect(...servers: readonly Node[]): void {
+  reconnect(...servers: readonly NodeId[]): void {
     for (const server of servers) this.network.links.reconnect(server);
     this.fault("reconnect", `reconnect ${this.name(...servers)}`);
   }
 
   /** Splits the servers into groups that don't reach each other. Replaces an earlier partition. */
-  partition(...groups: readonly (readonly Node[])[]): void {
+  partition(...groups: readonly (readonly NodeId[])[]): void {
     this.injure((fault) => {
       this.network.links.partition(groups);
       this.fault("partition", `partition ${groups.map((group) => `{${this.name(...group)}}`).join(" | ")}`, fault);
@@ -439,20 +439,20 @@ export class Cluster {
   }
 
   /** In lab 2d the service makes a snapshot whenever it likes: a server's does so now, up to an index or of all. */
-  async snapshot(id: Node, index?: number): Promise<void> {
+  async snapshot(id: NodeId, index?: number): Promise<void> {
     const server = this.server(id);
     await this.asEvent(async () => server.isRunning && this.snapshotter?.handDown(server, index));
   }
 
   /** Cuts one direction of one link. */
-  cut(from: Node, to: Node): void {
+  cut(from: NodeId, to: NodeId): void {
     this.injure((fault) => {
       this.network.links.cut(from, to);
       this.fault("cut", `cut ${this.name(from)} → ${this.name(to)}`, fault);
     });
   }
 
-  mend(from: Node, to: Node): void {
+  mend(from: NodeId, to: NodeId): void {
     this.network.links.mend(from, to);
     this.fault("mend", `mend ${this.name(from)} → ${this.name(to)}`);
   }
@@ -510,7 +510,7 @@ export class Cluster {
   // ---- faults of servers ----
 
   /** A crash between two events: all but the disk is gone. */
-  crash(id: Node): void {
+  crash(id: NodeId): void {
     if (!this.server(id).isUp) return;
     this.injure(() => {
       if (this.isDispensable(id)) this.host.crash(id);
@@ -519,7 +519,7 @@ export class Cluster {
   }
 
   /** A crash within one of the server's next events, its boot included, when `plan` says so; faults/crash.ts has some. */
-  crashWithin(id: Node, plan: CrashPlan): void {
+  crashWithin(id: NodeId, plan: CrashPlan): void {
     const within: CrashPlan = (effects) => (this.isDispensable(id) ? plan(effects) : undefined);
     this.injure(() => (this.host.servers[id].crashPlan = within));
   }
@@ -533,7 +533,7 @@ export class Cluster {
    * A new realm over what the server had saved; resolves when it is up, and remembers or has had time for that. Nothing
    * happens to one that is up.
    */
-  async restart(...servers: readonly Node[]): Promise<void> {
+  async restart(...servers: readonly NodeId[]): Promise<void> {
     this.name(...servers);
     for (const id of servers) this.sim.after(0, () => (this.server(id).isUp ? undefined : this.host.boot(id)));
     await this.until(() => servers.every((id) => this.server(id).isUp), Math.max(1, this.bootMs));
@@ -547,16 +547,16 @@ export class Cluster {
       for (const id of servers) this.recovered.set(id, this.server(id).incarnation);
   }
 
-  pause(id: Node): void {
+  pause(id: NodeId): void {
     if (this.server(id).isRunning) this.injure(() => this.host.pause(id));
   }
 
-  resume(id: Node): void {
+  resume(id: NodeId): void {
     if (this.server(id).paused) this.host.resume(id);
   }
 
   /** Calls `kill()` on servers that run. */
-  kill(...servers: readonly Node[]): void {
+  kill(...servers: readonly NodeId[]): void {
     for (const id of servers) this.sim.after(0, () => (this.server(id).isRunning ? this.host.kill(id) : undefined));
   }
 

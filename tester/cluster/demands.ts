@@ -3,7 +3,7 @@ import { utf8Bytes } from "../platform/utf8";
 import { brief } from "../trace/brief";
 import { canonical, canonicalOf } from "../trace/canonical";
 import type { ScenarioPart } from "../trace/edits";
-import type { DemandName, JsonText, Node } from "../trace/event";
+import type { DemandName, JsonText, NodeId } from "../trace/event";
 import {
   AGREE_UNDER_LOSS_WITHIN_MS,
   AGREE_WITHIN_MS,
@@ -48,7 +48,7 @@ export class Demands {
   }
 
   /** The healthy majority. A scenario that demands progress without one is wrong, whatever the submission does. */
-  owing(): Node[] {
+  owing(): NodeId[] {
     const { cluster } = this;
     // A story that edits have bent may demand it too soon: while something is held back that it means to let go.
     if (cluster.edits.bendsStory && cluster.hasPlans) throw new Error("this story demands progress too soon");
@@ -65,7 +65,7 @@ export class Demands {
   }
 
   /** A leader among the healthy majority (Raft §5.2), at the first instant at which there is one. */
-  async leader(): Promise<Node> {
+  async leader(): Promise<NodeId> {
     const { cluster } = this;
     const members = this.owing();
     const withinMs = this.leaderWithinMs();
@@ -77,14 +77,14 @@ export class Demands {
   }
 
   /** A leader whose term every healthy server has, and keeps: no needless election during `forMs` (Raft §5.2). */
-  async calm(forMs: number): Promise<Node> {
+  async calm(forMs: number): Promise<NodeId> {
     const { cluster } = this;
     await this.leader();
     await cluster.sleep(SETTLE_MS);
     const members = this.owing();
     const leader = await this.leader();
     const term = cluster.server(leader).term;
-    const isAstray = (id: Node): boolean => cluster.server(id).term !== term;
+    const isAstray = (id: NodeId): boolean => cluster.server(id).term !== term;
     const astray = cluster.differences.ownTerms === undefined ? members.filter(isAstray) : [];
     if (astray.length > 0 && !this.isWaived("command", "wait")) {
       const expected = `all servers in ${cluster.name(leader)}'s term ${term}, ${SETTLE_MS} ms after there is a leader`;
@@ -95,7 +95,7 @@ export class Demands {
   }
 
   /** A leader stays leader of its term for `forMs`: nobody has a reason to hold an election. */
-  async keeps(leader: Node, forMs: number): Promise<void> {
+  async keeps(leader: NodeId, forMs: number): Promise<void> {
     const { cluster } = this;
     const { term } = cluster.server(leader);
     const moved = (): boolean => {
@@ -110,18 +110,18 @@ export class Demands {
   }
 
   /** Half of an even cluster, where it can decide something on its own: it owes what a majority owes. */
-  private owingHalf(): Node[] {
+  private owingHalf(): NodeId[] {
     const members = this.cluster.healthy() ?? [];
     return members.length < this.cluster.majority ? members : [];
   }
 
   /** None of these servers becomes leader for `forMs`: there is no majority to elect them. Who leads now may go on. */
-  async noLeader(among: readonly Node[], forMs: number): Promise<void> {
+  async noLeader(among: readonly NodeId[], forMs: number): Promise<void> {
     const { cluster } = this;
     if (this.owingHalf().some((id) => among.includes(id))) return void (await this.leader());
-    const leads = (id: Node): string => `${id} ${cluster.server(id).isLeader} ${cluster.server(id).term}`;
+    const leads = (id: NodeId): string => `${id} ${cluster.server(id).isLeader} ${cluster.server(id).term}`;
     const before = new Set(among.map(leads));
-    const elected = (): Node | undefined => among.find((id) => cluster.server(id).isLeader && !before.has(leads(id)));
+    const elected = (): NodeId | undefined => among.find((id) => cluster.server(id).isLeader && !before.has(leads(id)));
     const isFair = !cluster.edits.bendsStory || !among.some((id) => cluster.reachesMajority(id));
     if ((await cluster.untilOver(() => elected() !== undefined, forMs)) && isFair) {
       const id = elected()!;
@@ -165,7 +165,7 @@ export class Demands {
     const { cluster } = this;
     const members = this.owing();
     const limitMs = this.agreeWithinMs();
-    const behind = (): Node[] => members.filter((id) => cluster.server(id).applied < index);
+    const behind = (): NodeId[] => members.filter((id) => cluster.server(id).applied < index);
     if (this.isWaived("command")) return;
     if (await cluster.until(() => behind().length === 0 || isExcused(), limitMs)) return;
     const expected = `${cluster.name(...members)} apply everything up to index ${index} within ${limitMs} ms`;
@@ -176,7 +176,7 @@ export class Demands {
    * Every healthy server applies what a leader took, without a further command. An election ends this demand: the next leader
    * commits older entries only with one of its own (Raft §5.4.2).
    */
-  async appliedWhileLeading(leader: Node, taken: Started | undefined): Promise<void> {
+  async appliedWhileLeading(leader: NodeId, taken: Started | undefined): Promise<void> {
     if (taken === undefined) return;
     const server = this.cluster.server(leader);
     await this.applied(taken.index, () => !server.isLeader || server.term !== taken.term);
@@ -246,7 +246,7 @@ export class Demands {
     limitBytes: number,
     expected: string,
   ): void {
-    const sizeOf = (id: Node): number => utf8Bytes(of(this.cluster.server(id).disk) ?? "");
+    const sizeOf = (id: NodeId): number => utf8Bytes(of(this.cluster.server(id).disk) ?? "");
     const large = this.owing().filter((id) => sizeOf(id) > limitBytes);
     const got = large.map((id) => `${this.cluster.name(id)} has ${sizeOf(id)} bytes`).join(", ");
     if (large.length > 0 && !this.isWaived("fault", "command", "wait"))
@@ -262,11 +262,11 @@ export class Demands {
   }
 
   /** Calls `start`; `undefined` where the server didn't take the command. */
-  async tryAt(id: Node, command: unknown): Promise<Started | undefined> {
+  async tryAt(id: NodeId, command: unknown): Promise<Started | undefined> {
     return ifTaken(await this.cluster.start(id, command));
   }
 
-  private async tryAgainAt(id: Node, command: unknown): Promise<Started | undefined> {
+  private async tryAgainAt(id: NodeId, command: unknown): Promise<Started | undefined> {
     return ifTaken(await this.cluster.startAgain(id, command));
   }
 
@@ -285,8 +285,8 @@ export class Demands {
 
   /** An attempt is lost when its leader no longer leads that term; without one, when a leader shows up. */
   private isLost(
-    members: readonly Node[],
-    leader: Node | undefined,
+    members: readonly NodeId[],
+    leader: NodeId | undefined,
     askedInTerm: number | undefined,
     attempt: Started | undefined,
   ): boolean {
@@ -300,7 +300,7 @@ export class Demands {
   }
 
   /** Those that have applied the command at this index. @param wanted it as canonical JSON */
-  private holders(members: readonly Node[], index: number, wanted: JsonText): Node[] {
+  private holders(members: readonly NodeId[], index: number, wanted: JsonText): NodeId[] {
     return members.filter((id) => {
       const applied = this.cluster.commandAt(id, index);
       return applied !== undefined && canonical(applied) === wanted;
@@ -308,7 +308,7 @@ export class Demands {
   }
 
   private disagreed(
-    members: readonly Node[],
+    members: readonly NodeId[],
     command: unknown,
     needed: number,
     attempts: readonly Started[],
@@ -325,8 +325,8 @@ export class Demands {
     return 0;
   }
 
-  private terms(servers: readonly Node[]): string {
-    const one = (id: Node): string => {
+  private terms(servers: readonly NodeId[]): string {
+    const one = (id: NodeId): string => {
       const { term, isLeader, isUp } = this.cluster.server(id);
       return `${this.cluster.name(id)} ${isUp ? `${isLeader ? "leads" : "is in"} term ${term}` : "is down"}`;
     };
@@ -334,12 +334,13 @@ export class Demands {
   }
 
   /** Who leads, and how far everybody has come: what a liveness demand that isn't met shows. */
-  standing(servers: readonly Node[]): string {
+  standing(servers: readonly NodeId[]): string {
     return `${this.terms(servers)}; ${this.progress(servers)}`;
   }
 
-  private progress(servers: readonly Node[]): string {
-    const one = (id: Node): string => `${this.cluster.name(id)} applied up to index ${this.cluster.server(id).applied}`;
+  private progress(servers: readonly NodeId[]): string {
+    const one = (id: NodeId): string =>
+      `${this.cluster.name(id)} applied up to index ${this.cluster.server(id).applied}`;
     return servers.map(one).join(", ");
   }
 }

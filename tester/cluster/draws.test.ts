@@ -1,12 +1,12 @@
 /** The law of randomness: when one fault is taken away, every other draw of the run stays. */
 import { unreliable } from "../net/profile";
-import type { Node, TraceEvent } from "../trace/event";
+import type { NodeId, TraceEvent } from "../trace/event";
 import type { Cluster } from "./cluster";
 import { LoneCluster, type Behaviour, type Effect } from "./lone-cluster.fixture";
 
 /** Two circles of servers that talk only within themselves. What is done to the first is nothing to the second. */
-const INJURED: readonly Node[] = [0, 1];
-const WATCHED: readonly Node[] = [2, 3, 4];
+const INJURED: readonly NodeId[] = [0, 1];
+const WATCHED: readonly NodeId[] = [2, 3, 4];
 const ROUND_MS = 20;
 
 /** Every server calls all others of its circle each round; every third request is never answered. */
@@ -30,7 +30,7 @@ const talking: Behaviour = ({ me }) => {
 };
 
 /** Each kind of fault, done to two servers for a while. */
-const FAULTS: Record<string, (cluster: Cluster, a: Node, b: Node) => Promise<unknown> | void> = {
+const FAULTS: Record<string, (cluster: Cluster, a: NodeId, b: NodeId) => Promise<unknown> | void> = {
   crash: async (cluster, a) => {
     cluster.crash(a);
     await cluster.sleep(100);

@@ -1,5 +1,5 @@
 import { Links } from "../net/links";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import { healthyMajority, canDecide, majorityOf } from "./health";
 import { Server } from "./server";
 
@@ -21,12 +21,12 @@ test("a tie-breaker makes half of an even cluster a majority, where S0 is in it"
 });
 
 interface Injury {
-  down?: Node[];
-  paused?: Node[];
+  down?: NodeId[];
+  paused?: NodeId[];
   links?: (links: Links) => void;
 }
 
-function owing(size: number, { down = [], paused = [], links: injure }: Injury): Node[] | undefined {
+function owing(size: number, { down = [], paused = [], links: injure }: Injury): NodeId[] | undefined {
   const servers = Array.from({ length: size }, (_, id) => new Server(id));
   for (const server of servers) {
     if (!down.includes(server.id)) server.realm = { deliver: () => undefined, collect: () => [] };
@@ -38,15 +38,15 @@ function owing(size: number, { down = [], paused = [], links: injure }: Injury):
 }
 
 const disconnect =
-  (...nodes: Node[]) =>
+  (...nodes: NodeId[]) =>
   (links: Links): void =>
     nodes.forEach((node) => links.disconnect(node));
 const cut =
-  (...cuts: [Node, Node][]) =>
+  (...cuts: [NodeId, NodeId][]) =>
   (links: Links): void =>
     cuts.forEach(([from, to]) => links.cut(from, to));
 
-test.each<[string, number, Injury, Node[] | undefined]>([
+test.each<[string, number, Injury, NodeId[] | undefined]>([
   ["nothing is wrong", 3, {}, [0, 1, 2]],
   ["a cluster of one", 1, {}, [0]],
   ["one of three down", 3, { down: [0] }, [1, 2]],

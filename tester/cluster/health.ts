@@ -1,5 +1,5 @@
 import type { Links } from "../net/links";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import type { Differences } from "./differences";
 import type { Server } from "./server";
 
@@ -9,7 +9,7 @@ export function majorityOf(size: number): number {
 }
 
 /** Whether these servers can decide something in a cluster of that size. */
-export function canDecide(members: readonly Node[], size: number, { tieBreaker }: Differences): boolean {
+export function canDecide(members: readonly NodeId[], size: number, { tieBreaker }: Differences): boolean {
   if (members.length >= majorityOf(size)) return true;
   return tieBreaker !== undefined && 2 * members.length === size && members.includes(0);
 }
@@ -23,10 +23,10 @@ export function healthyMajority(
   servers: readonly Server[],
   links: Links,
   differences: Differences = {},
-): Node[] | undefined {
+): NodeId[] | undefined {
   const running = servers.filter((server) => server.isRunning).map(({ id }) => id);
-  const touches = (a: Node, b: Node): boolean => links.isOpen(a, b) || links.isOpen(b, a);
-  const reaches = (a: Node, b: Node): boolean => links.isOpen(a, b) && links.isOpen(b, a);
+  const touches = (a: NodeId, b: NodeId): boolean => links.isOpen(a, b) || links.isOpen(b, a);
+  const reaches = (a: NodeId, b: NodeId): boolean => links.isOpen(a, b) && links.isOpen(b, a);
   for (const server of running) {
     const members = running.filter((other) => reaches(server, other));
     if (!canDecide(members, servers.length, differences)) continue;

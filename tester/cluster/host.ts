@@ -7,8 +7,8 @@ import { isDeed, misuse, type Boot, type Effect, type EventIn, type Mailbox } fr
 import { thrownOf } from "../realm/thrown";
 import type { Randomness, Stream } from "../sim/random";
 import type { RunClock } from "../sim/simulator";
-import type { JsonText, Node, OperationKind, Role } from "../trace/event";
-import type { Record } from "../trace/trace";
+import type { JsonText, NodeId, OperationKind, Role } from "../trace/event";
+import type { Recorder } from "../trace/trace";
 import { Budget } from "./budget";
 import { Process } from "./process";
 import { breachOf, type Position } from "./rights";
@@ -27,7 +27,7 @@ const EDITED_DOWN_US = 50_000;
 /** What the host needs to know of the run that it carries. */
 export interface HostOptions {
   sim: RunClock;
-  record: Record;
+  record: Recorder;
   randomness: Randomness;
   servers: number;
   network: NetworkProfile;
@@ -35,7 +35,7 @@ export interface HostOptions {
   unreachableMaxMs: number;
   edits: Edits;
   /** Whether an edit of the run may crash a server now: not where too few others would know what it knows. */
-  mayCrash: (server: Node) => boolean;
+  mayCrash: (server: NodeId) => boolean;
   /** Timers fire on time. */
   isPunctual?: true | undefined;
   /** A fresh realm. */
@@ -51,7 +51,7 @@ export interface HostOptions {
   /** Told before each event which server is about to run: what a watchdog names when it never comes back. */
   watch?: { server: number; atUs: number } | undefined;
   /** Told after each event of a server which of its Raft's fields have changed, as JSON (realm/mailbox.ts). */
-  inspected?: ((server: Node, fields: JsonText, printedAt?: string[]) => void) | undefined;
+  inspected?: ((server: NodeId, fields: JsonText, printedAt?: string[]) => void) | undefined;
 }
 
 /** A service above Raft: learns what each server applies, and knows which state a boot begins with. */
@@ -78,7 +78,7 @@ export interface Started {
 
 /** A clerk's operation that is under way, and what to do with its answer. */
 interface Operation {
-  clerk: Node;
+  clerk: NodeId;
   answered: (value: string | undefined) => void;
 }
 
@@ -126,12 +126,12 @@ export class Host implements Nodes {
   }
 
   /** The lines that kept a server busy last, innermost first; none where it is down, or wasn't busy. */
-  busyFrames(id: Node): string[] {
+  busyFrames(id: NodeId): string[] {
     return this.process(id).realm?.busyFrames?.() ?? [];
   }
 
   /** Boots a server that is down, over what its disk holds. */
-  async boot(id: Node): Promise<void> {
+  async boot(id: NodeId): Promise<void> {
     if (this.options.edits.isAbsent(id)) return;
     const server = this.servers[id];
     const { role, maxRaftState, stateMachine } = this.options;
@@ -143,7 +143,7 @@ export class Host implements Nodes {
   }
 
   /** A new clerk, up at once unless the run's edits leave it out; its node. */
-  async bootClerk(): Promise<Node> {
+  async bootClerk(): Promise<NodeId> {
     const clerk = new Process(this.servers.length + this.clerks.length);
     this.clerks.push(clerk);
     this.budgets.push(new Budget(clerk.id, this.options.record));
@@ -162,12 +162,12 @@ export class Host implements Nodes {
     await this.turn(process, ["boot", JSON.stringify(boot)]);
   }
 
-  private process(node: Node): Process {
+  private process(node: NodeId): Process {
     return this.servers[node] ?? this.clerks[node - this.servers.length];
   }
 
   /** A crash between two events, or after `kept` effects of one that had `kept + cut`. Never calls `kill`. */
-  crash(id: Node, kept = 0, cut = 0): void {
+  crash(id: NodeId, kept = 0, cut = 0): void {
     const server = this.servers[id];
     const { incarnation } = server;
     for (const timer of server.timers.values()) this.options.sim.cancel(timer);
@@ -176,7 +176,7 @@ export class Host implements Nodes {
     this.options.record({ kind: "crash", server: id, incarnation, kept, cut });
   }
 
-  pause(id: Node): void {
+  pause(id: NodeId): void {
     this.servers[id].paused = true;
     this.options.record({ kind: "pause", server: id });
   }
@@ -185,7 +185,7 @@ export class Host implements Nodes {
    * Messages first, in order of arrival, then overdue timers by due time
    * (docs/students/interface.md#crash-restart-pause-kill).
    */
-  resume(id: Node): void {
+  resume(id: NodeId): void {
     const server = this.servers[id];
     server.paused = false;
     this.options.record({ kind: "resume", server: id });
@@ -193,7 +193,7 @@ export class Host implements Nodes {
     for (const timer of server.overdue.splice(0)) this.soon(server, () => this.fire(server, timer));
   }
 
-  async kill(id: Node): Promise<void> {
+  async kill(id: NodeId): Promise<void> {
     const server = this.servers[id];
     server.killed = true;
     this.options.record({ kind: "kill", server: id });
@@ -201,7 +201,7 @@ export class Host implements Nodes {
   }
 
   /** Calls `start`, an event of its own. `undefined` when the server crashed in it. */
-  async start(id: Node, command: JsonText): Promise<Started | undefined> {
+  async start(id: NodeId, command: JsonText): Promise<Started | undefined> {
     this.lastStarted = undefined;
     this.commanded.add(Math.floor(this.options.sim.nowUs / 1_000_000));
     this.options.record({ kind: "start", server: id, command });
@@ -210,29 +210,29 @@ export class Host implements Nodes {
   }
 
   /** The service hands a snapshot down, an event of its own. */
-  async snapshot(id: Node, index: number, snapshot: string): Promise<void> {
+  async snapshot(id: NodeId, index: number, snapshot: string): Promise<void> {
     this.options.record({ kind: "snapshot", server: id, index, snapshot });
     await this.turn(this.servers[id], ["snapshot", index, snapshot]);
   }
 
   /** A clerk begins an operation, an event of its own; `answered` hears what a get read once it returns. */
-  async operate(clerk: Node, request: Request, answered: (value: string | undefined) => void): Promise<void> {
+  async operate(clerk: NodeId, request: Request, answered: (value: string | undefined) => void): Promise<void> {
     const operation = ++this.operationNumber;
     this.operations.set(operation, { clerk, answered });
     this.options.record({ kind: "invoke", server: clerk, operation, ...request });
     await this.turn(this.process(clerk), ["operation", operation, request.op, request.key, request.value]);
   }
 
-  incarnation(node: Node): number | undefined {
+  incarnation(node: NodeId): number | undefined {
     const { realm, incarnation } = this.process(node);
     return realm === undefined ? undefined : incarnation;
   }
 
-  request(node: Node, request: number, method: string, args: JsonText): void {
+  request(node: NodeId, request: number, method: string, args: JsonText): void {
     this.receive(this.process(node), ["request", request, method, args]);
   }
 
-  settle(node: Node, call: number, reply: JsonText | undefined): void {
+  settle(node: NodeId, call: number, reply: JsonText | undefined): void {
     const server = this.process(node);
     const own = server.calls.get(call);
     server.calls.delete(call);
@@ -292,7 +292,7 @@ export class Host implements Nodes {
     if (pending !== undefined) await pending;
   }
 
-  private inspect(id: Node, realm: Mailbox): void {
+  private inspect(id: NodeId, realm: Mailbox): void {
     const fields = realm.inspect?.() ?? "";
     const printedAt = realm.printedAt?.() ?? [];
     if (printedAt.length > 0) this.options.inspected!(id, fields || "{}", printedAt);
@@ -329,7 +329,7 @@ export class Host implements Nodes {
     return { process, isServer, servers: servers.length, calls, event, isOperating: this.isOperating };
   }
 
-  private readonly isOperating = (clerk: Node, operation: number): boolean =>
+  private readonly isOperating = (clerk: NodeId, operation: number): boolean =>
     this.operations.get(operation)?.clerk === clerk;
 
   /** Does one effect, which is within its server's rights. */
@@ -369,14 +369,14 @@ export class Host implements Nodes {
     }
   }
 
-  private log(id: Node, level: string, text: string): void {
+  private log(id: NodeId, level: string, text: string): void {
     const { record, sim } = this.options;
     this.budgets[id].spend("logs", 1, sim.nowUs);
     this.budgets[id].spend("logBytes", text.length, sim.nowUs);
     record({ kind: "log", server: id, level, text });
   }
 
-  private started(id: Node, started: Started): void {
+  private started(id: NodeId, started: Started): void {
     this.lastStarted = started;
     this.options.record({ kind: "started", server: id, ...started });
   }
@@ -387,7 +387,7 @@ export class Host implements Nodes {
     this.options.record({ kind: "state", server: server.id, term, isLeader });
   }
 
-  private done(clerk: Node, operation: number, value: string | undefined): void {
+  private done(clerk: NodeId, operation: number, value: string | undefined): void {
     this.options.record({ kind: "ok", server: clerk, operation, value });
     this.operations.get(operation)?.answered(value);
     this.operations.delete(operation);

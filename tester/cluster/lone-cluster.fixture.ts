@@ -2,7 +2,7 @@
 import { Edits } from "../trace/edits";
 import { reliable, type NetworkProfile } from "../net/profile";
 import type { Boot, Effect as RealEffect, EventIn, Mailbox } from "../realm/mailbox";
-import type { EventOf, Happening, Node, Role, TraceEvent } from "../trace/event";
+import type { EventOf, Happening, NodeId, Role, TraceEvent } from "../trace/event";
 import { decodeEffects } from "../realm/effects";
 import { encode } from "../realm/wire";
 import { Trace } from "../trace/trace";
@@ -30,7 +30,7 @@ class FakeRealm implements Mailbox {
 
   constructor(
     private readonly behaviour: Behaviour,
-    private readonly hear: (me: Node, event: Heard) => void,
+    private readonly hear: (me: NodeId, event: Heard) => void,
   ) {}
 
   private me = -1;
@@ -79,7 +79,7 @@ export interface LoneOptions {
 /** A cluster of fakes, its trace, and what each server heard. A demand that isn't met ends the run, as in run/run.ts. */
 export class LoneCluster {
   readonly trace = new Trace();
-  readonly heard: (Heard & { server: Node })[] = [];
+  readonly heard: (Heard & { server: NodeId })[] = [];
   readonly cluster: Cluster;
 
   constructor(behaviour: Behaviour, options: LoneOptions = {}) {
@@ -92,7 +92,7 @@ export class LoneCluster {
       snapshotEvery,
       differences,
     } = options;
-    const hear = (server: Node, event: Heard): void => void this.heard.push({ server, ...event });
+    const hear = (server: NodeId, event: Heard): void => void this.heard.push({ server, ...event });
     this.cluster = new Cluster({
       differences,
       seed,
@@ -126,14 +126,14 @@ export class LoneCluster {
   }
 
   /** The events of one kind, of one server where it is given. */
-  events<K extends Happening["kind"]>(kind: K, server?: Node): EventOf<K>[] {
+  events<K extends Happening["kind"]>(kind: K, server?: NodeId): EventOf<K>[] {
     const isOf = (event: TraceEvent): boolean =>
       event.kind === kind && (server === undefined || ("server" in event && event.server === server));
     return this.trace.events.filter(isOf) as EventOf<K>[];
   }
 
   /** What a server heard of one kind. */
-  heardBy(server: Node, kind: string): Heard[] {
+  heardBy(server: NodeId, kind: string): Heard[] {
     return this.heard.filter((event) => event.server === server && event.kind === kind);
   }
 }
@@ -151,7 +151,10 @@ export const echoing: Behaviour =
 export type Plan = readonly (readonly [afterMs: number, ...effects: Effect[]])[];
 
 /** Servers that do what is planned, and take commands as `onStart` says. */
-export function planned(plans: { [server: Node]: Plan }, onStart: (command: string) => Effect[] = () => []): Behaviour {
+export function planned(
+  plans: { [server: NodeId]: Plan },
+  onStart: (command: string) => Effect[] = () => [],
+): Behaviour {
   return ({ me }) => {
     const plan = plans[me] ?? [];
     return ({ kind, fields }) => {

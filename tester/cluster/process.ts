@@ -1,7 +1,7 @@
 /** One process of a cluster: a server or a clerk, with its realm. */
 import type { Effect, EventIn, Mailbox } from "../realm/mailbox";
 import type { Scheduled } from "../sim/simulator";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 
 export type { Effect } from "../realm/mailbox";
 
@@ -30,7 +30,7 @@ export class Process {
   /** Decides at each event whether it crashes there: how many of its effects happen, or `undefined`. */
   crashPlan: CrashPlan | undefined;
 
-  constructor(readonly id: Node) {}
+  constructor(readonly id: NodeId) {}
 
   get isUp(): boolean {
     return this.realm !== undefined;

@@ -1,6 +1,6 @@
 import type { Calls } from "../net/calls";
 import type { Effect, EventIn } from "../realm/mailbox";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import type { Process } from "./process";
 
 /** What a clerk may do: it stores nothing, applies nothing and leads nothing. */
@@ -16,7 +16,7 @@ export interface Position {
   /** The event that it was handed. */
   event: EventIn;
   /** Whether the operation is this clerk's, and under way. */
-  isOperating: (clerk: Node, operation: number) => boolean;
+  isOperating: (clerk: NodeId, operation: number) => boolean;
 }
 
 /**

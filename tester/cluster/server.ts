@@ -1,5 +1,5 @@
 import { Disk } from "../disk/disk";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import { Process } from "./process";
 
 /** The host's side of one server: what it is, apart from what happens inside its realm. */
@@ -19,7 +19,7 @@ export class Server extends Process {
   readonly commands = new Map<number, string>();
 
   constructor(
-    id: Node,
+    id: NodeId,
     readonly disk = new Disk(),
   ) {
     super(id);

@@ -1,7 +1,7 @@
 import { blake3 } from "@noble/hashes/blake3";
 import { bytesToHex } from "@noble/hashes/utils";
 import type { Randomness } from "../sim/random";
-import type { JsonText, Node } from "../trace/event";
+import type { JsonText, NodeId } from "../trace/event";
 import type { StateMachine } from "./host";
 import type { Server } from "./server";
 
@@ -14,7 +14,7 @@ export interface Below {
   /** Does something after a while, unless that very incarnation has ended or stands still by then. */
   later(server: Server, delayUs: number, action: () => Promise<void>): void;
   /** Hands a snapshot down to a server's Raft. */
-  snapshot(id: Node, index: number, text: string): Promise<void>;
+  snapshot(id: NodeId, index: number, text: string): Promise<void>;
 }
 
 /**

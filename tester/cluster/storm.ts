@@ -1,10 +1,10 @@
 /** Finds a server that sets timers or sends calls without a pause though nobody asks anything of it. */
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import type { BusySecond } from "./budget";
 
 /** A busy server, and the last of its busy seconds. */
 export interface Storm extends BusySecond {
-  server: Node;
+  server: NodeId;
 }
 
 /** When commands were given, in seconds of virtual time. What follows from one takes less than a second. */

@@ -1,4 +1,4 @@
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 
 /**
  * A protocol has rules where the tester has laws: a law says what must never be seen; a rule says what a server must do so
@@ -20,7 +20,7 @@ export function rule(source: string, words: string): Rule {
 export interface Broken extends Rule {
   /** The rule's name in its protocol. */
   rule: string;
-  servers: Node[];
+  servers: NodeId[];
   /** Number and virtual instant of the event. */
   n: number;
   atUs: number;
@@ -39,7 +39,7 @@ export interface StoryLine {
 
 /** For liveness: what a server was waiting for when the run ended, and since when. */
 export interface Waiting {
-  server: Node;
+  server: NodeId;
   sinceUs: number;
   text: string;
 }

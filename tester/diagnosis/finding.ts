@@ -1,5 +1,5 @@
 /** What detectors find, before it is put in order and told. */
-import { nameOf, type Node, type TraceEvent } from "../trace/event";
+import { nameOf, type NodeId, type TraceEvent } from "../trace/event";
 import type { Broken, Rule as RuleWords } from "./diagnosis";
 
 /**
@@ -49,14 +49,14 @@ export class Findings<Rule extends string = string> {
   }
 
   /** S0, S1, …, C0. */
-  name(node: Node): string {
+  name(node: NodeId): string {
     return nameOf(node, this.servers);
   }
 
   add(
     rule: Rule,
     { n, atUs }: Pick<TraceEvent, "n" | "atUs">,
-    servers: Node[],
+    servers: NodeId[],
     what: string,
     more: Pick<Finding, "index" | "term" | "isHint" | "provenBy" | "isMissed" | "earlier"> = {},
   ): void {
@@ -72,7 +72,7 @@ export class Findings<Rule extends string = string> {
     if (last.length > LAST_MAX) this.kept.delete(last.shift()!);
   }
 
-  has(rule: Rule, server: Node): boolean {
+  has(rule: Rule, server: NodeId): boolean {
     return this.counts.has(`${rule} ${server}`);
   }
 }

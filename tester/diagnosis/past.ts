@@ -1,5 +1,5 @@
 import type { Violation } from "../checks/violation";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import type { RunView } from "./run-view";
 
 /**
@@ -7,13 +7,13 @@ import type { RunView } from "./run-view";
  * servers along the messages that reached them (Lamport's «happened before»). Of a violation without servers all of them.
  */
 export class Past {
-  private readonly until = new Map<Node, number>();
+  private readonly until = new Map<NodeId, number>();
 
   constructor({ events, calls }: RunView, { servers, n }: Violation) {
     const end = Math.min(n, events.length - 1);
     const last = events[end];
     const own = servers.length > 0 && "server" in last ? [...servers, last.server] : servers;
-    const all = (): Node[] => events.flatMap((event) => (event.kind === "boot" ? [event.server] : []));
+    const all = (): NodeId[] => events.flatMap((event) => (event.kind === "boot" ? [event.server] : []));
     for (const id of own.length > 0 ? own : all()) this.until.set(id, end);
     for (let i = end; i >= 0; i--) {
       const event = events[i];
@@ -25,11 +25,11 @@ export class Past {
   }
 
   /** Whether the event of that number, if it is this server's, is part of it. */
-  has(server: Node, n: number): boolean {
+  has(server: NodeId, n: number): boolean {
     return n <= this.of(server);
   }
 
-  private of(server: Node): number {
+  private of(server: NodeId): number {
     return this.until.get(server) ?? -1;
   }
 }

@@ -1,7 +1,7 @@
 /** The episodes of a random walk. Each brings about a state in which a protocol is fragile, and leaves the rest to the dice. */
 import type { Cluster } from "../cluster/cluster";
 import type { Message } from "../net/message";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import { drawCrash } from "./crash";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS, type Walker } from "./walker";
 
@@ -9,12 +9,12 @@ interface Stage {
   cluster: Cluster;
   walker: Walker;
   mayCrash: boolean;
-  leader: Node;
-  follower: Node;
+  leader: NodeId;
+  follower: NodeId;
   /** Gives the cluster something to do. */
   work: () => void | Promise<void>;
   /** One drawn move, now. */
-  strike: (target: Node) => Promise<void>;
+  strike: (target: NodeId) => Promise<void>;
   /** So many times: waits for something to happen, and perhaps strikes there. */
   wander: (steps: number) => Promise<void>;
 }
@@ -39,7 +39,7 @@ async function busy({ cluster, work }: Stage, rounds: number): Promise<void> {
 
 /** The instant at which a server leads a later term than any leader does now. */
 async function nextLeader(cluster: Cluster): Promise<void> {
-  const ledTerm = (id: Node): number => (cluster.server(id).isLeader ? cluster.server(id).term : -1);
+  const ledTerm = (id: NodeId): number => (cluster.server(id).isLeader ? cluster.server(id).term : -1);
   const before = Math.max(...cluster.servers.map(ledTerm));
   await cluster.untilOver(() => cluster.servers.some((id) => ledTerm(id) > before), 2 * ELECTION_MS);
 }

@@ -1,5 +1,5 @@
 import { reliable } from "../net/profile";
-import { NETWORK_FAULTS, type Node, type TraceEvent } from "../trace/event";
+import { NETWORK_FAULTS, type NodeId, type TraceEvent } from "../trace/event";
 
 /** What can go wrong in a run, as its trace shows it: a scenario promises some of these. */
 export const FAULT_KINDS = [
@@ -62,7 +62,7 @@ function kindOf(event: TraceEvent): FaultKind | undefined {
 class Delays {
   private readonly sentAtUs = new Map<string, number>();
   private readonly held = new Set<string>();
-  private readonly resumedAtUs = new Map<Node, number>();
+  private readonly resumedAtUs = new Map<NodeId, number>();
 
   /** Whether a message arrives late by the network's doing. */
   isLate(event: TraceEvent): boolean {
@@ -76,7 +76,7 @@ class Delays {
   }
 
   /** What waited for a paused server isn't late. */
-  private isOverdue(message: string, { server, atUs }: { server: Node; atUs: number }): boolean {
+  private isOverdue(message: string, { server, atUs }: { server: NodeId; atUs: number }): boolean {
     const sentAtUs = this.sentAtUs.get(message);
     if (sentAtUs === undefined || this.held.has(message)) return false;
     const resumedAtUs = this.resumedAtUs.get(server) ?? -1;

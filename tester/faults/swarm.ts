@@ -1,5 +1,5 @@
 import type { Cluster } from "../cluster/cluster";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import type { Message } from "../net/message";
 import { reliable, type NetworkProfile } from "../net/profile";
 import { drawCrash } from "./crash";
@@ -192,11 +192,11 @@ async function crashAfterCommit(cluster: Cluster, { commands }: SwarmOptions): P
 }
 
 /** The leader more often than others. */
-function victim({ dice, servers }: Cluster, leader: Node | undefined): Node {
+function victim({ dice, servers }: Cluster, leader: NodeId | undefined): NodeId {
   return leader !== undefined && dice.chance(400_000) ? leader : dice.pick(servers);
 }
 
-function away(cluster: Cluster, id: Node): void {
+function away(cluster: Cluster, id: NodeId): void {
   if (cluster.dice.chance(500_000)) cluster.disconnect(id);
   else cluster.reconnect(id);
 }

@@ -8,7 +8,7 @@
 import type { Cluster } from "../cluster/cluster";
 import type { Server } from "../cluster/server";
 import { reliable, unreliable, type NetworkProfile } from "../net/profile";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import { EPISODES } from "./episodes";
 import { drawProfile, endCrashes, healMajority } from "./swarm";
 import { CRASHES, ELECTION_MS, HEARTBEAT_MS, MOVES, ROUND_TRIP_MS, Walker, type Move } from "./walker";
@@ -43,7 +43,7 @@ export async function walk(cluster: Cluster, { episodes, mayCrash, work, demand 
     cluster.step(name);
     const urn = drawUrn(cluster, mayCrash);
     if (dice.chance(200_000)) cluster.become(dice.pick([drawProfile, drawPriorities])(cluster));
-    const strike = (target: Node): Promise<void> => walker.make(dice.pick(urn), target);
+    const strike = (target: NodeId): Promise<void> => walker.make(dice.pick(urn), target);
     const wander = async (steps: number): Promise<void> => {
       for (let step = 0; step < steps; step++) {
         await work();
@@ -92,13 +92,13 @@ function drawPriorities({ dice, servers }: Cluster): NetworkProfile {
 }
 
 /** Waits for something to happen. @returns the server to which it happened; any server if nothing did */
-async function nextMoment(cluster: Cluster): Promise<Node> {
+async function nextMoment(cluster: Cluster): Promise<NodeId> {
   const { dice, servers } = cluster;
   const leader = cluster.claimant();
   const isLed = leader !== undefined && cluster.reachesMajority(leader);
   const sign = SIGNS[dice.pick(isLed ? (["save", "apply", "apply"] as const) : (["term", "lead", "lead"] as const))];
   const before = servers.map((id) => sign(cluster.server(id)));
-  const changed = (): Node | undefined => servers.find((id) => sign(cluster.server(id)) !== before[id]);
+  const changed = (): NodeId | undefined => servers.find((id) => sign(cluster.server(id)) !== before[id]);
   await cluster.untilOver(() => changed() !== undefined, isLed ? HEARTBEAT_MS : ELECTION_MS);
   const target = changed() ?? dice.pick(servers);
   if (dice.chance(500_000))

@@ -2,7 +2,7 @@
 import type { Cluster } from "../cluster/cluster";
 import type { Message, Selector } from "../net/message";
 import type { Hold } from "../net/network";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import { drawCrash } from "./crash";
 import { repeatSome } from "./swarm";
 
@@ -41,7 +41,7 @@ export class Walker {
     private readonly requests: readonly Message[],
   ) {}
 
-  async make(move: Move, target: Node): Promise<void> {
+  async make(move: Move, target: NodeId): Promise<void> {
     const { cluster } = this;
     const { dice, servers } = cluster;
     const other = dice.pick(cluster.except(target));
@@ -114,7 +114,7 @@ export class Walker {
   }
 
   /** Leaves a server in a minority. All others reach each other, so the cluster moves on without it. */
-  private isolate(id: Node): void {
+  private isolate(id: NodeId): void {
     const { cluster } = this;
     const { dice, size, majority } = cluster;
     const minority = [id, ...dice.sample(cluster.except(id), dice.int(0, size - majority - 1))];
@@ -131,7 +131,7 @@ export class Walker {
   }
 
   /** A crash and a restart at once: messages from before it are still under way. */
-  private async bounce(servers: readonly Node[]): Promise<void> {
+  private async bounce(servers: readonly NodeId[]): Promise<void> {
     for (const id of servers) this.cluster.crash(id);
     await this.cluster.restart(...servers);
   }

@@ -1,7 +1,7 @@
 /** How often each node of a real cluster has been started, in a file: numbers go on when the whole cluster starts again. */
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { withFile } from "../run/machine-error";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 
 interface Started {
   times: number;
@@ -9,14 +9,14 @@ interface Started {
 }
 
 export class Boots {
-  private readonly nodes: Record<Node, Started> = {};
+  private readonly nodes: Record<NodeId, Started> = {};
 
   constructor(private readonly file: string) {
-    if (existsSync(file)) this.nodes = JSON.parse(readFileSync(file, "utf8")) as Record<Node, Started>;
+    if (existsSync(file)) this.nodes = JSON.parse(readFileSync(file, "utf8")) as Record<NodeId, Started>;
   }
 
   /** The nodes that are up as far as the file knows, and which boot of theirs that is. */
-  get up(): { node: Node; incarnation: number }[] {
+  get up(): { node: NodeId; incarnation: number }[] {
     const all = Object.entries(this.nodes).map(([node, { times, isUp }]) => ({
       node: +node,
       incarnation: times,
@@ -26,17 +26,17 @@ export class Boots {
   }
 
   /** One more. @returns which one it is, from 1 */
-  begin(node: Node): number {
+  begin(node: NodeId): number {
     const times = (this.nodes[node]?.times ?? 0) + 1;
     this.write(node, { times, isUp: true });
     return times;
   }
 
-  end(node: Node): void {
+  end(node: NodeId): void {
     this.write(node, { times: this.nodes[node]!.times, isUp: false });
   }
 
-  private write(node: Node, started: Started): void {
+  private write(node: NodeId, started: Started): void {
     this.nodes[node] = started;
     withFile(this.file, () => {
       writeFileSync(`${this.file}.new`, JSON.stringify(this.nodes));

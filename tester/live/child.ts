@@ -13,7 +13,7 @@ import { endIfOrphaned } from "../realm/orphan";
 import { LoadedProgram, Realm } from "../realm/realm";
 import { readLines } from "../run/lines";
 import { machineSentence } from "../run/machine-error";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import { FRAME_MAX_BYTES, SECRET, withGaps, type FromNode, type Hello, type ToNode } from "./frame";
 import { LossyStore, realStore } from "./file-store";
 import { LawWatch } from "./law-watch";
@@ -26,7 +26,7 @@ import type { Look } from "./watch-process";
 
 /** All nodes of this process. They share one queue: one event ends before the next begins. */
 class NodeProcess {
-  private readonly nodes = new Map<Node, LiveNode>();
+  private readonly nodes = new Map<NodeId, LiveNode>();
   private readonly waiting: (() => Promise<void>)[] = [];
   private isBusy = false;
   private isPaused = false;
@@ -61,7 +61,7 @@ class NodeProcess {
     this.soon(node, ["boot", JSON.stringify(boot)], { incarnation });
   }
 
-  private soon(node: Node, event: EventIn, more: Parameters<LiveNode["turn"]>[1] = {}): void {
+  private soon(node: NodeId, event: EventIn, more: Parameters<LiveNode["turn"]>[1] = {}): void {
     this.queue(() => this.nodes.get(node)!.turn(event, more));
   }
 

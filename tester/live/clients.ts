@@ -1,6 +1,6 @@
 /** The clients of a real cluster: clerks of the key/value service, or callers of `start` where there is only a log. */
 import type { Effect } from "../realm/mailbox";
-import type { JsonText, Node, OperationKind } from "../trace/event";
+import type { JsonText, NodeId, OperationKind } from "../trace/event";
 import type { LiveCluster } from "./live-cluster";
 
 /** What a client of the key/value service asks for. */
@@ -15,9 +15,9 @@ const CLERKS_MAX = 100;
 
 /** Clerks, each with one operation at a time. A new one is started when all are busy. */
 export class Clerks {
-  private readonly free: Node[] = [];
+  private readonly free: NodeId[] = [];
   /** Operations that wait for a clerk. */
-  private readonly queue: ((clerk: Node) => void)[] = [];
+  private readonly queue: ((clerk: NodeId) => void)[] = [];
   private count = 0;
   private readonly open = new Map<number, (value: string | undefined) => void>();
   private operations = 0;
@@ -40,14 +40,14 @@ export class Clerks {
   }
 
   /** A clerk is gone: nobody knows what becomes of its operation. */
-  forget(node: Node): void {
+  forget(node: NodeId): void {
     if (node < this.cluster.size) return;
     this.count--;
     const place = this.free.indexOf(node);
     if (place >= 0) this.free.splice(place, 1);
   }
 
-  private clerk(): Node | Promise<Node> {
+  private clerk(): NodeId | Promise<NodeId> {
     const clerk = this.free.pop();
     if (clerk !== undefined) return clerk;
     if (this.count >= CLERKS_MAX) return new Promise((resolve) => this.queue.push(resolve));
@@ -64,7 +64,7 @@ export class Clerks {
 
 /** An entry that a server has taken, and who waits for it. */
 interface Promised {
-  server: Node;
+  server: NodeId;
   command: JsonText;
   applied: (isThere: boolean) => void;
 }
@@ -73,7 +73,7 @@ interface Promised {
 export class LogClient {
   /** The commands that were applied, in the order of their indices; the first place is empty. */
   readonly entries: JsonText[] = [""];
-  private readonly started = new Map<Node, ((index: number | undefined) => void)[]>();
+  private readonly started = new Map<NodeId, ((index: number | undefined) => void)[]>();
   private readonly promised = new Map<number, Promised>();
 
   constructor(private readonly cluster: LiveCluster) {}
@@ -96,7 +96,7 @@ export class LogClient {
     return isThere ? index : undefined;
   }
 
-  hear(node: Node, effect: Effect): void {
+  hear(node: NodeId, effect: Effect): void {
     // Others may now put their entries in the place of its own.
     if (effect[0] === "state" && !effect[2]) this.giveUp(node);
     if (effect[0] === "started") this.started.get(node)?.shift()?.(effect[3] ? effect[1] : undefined);
@@ -110,13 +110,13 @@ export class LogClient {
   }
 
   /** A server is gone: nobody will hear from it what became of these. */
-  forget(node: Node): void {
+  forget(node: NodeId): void {
     for (const resolve of this.started.get(node)?.splice(0) ?? []) resolve(undefined);
     this.giveUp(node);
   }
 
   /** Nobody waits any longer for what this server has taken. */
-  private giveUp(node: Node): void {
+  private giveUp(node: NodeId): void {
     for (const [index, { server, applied }] of this.promised) {
       if (server !== node) continue;
       this.promised.delete(index);

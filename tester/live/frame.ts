@@ -1,6 +1,6 @@
 /** What goes between the real processes of a cluster and the switch, over TCP: a line of JSON each. */
 import type { Boot, Effect, EventIn } from "../realm/mailbox";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 
 /** What a process says first: the word by which it is known, and the secret that it was started with. */
 export interface Hello {
@@ -17,19 +17,19 @@ export const SECRET = "RAFTLAB_SECRET";
 /** To a process: what one of its nodes is given. */
 export type ToNode =
   /** The process ends by itself, right after its next answer to a request: from outside nobody hits that moment. */
-  | { kind: "trap"; node: Node; trap: Trap }
+  | { kind: "trap"; node: NodeId; trap: Trap }
   /** It shall say something once all that it was given before is done. */
   | { kind: "mark" }
   /** In place of SIGSTOP and SIGCONT: between these two, its events wait. */
   | { kind: "pause" }
   | { kind: "resume" }
-  | { kind: "boot"; node: Node; incarnation: number; told: Omit<Boot, "state" | "snapshot"> }
+  | { kind: "boot"; node: NodeId; incarnation: number; told: Omit<Boot, "state" | "snapshot"> }
   /** `sentAtUs` and `call` are those of the message that it comes from. */
-  | { kind: "event"; node: Node; event: EventIn; sentAtUs?: number | undefined; call?: string | undefined };
+  | { kind: "event"; node: NodeId; event: EventIn; sentAtUs?: number | undefined; call?: string | undefined };
 
 /** From a process: what one of its nodes did that others can see. All that it did before that instant is done. */
 export interface FromNode {
-  node: Node;
+  node: NodeId;
   atUs: number;
   effects: Effect[];
 }

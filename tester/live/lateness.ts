@@ -1,10 +1,10 @@
 /** How late a real run was by its machine's doing: servers that miss heartbeats then are no wrong programs. */
 import type { NetworkProfile } from "../net/profile";
-import type { Happening, Node } from "../trace/event";
+import type { Happening, NodeId } from "../trace/event";
 
 /** Something that is to happen at a server. */
 interface Due {
-  server: Node;
+  server: NodeId;
   atUs: number;
   /** How often the server had been paused by then. */
   pauses: number;
@@ -14,7 +14,7 @@ interface Due {
 export class Lateness {
   worstUs = 0;
   private readonly due = new Map<string, Due>();
-  private readonly pauses = new Map<Node, number>();
+  private readonly pauses = new Map<NodeId, number>();
   /** The most that the network itself takes, µs. */
   private readonly transitUs: number;
   /** Nobody knows how long messages may take once the network has changed. */
@@ -48,11 +48,11 @@ export class Lateness {
     }
   }
 
-  private pausesOf(server: Node): number {
+  private pausesOf(server: NodeId): number {
     return this.pauses.get(server) ?? 0;
   }
 
-  private expect(what: string, server: Node, atUs: number): void {
+  private expect(what: string, server: NodeId, atUs: number): void {
     if (this.hasChanged && !what.startsWith("timer")) return;
     this.due.set(what, { server, atUs, pauses: this.pausesOf(server) });
   }

@@ -10,7 +10,7 @@ import type { Boot, Effect, EventIn } from "../realm/mailbox";
 import { withFile } from "../run/machine-error";
 import { UNREACHABLE_MAX_MS } from "../run/run";
 import { Randomness } from "../sim/random";
-import { nameOf, type FaultVerb, type Happening, type Node } from "../trace/event";
+import { nameOf, type FaultVerb, type Happening, type NodeId } from "../trace/event";
 import { Boots } from "./boots";
 import { withGaps, type FromNode, type Trap } from "./frame";
 import { Launcher } from "./launcher";
@@ -34,11 +34,11 @@ export interface LiveOptions {
   /** A process waits for the end of each server, so that it is back within milliseconds. */
   hasSpares?: true;
   /** Servers on other machines. */
-  far?: ReadonlyMap<Node, Far>;
+  far?: ReadonlyMap<NodeId, Far>;
   /** Told what a node does, except for messages. */
-  heard: (node: Node, effect: Effect) => void;
+  heard: (node: NodeId, effect: Effect) => void;
   /** Told that a server or a clerk is gone, and how its process ended. */
-  gone: (node: Node, how: string) => void;
+  gone: (node: NodeId, how: string) => void;
 }
 
 /** The processes that have no server in them: the tester's own record, and all clerks. */
@@ -50,7 +50,7 @@ export class LiveCluster {
   readonly servers: readonly ServerView[];
   private readonly switchboard: Switchboard;
   private readonly processes = new Map<string, ServerProcess>();
-  private readonly incarnations = new Map<Node, number>();
+  private readonly incarnations = new Map<NodeId, number>();
   /** For each process, the instant before which all that it did is done. */
   private readonly doneUs = new Map<string, number>();
   private readonly launcher: Launcher;
@@ -59,7 +59,7 @@ export class LiveCluster {
   private readonly randomness: Randomness;
   private clerkProcess: Promise<ServerProcess> | undefined;
   /** Told of a server's first words: it has said what state it is in, or thrown an error. */
-  private readonly booting = new Map<Node, () => void>();
+  private readonly booting = new Map<NodeId, () => void>();
   private isOver = false;
   private clerks = 0;
   private faults = 0;
@@ -130,7 +130,7 @@ export class LiveCluster {
   }
 
   /** Where a server's process keeps its files. */
-  folderOf(id: Node): string {
+  folderOf(id: NodeId): string {
     return join(this.options.data, `S${id}`);
   }
 
@@ -167,7 +167,7 @@ export class LiveCluster {
   // ---- processes ----
 
   /** Starts a server's process, over what its disk holds. Nothing happens to one that is up. @returns once it has booted */
-  async restart(id: Node): Promise<void> {
+  async restart(id: NodeId): Promise<void> {
     const server = this.servers[id] as ServerView;
     if (server.isUp || this.isOver) return;
     server.isUp = true;
@@ -190,18 +190,18 @@ export class LiveCluster {
   }
 
   /** SIGKILL, at whatever it is doing. @returns when it is gone */
-  async kill(id: Node): Promise<void> {
+  async kill(id: NodeId): Promise<void> {
     const found = this.processes.get(`S${id}`);
     found?.kill();
     await found?.gone;
   }
 
   /** SIGKILL right after such an answer of the server's to a request. */
-  killOnAnswer(id: Node, trap: Trap): void {
+  killOnAnswer(id: NodeId, trap: Trap): void {
     this.processes.get(`S${id}`)?.write({ kind: "trap", node: id, trap });
   }
 
-  pause(id: Node): void {
+  pause(id: NodeId): void {
     const server = this.servers[id] as ServerView;
     const found = this.processes.get(`S${id}`);
     if (found === undefined || server.isPaused) return;
@@ -210,7 +210,7 @@ export class LiveCluster {
     this.note({ kind: "pause", server: id });
   }
 
-  resume(id: Node): void {
+  resume(id: NodeId): void {
     const server = this.servers[id] as ServerView;
     if (!server.isPaused) return;
     server.isPaused = false;
@@ -219,7 +219,7 @@ export class LiveCluster {
   }
 
   /** A new clerk, in the process of all clerks; its node. */
-  async bootClerk(): Promise<Node> {
+  async bootClerk(): Promise<NodeId> {
     const node = this.size + this.clerks++;
     this.clerkProcess ??= this.launchClerks();
     this.boot(node, await this.clerkProcess, { role: "clerk", me: -1, maxRaftState: -1 });
@@ -227,7 +227,7 @@ export class LiveCluster {
   }
 
   /** Hands an event to a server or a clerk. */
-  give(node: Node, event: EventIn): void {
+  give(node: NodeId, event: EventIn): void {
     this.switchboard.give(node, event);
   }
 
@@ -255,7 +255,7 @@ export class LiveCluster {
     return started;
   }
 
-  private boot(node: Node, process: ServerProcess, told: Pick<Boot, "role" | "me" | "maxRaftState">): void {
+  private boot(node: NodeId, process: ServerProcess, told: Pick<Boot, "role" | "me" | "maxRaftState">): void {
     const incarnation = this.boots.begin(node);
     this.incarnations.set(node, incarnation);
     this.switchboard.connect(node, incarnation, (message) => process.write(message));
@@ -263,14 +263,14 @@ export class LiveCluster {
     process.write({ kind: "boot", node, incarnation, told: { ...told, servers: this.size, dice } });
   }
 
-  private end(node: Node): void {
+  private end(node: NodeId): void {
     this.switchboard.disconnect(node);
     const incarnation = this.incarnations.get(node);
     this.incarnations.delete(node);
     if (incarnation !== undefined) this.buried(node, incarnation);
   }
 
-  private buried(node: Node, incarnation: number): void {
+  private buried(node: NodeId, incarnation: number): void {
     this.boots.end(node);
     if (node < this.size) this.note({ kind: "crash", server: node, incarnation, kept: 0, cut: 0 });
   }
@@ -291,18 +291,18 @@ export class LiveCluster {
   // ---- the network ----
 
   /** Cuts one direction of one link. */
-  cut(from: Node, to: Node): void {
+  cut(from: NodeId, to: NodeId): void {
     this.calls.network.links.cut(from, to);
     this.fault("cut", `cut ${this.name(from)} → ${this.name(to)}`);
   }
 
   /** Cuts all links of a server. */
-  disconnect(id: Node): void {
+  disconnect(id: NodeId): void {
     this.calls.network.links.disconnect(id);
     this.fault("disconnect", `disconnect ${this.name(id)}`);
   }
 
-  partition(...groups: readonly (readonly Node[])[]): void {
+  partition(...groups: readonly (readonly NodeId[])[]): void {
     this.calls.network.links.partition(groups);
     const told = groups.map((group) => `{${group.map((id) => this.name(id)).join(", ")}}`);
     this.fault("partition", `partition ${told.join(" | ")}`);
@@ -320,11 +320,11 @@ export class LiveCluster {
     this.note({ kind: "fault", verb: "network", fault: 0, text: `the network becomes ${profile.name}` });
   }
 
-  isOpen(from: Node, to: Node): boolean {
+  isOpen(from: NodeId, to: NodeId): boolean {
     return this.calls.network.links.isOpen(from, to);
   }
 
-  name(node: Node): string {
+  name(node: NodeId): string {
     return nameOf(node, this.size);
   }
 

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Selector } from "../net/message";
 import type { Stream } from "../sim/random";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import type { LiveCluster } from "./live-cluster";
 import { loopback, NETWORKS } from "./networks";
 import type { ServerView } from "./sight";
@@ -91,7 +91,7 @@ export class Nemesis {
   }
 
   /** The leader half of the time. */
-  private victim(): Node {
+  private victim(): NodeId {
     const { leader, servers } = this.cluster;
     return leader !== undefined && this.dice.chance(500_000) ? leader.id : this.dice.pick(servers).id;
   }
@@ -138,7 +138,7 @@ export class Nemesis {
   }
 
   /** The leader's requests wait until there are some. Then these come through, and nothing that it sends after them. */
-  private async commitUnheard(leader: ServerView, witnesses: readonly Node[]): Promise<void> {
+  private async commitUnheard(leader: ServerView, witnesses: readonly NodeId[]): Promise<void> {
     const { clock, calls } = this.cluster;
     const theirs: Selector = { from: leader.id, to: witnesses, part: "request" };
     const first = calls.network.hold(theirs);

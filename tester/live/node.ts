@@ -2,7 +2,7 @@
 import { endOfEvent } from "../platform/end-of-event";
 import type { Effect, EventIn, Mailbox } from "../realm/mailbox";
 import type { Scheduled } from "../sim/simulator";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import type { FromNode, Trap } from "./frame";
 import type { RecordedTurn, RecordWriter } from "./record";
 import type { SavedFile } from "./saved-file";
@@ -26,7 +26,7 @@ export class LiveNode {
   private trapped: Trap | undefined;
 
   constructor(
-    private readonly id: Node,
+    private readonly id: NodeId,
     private readonly realm: Mailbox,
     private readonly around: Surroundings,
   ) {}

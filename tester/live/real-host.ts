@@ -4,7 +4,7 @@ import { Server } from "../cluster/server";
 import type { Disk } from "../disk/disk";
 import type { Calls } from "../net/calls";
 import type { Effect } from "../realm/mailbox";
-import type { JsonText, Node } from "../trace/event";
+import type { JsonText, NodeId } from "../trace/event";
 import type { LiveCluster } from "./live-cluster";
 import { SavedFile } from "./saved-file";
 
@@ -41,7 +41,7 @@ function diskIn(folder: string): Disk {
 export class RealHost implements Hosting {
   readonly servers: readonly RealServer[];
   /** Who waits for what `start` returns, in the order of the calls. */
-  private readonly started = new Map<Node, ((started: Started | undefined) => void)[]>();
+  private readonly started = new Map<NodeId, ((started: Started | undefined) => void)[]>();
   private readonly operations = new Map<number, (value: string | undefined) => void>();
   private operationNumber = 0;
 
@@ -69,7 +69,7 @@ export class RealHost implements Hosting {
     return [];
   }
 
-  async boot(id: Node): Promise<void> {
+  async boot(id: NodeId): Promise<void> {
     const server = this.servers[id];
     await server.ending;
     const { stateMachine } = this.options;
@@ -82,45 +82,45 @@ export class RealHost implements Hosting {
     await this.options.afterEvent();
   }
 
-  bootClerk(): Promise<Node> {
+  bootClerk(): Promise<NodeId> {
     return this.live.bootClerk();
   }
 
-  crash(id: Node): void {
+  crash(id: NodeId): void {
     const server = this.servers[id];
     server.clear();
     server.ending = this.live.kill(id);
   }
 
-  pause(id: Node): void {
+  pause(id: NodeId): void {
     this.servers[id].paused = true;
     this.live.pause(id);
   }
 
-  resume(id: Node): void {
+  resume(id: NodeId): void {
     this.servers[id].paused = false;
     this.live.resume(id);
   }
 
-  kill(id: Node): Promise<void> {
+  kill(id: NodeId): Promise<void> {
     this.servers[id].killed = true;
     this.live.give(id, ["kill"]);
     return Promise.resolve();
   }
 
-  start(id: Node, command: JsonText): Promise<Started | undefined> {
+  start(id: NodeId, command: JsonText): Promise<Started | undefined> {
     return new Promise((resolve) => {
       this.started.set(id, [...(this.started.get(id) ?? []), resolve]);
       this.live.give(id, ["start", command]);
     });
   }
 
-  snapshot(id: Node, index: number, snapshot: string): Promise<void> {
+  snapshot(id: NodeId, index: number, snapshot: string): Promise<void> {
     this.live.give(id, ["snapshot", index, snapshot]);
     return Promise.resolve();
   }
 
-  operate(clerk: Node, { op, key, value }: Request, answered: (value: string | undefined) => void): Promise<void> {
+  operate(clerk: NodeId, { op, key, value }: Request, answered: (value: string | undefined) => void): Promise<void> {
     const operation = ++this.operationNumber;
     this.operations.set(operation, answered);
     this.live.give(clerk, ["operation", operation, op, key, value]);
@@ -128,7 +128,7 @@ export class RealHost implements Hosting {
   }
 
   /** A node has done something that others can see. */
-  hear(node: Node, effect: Effect): void {
+  hear(node: NodeId, effect: Effect): void {
     const server = this.servers[node] as RealServer | undefined;
     if (server === undefined) this.hearClerk(effect);
     else if (server.ending === undefined) this.hearServer(server, effect);
@@ -136,7 +136,7 @@ export class RealHost implements Hosting {
   }
 
   /** A server's process is gone, whoever has ended it. */
-  forget(id: Node): void {
+  forget(id: NodeId): void {
     const server = this.servers[id] as RealServer | undefined;
     if (server === undefined) return;
     server.clear();

@@ -4,7 +4,7 @@ import type { Program } from "../realm/compile";
 import type { Effect, EventIn } from "../realm/mailbox";
 import { sha256 } from "../platform/sha256";
 import { withFile } from "../run/machine-error";
-import type { Happening, Node } from "../trace/event";
+import type { Happening, NodeId } from "../trace/event";
 import { withGaps } from "./frame";
 import { TextChanges } from "./text-changes";
 
@@ -12,7 +12,7 @@ import { TextChanges } from "./text-changes";
 export interface RecordedTurn {
   kind: "turn";
   atUs: number;
-  node: Node;
+  node: NodeId;
   event: EventIn;
   effects: Effect[];
   /** Of a request: the call that it belongs to, `<caller>.<incarnation>.<number>`. */
@@ -101,7 +101,7 @@ export function lastInstantOf(file: string): number {
 
 /** What each node saves, from its latest boot on. */
 class SavedTexts {
-  private readonly nodes = new Map<Node, TextChanges>();
+  private readonly nodes = new Map<NodeId, TextChanges>();
 
   of({ node, event }: RecordedTurn): TextChanges {
     if (event[0] === "boot" || !this.nodes.has(node)) this.nodes.set(node, new TextChanges());

@@ -3,7 +3,7 @@ import { endOfEvent } from "../platform/end-of-event";
 import type { Program } from "../realm/compile";
 import type { Effect } from "../realm/mailbox";
 import { LoadedProgram, Realm } from "../realm/realm";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import { DamagedRecord, readRecord, type RecordedTurn } from "./record";
 
 /** What came of it. */
@@ -18,7 +18,7 @@ export interface Replayed {
 }
 
 interface Difference {
-  node: Node;
+  node: NodeId;
   atUs: number;
   /** Kind of the event. */
   event: string;
@@ -46,7 +46,7 @@ export async function replayRecord(file: string, debugged?: Debugged): Promise<R
 }
 
 async function replay(file: string, replayed: Replayed, debugged?: Debugged): Promise<void> {
-  const realms = new Map<Node, Realm>();
+  const realms = new Map<NodeId, Realm>();
   let program: LoadedProgram | undefined;
   for (const line of readRecord(file)) {
     if (line.kind === "head") program = new LoadedProgram(debugged?.program ?? line.program);

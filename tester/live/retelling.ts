@@ -2,14 +2,14 @@
 import { utf8Bytes } from "../platform/utf8";
 import type { Effect } from "../realm/mailbox";
 import { thrownOf } from "../realm/thrown";
-import type { Happening, Node } from "../trace/event";
+import type { Happening, NodeId } from "../trace/event";
 import type { Recorded, RecordedDeed, RecordedTurn } from "./record";
 
 /** A call, as a trace numbers it. */
 interface Call {
   number: number;
-  from: Node;
-  to: Node;
+  from: NodeId;
+  to: NodeId;
   /** How often its request has arrived. */
   arrived: number;
 }
@@ -28,7 +28,7 @@ interface Known {
 export class Retelling {
   private readonly calls = new Map<string, Call>();
   private readonly operations = new Map<string, number>();
-  private readonly nodes = new Map<Node, Known>();
+  private readonly nodes = new Map<NodeId, Known>();
 
   /** What one line tells, in order. */
   *tell(line: Recorded): Iterable<Happening> {
@@ -90,7 +90,7 @@ export class Retelling {
     }
   }
 
-  private effect(server: Node, effect: Effect): Happening {
+  private effect(server: NodeId, effect: Effect): Happening {
     switch (effect[0]) {
       case "send": {
         const [, own, to, method, args] = effect;
@@ -127,16 +127,16 @@ export class Retelling {
     }
   }
 
-  private keyOf(node: Node, own: number): string {
+  private keyOf(node: NodeId, own: number): string {
     return `${node}.${this.nodes.get(node)!.incarnation}.${own}`;
   }
 
-  private ownCall(node: Node, own: number): Call {
+  private ownCall(node: NodeId, own: number): Call {
     return this.calls.get(this.keyOf(node, own))!;
   }
 }
 
-function savedBy(server: Node, [, state, snapshot]: Extract<Effect, ["save", ...unknown[]]>): Happening {
+function savedBy(server: NodeId, [, state, snapshot]: Extract<Effect, ["save", ...unknown[]]>): Happening {
   const snapshotBytes = snapshot === undefined ? undefined : utf8Bytes(snapshot);
   return { kind: "save", server, state, sizeBytes: utf8Bytes(state), snapshot, snapshotBytes };
 }

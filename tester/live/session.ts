@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import type { Server } from "node:http";
 import type { Effect } from "../realm/mailbox";
 import { thrownOf } from "../realm/thrown";
-import type { Node, Thrown } from "../trace/event";
+import type { NodeId, Thrown } from "../trace/event";
 import { Clerks, LogClient } from "./clients";
 import { answer, keyValueHandler, logHandler, serveHttp, type Handler } from "./http-service";
 import { LiveCluster, type LiveOptions } from "./live-cluster";
@@ -84,7 +84,7 @@ export class Session {
     }
   };
 
-  private hear(node: Node, effect: Effect): void {
+  private hear(node: NodeId, effect: Effect): void {
     this.clerks.hear(effect);
     this.log.hear(node, effect);
     if (effect[0] === "state") this.tell(node, { kind: "state" });
@@ -96,7 +96,7 @@ export class Session {
     }
   }
 
-  private tell(node: Node, what: News["what"]): void {
+  private tell(node: NodeId, what: News["what"]): void {
     const server = this.cluster.servers[node] ?? { ...CLERK, id: node };
     this.options.news({ atUs: this.cluster.clock.nowUs, server, what });
   }

@@ -1,9 +1,9 @@
 /** What there is to see of a running cluster. */
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 
 /** What a server last said of itself, and how its process is. */
 export interface ServerView {
-  id: Node;
+  id: NodeId;
   isUp: boolean;
   isPaused: boolean;
   pid: number | undefined;

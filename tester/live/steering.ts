@@ -1,6 +1,6 @@
 /** What people do to a running cluster, from another terminal or from its page: a verb and its words. */
 import type { NetworkProfile } from "../net/profile";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import { Unreachable } from "./far-process";
 import type { LiveCluster } from "./live-cluster";
 import { loopback, networkNamed, NoNetwork } from "./networks";
@@ -10,7 +10,7 @@ export class Misunderstood extends Error {}
 
 type Verb = (cluster: LiveCluster, words: readonly string[]) => Promise<string> | string;
 
-function serverIn(cluster: LiveCluster, word: string | undefined): Node {
+function serverIn(cluster: LiveCluster, word: string | undefined): NodeId {
   const id = /^S\d+$/i.test(word ?? "") ? Number(word!.slice(1)) : -1;
   if (cluster.servers[id] !== undefined) return id;
   const names = cluster.servers.map((server) => cluster.name(server.id)).join(", ");
@@ -20,7 +20,7 @@ function serverIn(cluster: LiveCluster, word: string | undefined): Node {
 }
 
 /** Does the same to each server that is named. */
-function toEach(done: string, act: (cluster: LiveCluster, id: Node) => Promise<unknown> | void): Verb {
+function toEach(done: string, act: (cluster: LiveCluster, id: NodeId) => Promise<unknown> | void): Verb {
   return async (cluster, words) => {
     const ids = words.length === 0 ? [serverIn(cluster, undefined)] : words.map((word) => serverIn(cluster, word));
     await Promise.all(ids.map((id) => act(cluster, id)));

@@ -4,7 +4,7 @@ import type { NetworkProfile } from "../net/profile";
 import type { Effect, EventIn } from "../realm/mailbox";
 import type { Randomness } from "../sim/random";
 import { Edits } from "../trace/edits";
-import type { Happening, Node } from "../trace/event";
+import type { Happening, NodeId } from "../trace/event";
 import { opened, sealed, type FromNode, type ToNode } from "./frame";
 import type { WallClock } from "./wall-clock";
 
@@ -29,7 +29,7 @@ export interface SwitchboardOptions {
 /** Does for processes what the simulator's network does for realms: the code is the same, but for the clock. */
 export class Switchboard implements Nodes {
   readonly calls: Calls;
-  private readonly lines = new Map<Node, Line>();
+  private readonly lines = new Map<NodeId, Line>();
 
   constructor(private readonly options: SwitchboardOptions) {
     const { clock, randomness, network, unreachableMaxUs } = options;
@@ -38,12 +38,12 @@ export class Switchboard implements Nodes {
   }
 
   /** A node has come up. */
-  connect(node: Node, incarnation: number, write: Line["write"]): void {
+  connect(node: NodeId, incarnation: number, write: Line["write"]): void {
     this.lines.set(node, { incarnation, write, calls: new Map() });
   }
 
   /** Its process is gone: what it was working on will not be answered. */
-  disconnect(node: Node): void {
+  disconnect(node: NodeId): void {
     if (this.lines.delete(node)) this.calls.forget(node);
   }
 
@@ -66,20 +66,20 @@ export class Switchboard implements Nodes {
   }
 
   /** Hands an event to a node that is up. */
-  give(node: Node, event: EventIn, from: { call?: string; sentAtUs?: number } = {}): void {
+  give(node: NodeId, event: EventIn, from: { call?: string; sentAtUs?: number } = {}): void {
     this.lines.get(node)?.write({ kind: "event", node, event, ...from });
   }
 
-  incarnation(node: Node): number | undefined {
+  incarnation(node: NodeId): number | undefined {
     return this.lines.get(node)?.incarnation;
   }
 
-  request(node: Node, request: number, method: string, text: string): void {
+  request(node: NodeId, request: number, method: string, text: string): void {
     const { call, sentAtUs, json } = opened(text);
     this.give(node, ["request", request, method, json], { call, sentAtUs });
   }
 
-  settle(node: Node, call: number, text: string | undefined): void {
+  settle(node: NodeId, call: number, text: string | undefined): void {
     const { calls } = this.lines.get(node)!;
     const own = calls.get(call)!;
     calls.delete(call);

@@ -1,12 +1,12 @@
 import { Randomness } from "../sim/random";
 import { Simulator } from "../sim/simulator";
-import type { EventOf, Happening, Node } from "../trace/event";
+import type { EventOf, Happening, NodeId } from "../trace/event";
 import { Calls } from "./calls";
 import { Edits } from "../trace/edits";
 import { reliable, type NetworkProfile } from "./profile";
 
 interface Settled {
-  node: Node;
+  node: NodeId;
   call: number;
   reply: string | undefined;
   atUs: number;
@@ -15,8 +15,8 @@ interface Settled {
 /** Calls among nodes that only note what they hear, and answer when the test says so. */
 class Callers {
   readonly sim = new Simulator();
-  readonly up = new Map<Node, number>([0, 1, 2].map((node) => [node, 1]));
-  readonly requests: { node: Node; request: number; args: string; atUs: number }[] = [];
+  readonly up = new Map<NodeId, number>([0, 1, 2].map((node) => [node, 1]));
+  readonly requests: { node: NodeId; request: number; args: string; atUs: number }[] = [];
   readonly settled: Settled[] = [];
   readonly recorded: (Happening & { atUs: number })[] = [];
   readonly calls: Calls;
@@ -43,12 +43,12 @@ class Callers {
     );
   }
 
-  call(from: Node = 0, to: Node = 1, args = '"q"'): number {
+  call(from: NodeId = 0, to: NodeId = 1, args = '"q"'): number {
     return this.calls.send(from, this.up.get(from)!, to, "Raft.x", args);
   }
 
   /** A crash, as the host does it. */
-  crash(node: Node): void {
+  crash(node: NodeId): void {
     this.up.delete(node);
     this.calls.forget(node);
   }
@@ -216,7 +216,7 @@ test("a request is handled by its receiver alone, until the answer", async () =>
   callers.call(2, 1);
   await callers.sim.run();
   const { request } = callers.requests[0];
-  const handlers = (): Node[] => [0, 1, 2].filter((node) => callers.calls.isHandledBy(node, request));
+  const handlers = (): NodeId[] => [0, 1, 2].filter((node) => callers.calls.isHandledBy(node, request));
   expect(handlers()).toEqual([1]);
   callers.calls.answer(request, "1");
   expect(handlers()).toEqual([]);

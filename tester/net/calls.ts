@@ -1,8 +1,8 @@
 import { utf8Bytes } from "../platform/utf8";
 import type { Randomness } from "../sim/random";
 import type { Clock, Scheduled } from "../sim/simulator";
-import type { JsonText, LossReason, Node } from "../trace/event";
-import type { Record } from "../trace/trace";
+import type { JsonText, LossReason, NodeId } from "../trace/event";
+import type { Recorder } from "../trace/trace";
 import type { Edits } from "../trace/edits";
 import type { Message } from "./message";
 import { Network, type Receiver } from "./network";
@@ -14,11 +14,11 @@ const CALL_DEADLINE_MS = 7_000;
 /** Where calls begin and end: the servers and the clerks. */
 export interface Nodes {
   /** The node's incarnation that is up now, or `undefined` when it is down. */
-  incarnation(node: Node): number | undefined;
+  incarnation(node: NodeId): number | undefined;
   /** Hands a request to the node's handler. `request` identifies it in the {@link Calls.answer}. */
-  request(node: Node, request: number, method: string, args: JsonText): void;
+  request(node: NodeId, request: number, method: string, args: JsonText): void;
   /** Settles a call of the node: with the reply, or with `undefined`. */
-  settle(node: Node, call: number, reply: JsonText | undefined): void;
+  settle(node: NodeId, call: number, reply: JsonText | undefined): void;
   /** A message was caught by a hold. */
   held(): void | Promise<void>;
 }
@@ -26,9 +26,9 @@ export interface Nodes {
 /** One call, from sending to settling. */
 interface Call {
   readonly number: number;
-  readonly from: Node;
+  readonly from: NodeId;
   readonly incarnation: number;
-  readonly to: Node;
+  readonly to: NodeId;
   readonly method: string;
   readonly deadlineUs: number;
   deadline: Scheduled | undefined;
@@ -55,7 +55,7 @@ export class Calls implements Receiver {
 
   constructor(
     private readonly sim: Clock,
-    private readonly record: Record,
+    private readonly record: Recorder,
     private readonly nodes: Nodes,
     randomness: Randomness,
     profile: NetworkProfile,
@@ -66,7 +66,7 @@ export class Calls implements Receiver {
   }
 
   /** Sends a call; its number is what {@link Nodes.settle} will say. */
-  send(from: Node, incarnation: number, to: Node, method: string, args: JsonText): number {
+  send(from: NodeId, incarnation: number, to: NodeId, method: string, args: JsonText): number {
     const number = ++this.lastCall;
     const deadlineUs = this.sim.nowUs + CALL_DEADLINE_MS * 1_000;
     const call: Call = { number, from, incarnation, to, method, deadlineUs, deadline: undefined, settled: false };
@@ -80,7 +80,7 @@ export class Calls implements Receiver {
   }
 
   /** True while this node works on that request: nobody else may answer it, and it only once. */
-  isHandledBy(node: Node, request: number): boolean {
+  isHandledBy(node: NodeId, request: number): boolean {
     return this.handling.get(request)?.call.to === node;
   }
 
@@ -95,7 +95,7 @@ export class Calls implements Receiver {
   }
 
   /** The node is down: what it was working on will not be answered, and its callers learn of it as of a dead server. */
-  forget(node: Node): void {
+  forget(node: NodeId): void {
     for (const [request, { call, number }] of this.handling) {
       if (call.to !== node) continue;
       this.handling.delete(request);

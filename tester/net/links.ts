@@ -1,33 +1,33 @@
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 
 /**
  * Which one-way links are open. Three kinds of cut lie over each other and heal apart: servers disconnected whole, a
  * partition into groups, and single one-way cuts. A server always reaches itself.
  */
 export class Links {
-  private readonly disconnected = new Set<Node>();
+  private readonly disconnected = new Set<NodeId>();
   private readonly cuts = new Set<string>();
   /** Group of each node; empty without a partition. Nodes in no group (clerks) reach everybody. */
-  private groupOf = new Map<Node, number>();
+  private groupOf = new Map<NodeId, number>();
 
-  disconnect(node: Node): void {
+  disconnect(node: NodeId): void {
     this.disconnected.add(node);
   }
 
-  reconnect(node: Node): void {
+  reconnect(node: NodeId): void {
     this.disconnected.delete(node);
   }
 
-  cut(from: Node, to: Node): void {
+  cut(from: NodeId, to: NodeId): void {
     this.cuts.add(`${from}>${to}`);
   }
 
-  mend(from: Node, to: Node): void {
+  mend(from: NodeId, to: NodeId): void {
     this.cuts.delete(`${from}>${to}`);
   }
 
   /** Members of different groups don't reach each other. Replaces an earlier partition. */
-  partition(groups: readonly (readonly Node[])[]): void {
+  partition(groups: readonly (readonly NodeId[])[]): void {
     this.groupOf = new Map(groups.flatMap((group, g) => group.map((node) => [node, g] as const)));
   }
 
@@ -38,7 +38,7 @@ export class Links {
     this.groupOf.clear();
   }
 
-  isOpen(from: Node, to: Node): boolean {
+  isOpen(from: NodeId, to: NodeId): boolean {
     if (from === to) return true;
     if (this.disconnected.has(from) || this.disconnected.has(to)) return false;
     const groupFrom = this.groupOf.get(from);

@@ -1,10 +1,10 @@
-import type { JsonText, Node, Part } from "../trace/event";
+import type { JsonText, NodeId, Part } from "../trace/event";
 
 /** One message on its way: a request, or the reply to one. */
 export interface Message {
   readonly part: Part;
-  readonly from: Node;
-  readonly to: Node;
+  readonly from: NodeId;
+  readonly to: NodeId;
   /** The call's number, unique in the run. */
   readonly call: number;
   /** Its number on its link, from 0: its fate depends on that. A duplicate has that of its original. */
@@ -23,8 +23,8 @@ export interface Message {
 
 /** Which messages a hold or a capture means; what isn't said matches all. */
 export interface Selector {
-  from?: Node | readonly Node[] | undefined;
-  to?: Node | readonly Node[] | undefined;
+  from?: NodeId | readonly NodeId[] | undefined;
+  to?: NodeId | readonly NodeId[] | undefined;
   part?: Part | "answer";
   /** `"Raft.appendEntries"`. For steering only: no verdict may depend on a submission's names. */
   method?: string;
@@ -47,11 +47,11 @@ function isOfPart({ part }: Selector, message: Message): boolean {
 }
 
 /** Whether a selector means any message from one node to another. */
-export function isBetween(selector: Selector, from: Node, to: Node): boolean {
+export function isBetween(selector: Selector, from: NodeId, to: NodeId): boolean {
   return covers(selector.from, from) && covers(selector.to, to);
 }
 
-function covers(wanted: Node | readonly Node[] | undefined, node: Node): boolean {
+function covers(wanted: NodeId | readonly NodeId[] | undefined, node: NodeId): boolean {
   if (wanted === undefined) return true;
   return typeof wanted === "number" ? wanted === node : wanted.includes(node);
 }
@@ -59,8 +59,8 @@ function covers(wanted: Node | readonly Node[] | undefined, node: Node): boolean
 const PLURALS = { request: "requests", reply: "replies", answer: "answers" } as const;
 
 /** A selector in words, for the trace: `Raft.appendEntries requests from S0 to S1, S2`. */
-export function wordsOf(selector: Selector, name: (node: Node) => string): string {
-  const list = (nodes: Node | readonly Node[]): string => [nodes].flat().map(name).join(", ");
+export function wordsOf(selector: Selector, name: (node: NodeId) => string): string {
+  const list = (nodes: NodeId | readonly NodeId[]): string => [nodes].flat().map(name).join(", ");
   const plural = selector.part === undefined ? "messages" : PLURALS[selector.part];
   const what = selector.method === undefined ? plural : `${selector.method} ${plural}`;
   const from = selector.from === undefined ? "" : ` from ${list(selector.from)}`;

@@ -1,7 +1,7 @@
 import type { Randomness, Stream } from "../sim/random";
 import type { Clock } from "../sim/simulator";
-import type { JsonText, LossReason, Node, Part } from "../trace/event";
-import type { Record } from "../trace/trace";
+import type { JsonText, LossReason, NodeId, Part } from "../trace/event";
+import type { Recorder } from "../trace/trace";
 import type { Edits } from "../trace/edits";
 import { fateOf, type Fate } from "./fate";
 import { Links } from "./links";
@@ -31,7 +31,7 @@ function isCaught(message: Message, { selector, closedAtUs = Infinity }: Hold): 
   return message.sentAtUs <= closedAtUs && matches(selector, message);
 }
 
-function linkOf(from: Node, to: Node): string {
+function linkOf(from: NodeId, to: NodeId): string {
   return `${from}>${to}`;
 }
 
@@ -64,7 +64,7 @@ export class Network {
 
   constructor(
     private readonly sim: Clock,
-    private readonly record: Record,
+    private readonly record: Recorder,
     private readonly receiver: Receiver,
     private readonly randomness: Randomness,
     public profile: NetworkProfile,
@@ -77,7 +77,7 @@ export class Network {
   }
 
   /** Sends a message; whatever becomes of it, the receiver hears. */
-  send(part: Part, from: Node, to: Node, call: number, method: string, text: JsonText): void {
+  send(part: Part, from: NodeId, to: NodeId, call: number, method: string, text: JsonText): void {
     const number = this.numberOn(from, to);
     const fate = this.draw(from, to, number);
     const sentAtUs = this.sim.nowUs;
@@ -121,7 +121,7 @@ export class Network {
   }
 
   /** Whether messages between these nodes are caught, whatever is in them: nobody owes progress then. */
-  isClogged(nodes: readonly Node[]): boolean {
+  isClogged(nodes: readonly NodeId[]): boolean {
     return this.holds.some(
       ({ selector, closedAtUs }) =>
         closedAtUs === undefined &&
@@ -169,18 +169,18 @@ export class Network {
    * How long the caller takes to learn that the server went down which was working on its request, µs: a draw of the
    * request's own, so that one crash more or less moves no other.
    */
-  newsUs(from: Node, to: Node, number: number): number {
+  newsUs(from: NodeId, to: NodeId, number: number): number {
     return this.randomness.stream("news", from, to, number).int(0, this.unreachableMaxUs);
   }
 
-  private numberOn(from: Node, to: Node): number {
+  private numberOn(from: NodeId, to: NodeId): number {
     const link = linkOf(from, to);
     const number = this.sent.get(link) ?? 0;
     this.sent.set(link, number + 1);
     return number;
   }
 
-  private draw(from: Node, to: Node, number: number): Fate {
+  private draw(from: NodeId, to: NodeId, number: number): Fate {
     const edit = from === to ? "pardoned" : this.edits.messageEdit(from, to, number);
     const own = this.profile.links?.[linkOf(from, to)] ?? this.profile;
     const profile = edit === undefined ? own : reliable;

@@ -1,6 +1,6 @@
 import { Randomness } from "../sim/random";
 import type { PriorityEdit } from "../trace/edits";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 
 /** What a link's messages take, drawn once for each link, µs: longer than a healthy link, shorter than any timer. */
 const FASTEST_US = 2_000;
@@ -29,7 +29,7 @@ export class Priorities {
   }
 
   /** How long the next message takes that is sent from one node to another, µs. */
-  delayUs(from: Node, to: Node): number {
+  delayUs(from: NodeId, to: NodeId): number {
     const link = `${from}>${to}`;
     if (this.changes.has(this.sent++)) this.fallen.set(link, this.fallen.size + 1);
     const pace = this.randomness.stream("pace", from, to).int(0, SLOWEST_US - FASTEST_US - 1);

@@ -1,7 +1,7 @@
 /** What clerks read, held against what they asked for and what is in the log. */
 import type { Violation } from "../checks/violation";
 import { brief } from "../trace/brief";
-import { nameOf, type EventOf, type Node, type TraceEvent } from "../trace/event";
+import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../trace/event";
 
 /** A get and what it returned. */
 interface Read {
@@ -16,7 +16,7 @@ export interface ReadTwice {
   isOnceElsewhere: boolean;
   n: number;
   atUs: number;
-  servers: Node[];
+  servers: NodeId[];
   what: string;
 }
 

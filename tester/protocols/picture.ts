@@ -1,5 +1,5 @@
 /** How runs of a protocol are drawn: what is known of its servers, and what its messages are called. */
-import type { JsonText, Node, Part } from "../trace/event";
+import type { JsonText, NodeId, Part } from "../trace/event";
 import type { Numbers } from "../trace/numbers";
 import type { Known, ServerState } from "./server-state";
 import type { Servers } from "./servers";
@@ -28,7 +28,7 @@ export interface Picture<S extends ServerState = ServerState> {
   /** Servers before a run, to be shown its events. */
   servers(count: number): Servers<S>;
   /** What is known of a server, in the order in which it is listed. `nameOf` says how nodes are called. */
-  factsOf(state: S, nameOf: (node: Node) => string): Fact[];
+  factsOf(state: S, nameOf: (node: NodeId) => string): Fact[];
   /** Whether the entries of its servers' logs can be shown. */
   hasLogs?: true;
   /** A last line on its card, for what only some servers have. */

@@ -1,9 +1,9 @@
 import { canonical } from "../trace/canonical";
-import type { Node, TraceEvent } from "../trace/event";
+import type { NodeId, TraceEvent } from "../trace/event";
 
 /** The indices that leaders have given to a command, in the order in which they did: usually one. */
 export function placesOf(command: string, events: readonly TraceEvent[]): number[] {
-  const wanted = new Set<Node>();
+  const wanted = new Set<NodeId>();
   return events.flatMap((event) => {
     if (event.kind === "start" && canonical(event.command) === canonical(command)) wanted.add(event.server);
     if (event.kind !== "started" || !wanted.delete(event.server) || !event.isLeader) return [];

@@ -1,14 +1,14 @@
 /** Goes through a run, event by event, and knows of each server what the interface shows. A protocol adds what it knows. */
-import type { EventOf, Node, TraceEvent } from "../trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../trace/event";
 import type { Inspected } from "../trace/inspected";
 import { fieldsOf } from "../trace/json-text";
 import { inferred, type ServerState } from "./server-state";
 
 export class Servers<S extends ServerState = ServerState> {
   states: S[];
-  private readonly disconnected = new Set<Node>();
-  private readonly cuts = new Map<string, readonly [Node, Node]>();
-  private groups: readonly (readonly Node[])[] = [];
+  private readonly disconnected = new Set<NodeId>();
+  private readonly cuts = new Map<string, readonly [NodeId, NodeId]>();
+  private groups: readonly (readonly NodeId[])[] = [];
 
   constructor(
     private readonly servers: number,
@@ -24,11 +24,11 @@ export class Servers<S extends ServerState = ServerState> {
     for (const { server, fields } of told) this.tell(server, fieldsOf(fields));
   }
 
-  protected change(server: Node, change: Partial<S>): void {
+  protected change(server: NodeId, change: Partial<S>): void {
     this.states[server] = { ...this.states[server], ...change };
   }
 
-  protected ofServer(id: Node, event: TraceEvent & { server: Node }): void {
+  protected ofServer(id: NodeId, event: TraceEvent & { server: NodeId }): void {
     switch (event.kind) {
       case "boot":
         return this.boot(id, event.incarnation);
@@ -51,15 +51,15 @@ export class Servers<S extends ServerState = ServerState> {
     }
   }
 
-  protected boot(id: Node, _incarnation: number): void {
+  protected boot(id: NodeId, _incarnation: number): void {
     this.states[id] = { ...this.blank, isUp: true, isCut: this.states[id].isCut };
   }
 
   /** Its own fields that have changed. */
-  protected tell(_id: Node, _told: { [name: string]: unknown }): void {}
+  protected tell(_id: NodeId, _told: { [name: string]: unknown }): void {}
 
   /** A change of what every protocol's servers have. */
-  private known(id: Node, change: Partial<ServerState>): void {
+  private known(id: NodeId, change: Partial<ServerState>): void {
     this.change(id, change as Partial<S>);
   }
 
@@ -84,13 +84,13 @@ export class Servers<S extends ServerState = ServerState> {
   }
 
   /** Of two groups it is the smaller one that is cut off; of two as large both are. */
-  private isCut(id: Node): boolean {
+  private isCut(id: NodeId): boolean {
     if (this.disconnected.has(id) || [...this.cuts.values()].some((pair) => pair.includes(id))) return true;
     const own = this.groups.find((group) => group.includes(id));
     return own !== undefined && this.groups.some((group) => group !== own && group.length >= own.length);
   }
 }
 
-function nodesIn(text: string): Node[] {
+function nodesIn(text: string): NodeId[] {
   return [...text.matchAll(/S(\d+)/g)].map((found) => Number(found[1]));
 }

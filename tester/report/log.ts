@@ -2,7 +2,7 @@ import type { Protocol } from "../protocols/protocol";
 import { protocolIn } from "../protocols/protocols";
 import { aligned, cutShown, joined, line, linesOf, padded, paragraph } from "../text/shown";
 import { shown, shownLine, trimmed, type Shown } from "../text/shown";
-import { nameOf, secondsOf, type Node, type TraceEvent } from "../trace/event";
+import { nameOf, secondsOf, type NodeId, type TraceEvent } from "../trace/event";
 import { Teller } from "../trace/teller";
 import { ALL } from "../trace/turns";
 import { wrapped } from "./fitted";
@@ -116,14 +116,14 @@ function blanks(count: number): Shown {
 type Placed = { indent: number; text: Shown }[];
 
 /** Behind the server's name. */
-function listed(node: Node, names: readonly Shown[], text: Shown, width: number): Placed {
+function listed(node: NodeId, names: readonly Shown[], text: Shown, width: number): Placed {
   if (node === ALL) return inColumn(node, text, width);
   // What a piece happens to begin with may be a command.
   const pieces = wrap(text, width - INSTANT - NAME).map((each) => trimmed(shownLine(each)));
   return pieces.map((each, i) => ({ indent: 0, text: line`${padded(i === 0 ? names[node] : line``, NAME)}${each}` }));
 }
 
-function inColumn(node: Node, text: Shown, column: number): Placed {
+function inColumn(node: NodeId, text: Shown, column: number): Placed {
   if (node === ALL) return [{ indent: 0, text: line`---- ${joined(linesOf(text), " ")} ----` }];
   // What a piece happens to begin with may be a command.
   return wrap(text, column - 2).map((each) => ({ indent: node * column, text: trimmed(shownLine(each)) }));

@@ -1,7 +1,7 @@
 import type { Violation } from "../run/result";
 import { displayed } from "../text/displayed";
 import { shown } from "../text/shown";
-import { methodName, nameOf, type JsonText, type Node, type TraceEvent } from "../trace/event";
+import { methodName, nameOf, type JsonText, type NodeId, type TraceEvent } from "../trace/event";
 import { parseJson } from "../trace/json-text";
 import { Teller } from "../trace/teller";
 import { partOf } from "../trace/turns";
@@ -46,7 +46,7 @@ const THREADS = { events: "events", role: "term and role", up: "down or paused" 
 type Thread = keyof typeof THREADS;
 const THREAD_NAMES = Object.keys(THREADS) as Thread[];
 
-function pidOf(node: Node): number {
+function pidOf(node: NodeId): number {
   return FIRST_NODE + node;
 }
 
@@ -62,7 +62,7 @@ interface Open {
 
 /** Where a message left: the sender, when, and what it is called. */
 interface Departure {
-  node: Node;
+  node: NodeId;
   atUs: number;
   method: string;
 }
@@ -76,14 +76,14 @@ class TraceWriter {
   readonly records: TraceRecord[] = [];
   private readonly teller: Teller;
   /** By node: the slice of the event under way. */
-  private readonly slices = new Map<Node, TraceRecord>();
-  private readonly roles = new Map<Node, Open>();
-  private readonly outages = new Map<Node, Open>();
+  private readonly slices = new Map<NodeId, TraceRecord>();
+  private readonly roles = new Map<NodeId, Open>();
+  private readonly outages = new Map<NodeId, Open>();
   private readonly requests = new Map<number, Departure>();
   private readonly replies = new Map<number, Departure>();
   /** Deliveries that have not been answered yet, by call. */
-  private readonly handlers = new Map<number, { node: Node; method: string; atUs: number }[]>();
-  private readonly operations = new Map<number, Open & { node: Node }>();
+  private readonly handlers = new Map<number, { node: NodeId; method: string; atUs: number }[]>();
+  private readonly operations = new Map<number, Open & { node: NodeId }>();
   private lastId = 0;
 
   constructor(
@@ -115,18 +115,18 @@ class TraceWriter {
     this.push({ name, ph: "i", cat, pid, tid: tidOf(pid, "events"), ts, s, args });
   }
 
-  private counter(node: Node, name: string, ts: number, value: number): void {
+  private counter(node: NodeId, name: string, ts: number, value: number): void {
     const pid = pidOf(node);
     this.push({ name, ph: "C", pid, tid: tidOf(pid, "events"), ts, args: { [name]: value } });
   }
 
-  private interval(node: Node, thread: Thread, cat: string, { name, fromUs }: Open, toUs: number): void {
+  private interval(node: NodeId, thread: Thread, cat: string, { name, fromUs }: Open, toUs: number): void {
     const pid = pidOf(node);
     this.push({ name, ph: "X", cat, pid, tid: tidOf(pid, thread), ts: fromUs, dur: toUs - fromUs });
   }
 
   /** An async slice: what waits while its node does other things. */
-  private async(node: Node, cat: string, name: string, fromUs: number, toUs: number, args: object): void {
+  private async(node: NodeId, cat: string, name: string, fromUs: number, toUs: number, args: object): void {
     const pid = pidOf(node);
     const common = { cat, name, pid, tid: tidOf(pid, "events"), id: ++this.lastId };
     this.push({ ...common, ph: "b", ts: fromUs, args: { ...args } });
@@ -141,7 +141,7 @@ class TraceWriter {
     } else if (event.kind === "unmet") this.instant(TESTER, "demand", text, event.atUs, "g");
   }
 
-  private ofNode(event: TraceEvent, node: Node, text: string): void {
+  private ofNode(event: TraceEvent, node: NodeId, text: string): void {
     this.outage(event, node);
     const part = partOf(event);
     // A node that resumes is handed what has waited: these are its next effects.
@@ -155,7 +155,7 @@ class TraceWriter {
     }
   }
 
-  private slice({ atUs, n, kind }: TraceEvent, node: Node, name: string): TraceRecord {
+  private slice({ atUs, n, kind }: TraceEvent, node: NodeId, name: string): TraceRecord {
     const pid = pidOf(node);
     const args = { n, effects: [] };
     const slice: TraceRecord = {
@@ -173,14 +173,14 @@ class TraceWriter {
   }
 
   /** What comes later than the last event's begin was held up by a pause: it gets a slice of its own. */
-  private effect(event: TraceEvent, node: Node, text: string): void {
+  private effect(event: TraceEvent, node: NodeId, text: string): void {
     const before = this.slices.get(node);
     const slice = before?.ts === event.atUs ? before : this.slice(event, node, "after the pause");
     (slice.args!.effects as string[]).push(text);
     if (event.kind === "throw" || event.kind === "overrun") this.instant(pidOf(node), "error", text, event.atUs, "p");
   }
 
-  private role(event: TraceEvent, node: Node): void {
+  private role(event: TraceEvent, node: NodeId): void {
     const isOver = event.kind === "crash" || event.kind === "state";
     const before = this.roles.get(node);
     if (isOver && before !== undefined) {
@@ -194,7 +194,7 @@ class TraceWriter {
     this.counter(node, "term", atUs, term);
   }
 
-  private outage(event: TraceEvent, node: Node): void {
+  private outage(event: TraceEvent, node: NodeId): void {
     const { kind, atUs } = event;
     const before = this.outages.get(node);
     if (before !== undefined && ["boot", "resume", "crash"].includes(kind)) {
@@ -210,7 +210,7 @@ class TraceWriter {
     if (kind === "crash") this.endHandlersOf(node, atUs);
   }
 
-  private message(event: TraceEvent, node: Node): void {
+  private message(event: TraceEvent, node: NodeId): void {
     const { atUs } = event;
     if (event.kind === "send") {
       const method = methodName(event.method);
@@ -232,7 +232,7 @@ class TraceWriter {
   }
 
   /** An arrow. A message that never arrives has none. */
-  private flow(from: Departure | undefined, node: Node, atUs: number): void {
+  private flow(from: Departure | undefined, node: NodeId, atUs: number): void {
     if (from === undefined) return;
     const common = { cat: "message", name: from.method, id: ++this.lastId };
     const [sender, receiver] = [pidOf(from.node), pidOf(node)];
@@ -240,7 +240,7 @@ class TraceWriter {
     this.push({ ...common, ph: "f", bp: "e", pid: receiver, tid: tidOf(receiver, "events"), ts: atUs });
   }
 
-  private operation(event: TraceEvent, node: Node, text: string): void {
+  private operation(event: TraceEvent, node: NodeId, text: string): void {
     if (event.kind === "invoke") {
       this.operations.set(event.operation, { node, name: text.replace(/ \?$/, ""), fromUs: event.atUs });
     } else if (event.kind === "ok") this.endOperation(event.operation, event.atUs, { answer: event.value ?? "ok" });
@@ -252,7 +252,7 @@ class TraceWriter {
     this.operations.delete(operation);
   }
 
-  private endHandlersOf(node: Node, atUs: number): void {
+  private endHandlersOf(node: NodeId, atUs: number): void {
     for (const [call, waiting] of this.handlers) {
       for (const each of waiting) {
         if (each.node !== node) continue;

@@ -1,5 +1,5 @@
 import { sha256 } from "../platform/sha256";
-import type { Node, TraceEvent } from "../trace/event";
+import type { NodeId, TraceEvent } from "../trace/event";
 import type { Trace } from "../trace/trace";
 
 /** A place at which a run could have gone otherwise: an edit, and the event at which it takes hold. */
@@ -46,7 +46,7 @@ export function choicesIn(trace: Trace, within: number, mayCrash: boolean): Choi
   return { choices, shape: shapeOf(trace) };
 }
 
-function isDeed(event: TraceEvent): event is TraceEvent & { server: Node } {
+function isDeed(event: TraceEvent): event is TraceEvent & { server: NodeId } {
   return ["send", "save", "answer", "apply", "applySnapshot"].includes(event.kind);
 }
 
@@ -55,7 +55,7 @@ function isDeed(event: TraceEvent): event is TraceEvent & { server: Node } {
  * What it did follows from that.
  */
 function shapeOf(trace: Trace): string {
-  const told = new Map<Node, string[]>();
+  const told = new Map<NodeId, string[]>();
   const asked = new Map<number, string>();
   const answered = new Map<number, string>();
   for (const event of trace.events) {

@@ -1,5 +1,5 @@
 import type { Effect, EventIn, Mailbox } from "../realm/mailbox";
-import type { Node, TraceEvent } from "../trace/event";
+import type { NodeId, TraceEvent } from "../trace/event";
 import type { Trace } from "../trace/trace";
 import { isTrigger, type Trigger } from "../trace/turns";
 import type { MailboxWrapper } from "./run";
@@ -8,7 +8,7 @@ import type { MailboxWrapper } from "./run";
 export interface HandedEvent {
   /** From 1, in the run. */
   number: number;
-  node: Node;
+  node: NodeId;
   atUs: number;
   /** The trace's event that tells of what was handed in, as far as one does. */
   cause: number | undefined;
@@ -38,18 +38,18 @@ function wordOf(event: TraceEvent): EventIn[0] | undefined {
 /** What a trace tells of, and nobody has been handed yet. A paused node gets its messages later. */
 interface Waiting {
   n: number;
-  node: Node;
+  node: NodeId;
   word: EventIn[0];
 }
 
 /** Watches a realm's mailbox. */
 class Watched implements Mailbox {
-  private node: Node | undefined;
+  private node: NodeId | undefined;
 
   constructor(
     private readonly realm: Mailbox,
     private readonly trace: Trace,
-    private readonly before: (node: Node, event: EventIn, atUs: number) => void,
+    private readonly before: (node: NodeId, event: EventIn, atUs: number) => void,
     private readonly after: () => void,
   ) {}
 
@@ -66,7 +66,7 @@ class Watched implements Mailbox {
 }
 
 /** A realm's first event is its boot, which has just been recorded. */
-function bootedLast({ events }: Trace): Node {
+function bootedLast({ events }: Trace): NodeId {
   const last = events.at(-1);
   if (last?.kind !== "boot") throw new Error("a realm's first event isn't its boot");
   return last.server;
@@ -87,7 +87,7 @@ export class HandedEvents {
       () => undefined,
     );
 
-  private note(node: Node, word: string, atUs: number, { events }: Trace): void {
+  private note(node: NodeId, word: string, atUs: number, { events }: Trace): void {
     for (; this.seen < events.length; this.seen++) this.look(events[this.seen]);
     const found = this.waiting.findIndex((each) => each.node === node && each.word === word);
     const cause = found < 0 ? undefined : this.waiting.splice(found, 1)[0].n;

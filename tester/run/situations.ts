@@ -2,7 +2,7 @@
  * The situations that a cluster was in during a run: who is up and leads, how terms and applied entries compare, and which kinds
  * of messages are late. A search goes on from situations that it has rarely seen. Nothing here knows the program.
  */
-import type { Node, TraceEvent } from "../trace/event";
+import type { NodeId, TraceEvent } from "../trace/event";
 import type { Trace } from "../trace/trace";
 
 /** A situation, as a number that stands for it, and the random fault during which it came up first; 0 before the first. */
@@ -96,7 +96,7 @@ function numberOf(words: string): number {
 }
 
 /** All situations of a run, each once. @param faultsAtUs when each random fault began */
-export function situationsIn({ events }: Trace, servers: Node, faultsAtUs: readonly number[]): Situation[] {
+export function situationsIn({ events }: Trace, servers: NodeId, faultsAtUs: readonly number[]): Situation[] {
   const situations = new Situations(servers);
   const found = new Map<number, Situation>();
   let fault = 0;

@@ -1,4 +1,4 @@
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import { smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "./compaction";
 import type { ScenarioContext } from "./scenario";
 
@@ -28,12 +28,12 @@ export async function catchingUp(stage: ScenarioContext, absence: Absence, round
   await smallAtRest(stage);
 }
 
-function leave({ cluster }: ScenarioContext, victim: Node, absence: Absence): void {
+function leave({ cluster }: ScenarioContext, victim: NodeId, absence: Absence): void {
   if (absence === "crash") cluster.crash(victim);
   else cluster.disconnect(victim);
 }
 
-async function comeBack({ cluster }: ScenarioContext, victim: Node, absence: Absence): Promise<void> {
+async function comeBack({ cluster }: ScenarioContext, victim: NodeId, absence: Absence): Promise<void> {
   if (absence === "crash") await cluster.restart(victim);
   else cluster.reconnect(victim);
 }

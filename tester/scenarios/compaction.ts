@@ -1,7 +1,7 @@
 import { ENTRY_OVERHEAD_BYTES, SETTLE_MS, STATE_OVERHEAD_BYTES } from "../cluster/bounds";
 import type { Cluster } from "../cluster/cluster";
 import type { Selector } from "../net/message";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import type { ScenarioContext } from "./scenario";
 
 /** Lab 2d: every so many entries each server is handed a snapshot, as in the classic suite. */
@@ -53,14 +53,14 @@ export async function smallAtRest({ cluster, demands }: ScenarioContext, command
 }
 
 /** Requests that complete a snapshot, whatever they are called: they carry all of it, or its last piece. */
-export function snapshots({ cluster }: ScenarioContext, from?: Node, to?: Node): Selector {
+export function snapshots({ cluster }: ScenarioContext, from?: NodeId, to?: NodeId): Selector {
   const completes = (text: string, snapshot: string): boolean =>
     text.includes(snapshot) || textsIn(text).some((piece) => snapshot.endsWith(piece));
   return { from, to, part: "request", where: ({ text }) => saved(cluster).some((each) => completes(text, each)) };
 }
 
 /** Requests that carry a snapshot or any piece of one. A long request counts, too: a program may encode its pieces. */
-export function pieces({ cluster }: ScenarioContext, from?: Node, to?: Node): Selector {
+export function pieces({ cluster }: ScenarioContext, from?: NodeId, to?: NodeId): Selector {
   const carries = (text: string, snapshot: string): boolean =>
     text.includes(snapshot) || textsIn(text).some((piece) => snapshot.includes(piece));
   const where: Selector["where"] = ({ text }) =>

@@ -1,7 +1,7 @@
 import type { Cluster } from "../cluster/cluster";
 import type { Message } from "../net/message";
 import type { Hold } from "../net/network";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import { ARRIVAL_MS, isUnasked, latestOfEachLink, SAVED_MS, untilItAsks } from "./steer";
 
 /** How long a candidate may take to raise its term, ms: a few elections. */
@@ -13,15 +13,15 @@ const STANDS_WITHIN_MS = 3_000;
  */
 export class Duel {
   /** The candidate that wins, and the other. */
-  readonly first: Node;
-  readonly second: Node;
+  readonly first: NodeId;
+  readonly second: NodeId;
   /** What each of them asks. */
-  private readonly holds: Map<Node, Hold>;
+  private readonly holds: Map<NodeId, Hold>;
   /** The same, with what they asked before they raised their term. */
   private readonly asked: readonly Message[];
-  private readonly stoodAtUs = new Map<Node, number>();
+  private readonly stoodAtUs = new Map<NodeId, number>();
   /** Those that have asked for votes, in this order. */
-  private readonly standing: Node[] = [];
+  private readonly standing: NodeId[] = [];
   /** From then on, candidates may answer. Some programs answer by requests. */
   private answersFromUs = Infinity;
   /** Whether a candidate asked the others before it raised its term. */
@@ -29,13 +29,13 @@ export class Duel {
 
   private constructor(
     private readonly cluster: Cluster,
-    readonly voter: Node,
+    readonly voter: NodeId,
     private readonly termBefore: number,
-    loser?: Node,
+    loser?: NodeId,
   ) {
     const candidates = cluster.dice.shuffle(cluster.except(voter));
     if (candidates[0] === loser) candidates.reverse();
-    [this.first, this.second] = candidates as [Node, Node];
+    [this.first, this.second] = candidates as [NodeId, NodeId];
     // What was sent before may still arrive.
     const where = ({ from, sentAtUs, isAnswer }: Message): boolean =>
       sentAtUs >= this.standsSinceUs(from) && !(isAnswer && sentAtUs >= this.answersFromUs);
@@ -44,7 +44,7 @@ export class Duel {
   }
 
   /** When a candidate raised its term; infinite if it hasn't. {@link oneStands} looks after every event. */
-  private standsSinceUs(id: Node): number {
+  private standsSinceUs(id: NodeId): number {
     const { cluster, stoodAtUs } = this;
     if (!stoodAtUs.has(id) && cluster.server(id).term > this.termBefore) stoodAtUs.set(id, cluster.sim.nowUs);
     return stoodAtUs.get(id) ?? Infinity;
@@ -54,8 +54,9 @@ export class Duel {
   private async oneStands(): Promise<boolean> {
     const { cluster, first, second, standing } = this;
     // A program that saves in the background asks a little later than it raises its term.
-    const hasAsked = (id: Node): boolean => this.standsSinceUs(id) < Infinity && this.holds.get(id)!.caught.length > 0;
-    const next = (): Node | undefined => [first, second].find((id) => hasAsked(id) && !standing.includes(id));
+    const hasAsked = (id: NodeId): boolean =>
+      this.standsSinceUs(id) < Infinity && this.holds.get(id)!.caught.length > 0;
+    const next = (): NodeId | undefined => [first, second].find((id) => hasAsked(id) && !standing.includes(id));
     if (!(await cluster.until(() => next() !== undefined, STANDS_WITHIN_MS))) return false;
     const candidate = next()!;
     const sinceUs = this.standsSinceUs(candidate);
@@ -71,7 +72,7 @@ export class Duel {
    * to stand hears the voter, who is back for that alone.
    * @param loser the candidate that shall come second; drawn if absent
    */
-  static async begin(cluster: Cluster, voter: Node, loser?: Node): Promise<Duel> {
+  static async begin(cluster: Cluster, voter: NodeId, loser?: NodeId): Promise<Duel> {
     const before = cluster.server(voter).term;
     cluster.crash(voter);
     const duel = new Duel(cluster, voter, before, loser);
@@ -93,7 +94,7 @@ export class Duel {
    * A program with pre-votes may refuse all votes for one timeout after it has started or heard a leader (Ongaro's thesis
    * §4.2.3). Waiting does no harm there: a server can't raise its term alone.
    */
-  private async untilReadyToVote(id: Node): Promise<void> {
+  private async untilReadyToVote(id: NodeId): Promise<void> {
     const { cluster } = this;
     if (!this.hasPreVotes) return;
     const unheard = cluster.hold({ from: id, where: isUnasked });
@@ -106,7 +107,7 @@ export class Duel {
    * The same with a leader as the voter, which doesn't crash: it learns of the new term from what a candidate answers it, and
    * has saved that before anybody asks for its vote.
    */
-  static async beginWithLeader(cluster: Cluster, voter: Node): Promise<Duel> {
+  static async beginWithLeader(cluster: Cluster, voter: NodeId): Promise<Duel> {
     const unheard = cluster.hold({ from: voter, part: "request" });
     const duel = new Duel(cluster, voter, cluster.server(voter).term);
     await duel.oneStands();
@@ -121,7 +122,7 @@ export class Duel {
   }
 
   /** What a candidate asked last reaches `to`; its answer waits for the candidate. */
-  async ask(candidate: Node, to: Node): Promise<void> {
+  async ask(candidate: NodeId, to: NodeId): Promise<void> {
     const { cluster } = this;
     const latest = (caught: Message[]): Message[] => latestOfEachLink(caught.filter((message) => message.to === to));
     const hold = this.holds.get(candidate);
@@ -133,7 +134,7 @@ export class Duel {
   }
 
   /** The same, and a copy arrives with it: the vote may not be saved yet when the copy is answered. */
-  async askTwice(candidate: Node, to: Node): Promise<void> {
+  async askTwice(candidate: NodeId, to: NodeId): Promise<void> {
     const requests = this.holds.get(candidate)?.caught.filter((message) => message.to === to) ?? [];
     await Promise.all([this.ask(candidate, to), this.cluster.echo(latestOfEachLink(requests), 1, 1, () => false)]);
   }
@@ -147,7 +148,7 @@ export class Duel {
   }
 
   /** The second candidate asks a server that has voted for the first: it must not win. */
-  async tryAgain(server: Node): Promise<void> {
+  async tryAgain(server: NodeId): Promise<void> {
     await this.untilReadyToVote(server);
     await this.ask(this.second, server);
     this.cluster.resume(this.second);

@@ -1,5 +1,5 @@
 import type { Message } from "../net/message";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import { fill, pieces, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, twoSnapshots } from "./compaction";
 import type { ScenarioContext } from "./scenario";
 import { ARRIVAL_MS, committed, SAVED_MS, untilInstalled } from "./steer";
@@ -136,7 +136,7 @@ export async function snapshotBehindEntries(stage: ScenarioContext): Promise<voi
  * the first snapshot alone.
  * @param waitMs so long the leader may take to begin sending the next one, in vain
  */
-export async function lateAnswer(stage: ScenarioContext, leader: Node, absent: Node, waitMs = 0): Promise<void> {
+export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent: NodeId, waitMs = 0): Promise<void> {
   const { cluster, demands } = stage;
   cluster.reconnect(absent);
   await untilInstalled(cluster, absent);

@@ -1,12 +1,12 @@
 /** How many messages servers send each other: counted on each link by itself, as the handouts count them. */
 import { QUIET_MESSAGES_A_SECOND } from "../cluster/bounds";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import type { ScenarioContext } from "./scenario";
 
 /** One direction between two servers; an answer may be a message of its own there. */
 interface Link {
-  from: Node;
-  to: Node;
+  from: NodeId;
+  to: NodeId;
   /** Requests sent since the counting began. */
   count: () => number;
 }

@@ -1,6 +1,6 @@
 /** Entries that two of three servers commit, one of which crashes at that instant. */
 import type { Started } from "../cluster/host";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import type { ScenarioContext } from "./scenario";
 import { SAVED_MS } from "./steer";
 
@@ -12,9 +12,9 @@ const REPLACING = "in their place";
 
 /** A leader, the one follower that it reaches, and the server that never gets the entries. */
 export interface Cast {
-  leader: Node;
-  holder: Node;
-  absent: Node;
+  leader: NodeId;
+  holder: NodeId;
+  absent: NodeId;
 }
 
 /** Which entries there are, and who must have saved them. */
@@ -70,7 +70,7 @@ export async function withAnOldTail({ cluster, demands }: ScenarioContext, lengt
  * A committed entry replaces a server's last one. Then that server restarts: it never applies the old entry.
  * @param justBefore what happens to the server right before the entry arrives
  */
-export async function replacedOnDisk(stage: ScenarioContext, justBefore: (holder: Node) => unknown): Promise<void> {
+export async function replacedOnDisk(stage: ScenarioContext, justBefore: (holder: NodeId) => unknown): Promise<void> {
   const { cluster, demands } = stage;
   const { holder } = await withAnOldTail(stage, 1);
   const entry = cluster.hold({ to: holder, where: ({ text }) => text.includes(REPLACING) });

@@ -1,14 +1,14 @@
 import { LEADER_WITHIN_MS } from "../cluster/bounds";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import type { ScenarioContext } from "./scenario";
 
 /** Two of five servers that share entries which nobody else has, and three that have a leader of a later term. */
 export interface SharedTail {
   /** It took the entries as a leader. */
-  former: Node;
-  companion: Node;
-  leader: Node;
-  others: readonly Node[];
+  former: NodeId;
+  companion: NodeId;
+  leader: NodeId;
+  others: readonly NodeId[];
 }
 
 /** Time for a slow leader's next heartbeat, ms. */
@@ -20,7 +20,7 @@ const HEARTBEAT_MS = 250;
  */
 export async function shareTail({ cluster, demands }: ScenarioContext, count: number): Promise<SharedTail> {
   const former = await demands.leader();
-  const [companion, ...others] = cluster.dice.shuffle(cluster.except(former)) as [Node, ...Node[]];
+  const [companion, ...others] = cluster.dice.shuffle(cluster.except(former)) as [NodeId, ...NodeId[]];
   cluster.partition([former, companion], others);
   for (let i = 0; i < count; i++) await demands.tryAt(former, cluster.command("replaced later"));
   const { term } = cluster.server(former);
@@ -30,7 +30,7 @@ export async function shareTail({ cluster, demands }: ScenarioContext, count: nu
     await cluster.restart(companion);
   }
   await cluster.sleep(HEARTBEAT_MS);
-  const leads = (id: Node): boolean => cluster.server(id).isLeader && cluster.server(id).term > term;
+  const leads = (id: NodeId): boolean => cluster.server(id).isLeader && cluster.server(id).term > term;
   await cluster.until(() => others.some(leads), LEADER_WITHIN_MS);
   const leader = others.find(leads) ?? others[0]!;
   return { former, companion, leader, others: others.filter((id) => id !== leader) };

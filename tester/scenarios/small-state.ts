@@ -1,5 +1,5 @@
 import type { Clerk } from "../cluster/clerk";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import type { ScenarioContext } from "./scenario";
 
 /** The `maxRaftState` of lab 3b's scenarios, bytes. */
@@ -25,7 +25,7 @@ export const APPENDS_AT_MOST = 24;
 export async function appendUntilSnapshot(
   { cluster, clients }: ScenarioContext,
   clerk: Clerk,
-  servers: readonly Node[],
+  servers: readonly NodeId[],
   apartMs = 0,
 ): Promise<void> {
   const before = servers.map((id) => cluster.server(id).disk.snapshot);

@@ -3,7 +3,7 @@ import type { Clerk } from "../cluster/clerk";
 import type { Cluster } from "../cluster/cluster";
 import type { Started } from "../cluster/host";
 import type { Message } from "../net/message";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import type { ScenarioContext } from "./scenario";
 
 /** Attempts at steering before a scenario goes on without. */
@@ -32,7 +32,7 @@ export const isUnasked = ({ isAnswer }: Message): boolean => !isAnswer;
  * submission that can't be steered makes a scenario less sharp, never a failure.
  * @returns whether the server leads now
  */
-export async function elect(cluster: Cluster, wanted: Node): Promise<boolean> {
+export async function elect(cluster: Cluster, wanted: NodeId): Promise<boolean> {
   const others = cluster.except(wanted);
   await untilNotDeposed(cluster, wanted);
   let isPreVote = false;
@@ -53,7 +53,7 @@ export async function elect(cluster: Cluster, wanted: Node): Promise<boolean> {
  * For a server that asks first whether it could win. The others may stay loyal to their leader through a pause, and then win
  * themselves. So they run, and only the requests of the wanted server arrive. If it lacks entries, it gets time to catch up.
  */
-async function askAlone(cluster: Cluster, wanted: Node): Promise<void> {
+async function askAlone(cluster: Cluster, wanted: NodeId): Promise<void> {
   const leads = (): boolean => cluster.server(wanted).isLeader;
   for (const catchUpMs of [0, CATCH_UP_MS]) {
     if (await cluster.until(leads, catchUpMs)) return;
@@ -64,7 +64,7 @@ async function askAlone(cluster: Cluster, wanted: Node): Promise<void> {
 }
 
 /** A leader that was cut off still says that it leads. This waits a while until it has heard of the later term, if there is one. */
-export async function untilNotDeposed(cluster: Cluster, id: Node): Promise<void> {
+export async function untilNotDeposed(cluster: Cluster, id: NodeId): Promise<void> {
   const { term } = cluster.server(id);
   const isDeposed = (): boolean =>
     cluster.server(id).isLeader &&
@@ -74,7 +74,7 @@ export async function untilNotDeposed(cluster: Cluster, id: Node): Promise<void>
 }
 
 /** Waits for the instant at which a server's election timer has expired. By then it is loyal to no leader. */
-export async function untilItAsks(cluster: Cluster, id: Node): Promise<void> {
+export async function untilItAsks(cluster: Cluster, id: NodeId): Promise<void> {
   const asked = cluster.count({ from: id, to: cluster.except(id), where: isUnasked });
   await cluster.until(() => asked() > 0, CAMPAIGN_WITHIN_MS);
 }
@@ -85,7 +85,7 @@ export async function untilItAsks(cluster: Cluster, id: Node): Promise<void> {
  */
 export async function committed<T extends Pick<Started, "index">>(
   cluster: Cluster,
-  leader: Node,
+  leader: NodeId,
   taken: T | undefined,
   withinMs: number,
 ): Promise<T | undefined> {
@@ -99,7 +99,7 @@ export function latestOfEachLink(messages: readonly Message[]): Message[] {
 }
 
 /** From now on the client reaches only this server. It reads there, if the server lets it. */
-export async function readAt(cluster: Cluster, server: Node, clerk: Clerk, withinMs: number): Promise<void> {
+export async function readAt(cluster: Cluster, server: NodeId, clerk: Clerk, withinMs: number): Promise<void> {
   for (const other of cluster.except(server)) cluster.cut(clerk.id, other);
   if (clerk.open === undefined) void clerk.get("x");
   await cluster.until(() => clerk.open === undefined, withinMs);
@@ -108,7 +108,7 @@ export async function readAt(cluster: Cluster, server: Node, clerk: Clerk, withi
 /** A client reads these keys, at this server if it answers. Where any server may answer a read, it would seldom come by there. */
 export async function getAt(
   { cluster, clients }: ScenarioContext,
-  server: Node,
+  server: NodeId,
   clerk: Clerk,
   keys: readonly string[],
 ): Promise<void> {
@@ -123,7 +123,7 @@ export async function getAt(
 }
 
 /** Waits a while for the instant at which a server passes up its leader's snapshot. */
-export async function untilInstalled(cluster: Cluster, laggard: Node): Promise<void> {
+export async function untilInstalled(cluster: Cluster, laggard: NodeId): Promise<void> {
   const { restored } = cluster.server(laggard);
   await cluster.until(() => cluster.server(laggard).restored > restored, SETTLE_MS);
 }

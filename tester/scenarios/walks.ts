@@ -4,7 +4,7 @@ import type { Started } from "../cluster/host";
 import { walk } from "../faults/walk";
 import { HEARTBEAT_MS } from "../faults/walker";
 import { reliable } from "../net/profile";
-import type { Node } from "../trace/event";
+import type { NodeId } from "../trace/event";
 import type { LabPart, Search } from "./lab-part";
 import { scenario, type ScenarioContext, type ScenarioDefinition } from "./scenario";
 
@@ -42,7 +42,7 @@ export function walkIn({ role, search, scenarios }: LabPart, name: string): Scen
 async function withCommands({ cluster, demands }: ScenarioContext, { mayStart, mayCrash }: Search): Promise<void> {
   const { dice, servers } = cluster;
   const snapshotPpm = dice.pick([0, 100_000, 400_000]);
-  const lastTaken = new Map<Node, Started | undefined>();
+  const lastTaken = new Map<NodeId, Started | undefined>();
   const work = async (): Promise<void> => {
     for (const id of servers) {
       if (dice.chance(snapshotPpm)) await cluster.snapshot(id);

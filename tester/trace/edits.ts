@@ -1,4 +1,4 @@
-import type { Node } from "./event";
+import type { NodeId } from "./event";
 import { Ranges } from "./ranges";
 
 /** The form of edits, for people. */
@@ -101,7 +101,7 @@ export class Edits {
   }
 
   /** The number of the next fault, command or wait of the run, from 1; `undefined` where it, or who does it, is left out. */
-  next(part: ScenarioPart, by?: Node): number | undefined {
+  next(part: ScenarioPart, by?: NodeId): number | undefined {
     const number = ++this.counts[part];
     if (this.left[part].has(number) || (by !== undefined && this.isAbsent(by))) {
       this.taken.add(part);
@@ -127,12 +127,12 @@ export class Edits {
   }
 
   /** Whether a node never boots. */
-  isAbsent(node: Node): boolean {
+  isAbsent(node: NodeId): boolean {
     return this.absent.has(node);
   }
 
   /** A clerk is made; whether it boots. */
-  bootsClerk(clerk: Node): boolean {
+  bootsClerk(clerk: NodeId): boolean {
     if (this.isAbsent(clerk)) return false;
     this.dispensable.push(`k${clerk}`);
     return true;
@@ -149,7 +149,7 @@ export class Edits {
   }
 
   /** A message met with something: it is lost, late or doubled, and could be pardoned. */
-  suffered(from: Node, to: Node, number: number): void {
+  suffered(from: NodeId, to: NodeId, number: number): void {
     this.dispensable.push(`m${from}-${to}.${number}`);
   }
 
@@ -157,7 +157,7 @@ export class Edits {
    * What is edited of a message, numbered from 0 on its link. A pardoned one meets with nothing: it isn't lost, doubled
    * or late.
    */
-  messageEdit(from: Node, to: Node, number: number): MessageEdit | undefined {
+  messageEdit(from: NodeId, to: NodeId, number: number): MessageEdit | undefined {
     const link = `${from}-${to}`;
     const own = this.messages.size === 0 ? undefined : this.messages.get(`${link}.${number}`);
     const isPardoned = this.pardonsAll || (this.pardons.size > 0 && this.pardons.get(link)?.has(number) === true);
@@ -178,7 +178,7 @@ export class Edits {
    * Whether a server crashes before the effect of that number, from 1: of what it sends, saves, answers or applies. The
    * effect doesn't happen, so its number is free again: said twice, the server crashes twice before it.
    */
-  takeCrash(server: Node, effect: number): boolean {
+  takeCrash(server: NodeId, effect: number): boolean {
     const place = `${server}.${effect}`;
     const times = this.crashes.get(place) ?? 0;
     if (times > 0) this.crashes.set(place, times - 1);
@@ -186,7 +186,7 @@ export class Edits {
   }
 
   /** Whether the timer of that number, from 1 among those that a server has set in the run, expires at once. */
-  isEarly(server: Node, timer: number): boolean {
+  isEarly(server: NodeId, timer: number): boolean {
     return this.early.size > 0 && this.early.has(`${server}.${timer}`);
   }
 }

@@ -14,7 +14,7 @@ export const TRACE_FORMAT = 2;
 export type JsonText = string;
 
 /** A server's or a clerk's number. */
-export type Node = number;
+export type NodeId = number;
 
 /** What a submission is run as: its Raft alone, or a key/value service with clerks. */
 export type Role = "raft" | "kv";
@@ -117,59 +117,59 @@ export type Happening =
     }
   /** The scenario's own words for what it does next. */
   | { kind: "step"; text: string }
-  | { kind: "boot"; server: Node; incarnation: number }
+  | { kind: "boot"; server: NodeId; incarnation: number }
   /** `kept` of the `kept + cut` effects of the event in which the crash fell happened; 0 and 0 between events. */
-  | { kind: "crash"; server: Node; incarnation: number; kept: number; cut: number }
-  | { kind: "pause"; server: Node }
-  | { kind: "resume"; server: Node }
-  | { kind: "kill"; server: Node }
+  | { kind: "crash"; server: NodeId; incarnation: number; kept: number; cut: number }
+  | { kind: "pause"; server: NodeId }
+  | { kind: "resume"; server: NodeId }
+  | { kind: "kill"; server: NodeId }
   /** A change of the network. `fault` numbers the injuries of a run from 1, pauses and crashes included; 0 for a cure. */
   | { kind: "fault"; verb: FaultVerb; fault: number; text: string }
   /** A call leaves its caller. */
-  | { kind: "send"; server: Node; to: Node; call: number; method: string; args: JsonText }
+  | { kind: "send"; server: NodeId; to: NodeId; call: number; method: string; args: JsonText }
   /** A message didn't arrive. */
-  | { kind: "lose"; call: number; part: Part; from: Node; to: Node; why: LossReason }
+  | { kind: "lose"; call: number; part: Part; from: NodeId; to: NodeId; why: LossReason }
   /** A message is caught by a hold. */
-  | { kind: "held"; call: number; part: Part; from: Node; to: Node }
+  | { kind: "held"; call: number; part: Part; from: NodeId; to: NodeId }
   /** A request reaches its handler. `copy` is 0, or the number of the duplicate. */
-  | { kind: "deliver"; server: Node; from: Node; call: number; copy: number }
+  | { kind: "deliver"; server: NodeId; from: NodeId; call: number; copy: number }
   /** The handler answers. */
-  | { kind: "answer"; server: Node; to: Node; call: number; reply: JsonText }
+  | { kind: "answer"; server: NodeId; to: NodeId; call: number; reply: JsonText }
   /** The reply reaches the caller. */
-  | { kind: "return"; server: Node; from: Node; call: number }
+  | { kind: "return"; server: NodeId; from: NodeId; call: number }
   /** The call settles `undefined` at the caller. */
-  | { kind: "noreply"; server: Node; to: Node; call: number }
-  | { kind: "arm"; server: Node; timer: number; delayUs: number }
-  | { kind: "disarm"; server: Node; timer: number }
-  | { kind: "fire"; server: Node; timer: number }
+  | { kind: "noreply"; server: NodeId; to: NodeId; call: number }
+  | { kind: "arm"; server: NodeId; timer: number; delayUs: number }
+  | { kind: "disarm"; server: NodeId; timer: number }
+  | { kind: "fire"; server: NodeId; timer: number }
   /** The tester calls `start`; `started` is the answer. */
-  | { kind: "start"; server: Node; command: JsonText }
-  | { kind: "started"; server: Node; index: number; term: number; isLeader: boolean }
-  | { kind: "apply"; server: Node; index: number; command: JsonText }
-  | { kind: "applySnapshot"; server: Node; index: number; term: number; snapshot: string }
+  | { kind: "start"; server: NodeId; command: JsonText }
+  | { kind: "started"; server: NodeId; index: number; term: number; isLeader: boolean }
+  | { kind: "apply"; server: NodeId; index: number; command: JsonText }
+  | { kind: "applySnapshot"; server: NodeId; index: number; term: number; snapshot: string }
   /** `sizeBytes` and `snapshotBytes` are UTF-8; `snapshot` only where this save carried one. */
   | {
       kind: "save";
-      server: Node;
+      server: NodeId;
       state: string;
       sizeBytes: number;
       snapshot?: string | undefined;
       snapshotBytes?: number | undefined;
     }
   /** What `getState` says now, when it differs from before. */
-  | { kind: "state"; server: Node; term: number; isLeader: boolean }
-  | { kind: "log"; server: Node; level: string; text: string }
-  | { kind: "throw"; server: Node; error: Thrown }
+  | { kind: "state"; server: NodeId; term: number; isLeader: boolean }
+  | { kind: "log"; server: NodeId; level: string; text: string }
+  | { kind: "throw"; server: NodeId; error: Thrown }
   /** The tester, as the service above Raft, hands a snapshot down: all entries up to and including `index`. */
-  | { kind: "snapshot"; server: Node; index: number; snapshot: string }
+  | { kind: "snapshot"; server: NodeId; index: number; snapshot: string }
   /** A clerk (its node) begins an operation; `value` is what is put or appended. Operations count from 1 in a run. */
-  | { kind: "invoke"; server: Node; operation: number; op: OperationKind; key: string; value?: string | undefined }
+  | { kind: "invoke"; server: NodeId; operation: number; op: OperationKind; key: string; value?: string | undefined }
   /** The clerk's operation returns; `value` is what a get read. One that never returns may still take effect. */
-  | { kind: "ok"; server: Node; operation: number; value?: string | undefined }
+  | { kind: "ok"; server: NodeId; operation: number; value?: string | undefined }
   /** A deterministic budget ran out. */
-  | { kind: "overrun"; server: Node; budget: string; limit: number; unit: string; hint: string }
+  | { kind: "overrun"; server: NodeId; budget: string; limit: number; unit: string; hint: string }
   /** A demand of the scenario was not met. The law's words live in checks/. */
-  | { kind: "unmet"; demand: DemandName; servers: Node[]; expected: string; got: string }
+  | { kind: "unmet"; demand: DemandName; servers: NodeId[]; expected: string; got: string }
   /** Last event: the scenario has ended by itself. */
   | { kind: "end" };
 
@@ -180,7 +180,7 @@ export type TraceEvent = { n: number; atUs: number } & Happening;
 export type EventOf<K extends Happening["kind"]> = Extract<TraceEvent, { kind: K }>;
 
 /** The name under which a node is shown: S0, S1, …; clerks C0, C1, …. */
-export function nameOf(node: Node, servers: number): Shown {
+export function nameOf(node: NodeId, servers: number): Shown {
   return node < servers ? line`S${node}` : line`C${node - servers}`;
 }
 

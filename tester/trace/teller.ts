@@ -1,6 +1,6 @@
 /** Tells events in words, each at three lengths. Reports choose which events they tell, and never word them themselves. */
 import { brief } from "./brief";
-import { isEndless, methodName, nameOf, type EventOf, type Happening, type Node, type TraceEvent } from "./event";
+import { isEndless, methodName, nameOf, type EventOf, type Happening, type NodeId, type TraceEvent } from "./event";
 import { OF_THE_INTERFACE, type Numbers } from "./numbers";
 
 /** Says of a message what its protocol makes of it; `undefined` where that is nothing. `who` sends it to `whom`. */
@@ -190,7 +190,7 @@ export class Teller {
     return this.words.numbers ?? OF_THE_INTERFACE;
   }
 
-  readonly name = (node: Node): string => nameOf(node, this.servers);
+  readonly name = (node: NodeId): string => nameOf(node, this.servers);
 
   /** The method of a call, without its class. */
   method(call: number): string {

@@ -5,7 +5,7 @@ import { upToDate } from "./older-formats";
 import { isEvent, objectionToFormat } from "./shape";
 
 /** Appends what happens now to the trace of the run under way. */
-export type Record = (happening: Happening) => void;
+export type Recorder = (happening: Happening) => void;
 
 /** Characters. V8 puts a text of many pieces together quickly while it fits the processor's cache, and slowly beyond. */
 const HASHED_AT_ONCE = 16_384;

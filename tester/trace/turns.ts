@@ -1,5 +1,5 @@
 /** Cuts a trace into turns: what a node was handed, and what it did then. Every reader of a trace cuts it here. */
-import type { EventOf, Happening, Node, TraceEvent } from "./event";
+import type { EventOf, Happening, NodeId, TraceEvent } from "./event";
 
 /** The part that each kind of event plays in a turn: it begins one, it is done in one, it ends one early, or neither. */
 const PARTS = {
@@ -48,7 +48,7 @@ export type Trigger = EventOf<KindsWith<"trigger">>;
 
 /** One event that a server was handed, with all that it did on it: the server's state changes in between, unseen. */
 export interface Turn {
-  server: Node;
+  server: NodeId;
   trigger: Trigger;
   /** In the order in which they were done. */
   effects: TraceEvent[];
@@ -69,8 +69,8 @@ export function isTurn(item: Turn | TraceEvent): item is Turn {
 /** The trace as turns of servers and clerks, and what happened between them, in order. */
 export function turnsOf(events: readonly TraceEvent[]): (Turn | TraceEvent)[] {
   const items: (Turn | TraceEvent)[] = [];
-  const open = new Map<Node, Turn>();
-  const paused = new Map<Node, Trigger[]>();
+  const open = new Map<NodeId, Turn>();
+  const paused = new Map<NodeId, Trigger[]>();
   for (const event of events) {
     if (isTrigger(event)) {
       const begun = begin(event, paused);
@@ -105,7 +105,7 @@ function isEndedBy({ effects }: Turn, last: TraceEvent | undefined): boolean {
 }
 
 /** The turn that `trigger` begins; none where its server is paused: then it waits for the `resume`. */
-function begin(trigger: Trigger, paused: Map<Node, Trigger[]>): Turn | undefined {
+function begin(trigger: Trigger, paused: Map<NodeId, Trigger[]>): Turn | undefined {
   const { server, kind } = trigger;
   const waited = paused.get(server);
   if (waited !== undefined && kind !== "resume" && kind !== "boot") {
@@ -117,17 +117,17 @@ function begin(trigger: Trigger, paused: Map<Node, Trigger[]>): Turn | undefined
 }
 
 /** Stands for the whole cluster where a node is named. */
-export const ALL: Node = -1;
+export const ALL: NodeId = -1;
 
 /** The node in whose lane an event stands: {@link ALL} for the tester's own words and faults. */
-export function nodeOf(event: TraceEvent): Node {
+export function nodeOf(event: TraceEvent): NodeId {
   if ("server" in event) return event.server;
   return "to" in event ? event.to : ALL;
 }
 
 /** Events of one node at one instant that stand side by side in the trace: a row of a picture. */
 export interface Span {
-  node: Node;
+  node: NodeId;
   atUs: number;
   /** Its events, by their places in the list. */
   first: number;

@@ -1,7 +1,7 @@
 /** Where a failing run parts from one that passes: the first thing that a server decides otherwise in the same situation. */
 import type { Parting } from "../../run/result";
 import { brief } from "../../trace/brief";
-import { methodName, nameOf, type EventOf, type Node, type TraceEvent } from "../../trace/event";
+import { methodName, nameOf, type EventOf, type NodeId, type TraceEvent } from "../../trace/event";
 
 /** What a server does in a situation that another run can come to as well. */
 interface Decision {
@@ -43,7 +43,7 @@ function firstParting(
 function* decisionsIn(events: readonly TraceEvent[], weight: Weight): Generator<Decision> {
   const [run] = events;
   if (run?.kind !== "run") return;
-  const name = (node: Node): string => nameOf(node, run.servers);
+  const name = (node: NodeId): string => nameOf(node, run.servers);
   const requests = new Map<number, EventOf<"send">>();
   for (const event of events) {
     if (event.kind === "send") requests.set(event.call, event);
@@ -52,7 +52,7 @@ function* decisionsIn(events: readonly TraceEvent[], weight: Weight): Generator<
   }
 }
 
-function leadershipIn(event: TraceEvent, name: (node: Node) => string): Omit<Decision, "event"> | undefined {
+function leadershipIn(event: TraceEvent, name: (node: NodeId) => string): Omit<Decision, "event"> | undefined {
   if (event.kind !== "state" || !event.isLeader) return undefined;
   const what = `the leader of term ${event.term} is`;
   return { situation: what, what, outcome: name(event.server) };
@@ -61,7 +61,7 @@ function leadershipIn(event: TraceEvent, name: (node: Node) => string): Omit<Dec
 function decisionIn(
   event: TraceEvent,
   requests: ReadonlyMap<number, EventOf<"send">>,
-  name: (node: Node) => string,
+  name: (node: NodeId) => string,
 ): Omit<Decision, "event"> | undefined {
   if (event.kind === "apply") {
     const what = `${name(event.server)} applies at index ${event.index}`;

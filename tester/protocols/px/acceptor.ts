@@ -1,5 +1,5 @@
 /** What one server has let others know of its acceptor's state. */
-import type { JsonText, Node } from "../../trace/event";
+import type { JsonText, NodeId } from "../../trace/event";
 import type { Promised, SlotCommand } from "./message";
 
 /** A command that a server has let others know it accepted. */
@@ -19,7 +19,7 @@ export class Acceptor {
   /** The highest ballot that an answer of this server has promised, and the life in which it did. */
   promised = { ballot: -1, incarnation: 0 };
   /** To whom it has promised a ballot. */
-  readonly promisedTo = new Map<number, Node>();
+  readonly promisedTo = new Map<number, NodeId>();
   readonly accepted = new Map<number, Said>();
   /** The highest ballot with which this server itself has proposed something for a slot. It may have accepted that, unseen. */
   readonly proposed = new Map<number, number>();

@@ -1,11 +1,11 @@
 /** One server's attempt to lead with one ballot: the promises that reached it, and what they told. */
-import type { JsonText, Node } from "../../trace/event";
+import type { JsonText, NodeId } from "../../trace/event";
 import type { Acceptor, Said } from "./acceptor";
 import type { Promised } from "./message";
 
 export class Candidacy {
   /** Who promised, in the order in which the promises arrived. */
-  private readonly promises: { from: Node; told: Promised }[] = [];
+  private readonly promises: { from: NodeId; told: Promised }[] = [];
   private isVague = false;
 
   constructor(
@@ -15,7 +15,7 @@ export class Candidacy {
   ) {}
 
   /** @param isSure whether what it was told is known, and not only that it was promised something */
-  hear(from: Node, told: Promised, isSure: boolean): void {
+  hear(from: NodeId, told: Promised, isSure: boolean): void {
     this.isVague ||= !isSure;
     if (!this.promises.some((each) => each.from === from)) this.promises.push({ from, told });
   }

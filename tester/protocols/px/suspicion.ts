@@ -2,7 +2,7 @@
 import type { Violation } from "../../checks/violation";
 import type { Finding } from "../../diagnosis/finding";
 import { isAboutProgress } from "../../diagnosis/ranking";
-import type { EventOf, Node, TraceEvent } from "../../trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../trace/event";
 import { points } from "./points";
 import { readTwice } from "../client-table";
 import type { RuleName } from "./rule";
@@ -32,7 +32,7 @@ type Prepare = EventOf<"send">;
 export function suspicions(events: readonly TraceEvent[], watch: Watch, violation: Violation): Finding<RuleName>[] {
   const { n, atUs, servers, what } = violation;
   const law = what === points.compaction.what ? "state-size" : violation.law;
-  const hint = (rule: RuleName, who: Node[], words: string): Finding<RuleName>[] => {
+  const hint = (rule: RuleName, who: NodeId[], words: string): Finding<RuleName>[] => {
     return [{ rule, n, atUs, servers: who, what: words, isHint: true }];
   };
   const read = readTwice(events, watch.servers, violation);
@@ -73,9 +73,9 @@ function heedsOldBallots(
   events: readonly TraceEvent[],
   watch: Watch,
   untilUs: number,
-): { server: Node; what: string } | undefined {
+): { server: NodeId; what: string } | undefined {
   const promised = new Map(events.flatMap((event) => (event.kind === "state" ? [[event.server, event.term]] : [])));
-  const heard = new Map<Node, number>();
+  const heard = new Map<NodeId, number>();
   for (const event of events) {
     if (event.kind !== "deliver" || event.atUs <= untilUs - RECENT_US) continue;
     const request = watch.calls.get(event.call)?.request;
@@ -93,7 +93,7 @@ function heedsOldBallots(
 
 /** Who says that it leads when the run ends. One that has reached nobody lately leads nobody. */
 function lastLeader(events: readonly TraceEvent[], watch: Watch, untilUs: number): EventOf<"state"> | undefined {
-  const leaders = new Map<Node, EventOf<"state">>();
+  const leaders = new Map<NodeId, EventOf<"state">>();
   for (const event of events) {
     if (event.kind === "crash") leaders.delete(event.server);
     if (event.kind !== "state") continue;
@@ -111,7 +111,7 @@ function stuckUnder(
   leader: EventOf<"state">,
   events: readonly TraceEvent[],
   watch: Watch,
-  hint: (rule: RuleName, who: Node[], words: string) => Finding<RuleName>[],
+  hint: (rule: RuleName, who: NodeId[], words: string) => Finding<RuleName>[],
 ): Finding<RuleName>[] {
   const { server, term } = leader;
   const leads = `${watch.findings.name(server)} leads with ballot ${term}`;
@@ -131,7 +131,7 @@ function stuckUnder(
 }
 
 /** The last slot that a server has applied in its present life. */
-function appliedBy(server: Node, events: readonly TraceEvent[]): number {
+function appliedBy(server: NodeId, events: readonly TraceEvent[]): number {
   let applied = 0;
   for (const event of events) {
     if (event.kind === "boot" && event.server === server) applied = 0;

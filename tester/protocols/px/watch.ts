@@ -3,7 +3,7 @@
  * and from what the interface shows. A program whose messages have other shapes than the starter's isn't judged.
  */
 import { canonical } from "../../trace/canonical";
-import type { EventOf, Node, TraceEvent } from "../../trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../trace/event";
 import { Findings } from "../../diagnosis/finding";
 import { Acceptor } from "./acceptor";
 import { Candidacy } from "./candidacy";
@@ -32,11 +32,11 @@ export class Watch {
   readonly findings: Findings<RuleName>;
   readonly calls = new Map<number, Call>();
   /** Who is known to have accepted a command with one ballot for a slot: `12 3`. */
-  private readonly acceptors = new Map<string, Set<Node>>();
+  private readonly acceptors = new Map<string, Set<NodeId>>();
   /** What was applied first at each slot, and by whom. */
   private readonly applied = new Map<number, EventOf<"apply">>();
   /** What each leader's proposals were refused for last: an acceptor has promised a higher ballot. */
-  readonly refused = new Map<Node, { ballot: number; higher: number }>();
+  readonly refused = new Map<NodeId, { ballot: number; higher: number }>();
   /** Calls of the replicas that can't be read. */
   unread = 0;
   private readonly seen: Seen[];
@@ -150,7 +150,7 @@ export class Watch {
   /** A promise: its ballot must be the highest so far, and it must tell what was accepted. */
   private promises(
     event: EventOf<"answer">,
-    candidate: Node,
+    candidate: NodeId,
     { ballot, from }: Request & { kind: "prepare" },
     told: Promised,
   ): void {
@@ -206,9 +206,9 @@ export class Watch {
     for (const { slot } of proposals) this.acceptorsOf(ballot, slot).add(from);
   }
 
-  private acceptorsOf(ballot: number, slot: number): Set<Node> {
+  private acceptorsOf(ballot: number, slot: number): Set<NodeId> {
     const key = `${ballot} ${slot}`;
-    const known = this.acceptors.get(key) ?? new Set<Node>();
+    const known = this.acceptors.get(key) ?? new Set<NodeId>();
     this.acceptors.set(key, known);
     return known;
   }

@@ -1,5 +1,5 @@
 /** What a follower confirms beyond what its leader has sent it (Raft Figure 2, matchIndex). */
-import type { EventOf, Node } from "../../trace/event";
+import type { EventOf, NodeId } from "../../trace/event";
 import { endOf } from "./message";
 import type { World } from "./world";
 
@@ -32,7 +32,7 @@ function claimsIn(world: World): Claim[] {
 /** The last answer by which a follower had told its leader before event `n` that it has an index which it wasn't sent. */
 export function claimOf(
   world: World,
-  { leader, term, follower, index }: { leader: Node; term: number; follower: Node; index: number },
+  { leader, term, follower, index }: { leader: NodeId; term: number; follower: NodeId; index: number },
   n = Infinity,
 ): Claim | undefined {
   const all = found.get(world) ?? claimsIn(world);
@@ -60,7 +60,7 @@ export function isBelieved(world: World, { at: { server, to }, heard, upTo }: Cl
 }
 
 /** Whether a follower has told `leader`, or any server, that it has the entries up to an index. */
-export function hasConfirmed(world: World, follower: Node, index: number, leader?: Node): boolean {
+export function hasConfirmed(world: World, follower: NodeId, index: number, leader?: NodeId): boolean {
   return [...world.calls.values()].some(({ send, request, reply }) => {
     const isTheirs = send.to === follower && (leader === undefined || send.server === leader);
     return isTheirs && request?.kind === "append" && reply?.yes === true && endOf(request)! >= index;

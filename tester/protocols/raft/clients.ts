@@ -1,5 +1,5 @@
 /** What the clerks of a run asked for and were told, and the entries of the log that carry it. */
-import type { EventOf, Node, TraceEvent } from "../../trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../trace/event";
 import type { SeenCall, World } from "./world";
 
 /** An operation as its clerk saw it, with the entries of the log that carry its value. */
@@ -84,12 +84,12 @@ export class Clients {
   }
 
   /** The server whose reply ended an operation. */
-  answererOf(asked: Asked): Node | undefined {
+  answererOf(asked: Asked): NodeId | undefined {
     return this.lastCallOf(asked)?.send.to;
   }
 
   /** What the clerk was told last before it returned. */
-  lastOf(clerk: Node, n: number): EventOf<"return" | "noreply" | "fire"> | undefined {
+  lastOf(clerk: NodeId, n: number): EventOf<"return" | "noreply" | "fire"> | undefined {
     for (let i = n - 1; i >= 0; i--) {
       const event = this.world.events[i];
       if ((event.kind === "return" || event.kind === "noreply" || event.kind === "fire") && event.server === clerk)
@@ -99,7 +99,7 @@ export class Clients {
   }
 
   /** What a server was handed and did before event `n`. */
-  eventsOf(server: Node | undefined, n: number): TraceEvent[] {
+  eventsOf(server: NodeId | undefined, n: number): TraceEvent[] {
     return this.world.events.slice(0, n).filter((event) => "server" in event && event.server === server);
   }
 }

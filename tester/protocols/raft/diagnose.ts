@@ -1,5 +1,5 @@
 import type { Violation } from "../../checks/violation";
-import type { Node, TraceEvent } from "../../trace/event";
+import type { NodeId, TraceEvent } from "../../trace/event";
 import { DETECTORS } from "./detectors";
 import type { Broken, Explanation } from "../../diagnosis/diagnosis";
 import { brokenFrom } from "../../diagnosis/finding";
@@ -78,7 +78,7 @@ function mayComeOfElections(events: readonly TraceEvent[], violation: Violation)
 
 /** Whether somebody led, and nobody changed term or role, for as long as an election may take before a violation. */
 function isSteady(events: readonly TraceEvent[], { atUs }: Violation): boolean {
-  const states = new Map<Node, boolean>();
+  const states = new Map<NodeId, boolean>();
   for (const event of events) {
     if (event.kind === "crash") states.delete(event.server);
     if (event.kind !== "state") continue;
@@ -94,7 +94,7 @@ function isFelt({ rule, servers, n, isMissed: isKnown }: Finding, events: readon
 }
 
 /** Whether a server crashes before it saves anew: what it hadn't saved is gone then. */
-function isMissed(events: readonly TraceEvent[], server: Node, n: number): boolean {
+function isMissed(events: readonly TraceEvent[], server: NodeId, n: number): boolean {
   for (let i = n + 1; i < events.length; i++) {
     const event = events[i];
     if ((event.kind === "save" || event.kind === "crash") && event.server === server) return event.kind === "crash";

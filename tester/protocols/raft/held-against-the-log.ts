@@ -1,5 +1,5 @@
 /** A get, held against the entries that its server had applied. */
-import type { EventOf, Node, TraceEvent } from "../../trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../trace/event";
 import type { Asked, Clients } from "./clients";
 
 type Applied = ReadonlyMap<number, EventOf<"apply">>;
@@ -8,7 +8,7 @@ type Applied = ReadonlyMap<number, EventOf<"apply">>;
 export interface Overlooked {
   write: Asked;
   /** The server that answered the get. */
-  server: Node;
+  server: NodeId;
   /** Where that server had applied the write before it answered; absent if it hadn't. */
   applied: EventOf<"apply"> | undefined;
   /** It had applied the write when it was asked already. */
@@ -74,7 +74,7 @@ function placeOf({ entries, invoke }: Asked): number {
 }
 
 /** What a server had applied when it answered a get, since it began with nothing; `undefined` if it began with a snapshot. */
-function appliedFor(get: Asked, server: Node, clients: Clients): Applied | undefined {
+function appliedFor(get: Asked, server: NodeId, clients: Clients): Applied | undefined {
   const answer = clients
     .callsOf(get)
     .filter(({ send }) => send.to === server)

@@ -1,6 +1,6 @@
 /** A committed entry that another has replaced: on how many disks it was when it was applied first (Raft §5.3, §5.6). */
 import type { Violation } from "../../checks/violation";
-import type { EventOf, Node } from "../../trace/event";
+import type { EventOf, NodeId } from "../../trace/event";
 import type { Finding, Findings } from "./findings";
 import type { Saved } from "./saved";
 import type { World } from "./world";
@@ -39,8 +39,8 @@ export function lostEntry(world: World, findings: Findings, { law, n }: Violatio
   ];
 }
 
-function disksAt(world: World, until: number): ReadonlyMap<Node, Saved> {
-  const disks = new Map<Node, Saved>();
+function disksAt(world: World, until: number): ReadonlyMap<NodeId, Saved> {
+  const disks = new Map<NodeId, Saved>();
   for (const event of world.events.slice(0, until)) {
     const saved = event.kind === "save" ? world.read(event.state) : undefined;
     if (event.kind === "save" && saved !== undefined) disks.set(event.server, saved);
@@ -53,7 +53,7 @@ function has({ base, entries }: Saved, { index, command }: Apply): boolean {
 }
 
 /** Whether the entry was under way to a server, or its own: somebody may have counted its copy. */
-function wasSent(world: World, server: Node, { n, command }: Apply): boolean {
+function wasSent(world: World, server: NodeId, { n, command }: Apply): boolean {
   return world.events.slice(0, n).some((event) => {
     if (event.kind === "start") return event.server === server && event.command === command;
     return event.kind === "send" && event.to === server && event.args.includes(command);

@@ -1,5 +1,5 @@
 /** Raft's messages as Figure 2 has them, whatever a submission calls their parts (reading/messages.ts). */
-import type { JsonText, Node } from "../../trace/event";
+import type { JsonText, NodeId } from "../../trace/event";
 
 /** An entry as a message or a saved state shows it; its command is JSON text, `undefined` where none is carried. */
 export interface SeenEntry {
@@ -16,7 +16,7 @@ export interface LogEnd {
 /** A request between servers. Indices count from 1. */
 export type RaftRequest =
   /** `log`: as the candidate tells it; absent where it doesn't, as in many programs of lab 2A. */
-  | { kind: "vote"; term: number; candidate: Node; log?: LogEnd | undefined }
+  | { kind: "vote"; term: number; candidate: NodeId; log?: LogEnd | undefined }
   | {
       kind: "append";
       term: number;

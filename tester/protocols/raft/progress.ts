@@ -1,5 +1,5 @@
 import type { Violation } from "../../checks/violation";
-import type { EventOf, Node, TraceEvent } from "../../trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../trace/event";
 import { claimOf, hasConfirmed, isBelieved } from "./claim";
 import type { Finding, Findings } from "./findings";
 import { isAboutProgress } from "../../diagnosis/ranking";
@@ -48,11 +48,11 @@ class ProgressHints {
     this.up = [...world.seen.values()].filter(({ id, isUp }) => isUp && id < world.servers);
   }
 
-  private add(rule: RuleName, { n, atUs }: { n: number; atUs: number }, servers: Node[], what: string): void {
+  private add(rule: RuleName, { n, atUs }: { n: number; atUs: number }, servers: NodeId[], what: string): void {
     this.found.push({ rule, n, atUs, servers, what, isHint: true });
   }
 
-  private name(id: Node): string {
+  private name(id: NodeId): string {
     return this.findings.name(id);
   }
 
@@ -79,7 +79,7 @@ class ProgressHints {
 
   /** Every election of every server follows its last one after the same time, whatever timer measures that. */
   private pace(): void {
-    const times = new Map<Node, number[]>();
+    const times = new Map<NodeId, number[]>();
     for (const { send, request, isProbe } of this.calls) {
       if (request?.kind !== "vote" || isProbe) continue;
       const own = times.get(send.server) ?? [];
@@ -121,7 +121,7 @@ class ProgressHints {
   }
 
   /** Who led when an event happened, if nobody stood for election in between. */
-  private reignAt(n: number, but: Node): EventOf<"state"> | undefined {
+  private reignAt(n: number, but: NodeId): EventOf<"state"> | undefined {
     for (let i = n - 1; i >= 0; i--) {
       const event = this.world.events[i];
       if (event.kind === "state" && event.isLeader && event.server !== but) return event;
@@ -130,7 +130,7 @@ class ProgressHints {
     return undefined;
   }
 
-  private isHurtBetween(from: number, to: number, a: Node, b: Node): boolean {
+  private isHurtBetween(from: number, to: number, a: NodeId, b: NodeId): boolean {
     return this.world.events.slice(from, to).some((event) => {
       if (event.kind === "crash" || event.kind === "pause") return event.server === a || event.server === b;
       if (event.kind === "lose" && event.part === "request") return event.from === a && event.to === b;
@@ -197,7 +197,7 @@ class ProgressHints {
   }
 
   /** The last event after which a server had to wait for a whole election timeout again. */
-  private lastRespite(id: Node): TraceEvent | undefined {
+  private lastRespite(id: NodeId): TraceEvent | undefined {
     const answers = new Set(
       this.calls.flatMap(({ send, request, reply, answer }) => {
         const isRefusal = request?.kind === "vote" && reply?.yes === false;
@@ -214,7 +214,7 @@ class ProgressHints {
   }
 
   /** When a server was begun, woken or changed last. */
-  private lastChange(id: Node): TraceEvent | undefined {
+  private lastChange(id: NodeId): TraceEvent | undefined {
     const kinds: readonly TraceEvent["kind"][] = ["state", "boot", "pause", "resume"];
     return this.world.events
       .filter((event) => kinds.includes(event.kind) && "server" in event && event.server === id)
@@ -254,7 +254,7 @@ class ProgressHints {
     const leader = this.up.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term)[0];
     if (leader === undefined) return;
     /** What the leader was told that followers have. */
-    const heard = new Map<Node, number>();
+    const heard = new Map<NodeId, number>();
     let told = 0;
     for (const follower of this.up) {
       if (follower === leader) continue;

@@ -1,11 +1,11 @@
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import type { LogEnd, SeenEntry } from "./message";
 
 /** A saved state as Figure 2 has it (reading/saves.ts). */
 export interface Saved {
   term: number;
   /** `null` for no vote; `undefined` where that can't be read. */
-  votedFor: Node | null | undefined;
+  votedFor: NodeId | null | undefined;
   /** The entries after `base`. */
   entries: SeenEntry[];
   /** Index and term of the last entry that the snapshot covers; 0 for none. */

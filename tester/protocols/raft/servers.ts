@@ -2,7 +2,7 @@
  * What each server remembers at each event: read from its own fields where they were told, else inferred from what it
  * sends, saves and applies, else unknown.
  */
-import type { EventOf, JsonText, Node, TraceEvent } from "../../trace/event";
+import type { EventOf, JsonText, NodeId, TraceEvent } from "../../trace/event";
 import { fieldsOf } from "../../trace/json-text";
 import { BLANK_STATE, inferred } from "../server-state";
 import type { Entry, Known, Log, Role, ServerState } from "../server-state";
@@ -11,7 +11,7 @@ import { Servers } from "../servers";
 /** A server of Raft: Figure 2. */
 export interface RaftState extends ServerState {
   /** `null`: it hasn't voted in this term. */
-  votedFor: Known<Node | null>;
+  votedFor: Known<NodeId | null>;
   /** As JSON; of a leader. */
   nextIndex: Known<JsonText>;
   matchIndex: Known<JsonText>;
@@ -32,7 +32,7 @@ interface Aside {
   /** The log begins with an entry that stands for nothing, as index 0 does. */
   hasDummy: boolean | undefined;
   /** Whom it voted for, and in which term, as far as messages show. */
-  vote?: { term: number; candidate: Node };
+  vote?: { term: number; candidate: NodeId };
   hasSnapshot: boolean;
 }
 
@@ -64,7 +64,7 @@ class RaftServers extends Servers<RaftState> {
     this.asides = Array.from({ length: servers }, newAside);
   }
 
-  protected override ofServer(id: Node, event: TraceEvent & { server: Node }): void {
+  protected override ofServer(id: NodeId, event: TraceEvent & { server: NodeId }): void {
     switch (event.kind) {
       case "boot":
         return this.boot(id, event.incarnation);
@@ -92,7 +92,7 @@ class RaftServers extends Servers<RaftState> {
     }
   }
 
-  protected override boot(id: Node, incarnation: number): void {
+  protected override boot(id: NodeId, incarnation: number): void {
     const { hasSnapshot, hasDummy } = this.asides[id];
     const { isCut, votedFor, log } = this.states[id];
     this.asides[id] = { ...newAside(), hasSnapshot, hasDummy };
@@ -110,7 +110,7 @@ class RaftServers extends Servers<RaftState> {
     };
   }
 
-  private state(id: Node, { term, isLeader }: EventOf<"state">): void {
+  private state(id: NodeId, { term, isLeader }: EventOf<"state">): void {
     const { role: before, term: earlier, votedFor } = this.states[id];
     const { vote, fields } = this.asides[id];
     const hasVoted = vote?.term === term;
@@ -125,7 +125,7 @@ class RaftServers extends Servers<RaftState> {
     }
   }
 
-  private votes(id: Node, term: unknown, candidate: unknown): void {
+  private votes(id: NodeId, term: unknown, candidate: unknown): void {
     if (typeof term !== "number" || typeof candidate !== "number") return;
     this.asides[id].vote = { term, candidate };
     const { term: own } = this.states[id];
@@ -134,7 +134,7 @@ class RaftServers extends Servers<RaftState> {
     }
   }
 
-  private send(id: Node, method: string, args: Fields): void {
+  private send(id: NodeId, method: string, args: Fields): void {
     if (method === "Raft.requestVote" && args.candidateId === id) {
       this.votes(id, args.term, id);
       if (roleIn(this.asides[id].fields) === undefined && this.states[id].role.value !== "leader") {
@@ -144,7 +144,7 @@ class RaftServers extends Servers<RaftState> {
     if (method === "Raft.appendEntries") this.commits(id, integer(args.leaderCommit));
   }
 
-  private answer(id: Node, { call, reply }: EventOf<"answer">): void {
+  private answer(id: NodeId, { call, reply }: EventOf<"answer">): void {
     const request = this.requests.get(call);
     if (request === undefined) return;
     const said = fieldsOf(reply);
@@ -156,7 +156,7 @@ class RaftServers extends Servers<RaftState> {
   }
 
   /** A follower took these entries in (Figure 2, AppendEntries 3 to 5). */
-  private accepted(id: Node, { prevLogIndex, entries, leaderCommit }: Fields): void {
+  private accepted(id: NodeId, { prevLogIndex, entries, leaderCommit }: Fields): void {
     const previous = integer(prevLogIndex);
     if (previous === undefined || !Array.isArray(entries)) return;
     const { log, role } = this.states[id];
@@ -168,26 +168,26 @@ class RaftServers extends Servers<RaftState> {
     this.change(id, { log: inferred(overwritten(log.value, previous + 1, entries.map(entryOf))) });
   }
 
-  private started(id: Node, { index, term, isLeader }: EventOf<"started">): void {
+  private started(id: NodeId, { index, term, isLeader }: EventOf<"started">): void {
     const { log } = this.states[id];
     if (!isLeader || !log.isInferred || log.value === undefined) return;
     this.change(id, { log: inferred(overwritten(log.value, index, [{ term, command: "" }])) });
   }
 
   /** The commit index is at least this. */
-  private commits(id: Node, index: number | undefined): void {
+  private commits(id: NodeId, index: number | undefined): void {
     if (index === undefined || "commitIndex" in this.asides[id].fields) return;
     const { commitIndex } = this.states[id];
     this.change(id, { commitIndex: inferred(Math.max(index, commitIndex.value ?? 0)) });
   }
 
-  private applied(id: Node, index: number): void {
+  private applied(id: NodeId, index: number): void {
     if (!("lastApplied" in this.asides[id].fields)) this.change(id, { lastApplied: { value: index } });
     this.commits(id, index);
   }
 
   /** What was saved shows vote and log, where it is an object with fields of these names. */
-  private save(id: Node, state: string): void {
+  private save(id: NodeId, state: string): void {
     const { fields } = this.asides[id];
     if ("votedFor" in fields && "log" in fields) return;
     const saved = fieldsOf(state);
@@ -201,7 +201,7 @@ class RaftServers extends Servers<RaftState> {
   }
 
   /** Its own fields. */
-  protected override tell(id: Node, told: Fields): void {
+  protected override tell(id: NodeId, told: Fields): void {
     const aside = this.asides[id];
     Object.assign(aside.fields, told);
     const { fields } = aside;
@@ -234,7 +234,7 @@ class RaftServers extends Servers<RaftState> {
   }
 
   /** `undefined` where nobody knows which index its first entry has. */
-  private logOf(id: Node, fields: Fields, entries: readonly Entry[]): Log | undefined {
+  private logOf(id: NodeId, fields: Fields, entries: readonly Entry[]): Log | undefined {
     const aside = this.asides[id];
     const { value: before } = this.states[id].log;
     const index = entries[0]?.index;

@@ -1,6 +1,6 @@
 import type { Violation } from "../../checks/violation";
 import { brief } from "../../trace/brief";
-import type { EventOf, Node } from "../../trace/event";
+import type { EventOf, NodeId } from "../../trace/event";
 import { Clients, type Asked } from "./clients";
 import type { Finding, Findings } from "./findings";
 import { overlookedBy, type Overlooked } from "./held-against-the-log";
@@ -52,7 +52,7 @@ class Service {
     return this.found;
   }
 
-  private add(rule: RuleName, { n, atUs }: { n: number; atUs: number }, servers: Node[], what: string): void {
+  private add(rule: RuleName, { n, atUs }: { n: number; atUs: number }, servers: NodeId[], what: string): void {
     this.found.push({ rule, n, atUs, servers, what, isHint: true });
   }
 
@@ -178,7 +178,7 @@ class Service {
   }
 
   /** A server has passed over a write: others' answers say why. */
-  private ruleOfSkipped(get: Asked, { invoke }: Asked, server: Node): RuleName {
+  private ruleOfSkipped(get: Asked, { invoke }: Asked, server: NodeId): RuleName {
     if (this.clients.takenOf(get).length > 1 && this.isInLog(get)) return "operation-executed-once";
     const showing = this.clients.readsOf(invoke.key).filter(({ ok }) => ok!.value!.includes(invoke.value!));
     const servers = showing.map((read) => this.clients.answererOf(read));
@@ -305,7 +305,7 @@ class Service {
   }
 
   /** Whether a server has told a clerk that its operation is done, right before event `n`. */
-  private isDone(clerk: Node, n: number): boolean {
+  private isDone(clerk: NodeId, n: number): boolean {
     const last = this.clients.lastOf(clerk, n);
     return last?.kind === "return" && this.saidYes(last);
   }

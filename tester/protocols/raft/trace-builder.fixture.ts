@@ -1,6 +1,6 @@
 /** For tests: traces made by hand, in the words of the paper. Each line of theirs is 1 ms later than the one before. */
 import type { Violation } from "../../checks/violation";
-import type { Happening, Node, TraceEvent } from "../../trace/event";
+import type { Happening, NodeId, TraceEvent } from "../../trace/event";
 import { runEvent } from "../../trace/run-event.fixture";
 import { Trace } from "../../trace/trace";
 
@@ -9,7 +9,7 @@ export type Terms = readonly (number | { term: number; command: unknown })[];
 
 /** What is saved, apart from the term. */
 interface SavedFields {
-  votedFor?: Node | null;
+  votedFor?: NodeId | null;
   log?: Terms;
   base?: number;
   baseTerm?: number;
@@ -23,7 +23,7 @@ function entriesFrom(first: number, terms: Terms): { term: number; command: unkn
 export class TraceBuilder {
   private readonly trace = new Trace();
   private calls = 0;
-  private readonly ends = new Map<number, { from: Node; to: Node }>();
+  private readonly ends = new Map<number, { from: NodeId; to: NodeId }>();
 
   constructor(servers = 3, lab = "2b") {
     this.record(runEvent({ lab, scenario: "staged", servers }));
@@ -39,20 +39,20 @@ export class TraceBuilder {
   }
 
   /** Its election timer fires: what it does next is done on that. */
-  fire(server: Node): void {
+  fire(server: NodeId): void {
     this.record({ kind: "fire", server, timer: 1 });
   }
 
-  restart(server: Node, incarnation = 2): void {
+  restart(server: NodeId, incarnation = 2): void {
     this.record({ kind: "crash", server, incarnation: incarnation - 1, kept: 0, cut: 0 });
     this.record({ kind: "boot", server, incarnation });
   }
 
-  state(server: Node, term: number, role: "follower" | "leader" = "follower"): void {
+  state(server: NodeId, term: number, role: "follower" | "leader" = "follower"): void {
     this.record({ kind: "state", server, term, isLeader: role === "leader" });
   }
 
-  save(server: Node, currentTerm: number, fields: SavedFields = {}): void {
+  save(server: NodeId, currentTerm: number, fields: SavedFields = {}): void {
     const { votedFor = null, log = [], base = 0, baseTerm = 0, snapshot } = fields;
     const place = base === 0 ? {} : { lastIncludedIndex: base, lastIncludedTerm: baseTerm };
     const state = JSON.stringify({ currentTerm, votedFor, log: entriesFrom(base + 1, log), ...place });
@@ -60,18 +60,18 @@ export class TraceBuilder {
     this.record({ kind: "save", server, state, sizeBytes: state.length, ...carried });
   }
 
-  apply(server: Node, index: number, command: unknown = index): void {
+  apply(server: NodeId, index: number, command: unknown = index): void {
     this.record({ kind: "apply", server, index, command: JSON.stringify(command) });
   }
 
   /** `from` asks `to` for its vote, and `to` is handed that. @returns the call, to be answered */
-  requestVote(from: Node, to: Node, term: number, lastLogIndex = 0, lastLogTerm = 0): number {
+  requestVote(from: NodeId, to: NodeId, term: number, lastLogIndex = 0, lastLogTerm = 0): number {
     return this.call(from, to, "Raft.requestVote", { term, candidateId: from, lastLogIndex, lastLogTerm });
   }
 
   appendEntries(
-    from: Node,
-    to: Node,
+    from: NodeId,
+    to: NodeId,
     term: number,
     prev: [index: number, term: number],
     log: Terms,
@@ -83,19 +83,19 @@ export class TraceBuilder {
     return this.call(from, to, "Raft.appendEntries", args);
   }
 
-  installSnapshot(from: Node, to: Node, term: number, lastIncludedIndex: number, lastIncludedTerm: number): number {
+  installSnapshot(from: NodeId, to: NodeId, term: number, lastIncludedIndex: number, lastIncludedTerm: number): number {
     const args = { term, leaderId: from, lastIncludedIndex, lastIncludedTerm, data: `up to ${lastIncludedIndex}` };
     return this.call(from, to, "Raft.installSnapshot", args);
   }
 
   /** Sends a request, which is handed to its receiver at once. */
-  call(from: Node, to: Node, method: string, args: object): number {
+  call(from: NodeId, to: NodeId, method: string, args: object): number {
     const call = this.send(from, to, method, args);
     this.deliver(call);
     return call;
   }
 
-  send(from: Node, to: Node, method: string, args: object): number {
+  send(from: NodeId, to: NodeId, method: string, args: object): number {
     const call = this.calls++;
     this.ends.set(call, { from, to });
     this.record({ kind: "send", server: from, to, call, method, args: JSON.stringify(args) });
@@ -133,7 +133,7 @@ export class TraceBuilder {
   }
 
   /** The run fails here, by a law. */
-  violation(law: string, servers: Node[] = []): Violation {
+  violation(law: string, servers: NodeId[] = []): Violation {
     const { n, atUs } = this.record({ kind: "step", text: "the end" });
     const words = { title: "", source: "", what: "it went wrong", expected: "", got: "", often: "" };
     return { law, n, atUs, servers, frames: [], ...words };

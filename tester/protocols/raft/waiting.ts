@@ -1,6 +1,6 @@
 import type { Violation } from "../../checks/violation";
 import { brief } from "../../trace/brief";
-import { nameOf, type EventOf, type Node } from "../../trace/event";
+import { nameOf, type EventOf, type NodeId } from "../../trace/event";
 import type { Waiting } from "../../diagnosis/diagnosis";
 import { isAboutProgress } from "../../diagnosis/ranking";
 import type { Seen, World } from "./world";
@@ -68,12 +68,12 @@ function appliedBy({ applied, booted }: Seen): number {
   return Math.max(applied, booted?.base ?? 0);
 }
 
-function lastAt(world: World, id: Node, kind: "crash" | "state" | "boot"): number {
+function lastAt(world: World, id: NodeId, kind: "crash" | "state" | "boot"): number {
   return world.events.filter((event) => event.kind === kind && event.server === id).at(-1)?.atUs ?? 0;
 }
 
-function lastAppend(world: World, id: Node): { atUs: number; from: Node } | undefined {
-  let last: { atUs: number; from: Node } | undefined;
+function lastAppend(world: World, id: NodeId): { atUs: number; from: NodeId } | undefined {
+  let last: { atUs: number; from: NodeId } | undefined;
   for (const { request, send, delivery, isByLeader } of world.calls.values()) {
     const isLater = delivery !== undefined && delivery.at.atUs >= (last?.atUs ?? 0);
     if (isLater && send.to === id && request?.kind !== "vote" && (request !== undefined || isByLeader))
@@ -94,7 +94,7 @@ function lastVote(world: World, { id, incarnation }: Seen): { atUs: number; term
 
 /** Who hasn't answered the last message that a leader has sent it. */
 function unanswered({ id, incarnation }: Seen, world: World): string {
-  const open = new Map<Node, boolean>();
+  const open = new Map<NodeId, boolean>();
   for (const { send, isSettled, incarnation: life } of world.calls.values()) {
     if (send.server === id && life === incarnation && send.to !== id) open.set(send.to, isSettled !== true);
   }

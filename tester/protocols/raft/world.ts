@@ -1,4 +1,4 @@
-import type { EventOf, Node, TraceEvent } from "../../trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../trace/event";
 import { endOf, mayCarryMore, type RaftReply, type RaftRequest } from "./message";
 import type { Misplaced } from "./reading/placing";
 import { readingsOf, type Readings } from "./reading/readings";
@@ -49,7 +49,7 @@ interface Delivery {
 
 /** One server or clerk, as the trace has shown it so far. */
 export interface Seen extends Standing {
-  id: Node;
+  id: NodeId;
   incarnation: number;
   isUp: boolean;
   /** The disk at the last boot, and whether anything was saved since. */
@@ -132,7 +132,7 @@ export interface Detector {
 /** The run as its trace shows it, turn by turn. */
 export class World {
   readonly run: EventOf<"run">;
-  readonly seen = new Map<Node, Seen>();
+  readonly seen = new Map<NodeId, Seen>();
   readonly calls = new Map<number, SeenCall>();
   readonly items: readonly (Turn | TraceEvent)[];
   /** Whether votes and successes are told in replies that can be read; while none is seen, they may be. */
@@ -208,7 +208,7 @@ export class World {
     return [...others].sort((a, b) => b - a)[this.majority - 2] ?? 0;
   }
 
-  server(id: Node): Seen {
+  server(id: NodeId): Seen {
     let seen = this.seen.get(id);
     if (seen === undefined) {
       seen = {

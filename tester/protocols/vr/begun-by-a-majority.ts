@@ -1,9 +1,9 @@
 import type { Law } from "../../checks/law";
-import { nameOf, type Node } from "../../trace/event";
+import { nameOf, type NodeId } from "../../trace/event";
 
 /** A replica's epoch in which it came to a view. */
 interface Joined {
-  replica: Node;
+  replica: NodeId;
   epoch: number;
 }
 

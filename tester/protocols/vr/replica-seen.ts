@@ -1,5 +1,5 @@
 /** What one replica has let others know of itself. */
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import type { Message } from "./message";
 import type { ToldLog } from "./told-logs";
 
@@ -34,20 +34,20 @@ export class ReplicaSeen {
   heard = -1;
   /** In this life: it has sent Recovery, and these have answered, each with its view. */
   isRecovering = false;
-  readonly helpers = new Map<Node, number>();
+  readonly helpers = new Map<NodeId, number>();
   /** To whom it has sent DoViewChange for a view, in this life. */
-  readonly logSentTo = new Map<number, Node[]>();
+  readonly logSentTo = new Map<number, NodeId[]>();
   /** Others whose StartViewChange, and whose DoViewChange, has reached it, by view. */
-  readonly starters = new Map<number, Set<Node>>();
-  readonly logs = new Map<number, Map<Node, ToldLog | undefined>>();
+  readonly starters = new Map<number, Set<NodeId>>();
+  readonly logs = new Map<number, Map<NodeId, ToldLog | undefined>>();
   /** As primary: up to where each backup has answered in a view: `3 1` for view 3 and S1. */
   readonly prepared = new Map<string, number>();
   /** Op-numbers that it gave to operations as primary of `view`. */
   readonly started = new Set<number>();
 
   /** Who would be the primary of a view has heard of it. A log that differs from an earlier one of its replica isn't known. */
-  hearLog(view: number, from: Node, log: ToldLog | undefined): void {
-    const logs = this.logs.get(view) ?? new Map<Node, ToldLog | undefined>();
+  hearLog(view: number, from: NodeId, log: ToldLog | undefined): void {
+    const logs = this.logs.get(view) ?? new Map<NodeId, ToldLog | undefined>();
     const before = logs.get(from);
     const isSame = !logs.has(from) || JSON.stringify(before) === JSON.stringify(log);
     this.logs.set(view, logs.set(from, isSame ? log : undefined));
@@ -90,7 +90,7 @@ export class ReplicaSeen {
 }
 
 /** Adds a node to the set of a view. @returns how many are in it */
-export function addTo(views: Map<number, Set<Node>>, view: number, node: Node): void {
-  const known = views.get(view) ?? new Set<Node>();
+export function addTo(views: Map<number, Set<NodeId>>, view: number, node: NodeId): void {
+  const known = views.get(view) ?? new Set<NodeId>();
   views.set(view, known.add(node));
 }

@@ -2,7 +2,7 @@
 import type { Violation } from "../../checks/violation";
 import type { Finding } from "../../diagnosis/finding";
 import { isAboutProgress } from "../../diagnosis/ranking";
-import { nameOf, type EventOf, type Node, type TraceEvent } from "../../trace/event";
+import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../trace/event";
 import { readBesideTheLog, readTwice } from "../client-table";
 import { hasSnapshotAt, placesOf } from "../places";
 import type { RuleName } from "./rule";
@@ -92,7 +92,7 @@ function ofOthers(events: readonly TraceEvent[], { law, what }: Violation): Hint
 /** Nothing goes on: without a primary the view doesn't change; with one, somebody doesn't follow. */
 function ofProgress(events: readonly TraceEvent[], servers: number, violation: Violation): Hint | undefined {
   if (!isAboutProgress(violation)) return undefined;
-  const states = new Map<Node, EventOf<"state">>();
+  const states = new Map<NodeId, EventOf<"state">>();
   for (const event of events) {
     if (event.kind === "boot" || event.kind === "crash") states.delete(event.server);
     if (event.kind === "state") states.set(event.server, event);
@@ -114,8 +114,8 @@ function ofProgress(events: readonly TraceEvent[], servers: number, violation: V
 }
 
 /** How many operations less than a primary those replicas have executed that are behind, and that messages reach. */
-function behindOf(primary: Node, events: readonly TraceEvent[], servers: number): number[] {
-  const applied = new Map<Node, number>();
+function behindOf(primary: NodeId, events: readonly TraceEvent[], servers: number): number[] {
+  const applied = new Map<NodeId, number>();
   for (const event of events) {
     if (event.kind === "deliver" && event.server < servers && !applied.has(event.server)) applied.set(event.server, 0);
     if (event.kind === "apply" || event.kind === "applySnapshot") applied.set(event.server, event.index);

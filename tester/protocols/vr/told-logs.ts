@@ -1,5 +1,5 @@
 /** What the DoViewChange messages of one view oblige its primary to. */
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 
 /** A log as its replica describes it. */
 export interface ToldLog {
@@ -9,7 +9,7 @@ export interface ToldLog {
 }
 
 /** By replica; `undefined` where one can't be read, or has told two things for one view. */
-export type ToldLogs = ReadonlyMap<Node, ToldLog | undefined>;
+export type ToldLogs = ReadonlyMap<NodeId, ToldLog | undefined>;
 
 /** Among those of the latest last normal view the longest comes first (§4.2 step 3). */
 function byRank(a: ToldLog, b: ToldLog): number {
@@ -27,7 +27,7 @@ export function passedOver(
   others: number,
   normalAtMost: number,
   opNumber: number,
-): (ToldLog & { from: Node }) | undefined {
+): (ToldLog & { from: NodeId }) | undefined {
   const ranked = [...logs].flatMap(([from, log]) => (log === undefined ? [] : { from, ...log })).sort(byRank);
   if (ranked.length < logs.size || ranked.length < others || others === 0) return undefined;
   const worst = ranked[ranked.length - others];

@@ -4,7 +4,7 @@
  * by messages of its own, the rules that need them are silent.
  */
 import { Findings } from "../../diagnosis/finding";
-import type { EventOf, Node, TraceEvent } from "../../trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../trace/event";
 import { commitNumberIn, messageOf, replyOf, type Message, type Reply } from "./message";
 import { begins, executes, type Breach } from "./new-primary";
 import { addTo, ReplicaSeen } from "./replica-seen";
@@ -68,12 +68,12 @@ export class Watch {
     }
   }
 
-  private add(rule: RuleName, event: TraceEvent & { server: Node }, what: string, isHint?: true): void {
+  private add(rule: RuleName, event: TraceEvent & { server: NodeId }, what: string, isHint?: true): void {
     const { server } = event;
     this.findings.add(rule, event, [server], `${this.findings.name(server)} ${what}`, { isHint });
   }
 
-  private note(event: TraceEvent & { server: Node }, breach: Breach | undefined): void {
+  private note(event: TraceEvent & { server: NodeId }, breach: Breach | undefined): void {
     if (breach !== undefined) this.add(breach.rule, event, breach.what);
   }
 
@@ -120,7 +120,7 @@ export class Watch {
   }
 
   /** A log that has got shorter: by a checkpoint, if it has got one since, or on the way to another view. */
-  private hasLost(event: TraceEvent & { server: Node }, { checkpointed, opNumber }: ReplicaSeen, what: string): void {
+  private hasLost(event: TraceEvent & { server: NodeId }, { checkpointed, opNumber }: ReplicaSeen, what: string): void {
     if (checkpointed === opNumber) this.add("checkpoint-and-log-fit", event, `${what}, after a checkpoint`);
     else this.add("log-kept-until-replaced", event, what);
   }
@@ -141,7 +141,7 @@ export class Watch {
   }
 
   /** Something that a replica may do only when it has recovered, if it has to. */
-  private takesPart(event: TraceEvent & { server: Node }, replica: ReplicaSeen, deed: string): void {
+  private takesPart(event: TraceEvent & { server: NodeId }, replica: ReplicaSeen, deed: string): void {
     const { isRecovering, helpers } = replica;
     if (!isRecovering) return;
     if (helpers.size === 0) return this.add("recovering-takes-no-part", event, `${deed} while it recovers`);
@@ -249,7 +249,7 @@ export class Watch {
   }
 
   /** An answer to Recovery. The first f + 1 of which one comes from the latest view's primary are enough. */
-  private helps(from: Node, replica: ReplicaSeen, answers: readonly Reply[]): void {
+  private helps(from: NodeId, replica: ReplicaSeen, answers: readonly Reply[]): void {
     const { helpers } = replica;
     const [{ view = 0 }] = answers;
     helpers.set(from, view);

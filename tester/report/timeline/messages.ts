@@ -1,4 +1,4 @@
-import type { EventOf, JsonText, LossReason, Node, Part, TraceEvent } from "../../trace/event";
+import type { EventOf, JsonText, LossReason, NodeId, Part, TraceEvent } from "../../trace/event";
 
 /** One message, from its sender to where it ended. */
 export interface Message {
@@ -6,8 +6,8 @@ export interface Message {
   part: Part;
   /** 0, or the number of the duplicate. */
   copy: number;
-  from: Node;
-  to: Node;
+  from: NodeId;
+  to: NodeId;
   /** Of the call that it belongs to: `Raft.requestVote`. */
   method: string;
   /** What it carries, and of a reply the request's. */

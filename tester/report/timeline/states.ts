@@ -1,7 +1,7 @@
 /** The states of servers over a run, at any event. */
 import type { ServerState } from "../../protocols/server-state";
 import type { Servers } from "../../protocols/servers";
-import type { Node, TraceEvent } from "../../trace/event";
+import type { NodeId, TraceEvent } from "../../trace/event";
 import type { Inspected } from "../../trace/inspected";
 
 /** A state, and the place of the event from which on it is so. */
@@ -48,7 +48,7 @@ export class History {
     });
   }
 
-  private note(id: Node, from: number, state: ServerState): void {
+  private note(id: NodeId, from: number, state: ServerState): void {
     const changes = this.changes[id];
     if (changes[changes.length - 1].state === state) return;
     changes.push({ from, state });

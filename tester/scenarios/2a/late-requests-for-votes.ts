@@ -1,7 +1,7 @@
 import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, SETTLE_MS } from "../../cluster/bounds";
 import type { Cluster } from "../../cluster/cluster";
 import { reliable } from "../../net/profile";
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import { nextCandidate } from "../held-vote";
 import { scenario, type ScenarioContext } from "../scenario";
 import { isUnasked, SAVED_MS } from "../steer";
@@ -48,7 +48,7 @@ async function askLate({ cluster, demands }: ScenarioContext, { isTermOver }: { 
     cluster.reconnect(first);
     // The first still says that it leads.
     const { term } = cluster.server(leader);
-    const next = (): Node | undefined =>
+    const next = (): NodeId | undefined =>
       cluster.except(leader, candidate).find((id) => cluster.server(id).isLeader && cluster.server(id).term > term);
     await cluster.until(() => next() !== undefined, LEADER_WITHIN_MS);
     leader = next() ?? leader;
@@ -64,7 +64,7 @@ async function askLate({ cluster, demands }: ScenarioContext, { isTermOver }: { 
 }
 
 /** Waits until a leader has sent a heartbeat to all but these. */
-async function isFollowed(cluster: Cluster, leader: Node, ...absent: Node[]): Promise<void> {
+async function isFollowed(cluster: Cluster, leader: NodeId, ...absent: NodeId[]): Promise<void> {
   const others = cluster.except(leader, ...absent);
   const sent = cluster.count({ from: leader, to: others, part: "request" });
   await cluster.until(() => sent() >= others.length, SETTLE_MS);

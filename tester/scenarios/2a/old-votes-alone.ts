@@ -1,7 +1,7 @@
 import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, SETTLE_MS } from "../../cluster/bounds";
 import type { Hold } from "../../net/network";
 import { reliable } from "../../net/profile";
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import { anotherLeads } from "../change-of-leader";
 import { nextCandidate } from "../held-vote";
 import { scenario, type ScenarioContext } from "../scenario";
@@ -42,7 +42,7 @@ export default scenario(
 );
 
 /** A candidate goes on to a later term where nobody hears it; then come the answers to what it asked in the one before. */
-async function campaignAlone({ cluster, demands }: ScenarioContext, answers: Hold, candidate: Node): Promise<void> {
+async function campaignAlone({ cluster, demands }: ScenarioContext, answers: Hold, candidate: NodeId): Promise<void> {
   const { term } = cluster.server(candidate);
   for (const other of cluster.except(candidate)) {
     cluster.cut(candidate, other);

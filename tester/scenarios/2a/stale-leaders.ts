@@ -2,7 +2,7 @@ import { LEADER_WITHIN_MS, SETTLE_MS } from "../../cluster/bounds";
 import type { Cluster } from "../../cluster/cluster";
 import type { Message } from "../../net/message";
 import { reliable } from "../../net/profile";
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import { scenario } from "../scenario";
 import { latestOfEachLink } from "../steer";
 
@@ -74,7 +74,7 @@ function oneForEach(messages: readonly Message[]): Message[][] {
 }
 
 /** Waits until a leader has sent everybody a heartbeat, and they have its term. */
-async function isHeard(cluster: Cluster, leader: Node): Promise<void> {
+async function isHeard(cluster: Cluster, leader: NodeId): Promise<void> {
   const others = cluster.except(leader);
   const sent = cluster.count({ from: leader, part: "request" });
   const { term } = cluster.server(leader);

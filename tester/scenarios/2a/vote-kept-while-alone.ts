@@ -1,6 +1,6 @@
 import { LEADER_WITHIN_MS, SETTLE_MS } from "../../cluster/bounds";
 import { reliable } from "../../net/profile";
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import { anotherLeads } from "../change-of-leader";
 import { scenario } from "../scenario";
 import { SAVED_MS } from "../steer";
@@ -32,9 +32,9 @@ export default scenario(
   },
   async (context) => {
     const { cluster, demands } = context;
-    const term = (id: Node): number => cluster.server(id).term;
+    const term = (id: NodeId): number => cluster.server(id).term;
     const before = Math.max(...cluster.servers.map(term));
-    const candidate = (): Node | undefined => cluster.servers.find((id) => term(id) > before);
+    const candidate = (): NodeId | undefined => cluster.servers.find((id) => term(id) > before);
     await cluster.until(() => candidate() !== undefined, LEADER_WITHIN_MS);
     const held = candidate() ?? cluster.dice.pick(cluster.servers);
     const hold = cluster.hold({ from: held, part: "request" });

@@ -1,6 +1,6 @@
 import { ELECTION_GRACE_MS, SETTLE_MS } from "../../cluster/bounds";
 import { reliable } from "../../net/profile";
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import { holdVote } from "../held-vote";
 import { scenario, type ScenarioContext } from "../scenario";
 import { committed, isUnasked } from "../steer";
@@ -47,7 +47,7 @@ export default scenario(
 );
 
 /** The old leader takes a command, and half a millisecond later it gets the refusal of its last heartbeat. */
-async function takenAsItIsRefused({ cluster, demands }: ScenarioContext, old: Node): Promise<void> {
+async function takenAsItIsRefused({ cluster, demands }: ScenarioContext, old: NodeId): Promise<void> {
   const news = cluster.hold({ to: old, where: isUnasked });
   const refusals = cluster.hold({ to: old });
   await cluster.until(() => refusals.caught.length > 0 || !cluster.server(old).isLeader, SETTLE_MS);
@@ -99,7 +99,7 @@ async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise
 }
 
 /** A healthy leader ends its term only for a higher one. An old leader may bring that about, if it stands for election. */
-async function leadsOn({ cluster, demands }: ScenarioContext, leader: Node): Promise<void> {
+async function leadsOn({ cluster, demands }: ScenarioContext, leader: NodeId): Promise<void> {
   const { isLeader, term } = cluster.server(leader);
   const gaveUp = isLeader && (await cluster.until(() => !cluster.server(leader).isLeader, CORRECTED_MS));
   if (gaveUp && cluster.server(leader).term === term) await demands.keeps(leader, CORRECTED_MS);

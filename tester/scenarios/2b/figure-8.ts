@@ -1,6 +1,6 @@
 import { LEADER_WITHIN_MS } from "../../cluster/bounds";
 import { reliable } from "../../net/profile";
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import { scenario } from "../scenario";
 
 /**
@@ -29,7 +29,7 @@ export default scenario(
     // (c) One of the first two leads again, and copies the old entry to a majority. No new entry is started.
     cluster.heal();
     cluster.disconnect(rival);
-    const leadsAnew = (id: Node): boolean =>
+    const leadsAnew = (id: NodeId): boolean =>
       cluster.server(id).isLeader && cluster.server(id).term > cluster.server(rival).term;
     await cluster.until(() => cluster.servers.some(leadsAnew), LEADER_WITHIN_MS);
     const again = await demands.leader();

@@ -1,7 +1,7 @@
 import { SETTLE_MS } from "../../cluster/bounds";
 import type { Started } from "../../cluster/host";
 import { reliable } from "../../net/profile";
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import { anotherGoesOn } from "../change-of-leader";
 import { scenario, type ScenarioContext } from "../scenario";
 import { committed } from "../steer";
@@ -109,7 +109,7 @@ async function loseForLong({ cluster, demands }: ScenarioContext): Promise<void>
   await demands.agree("after a long silence");
 }
 
-async function newLeader({ cluster, demands }: ScenarioContext): Promise<Node> {
+async function newLeader({ cluster, demands }: ScenarioContext): Promise<NodeId> {
   const old = await demands.leader();
   cluster.disconnect(old);
   const leader = await demands.leader();

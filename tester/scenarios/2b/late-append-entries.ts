@@ -1,7 +1,7 @@
 import type { Cluster } from "../../cluster/cluster";
 import type { Hold } from "../../net/network";
 import { reliable } from "../../net/profile";
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import { scenario, type ScenarioContext } from "../scenario";
 import { committed } from "../steer";
 
@@ -74,7 +74,7 @@ async function toAnEmptyLog({ cluster, demands }: ScenarioContext): Promise<void
 }
 
 /** What a leader has sent still arrives, then the late message, and then the leader is gone. */
-async function arriveLast(cluster: Cluster, late: Hold, leader: Node): Promise<void> {
+async function arriveLast(cluster: Cluster, late: Hold, leader: NodeId): Promise<void> {
   cluster.pause(leader);
   await cluster.sleep(ARRIVAL_MS);
   cluster.release(late);
@@ -120,7 +120,7 @@ async function ofTheTermBefore({ cluster, demands }: ScenarioContext): Promise<v
  */
 async function commitUnheard(
   { cluster, demands }: ScenarioContext,
-  leader: Node,
+  leader: NodeId,
 ): Promise<{ index: number; command: string } | undefined> {
   let last: { index: number; command: string } | undefined;
   const hold = cluster.hold({ from: leader, part: "request" });

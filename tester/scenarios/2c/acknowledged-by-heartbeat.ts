@@ -1,7 +1,7 @@
 import { afterSave, betweenSaves, firstOf } from "../../faults/crash";
 import type { Hold } from "../../net/network";
 import { reliable } from "../../net/profile";
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import type { Cluster } from "../../cluster/cluster";
 import { everyoneRestarts } from "../everyone-restarts";
 import {
@@ -83,7 +83,7 @@ async function untilOneIsUnsaved({ cluster, demands }: ScenarioContext): Promise
   const leader = await demands.leader();
   const [holder, absent] = cluster.dice.shuffle(cluster.except(leader));
   cluster.disconnect(absent);
-  let unsaved: Node | undefined;
+  let unsaved: NodeId | undefined;
   for (let i = 0; i < COMMITS && unsaved === undefined; i++) {
     const command = cluster.command("on two disks");
     if (!(await committed(cluster, leader, await demands.tryAt(leader, command), HEARTBEAT_WITHIN_MS))) break;
@@ -127,7 +127,7 @@ async function arriveTogether(
 /** The leader's next heartbeat is due at once. */
 async function beforeAHeartbeat({ cluster, demands }: ScenarioContext): Promise<Cast> {
   const leader = await demands.leader();
-  const [holder, absent] = cluster.dice.shuffle(cluster.except(leader)) as [Node, Node];
+  const [holder, absent] = cluster.dice.shuffle(cluster.except(leader)) as [NodeId, NodeId];
   cluster.disconnect(absent);
   await untilNextHeartbeat(cluster, leader, holder);
   return { leader, holder, absent };
@@ -140,7 +140,7 @@ async function growOldTail({ cluster, demands }: ScenarioContext, { leader, hold
 }
 
 /** Measures the time between two messages of a quiet leader, and waits until shortly before the next one is due. */
-async function untilNextHeartbeat(cluster: Cluster, leader: Node, follower: Node): Promise<void> {
+async function untilNextHeartbeat(cluster: Cluster, leader: NodeId, follower: NodeId): Promise<void> {
   const sent = cluster.count({ from: leader, to: follower, part: "request" });
   await cluster.until(() => sent() > 0, HEARTBEAT_WITHIN_MS);
   const firstAtMs = cluster.nowMs;

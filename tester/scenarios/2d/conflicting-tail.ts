@@ -1,5 +1,5 @@
 import { reliable } from "../../net/profile";
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import { burst, fill, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../compaction";
 import { scenario, type ScenarioContext } from "../scenario";
 import { shareTail } from "../shared-tail";
@@ -78,7 +78,7 @@ async function passedOn(stage: ScenarioContext): Promise<void> {
 async function replacedUpToSnapshot(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
   const { former, companion, leader, others } = await shareTail(stage, 2 * SNAPSHOT_EVERY);
-  const [late, helper] = others as [Node, Node];
+  const [late, helper] = others as [NodeId, NodeId];
   cluster.crash(late);
   cluster.partition([former, late], [companion, leader, helper]);
   let last: number;

@@ -1,6 +1,6 @@
 import type { Message } from "../../net/message";
 import { reliable, reordering } from "../../net/profile";
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import {
   AFTER_A_BURST,
   burst,
@@ -27,7 +27,7 @@ const FOR_MS = 200;
 const SILENT_MS = [120, 400] as const;
 
 /** What happens while a snapshot is on its way. */
-type Trouble = (stage: ScenarioContext, leader: Node, receiver: Node) => Promise<void>;
+type Trouble = (stage: ScenarioContext, leader: NodeId, receiver: NodeId) => Promise<void>;
 
 /**
  * While a server catches up by a snapshot, what it was sent arrives again and in another order, or the server is cut off
@@ -221,7 +221,7 @@ async function entryAfterTheLastPiece(stage: ScenarioContext): Promise<void> {
 /** A server misses a few entries. A snapshot covers all but the last of them, and its second piece is on its way now. */
 async function snapshotAheadOfEntries(
   stage: ScenarioContext,
-): Promise<{ absent: Node; missed: Message[]; covered: number }> {
+): Promise<{ absent: NodeId; missed: Message[]; covered: number }> {
   const { cluster } = stage;
   const { leader, absent } = await afterASnapshot(stage);
   const entries = cluster.capture({ from: leader, to: absent, part: "request" });
@@ -237,7 +237,7 @@ async function snapshotAheadOfEntries(
  * a time would else wait for seconds, and send its snapshot when the trouble is over.
  * @returns the index of the last command
  */
-async function misses(stage: ScenarioContext, absent: Node, count: number): Promise<number> {
+async function misses(stage: ScenarioContext, absent: NodeId, count: number): Promise<number> {
   const { cluster } = stage;
   const calls = cluster.hold({ to: absent, part: "request" });
   cluster.disconnect(absent);
@@ -248,7 +248,7 @@ async function misses(stage: ScenarioContext, absent: Node, count: number): Prom
 }
 
 /** Picks a follower right after a snapshot that all have made: then the next one is furthest away. */
-async function afterASnapshot(stage: ScenarioContext): Promise<{ leader: Node; absent: Node }> {
+async function afterASnapshot(stage: ScenarioContext): Promise<{ leader: NodeId; absent: NodeId }> {
   const { cluster, demands } = stage;
   await fill(stage, SNAPSHOT_EVERY * Math.ceil((await demands.agree("before")) / SNAPSHOT_EVERY));
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
@@ -257,7 +257,7 @@ async function afterASnapshot(stage: ScenarioContext): Promise<{ leader: Node; a
 }
 
 /** Reconnects a server, and waits for the instant at which it is sent a second piece; `undefined` if there is none. */
-async function secondPiece(stage: ScenarioContext, leader: Node, absent: Node): Promise<Message | undefined> {
+async function secondPiece(stage: ScenarioContext, leader: NodeId, absent: NodeId): Promise<Message | undefined> {
   const { cluster } = stage;
   const sent = cluster.capture(pieces(stage, leader, absent));
   cluster.reconnect(absent);

@@ -3,7 +3,7 @@ import type { Cluster } from "../../cluster/cluster";
 import type { Hold } from "../../net/network";
 import type { Message } from "../../net/message";
 import { reliable } from "../../net/profile";
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import { scenario, type ScenarioContext } from "../scenario";
 import { readAt, USUAL_HEARTBEAT_MS } from "../steer";
 
@@ -30,7 +30,7 @@ interface Clerks {
 }
 
 /** Makes both reads and the write at a follower that gets no entries. */
-type Lag = (cluster: Cluster, leader: Node, laggard: Node, clerks: Clerks) => Promise<void>;
+type Lag = (cluster: Cluster, leader: NodeId, laggard: NodeId, clerks: Clerks) => Promise<void>;
 
 /**
  * A follower's answers to its leader are held back, from a read on. The leader is cut off, another one takes a write, and
@@ -102,9 +102,9 @@ async function atAnOldLeader(
  */
 async function duringARead(
   { cluster }: ScenarioContext,
-  leader: Node,
+  leader: NodeId,
   clerks: readonly Clerk[],
-  late: readonly Node[],
+  late: readonly NodeId[],
 ): Promise<{ answers: Hold; reads: readonly Message[] }> {
   for (const clerk of clerks) await readAt(cluster, leader, clerk, FOUND_WITHIN_MS);
   const [first] = clerks;

@@ -1,7 +1,7 @@
 import { duplicating, reliable, reordering } from "../../net/profile";
 import { scenario } from "../scenario";
 import type { Message } from "../../net/message";
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import { elect } from "../steer";
 import { workload } from "../workload";
 
@@ -48,7 +48,7 @@ export default scenario(
 );
 
 /** The server that got the most of these requests; the lowest of several. */
-function mostAsked(requests: readonly Message[]): Node {
+function mostAsked(requests: readonly Message[]): NodeId {
   const counts = [0, 1, 2].map((id) => requests.filter(({ to }) => to === id).length);
   return counts.indexOf(Math.max(...counts));
 }

@@ -3,7 +3,7 @@ import type { Clerk } from "../../cluster/clerk";
 import type { Cluster } from "../../cluster/cluster";
 import type { Message } from "../../net/message";
 import { reliable } from "../../net/profile";
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import { holdVote } from "../held-vote";
 import { scenario, type ScenarioContext } from "../scenario";
 import { readAt, SAVED_MS } from "../steer";
@@ -90,14 +90,14 @@ async function beforeItsFirstCommit(
 type Release = () => void;
 
 /** Another server's requests for votes are on their way when the voter hears the leader once more. */
-async function afterHearing(cluster: Cluster, old: Node): Promise<Release> {
+async function afterHearing(cluster: Cluster, old: NodeId): Promise<Release> {
   const { release } = await holdVote(cluster, old);
   await cluster.sleep(3);
   return release;
 }
 
 /** The voter hears the leader all the while, and restarts when another server, which doesn't, asks for its vote. */
-async function afterRestart(cluster: Cluster, old: Node): Promise<Release> {
+async function afterRestart(cluster: Cluster, old: NodeId): Promise<Release> {
   const [candidate, voter] = cluster.dice.shuffle(cluster.except(old));
   const requests = cluster.hold({ from: candidate, to: voter });
   cluster.cut(old, candidate);

@@ -1,7 +1,7 @@
 import type { Cluster } from "../../cluster/cluster";
 import type { Hold } from "../../net/network";
 import { reliable } from "../../net/profile";
-import type { Node } from "../../trace/event";
+import type { NodeId } from "../../trace/event";
 import { scenario } from "../scenario";
 import { committed } from "../steer";
 
@@ -63,10 +63,10 @@ export default scenario(
 /** A server says something by itself, and crashes; what it said to one waits in the hold, and to the other it is lost. */
 async function askAndCrash(
   cluster: Cluster,
-  server: Node,
-  fate: { readonly [to: Node]: "late" | "never" },
+  server: NodeId,
+  fate: { readonly [to: NodeId]: "late" | "never" },
 ): Promise<Hold> {
-  const to = (wanted: string): Node[] => cluster.servers.filter((id) => fate[id] === wanted);
+  const to = (wanted: string): NodeId[] => cluster.servers.filter((id) => fate[id] === wanted);
   const said = cluster.count({ from: server, part: "request" });
   const late = cluster.hold({ from: server, to: to("late"), part: "request" });
   const never = cluster.hold({ from: server, to: to("never"), part: "request" });

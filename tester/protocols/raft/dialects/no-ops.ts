@@ -3,7 +3,7 @@ import { onlyStartedCommandsOr } from "../../../checks/only-started-commands";
 import type { Law } from "../../../checks/law";
 import { brief } from "../../../trace/brief";
 import { canonical } from "../../../trace/canonical";
-import { nameOf, type EventOf, type JsonText, type Node } from "../../../trace/event";
+import { nameOf, type EventOf, type JsonText, type NodeId } from "../../../trace/event";
 import { dialect } from "./dialect";
 
 const NO_OP = "null";
@@ -16,7 +16,7 @@ interface Latest {
 
 /** Knows of the commands that leaders took which were the first of their terms. */
 class FirstCommands {
-  private readonly asked = new Map<Node, JsonText>();
+  private readonly asked = new Map<NodeId, JsonText>();
   private readonly begun = new Set<number>();
   /** By index and command: its term, or nothing where it was taken there as a later one too. */
   private readonly taken = new Map<string, number | undefined>();
@@ -50,7 +50,7 @@ const termsBeginWithANoOp: Law = {
   kinds: ["boot", "start", "started", "apply", "applySnapshot"],
   fold: ({ servers }) => {
     const first = new FirstCommands();
-    const applied = new Map<Node, Latest>();
+    const applied = new Map<NodeId, Latest>();
     return (event) => {
       if (event.kind === "boot") applied.delete(event.server);
       if (event.kind === "start") first.ask(event);

@@ -1,6 +1,6 @@
 /** Servers speak of epochs, and their calls have names of the course's own. */
 import type { Law } from "../../../checks/law";
-import { methodName, nameOf, type JsonText, type Node } from "../../../trace/event";
+import { methodName, nameOf, type JsonText, type NodeId } from "../../../trace/event";
 import { parseJson } from "../../../trace/json-text";
 import { dialect } from "./dialect";
 
@@ -24,7 +24,7 @@ const messagesHaveTheirNames: Law = {
   often: "the messages have the names of the paper.",
   kinds: ["send", "answer"],
   fold: ({ servers }) => {
-    const found = (server: Node, does: string, got: string, expected: string) => ({
+    const found = (server: NodeId, does: string, got: string, expected: string) => ({
       what: `${nameOf(server, servers)} ${does} ${got}, which is called ${expected} in this course.`,
       servers: [server],
       expected,

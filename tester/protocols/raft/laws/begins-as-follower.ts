@@ -1,4 +1,4 @@
-import { nameOf, secondsOf, type Node } from "../../../trace/event";
+import { nameOf, secondsOf, type NodeId } from "../../../trace/event";
 import type { Law } from "../../../checks/law";
 
 /** A server's leadership of a term. */
@@ -18,7 +18,7 @@ export const beginsAsFollower: Law = {
   often: "a server saves its role and reads it back, or a server always leads.",
   kinds: ["boot", "state"],
   fold: ({ servers }) => {
-    const incarnations = new Map<Node, number>();
+    const incarnations = new Map<NodeId, number>();
     const reigns = new Map<string, Reign>();
     return (event) => {
       if (event.kind === "boot") incarnations.set(event.server, event.incarnation);

@@ -1,4 +1,4 @@
-import { nameOf, type EventOf, type Node } from "../../../trace/event";
+import { nameOf, type EventOf, type NodeId } from "../../../trace/event";
 import type { HappenedBefore } from "../../../checks/happened-before";
 import type { Finding, Law } from "../../../checks/law";
 
@@ -11,7 +11,7 @@ interface Standing {
 
 /** How a server came to a term. */
 interface Coming {
-  server: Node;
+  server: NodeId;
   epoch: number;
   /** Nobody had told it of the term, and it hasn't asked anybody since: it is no candidate, either. */
   isSilent: boolean;
@@ -20,29 +20,29 @@ interface Coming {
 /** Follows how servers come to terms: by word from others, or as candidates, who ask for votes. */
 class Comings {
   private readonly byTerm = new Map<number, Coming[]>();
-  private readonly latest = new Map<Node, Coming>();
+  private readonly latest = new Map<NodeId, Coming>();
   /** Servers that have shown nothing since they were restarted: a crash may have hidden how they came to their term. */
-  private readonly restarted = new Set<Node>();
+  private readonly restarted = new Set<NodeId>();
   /** Turns that a crash cut short: others may have learned of any term from them. */
   private readonly cut: Pick<Coming, "server" | "epoch">[] = [];
 
   constructor(private readonly before: HappenedBefore) {}
 
-  restart(server: Node): void {
+  restart(server: NodeId): void {
     this.restarted.add(server);
   }
 
-  crash(server: Node, epoch: number): void {
+  crash(server: NodeId, epoch: number): void {
     this.cut.push({ server, epoch });
   }
 
-  ask(server: Node): void {
+  ask(server: NodeId): void {
     const coming = this.latest.get(server);
     if (coming !== undefined) coming.isSilent = false;
   }
 
   /** A server shows that it is in a term. */
-  see(server: Node, { term, epoch }: Standing): void {
+  see(server: NodeId, { term, epoch }: Standing): void {
     const isHidden = this.restarted.delete(server);
     if (isHidden) this.forgetAfter(server, term);
     const others = this.byTerm.get(term) ?? [];
@@ -56,13 +56,13 @@ class Comings {
   }
 
   /** A candidate may crash before it has saved its term and asked anybody. It is then free to vote in that term. */
-  private forgetAfter(server: Node, savedTerm: number): void {
+  private forgetAfter(server: NodeId, savedTerm: number): void {
     for (const [term, comings] of this.byTerm)
       for (const coming of comings) if (term > savedTerm && coming.server === server) coming.isSilent = false;
   }
 
   /** Whether this server can have voted in a term. */
-  canVote(server: Node, term: number): boolean {
+  canVote(server: NodeId, term: number): boolean {
     return !this.byTerm.get(term)?.some((each) => each.server === server && each.isSilent);
   }
 }
@@ -82,9 +82,9 @@ export const electedByAMajority: Law = {
   often: "a server makes itself leader without votes, or counts votes that nobody gave.",
   kinds: ["boot", "send", "state", "crash", "end"],
   fold: ({ servers }, before) => {
-    const standings = new Map<Node, Standing>();
+    const standings = new Map<NodeId, Standing>();
     /** Epochs of turns that a crash cut short: the term that they ended in was never shown. */
-    const cut = new Map<Node, number>();
+    const cut = new Map<NodeId, number>();
     const needed = Math.floor(servers / 2);
     const comings = new Comings(before);
     let unelected: Finding | undefined;
@@ -122,7 +122,12 @@ function clockwork({ server, term }: EventOf<"state">, needed: number, servers: 
   };
 }
 
-function lonely({ server, term }: EventOf<"state">, voters: readonly Node[], needed: number, servers: number): Finding {
+function lonely(
+  { server, term }: EventOf<"state">,
+  voters: readonly NodeId[],
+  needed: number,
+  servers: number,
+): Finding {
   const name = nameOf(server, servers);
   const others = voters.length === 0 ? "none" : voters.map((id) => nameOf(id, servers)).join(", ");
   return {

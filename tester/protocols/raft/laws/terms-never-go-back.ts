@@ -1,6 +1,6 @@
 import type { Law } from "../../../checks/law";
 import { stepBack } from "../../../checks/terms-never-go-back";
-import type { Node } from "../../../trace/event";
+import type { NodeId } from "../../../trace/event";
 import { ToldTerms } from "./told-terms";
 
 /** What a server has shown for so long while it spoke was saved by then, however it batches its saves, µs. */
@@ -28,7 +28,7 @@ export const termsNeverGoBack: Law = {
   often: "a server adopts the term of an old message without comparing it first, or it never saved its term.",
   kinds: ["send", "answer", "return", "crash", "boot", "state"],
   fold: ({ servers }) => {
-    const shown = new Map<Node, Shown>();
+    const shown = new Map<NodeId, Shown>();
     const told = new ToldTerms(servers);
     return (event) => {
       told.see(event);

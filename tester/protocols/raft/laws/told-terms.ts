@@ -1,11 +1,11 @@
 /** Which terms a server has told other servers: read from answers that arrived, whatever these look like. */
-import type { EventOf, Node, TraceEvent } from "../../../trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../../trace/event";
 
 /** The terms that a field must have named before it counts as one: a constant is equal to the first term, too. */
 const TERMS_MIN = 2;
 
 interface Answer {
-  server: Node;
+  server: NodeId;
   call: number;
   atUs: number;
   reply: string;
@@ -21,7 +21,7 @@ export class ToldTerms {
   private readonly methods: string[] = [];
   private readonly answers: Answer[] = [];
   private readonly arrived = new Set<number>();
-  private readonly shown = new Map<Node, number>();
+  private readonly shown = new Map<NodeId, number>();
 
   constructor(private readonly servers: number) {}
 
@@ -38,7 +38,7 @@ export class ToldTerms {
   }
 
   /** The highest term that a server has told another one in an answer that arrived; 0 for none. */
-  highest(server: Node): number {
+  highest(server: NodeId): number {
     const told = this.answers.map((answer) => ({ answer, numbers: this.numbersOf(answer) }));
     const terms = new Map<string, Set<number>>();
     const others = new Set<string>();
@@ -61,7 +61,7 @@ export class ToldTerms {
   }
 
   /** What a server has answered in its present turn, or at least at this very instant. */
-  private ofTurn({ server, atUs }: { server: Node; atUs: number }): Answer[] {
+  private ofTurn({ server, atUs }: { server: NodeId; atUs: number }): Answer[] {
     let begin = this.answers.length;
     while (begin > 0 && this.answers[begin - 1].atUs === atUs) begin--;
     return this.answers.slice(begin).filter((answer) => answer.server === server);

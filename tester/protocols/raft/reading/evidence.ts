@@ -1,5 +1,5 @@
 import { canonical, canonicalOf } from "../../../trace/canonical";
-import type { EventOf, JsonText, Node, TraceEvent } from "../../../trace/event";
+import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../trace/event";
 import type { Turn } from "../../../trace/turns";
 
 /** Shorter commands, such as `0` and `null`, stand in too many places to prove anything. */
@@ -24,7 +24,7 @@ export class Evidence {
   /** The event with which somebody is first asked to take a command: before it all logs are empty. */
   readonly firstCommandAt: number;
   /** The first event with which each server made a snapshot, or had one. */
-  private readonly snapshotAt = new Map<Node, number>();
+  private readonly snapshotAt = new Map<NodeId, number>();
   private readonly termAfter = new Map<number, number>();
   private readonly leaders = new Set<number>();
   /** Events of turns in which a server's term rose. */
@@ -35,7 +35,7 @@ export class Evidence {
   private readonly applied = new Map<number, { before: number; after: number }>();
 
   constructor(events: readonly TraceEvent[], turns: readonly Turn[]) {
-    const commands = new Map<Node, string>();
+    const commands = new Map<NodeId, string>();
     const first = events.find(({ kind }) => kind === "start" || kind === "apply" || kind === "invoke");
     this.firstCommandAt = first?.n ?? Infinity;
     for (const event of events) {
@@ -73,8 +73,8 @@ export class Evidence {
 
   /** What each server was after every turn, and what it sent, saved and answered in it. */
   private learnTurns(turns: readonly Turn[]): void {
-    const states = new Map<Node, { term: number; isLeader: boolean }>();
-    const applied = new Map<Node, number>();
+    const states = new Map<NodeId, { term: number; isLeader: boolean }>();
+    const applied = new Map<NodeId, number>();
     for (const { server, trigger, waited, effects } of turns) {
       const before = states.get(server) ?? { term: 0, isLeader: false };
       const told = effects.filter((each): each is EventOf<"state"> => each.kind === "state").at(-1);
@@ -99,7 +99,7 @@ export class Evidence {
   }
 
   /** Whether a server had made a snapshot by event `n`, or had been given one. */
-  hasSnapshot(server: Node, n: number): boolean {
+  hasSnapshot(server: NodeId, n: number): boolean {
     return n >= (this.snapshotAt.get(server) ?? Infinity);
   }
 

@@ -1,5 +1,5 @@
 /** Reads what the servers of one run send each other, whatever its parts are called. */
-import type { EventOf, Node, TraceEvent } from "../../../trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../../trace/event";
 import { parseJson } from "../../../trace/json-text";
 import type { LogEnd, RaftRequest, SeenEntry } from "../message";
 import type { Saved } from "../saved";
@@ -72,10 +72,10 @@ export class Messages {
     }
   }
 
-  private candidates(byForm: ReadonlyMap<string, readonly Sample[]>): [id: unknown, node: Node][] {
+  private candidates(byForm: ReadonlyMap<string, readonly Sample[]>): [id: unknown, node: NodeId][] {
     return [...this.shapes].flatMap(([form, { kind, candidate }]) => {
       if (kind !== "vote" || candidate === undefined) return [];
-      return byForm.get(form)!.map(({ root, send }): [unknown, Node] => [valueAt(root, candidate), send.server]);
+      return byForm.get(form)!.map(({ root, send }): [unknown, NodeId] => [valueAt(root, candidate), send.server]);
     });
   }
 
@@ -181,7 +181,7 @@ function samplesOf(
   servers: number,
   read: (state: string) => Saved | undefined,
 ): Sample[] {
-  const disks = new Map<Node, Sample["disk"]>();
+  const disks = new Map<NodeId, Sample["disk"]>();
   return events.flatMap((event) => {
     if (event.kind === "save")
       disks.set(

@@ -1,5 +1,5 @@
 /** Reads messages that answer other messages as the answers to these, as if all servers used calls with replies. */
-import { methodName, type EventOf, type Node, type TraceEvent } from "../../../trace/event";
+import { methodName, type EventOf, type NodeId, type TraceEvent } from "../../../trace/event";
 import { parseJson } from "../../../trace/json-text";
 import { isTurn, turnsOf, type Turn } from "../../../trace/turns";
 import { Forms } from "./forms";
@@ -170,6 +170,6 @@ function withMethod({ method, args }: EventOf<"send">): string {
 }
 
 /** The empty reply arrives, and says nothing. */
-function nothing({ n, atUs, server }: { n: number; atUs: number; server: Node }): TraceEvent {
+function nothing({ n, atUs, server }: { n: number; atUs: number; server: NodeId }): TraceEvent {
   return { n, atUs, kind: "fire", server, timer: NO_TIMER };
 }

@@ -1,5 +1,5 @@
 /** Finds out at which index each item of a saved log stands, by the commands that the run shows there. */
-import type { Node } from "../../../trace/event";
+import type { NodeId } from "../../../trace/event";
 import { commandOf, entryOf, shiftOf, type EntryShape } from "./entries";
 import type { Evidence } from "./evidence";
 import { commonest, isInteger, isObject, listOf, nameAt, scalarsIn, valueAt, type Fields, type List } from "./json";
@@ -17,7 +17,7 @@ const IN_FIRST = "^";
 
 /** One save, as far as shapes are learned from it. */
 export interface Sample {
-  server: Node;
+  server: NodeId;
   root: unknown;
   /** Number of the event. */
   n: number;
@@ -56,7 +56,7 @@ export function shiftIn(root: unknown, list: List, { path, add, whole }: Place):
 /** A saved log whose first command stands at another index than its state says. */
 export interface Misplaced {
   n: number;
-  server: Node;
+  server: NodeId;
   /** The index of that command, and the last index that the state says to be covered by its snapshot. */
   first: number;
   base: number;

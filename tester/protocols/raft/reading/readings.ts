@@ -1,5 +1,5 @@
 /** How the program of one run writes what it sends and saves, as the run itself shows it. */
-import type { EventOf, Node, TraceEvent } from "../../../trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../../trace/event";
 import { isTurn, turnsOf, type Turn } from "../../../trace/turns";
 import { withAcknowledgements } from "./acknowledgements";
 import { Evidence } from "./evidence";
@@ -44,7 +44,7 @@ function learn(events: readonly TraceEvent[], servers: number): Omit<Readings, "
 }
 
 /** Saves that a server made as it stood for election: each with its own name as it tells it. */
-function votesIn(items: Readings["items"], messages: Messages): { state: string; candidate: Node }[] {
+function votesIn(items: Readings["items"], messages: Messages): { state: string; candidate: NodeId }[] {
   return items.flatMap((item) => {
     if (!isTurn(item)) return [];
     const save = item.effects.filter((each) => each.kind === "save").at(-1);

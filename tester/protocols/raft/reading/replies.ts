@@ -1,5 +1,5 @@
 /** Reads what servers answer each other: a yes or a no, and a term, whatever these are called. */
-import type { EventOf, JsonText, Node, TraceEvent } from "../../../trace/event";
+import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../trace/event";
 import { parseJson } from "../../../trace/json-text";
 import { isTrigger } from "../../../trace/turns";
 import { endOf, type RaftReply, type RaftRequest } from "../message";
@@ -38,7 +38,7 @@ interface Shape {
 
 /** An answer to a request that could be read. */
 interface ReadReply {
-  server: Node;
+  server: NodeId;
   scalars: ReadonlyMap<string, unknown>;
   isYes: boolean | undefined;
   /** Its server's term. */
@@ -46,7 +46,7 @@ interface ReadReply {
   /** Where the request ends that it answers. */
   end: number | undefined;
   /** Who asked for a vote. */
-  candidate: Node | undefined;
+  candidate: NodeId | undefined;
 }
 
 /** What of the servers' requests must be known to read answers. */
@@ -132,7 +132,7 @@ export class Replies {
   }
 }
 
-function candidateOf(request: RaftRequest | undefined): Node | undefined {
+function candidateOf(request: RaftRequest | undefined): NodeId | undefined {
   return request?.kind === "vote" ? request.candidate : undefined;
 }
 
@@ -240,7 +240,7 @@ function verdictsIn(
   /** Copies of one request may be answered differently: then nobody knows which answer had these consequences. */
   const replies = new Map<number, JsonText>();
   const doubtful = new Set<number>();
-  const open = new Map<Node, TraceEvent>();
+  const open = new Map<NodeId, TraceEvent>();
   /** The newest answer of a follower to a leader's entries, until it is sent something again. */
   const returned = new Map<string, number>();
   for (const event of events) {
@@ -305,7 +305,7 @@ function shapeOf(all: readonly ReadReply[]): Shape {
  */
 function isNameOfServer(path: string, all: readonly ReadReply[]): boolean {
   if (pathBy([path], NAMES.sender) !== undefined) return true;
-  const names = new Map<Node, unknown>();
+  const names = new Map<NodeId, unknown>();
   const isSame = all.every(({ server, scalars }) => {
     const name = scalars.get(path);
     if (!names.has(server)) names.set(server, name);

@@ -1,5 +1,5 @@
 /** Learns how the requests of one form are read: what they ask for, and where its parts stand. */
-import type { EventOf, Node } from "../../../trace/event";
+import type { EventOf, NodeId } from "../../../trace/event";
 import type { RaftRequest } from "../message";
 import { lastIndex, lastTerm, type Saved } from "../saved";
 import { entryShapeOf, shiftOf, type EntryShape } from "./entries";
@@ -200,7 +200,7 @@ export class RequestReader {
 
   /** Whether a value is the sender's name, or the receiver's: always the same for one server, and another for each. */
   private isName(path: string, whose: "server" | "to"): boolean {
-    const ids = new Map<Node, Set<unknown>>();
+    const ids = new Map<NodeId, Set<unknown>>();
     for (const { root, send } of this.samples) {
       ids.set(send[whose], (ids.get(send[whose]) ?? new Set()).add(valueAt(root, path)));
     }

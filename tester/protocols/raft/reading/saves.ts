@@ -1,4 +1,4 @@
-import type { EventOf, Node } from "../../../trace/event";
+import type { EventOf, NodeId } from "../../../trace/event";
 import { bytesOf } from "../../../text/base64";
 import { parseJson } from "../../../trace/json-text";
 import type { SeenEntry } from "../message";
@@ -217,7 +217,7 @@ export class SavedStates {
    *
    * @param candidacies what servers saved as they stood for election
    */
-  learnVotes(candidacies: readonly { state: string; candidate: Node }[], ids: Ids): void {
+  learnVotes(candidacies: readonly { state: string; candidate: NodeId }[], ids: Ids): void {
     this.ids = ids;
     if (this.shape?.vote !== UNKNOWN) return;
     const roots = candidacies.map(({ state, candidate }) => ({ root: rootOf(state), candidate }));
@@ -253,7 +253,7 @@ export class SavedStates {
     return log && { term, votedFor: this.voteIn(root), ...log };
   }
 
-  private voteIn(root: unknown): Node | null | undefined {
+  private voteIn(root: unknown): NodeId | null | undefined {
     const { vote } = this.shape!;
     if (vote === UNKNOWN) return undefined;
     return vote === undefined ? null : this.ids?.nodeOf(valueAt(root, vote));

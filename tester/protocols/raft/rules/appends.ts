@@ -1,4 +1,4 @@
-import type { EventOf, Node } from "../../../trace/event";
+import type { EventOf, NodeId } from "../../../trace/event";
 import type { DetectorOf, Finding } from "../findings";
 import type { RaftRequest } from "../message";
 import { lastIndex, termOfEntry, type Saved } from "../saved";
@@ -12,7 +12,7 @@ type Append = Extract<RaftRequest, { kind: "append" }>;
  */
 export const appends: DetectorOf = (findings) => {
   /** Servers whose disk is known to lag behind: what they hold in memory is not known until they save it. */
-  const lagging = new Set<Node>();
+  const lagging = new Set<NodeId>();
   return {
     effect(effect, scene) {
       if (effect.kind === "apply") onApply(effect, scene);

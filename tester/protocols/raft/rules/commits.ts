@@ -1,4 +1,4 @@
-import type { EventOf, Node } from "../../../trace/event";
+import type { EventOf, NodeId } from "../../../trace/event";
 import { claimOf, isBelieved, type Claim } from "../claim";
 import type { DetectorOf } from "../findings";
 import { endOf, type RaftReply } from "../message";
@@ -21,7 +21,7 @@ interface Known {
   highest: number;
   lower: Set<number>;
   /** The last entry before the newest message's, where the log lacks it. */
-  lacking?: { index: number; from: Node } | undefined;
+  lacking?: { index: number; from: NodeId } | undefined;
 }
 
 /**
@@ -29,16 +29,17 @@ interface Known {
  * entry of its own term, by a follower once it was told, up to the last new entry.
  */
 export const commits: DetectorOf = (findings) => {
-  const known = new Map<Node, Known>();
+  const known = new Map<NodeId, Known>();
   /** What followers acknowledged to a leader: `leader incarnation term` → follower → index. */
-  const acks = new Map<string, Map<Node, number>>();
+  const acks = new Map<string, Map<NodeId, number>>();
   /** The same with what they say that they have, though nobody sent it. */
-  const claimed = new Map<string, Map<Node, number>>();
+  const claimed = new Map<string, Map<NodeId, number>>();
   /** The same of successes that reached a leader for what it had sent in an earlier term, by the term in which they came. */
-  const stale = new Map<string, Map<Node, number>>();
+  const stale = new Map<string, Map<NodeId, number>>();
   const guessed = new GuessedMatch();
   /** Commits on an answer to a shorter message. What is wrong with them, the whole run shows. */
-  const beyond: { at: EventOf<"apply">; on: number; sent: number; follower: Node; what: string; proof: object }[] = [];
+  const beyond: { at: EventOf<"apply">; on: number; sent: number; follower: NodeId; what: string; proof: object }[] =
+    [];
   return {
     begin({ now, turn, call, world }) {
       if (turn.trigger.kind === "boot") restart(now.id, world);
@@ -78,9 +79,9 @@ export const commits: DetectorOf = (findings) => {
     },
   };
 
-  function acknowledge(all: typeof acks, leader: Node, term: number, follower: Node, index: number): void {
+  function acknowledge(all: typeof acks, leader: NodeId, term: number, follower: NodeId, index: number): void {
     const key = `${leader} ${term}`;
-    const of = all.get(key) ?? new Map<Node, number>();
+    const of = all.get(key) ?? new Map<NodeId, number>();
     all.set(key, of);
     of.set(follower, Math.max(of.get(follower) ?? 0, index));
   }
@@ -116,7 +117,7 @@ export const commits: DetectorOf = (findings) => {
     return fresh;
   }
 
-  function hear(id: Node, call: Scene["call"], term: number, world: World, isMerged: boolean): void {
+  function hear(id: NodeId, call: Scene["call"], term: number, world: World, isMerged: boolean): void {
     const own = knownOf({ now: world.server(id), world });
     const request = call?.request;
     if (request === undefined || request.term < term) return;
@@ -147,7 +148,7 @@ export const commits: DetectorOf = (findings) => {
   }
 
   /** What its log shares with a leader's is on its disk. */
-  function restart(id: Node, world: World): void {
+  function restart(id: NodeId, world: World): void {
     const { term, matched } = known.get(id) ?? { term: 0, matched: 0 };
     known.delete(id);
     Object.assign(knownOf({ now: world.server(id), world }), { term, matched });
@@ -257,13 +258,13 @@ export const commits: DetectorOf = (findings) => {
   }
 
   /** Of each follower that says it has an index which it was never sent. */
-  function claimsTo(world: World, leader: Node, term: number, { index, n }: EventOf<"apply">): Claim[] {
+  function claimsTo(world: World, leader: NodeId, term: number, { index, n }: EventOf<"apply">): Claim[] {
     const followers = Array.from({ length: world.servers }, (_, id) => id).filter((id) => id !== leader);
     return followers.flatMap((follower) => claimOf(world, { leader, term, follower, index }, n) ?? []);
   }
 
   /** Who told it when it led before that they hold the index. */
-  function acknowledgedEarlier(id: Node, term: number, index: number): Node[] {
+  function acknowledgedEarlier(id: NodeId, term: number, index: number): NodeId[] {
     return [...acks].flatMap(([key, of]) => {
       const [leader, earlier] = key.split(" ").map(Number);
       return leader === id && earlier < term ? holders(of, index).filter((node) => node !== id) : [];
@@ -334,17 +335,17 @@ function confirmedBy({ send, reply }: SeenCall, world: World): number {
 }
 
 /** Followers that have acknowledged an index. */
-function holders(of: ReadonlyMap<Node, number> | undefined, index: number): Node[] {
+function holders(of: ReadonlyMap<NodeId, number> | undefined, index: number): NodeId[] {
   return [...(of ?? [])].flatMap(([node, upTo]) => (upTo >= index ? node : []));
 }
 
 /** The indices that others than the leader have acknowledged. */
-function ofOthers(of: ReadonlyMap<Node, number> | undefined, leader: Node): number[] {
+function ofOthers(of: ReadonlyMap<NodeId, number> | undefined, leader: NodeId): number[] {
   return [...(of ?? [])].flatMap(([node, upTo]) => (node === leader ? [] : upTo));
 }
 
 /** Whether a leader and these others are one; somebody may be named twice. */
-function areMostServers(others: readonly Node[], { majority }: World): boolean {
+function areMostServers(others: readonly NodeId[], { majority }: World): boolean {
   return new Set(others).size + 1 >= majority;
 }
 

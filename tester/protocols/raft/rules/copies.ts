@@ -1,5 +1,5 @@
 /** Whether it is certain that an entry was committed too early. */
-import type { Node } from "../../../trace/event";
+import type { NodeId } from "../../../trace/event";
 import type { Finding } from "../findings";
 import { mayCarryMore } from "../message";
 import { lastIndex, termOfEntry } from "../saved";
@@ -9,7 +9,7 @@ import type { World } from "../world";
  * If a majority may store the entry, its leader may have been told so in a way that can't be read. Then only the law proves
  * that nobody can have told it.
  */
-export function proofOf(world: World, leader: Node, index: number): Pick<Finding, "provenBy"> {
+export function proofOf(world: World, leader: NodeId, index: number): Pick<Finding, "provenBy"> {
   const others = Array.from({ length: world.servers }, (_, id) => id).filter((id) => id !== leader);
   const { disk, savesNothing } = world.server(leader);
   const term = disk === undefined || savesNothing ? undefined : termOfEntry(disk, index);
@@ -18,7 +18,7 @@ export function proofOf(world: World, leader: Node, index: number): Pick<Finding
 }
 
 /** @param term of the leader's entry; `undefined` where that isn't known */
-function mayStore(world: World, id: Node, index: number, term: number | undefined): boolean {
+function mayStore(world: World, id: NodeId, index: number, term: number | undefined): boolean {
   const { disk, savesNothing } = world.server(id);
   if (disk !== undefined && !savesNothing) {
     const own = termOfEntry(disk, index);

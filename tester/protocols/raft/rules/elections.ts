@@ -1,4 +1,4 @@
-import type { EventOf, Node } from "../../../trace/event";
+import type { EventOf, NodeId } from "../../../trace/event";
 import type { DetectorOf } from "../findings";
 import type { LogEnd } from "../message";
 import { lastIndex, lastTerm } from "../saved";
@@ -9,7 +9,7 @@ interface Elected {
   at: EventOf<"return">;
   term: number;
   incarnation: number;
-  voters: Node[];
+  voters: NodeId[];
 }
 
 /** A program may take a step or two from the last vote to its office; no more than this, µs. */
@@ -21,10 +21,10 @@ const PROMPT_US = 50_000;
 /** How elections are won (Raft §5.2): by a majority's votes of this term, asked for with the candidate's own log. */
 export const elections: DetectorOf = (findings) => {
   /** Who may have voted for a candidate in a term; `true`: has, and it knows so for all that can be read. */
-  const granted = new Map<string, Map<Node, boolean>>();
+  const granted = new Map<string, Map<NodeId, boolean>>();
   const asked = new Map<string, number>();
   /** Candidates that have a majority's votes, and don't lead. */
-  const elected = new Map<Node, Elected>();
+  const elected = new Map<NodeId, Elected>();
   return {
     begin({ turn, now, call, world }) {
       judgeElected(now, turn.trigger.atUs);
@@ -45,11 +45,11 @@ export const elections: DetectorOf = (findings) => {
     },
   };
 
-  function isOf(key: string, id: Node): boolean {
+  function isOf(key: string, id: NodeId): boolean {
     return key.startsWith(`${id} `);
   }
 
-  function votersOf(id: Node, term: number): Map<Node, boolean> {
+  function votersOf(id: NodeId, term: number): Map<NodeId, boolean> {
     const key = `${id} ${term}`;
     const voters = granted.get(key) ?? new Map([[id, true]]);
     granted.set(key, voters);

@@ -1,5 +1,5 @@
 /** Whether a program's leaders take a follower's log for longer than the follower has confirmed (Raft Figure 2, matchIndex). */
-import type { Node } from "../../../trace/event";
+import type { NodeId } from "../../../trace/event";
 import type { Scene, SeenCall, World } from "../world";
 
 /** Up to where a success may be taken to count: the end of the leader's own log, or of the last message to that follower. */
@@ -14,7 +14,7 @@ const GUESSES = ["own", "sent"] as const;
 export class GuessedMatch {
   private readonly contradicted = new Set<keyof Guess>();
   /** `leader incarnation term` → follower → guess at its last success. */
-  private readonly guesses = new Map<string, Map<Node, Guess>>();
+  private readonly guesses = new Map<string, Map<NodeId, Guess>>();
   /** By the event with which a success reached its leader: what a majority has by each guess. */
   private readonly reached = new Map<number, Guess>();
   /** Ends of the last messages: `leader follower`. */
@@ -26,7 +26,7 @@ export class GuessedMatch {
   see({ world, turn, now, call }: Scene): void {
     const key = keyOf(now);
     if (turn.trigger.kind === "return" && now.isLeader && isSuccess(call, now.term)) {
-      const followers = this.guesses.get(key) ?? new Map<Node, Guess>();
+      const followers = this.guesses.get(key) ?? new Map<NodeId, Guess>();
       this.guesses.set(key, followers);
       const sent = this.sent.get(`${now.id} ${call.send.to}`) ?? 0;
       followers.set(call.send.to, { own: this.lastTaken.get(key) ?? 0, sent });
@@ -55,7 +55,7 @@ export class GuessedMatch {
 }
 
 /** How far a majority's logs reach by a guess, the leader's own among them. */
-function majority(followers: ReadonlyMap<Node, Guess>, guess: keyof Guess, world: World): number {
+function majority(followers: ReadonlyMap<NodeId, Guess>, guess: keyof Guess, world: World): number {
   return world.reachedWith([...followers.values()].map((each) => each[guess]));
 }
 

@@ -1,4 +1,4 @@
-import { methodName, type Node } from "../../../trace/event";
+import { methodName, type NodeId } from "../../../trace/event";
 import type { DetectorOf } from "../findings";
 import type { SeenCall } from "../world";
 
@@ -41,6 +41,6 @@ export const handlers: DetectorOf = (findings) => {
 };
 
 /** One server's sending to another at one instant, as a key. */
-function sentAs(from: Node, to: Node, atUs: number): string {
+function sentAs(from: NodeId, to: NodeId, atUs: number): string {
   return `${from} ${to} ${atUs}`;
 }

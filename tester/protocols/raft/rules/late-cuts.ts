@@ -1,4 +1,4 @@
-import type { EventOf, Node } from "../../../trace/event";
+import type { EventOf, NodeId } from "../../../trace/event";
 import type { DetectorOf } from "../findings";
 import { endOf, type RaftRequest } from "../message";
 import { lastIndex, termOfEntry, type Saved } from "../saved";
@@ -9,7 +9,7 @@ type Append = Extract<RaftRequest, { kind: "append" }>;
 /** A log that is saved some time after it was cut, though nothing that its server was sent gives reason for that (Raft §5.3). */
 export const lateCuts: DetectorOf = (findings) => {
   /** The entries that each server was sent since its last save; `undefined` where it may have been sent something else. */
-  const sent = new Map<Node, SeenCall[] | undefined>();
+  const sent = new Map<NodeId, SeenCall[] | undefined>();
   return {
     begin({ turn, now, call }) {
       if (turn.trigger.kind === "boot") sent.delete(now.id);

@@ -1,6 +1,6 @@
 /** What a server says of its own log, held against what it has saved: entries that it sends, commands that it takes. */
 import { brief } from "../../../trace/brief";
-import type { EventOf, JsonText, Node } from "../../../trace/event";
+import type { EventOf, JsonText, NodeId } from "../../../trace/event";
 import { parseJson } from "../../../trace/json-text";
 import type { DetectorOf } from "../findings";
 import type { RaftRequest } from "../message";
@@ -21,7 +21,7 @@ export const ownLog: DetectorOf = (findings) => {
   const applied = new Map<string, string>();
   /** All commands that were taken, with how often that was, and of each server those that its log hasn't shown yet. */
   const taken = new Map<string, number>();
-  const promised = new Map<Node, Map<string, Promised>>();
+  const promised = new Map<NodeId, Map<string, Promised>>();
   return {
     effect(effect, scene) {
       if (effect.kind === "apply") applied.set(`${effect.server} ${effect.index}`, effect.command);

@@ -1,4 +1,4 @@
-import type { EventOf, Node, TraceEvent } from "../../../trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../../trace/event";
 import type { DetectorOf } from "../findings";
 import { keepsTail } from "../kept-tail";
 import { endOf, type LogEnd } from "../message";
@@ -10,7 +10,7 @@ export const persistence: DetectorOf = (findings) => {
   /** Servers whose first save after a restart was looked at. */
   const looked = new Set<string>();
   /** The end of the last entries that each server has confirmed, and its life then. */
-  const confirmed = new Map<Node, LogEnd & { incarnation: number }>();
+  const confirmed = new Map<NodeId, LogEnd & { incarnation: number }>();
   return {
     effect(effect, scene) {
       if (effect.kind === "send") onCandidacy(effect, scene);
@@ -118,6 +118,6 @@ export const persistence: DetectorOf = (findings) => {
   }
 };
 
-function hasSnapshot(event: TraceEvent, server: Node): boolean {
+function hasSnapshot(event: TraceEvent, server: NodeId): boolean {
   return event.kind === "save" && event.server === server && (event.snapshot ?? "") !== "";
 }

@@ -1,4 +1,4 @@
-import type { EventOf, Node } from "../../../trace/event";
+import type { EventOf, NodeId } from "../../../trace/event";
 import { parseJson } from "../../../trace/json-text";
 import type { DetectorOf } from "../findings";
 import { keepsTail } from "../kept-tail";
@@ -12,7 +12,7 @@ export const snapshots: DetectorOf = (findings) => {
   /** The index that a snapshot's text covers, where the tester made it or a save showed it. */
   const indices = new Map<string, number>();
   /** What each server has saved as its snapshots, oldest first. */
-  const kept = new Map<Node, { index: number; text: string }[]>();
+  const kept = new Map<NodeId, { index: number; text: string }[]>();
   /** Where each server has applied a command last: `server command`. */
   const applied = new Map<string, number>();
   /** Some server has cut a log that was whole, and kept the entries after its snapshot. */
@@ -20,7 +20,7 @@ export const snapshots: DetectorOf = (findings) => {
   /** Its logs don't begin where its snapshots end: where they do, can't be read. */
   let isTailKept: boolean | undefined;
   /** Snapshots that servers were handed, and saved their states without: the next save may still have them. */
-  const unsaved = new Map<Node, { at: EventOf<"save">; index: number }>();
+  const unsaved = new Map<NodeId, { at: EventOf<"save">; index: number }>();
   return {
     begin({ turn }) {
       if (turn.trigger.kind === "snapshot") indices.set(turn.trigger.snapshot, turn.trigger.index);

@@ -1,4 +1,4 @@
-import type { EventOf, Node } from "../../../trace/event";
+import type { EventOf, NodeId } from "../../../trace/event";
 import type { DetectorOf } from "../findings";
 import type { RuleName } from "../rule";
 import type { Trigger } from "../../../trace/turns";
@@ -25,9 +25,9 @@ export const terms: DetectorOf = (findings) => {
   /** Candidates that asked a server for its vote, and terms in which they did. */
   const asked = new Set<string>();
   /** What leaders were told of higher terms. Two replies of one instant may be taken up together. */
-  const told = new Map<Node, HigherTermReply>();
+  const told = new Map<NodeId, HigherTermReply>();
   /** The highest term that each server has been in, since when. */
-  const highest = new Map<Node, EventOf<"state">>();
+  const highest = new Map<NodeId, EventOf<"state">>();
   /** When each server got its last answer from another: `server other`. */
   const answered = new Map<string, number>();
   return {

@@ -1,4 +1,4 @@
-import type { EventOf, Node } from "../../../trace/event";
+import type { EventOf, NodeId } from "../../../trace/event";
 import type { DetectorOf } from "../findings";
 import type { LogEnd, RaftRequest } from "../message";
 import { reachesAsFar, lastIndex, lastTerm, type Saved } from "../saved";
@@ -8,7 +8,7 @@ type VoteRequest = Extract<RaftRequest, { kind: "vote" }>;
 
 /** A vote that a server has given in a term. */
 interface Vote {
-  candidate: Node;
+  candidate: NodeId;
   /** Whether the server saved anything between the request and its answer. */
   isSaved: boolean;
   incarnation: number;
@@ -48,7 +48,7 @@ export const votes: DetectorOf = (findings) => {
     },
   };
 
-  function enter(now: Seen, term: number, candidate: Node, n: number): void {
+  function enter(now: Seen, term: number, candidate: NodeId, n: number): void {
     const key = `${now.id} ${term}`;
     if (!given.has(key)) given.set(key, { candidate, isSaved: true, incarnation: now.incarnation, n });
   }
@@ -86,7 +86,7 @@ export const votes: DetectorOf = (findings) => {
 
   function onAnswer(effect: EventOf<"answer">, call: SeenCall, scene: Scene): void {
     const { now } = scene;
-    const { term, candidate } = call.request as { term: number; candidate: Node };
+    const { term, candidate } = call.request as { term: number; candidate: NodeId };
     const { yes, term: told } = scene.world.replyOf(effect);
     // An answer that can't be read may be either.
     if (yes === false) onRefusal(effect, call, scene, told);
@@ -102,7 +102,7 @@ export const votes: DetectorOf = (findings) => {
     judgeLog(effect, call, scene);
   }
 
-  function second(e: EventOf<"answer">, term: number, candidate: Node, before: Vote, { now }: Scene): void {
+  function second(e: EventOf<"answer">, term: number, candidate: NodeId, before: Vote, { now }: Scene): void {
     const name = findings.name(now.id);
     const [first, other] = [findings.name(before.candidate), findings.name(candidate)];
     const more = { term, earlier: before.n };

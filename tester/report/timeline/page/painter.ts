@@ -1,4 +1,4 @@
-import type { Node } from "../../../trace/event";
+import type { NodeId } from "../../../trace/event";
 import { QUIET_US } from "../rows";
 import { shownLine } from "../../../text/shown";
 import type { ServerState } from "../../../protocols/server-state";
@@ -58,7 +58,7 @@ export class Painter {
     pen.fillRect(0, y - half, 4, 2 * half);
   }
 
-  private lane(node: Node, colours: Palette): void {
+  private lane(node: NodeId, colours: Palette): void {
     const { pen, view, run } = this;
     const x = view.x(node)!;
     pen.strokeStyle = colours.line;

@@ -1,7 +1,7 @@
 import type { Fact, Picture } from "../../../protocols/picture";
 import { pictureOf } from "../../../protocols/pictures";
 import type { ServerState } from "../../../protocols/server-state";
-import { methodName, nameOf, type EventOf, type Node, type TraceEvent } from "../../../trace/event";
+import { methodName, nameOf, type EventOf, type NodeId, type TraceEvent } from "../../../trace/event";
 import { Teller } from "../../../trace/teller";
 import { spansOf, type Span } from "../../../trace/turns";
 import { messagesOf, type Message } from "../messages";
@@ -17,7 +17,7 @@ export interface Flight extends Message {
 
 /** A clerk's operation: from its turn to the turn in which it returned. */
 export interface Operation {
-  node: Node;
+  node: NodeId;
   fromTurn: number;
   toTurn: number;
   /** It never returned. */
@@ -41,7 +41,7 @@ export class Run {
   readonly history: History;
   readonly operations: readonly Operation[];
   /** Servers, then clerks. */
-  readonly nodes: readonly Node[];
+  readonly nodes: readonly NodeId[];
   readonly marks: readonly Mark[];
   /** By place: the messages that begin or end there. */
   private readonly flightsAt = new Map<number, Flight[]>();
@@ -80,7 +80,7 @@ export class Run {
     return this.data.omitted;
   }
 
-  name(node: Node): string {
+  name(node: NodeId): string {
     return nameOf(node, this.servers);
   }
 

@@ -1,4 +1,4 @@
-import type { Node } from "../../../trace/event";
+import type { NodeId } from "../../../trace/event";
 import { firstFrom, rowsOf, type Axis, type Rows } from "../rows";
 import { ALL, type Span } from "../../../trace/turns";
 import type { Flight, Run } from "./run";
@@ -17,7 +17,7 @@ const HEIGHT_MAX_PX = 8_000_000;
 
 /** What is let through. */
 export interface Filter {
-  hidden: ReadonlySet<Node>;
+  hidden: ReadonlySet<NodeId>;
   /** A method's name; `""` for all. */
   method: string;
   term: number | undefined;
@@ -37,7 +37,7 @@ export class View {
   private readonly passing = new Map<Flight, boolean>();
   private scale: number = SCALES.rows.usual;
   rows!: Rows;
-  lanes: readonly Node[] = [];
+  lanes: readonly NodeId[] = [];
   widthPx = 800;
   heightPx = 600;
   scrollPx = 0;
@@ -103,7 +103,7 @@ export class View {
   }
 
   /** Of a lane's line; `undefined` for a hidden one. */
-  x(node: Node): number | undefined {
+  x(node: NodeId): number | undefined {
     const lane = this.lanes.indexOf(node);
     return lane < 0 ? undefined : GUTTER_PX + (lane + 0.5) * this.lanePx - this.scrollXPx;
   }
