@@ -1,7 +1,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { inScratchFolder } from "../../tester/platform/scratch-folder";
-import type { Program, Role } from "../../tester/realm/compile";
+import type { Role } from "../../tester/realm/compile";
+import type { Program } from "../../tester/realm/program";
 import { compile } from "../../tester/run/compile";
 import { showProblem } from "../../tester/realm/problem";
 import { sourcesOf } from "./bank";

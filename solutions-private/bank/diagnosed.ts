@@ -3,7 +3,7 @@ import type { Explanation } from "../../tester/diagnosis/diagnosis";
 import { accountFor, type Account } from "../../tester/report/account";
 import { failureText } from "../../tester/report/failure";
 import { paintFor } from "../../tester/report/paint";
-import type { Program } from "../../tester/realm/compile";
+import type { Program } from "../../tester/realm/program";
 import { RUN_CPU_LIMIT_MS } from "../../tester/run/limits";
 import { ChildRunner } from "../../tester/run/child-runner";
 import { tokenOf } from "../../tester/run/token";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { comparePrograms } from "../../tester/cli/compare-programs";
 import { Inquiry, type Answer } from "../../tester/diagnosis/fixed/inquiry";
 import { inScratchFolder } from "../../tester/platform/scratch-folder";
-import type { Program } from "../../tester/realm/compile";
+import type { Program } from "../../tester/realm/program";
 import { compile } from "../../tester/run/compile";
 import type { RunReply } from "../../tester/run/message";
 import { Pool } from "../../tester/run/pool";

@@ -1,4 +1,4 @@
-import type { Program } from "../../tester/realm/compile";
+import type { Program } from "../../tester/realm/program";
 import type { RunOutcome } from "../../tester/run/outcome";
 import { RUN_CPU_LIMIT_MS } from "../../tester/run/limits";
 import { ChildRunner, type Ending } from "../../tester/run/child-runner";

@@ -1,7 +1,7 @@
 import { CpuBudget } from "../../tester/diagnosis/shrink/cpu-budget";
 import { sameFailureBy } from "../../tester/diagnosis/shrink/same-failure";
 import { Shrinker } from "../../tester/diagnosis/shrink/shrinker";
-import { diagnose } from "../../tester/protocols/protocols";
+import { diagnose } from "../../tester/protocols/explainers";
 import type { Extent } from "../../tester/run/extent";
 import { Pool } from "../../tester/run/pool";
 import { labPart } from "../../tester/run/registry";

@@ -1,5 +1,5 @@
 /** Right programs' passing runs, looked at as if they had failed: no broken rule may be found in them. */
-import { brokenRules } from "../../tester/protocols/protocols";
+import { brokenRules } from "../../tester/protocols/explainers";
 import type { Broken } from "../../tester/diagnosis/diagnosis";
 import { ChildRunner, type Ending } from "../../tester/run/child-runner";
 import { tokenOf } from "../../tester/run/token";

@@ -2,8 +2,8 @@
 import pLimit from "p-limit";
 import type { Programs } from "../diagnosis/fixed/inquiry";
 import { certainRuleBy } from "../diagnosis/shrink/same-failure";
-import { diagnose } from "../protocols/protocols";
-import type { Program } from "../realm/compile";
+import { diagnose } from "../protocols/explainers";
+import type { Program } from "../realm/program";
 import { GivenUp } from "../run/fault";
 import { FIXED_WITHIN_S } from "../run/limits";
 import { Pool } from "../run/pool";

@@ -3,7 +3,7 @@ import { contrastTo } from "../diagnosis/contrast/nearest-pass";
 import { sameFailureBy } from "../diagnosis/shrink/same-failure";
 import { Shrinker } from "../diagnosis/shrink/shrinker";
 import { extentInWords } from "../diagnosis/shrink/words";
-import { diagnose } from "../protocols/protocols";
+import { diagnose } from "../protocols/explainers";
 import { GivenUp } from "../run/fault";
 import { COMPARE_TRACE_MAX, CONTRAST_SHARE, SHRINK_WITHIN_S } from "../run/limits";
 import type { RunReply, RunRequest } from "../run/message";

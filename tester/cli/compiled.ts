@@ -1,5 +1,5 @@
 /** The program that a command is about. */
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { problemsText } from "../report/problems";
 import { compile } from "../run/compile";
 import { labPart } from "../run/registry";

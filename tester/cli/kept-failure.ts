@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { writeWholeFile } from "../grade/whole-file";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { projectRoot } from "../realm/kit-root";
 import { FAILURES } from "../report/command";
 import { fileNameOf, filePrefixOf } from "../report/timeline/files";

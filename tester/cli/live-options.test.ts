@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { LiveFacts } from "../live/record";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { addressesIn, prepare, type LiveAsked } from "./live-options";
 
 const folder = mkdtempSync(join(tmpdir(), "live-options-"));

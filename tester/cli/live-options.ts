@@ -10,7 +10,7 @@ import { networkNamed, NoNetwork } from "../live/networks";
 import type { LiveFacts } from "../live/record";
 import type { NetworkProfile } from "../net/profile";
 import { ask } from "../live/running";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { projectRoot } from "../realm/kit-root";
 import { compileIn } from "../run/compile-in-child";
 import { labPart, protocolOfLab } from "../run/registry";

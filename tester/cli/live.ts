@@ -4,7 +4,7 @@ import { Guard } from "../live/guard";
 import type { Handler } from "../live/http-service";
 import { breachText, PageHandler } from "../live/page-handler";
 import { Session, type News } from "../live/session";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { fitted } from "../report/fitted";
 import { widthOf } from "../report/width";
 import { EXIT } from "../run/outcome";

@@ -7,7 +7,7 @@ import { accountOf } from "../report/account";
 import { failureText } from "../report/failure";
 import { keepToken } from "../report/kept-token";
 import { progressOn } from "../report/progress";
-import { diagnose } from "../protocols/protocols";
+import { diagnose } from "../protocols/explainers";
 import { GivenUp } from "../run/fault";
 import type { RunReply, RunRequest } from "../run/message";
 import { EXIT } from "../run/outcome";

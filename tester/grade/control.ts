@@ -9,7 +9,8 @@ import { GATE_CPU_LIMIT_MS } from "../run/gate-child";
 import { isOutOfTime } from "../run/gate-step";
 import { makeFolder } from "../run/made-folder";
 import type { Confinement } from "../run/sandbox/sandbox";
-import { gate, type Program } from "../run/suite";
+import { gate } from "../run/suite";
+import type { Program } from "../realm/program";
 import { stage } from "./staging";
 import { collectSubmission, hashOf } from "./submission";
 

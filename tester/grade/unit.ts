@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 import type { Confinement } from "../run/sandbox/sandbox";
-import { runSuite, type Program, type SuiteOptions } from "../run/suite";
+import { runSuite, type SuiteOptions } from "../run/suite";
+import type { Program } from "../realm/program";
 import { GivenUp, KitFault } from "../run/fault";
 import { freshRuns } from "../run/fresh-runs";
 import { thoroughnessOfTests } from "../run/thoroughness";

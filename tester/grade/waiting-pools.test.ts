@@ -1,4 +1,4 @@
-import type { Program } from "../run/suite";
+import type { Program } from "../realm/program";
 import type { Pool } from "../run/pool";
 import { WaitingPools } from "./waiting-pools";
 

@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
 import { chooseStackWriters } from "../platform/stack-writer";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import type { EventIn } from "../realm/mailbox";
 import { endIfOrphaned } from "../realm/orphan";
 import { LoadedProgram, Realm } from "../realm/realm";

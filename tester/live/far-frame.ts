@@ -1,6 +1,6 @@
 /** What goes between a cluster and `raftlab live host` on another machine, over TCP: a line of JSON each, one server a connection. */
 import { randomBytes } from "node:crypto";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import type { FromNode, ToNode } from "./frame";
 import type { DiskKind } from "./live-process";
 

@@ -2,7 +2,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { kitIdentity } from "../run/kit";
 import { readLines } from "../run/lines";
 import type { FromHost, Signal, ToHost } from "./far-frame";

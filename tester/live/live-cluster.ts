@@ -5,7 +5,7 @@ import { basename, dirname, join } from "node:path";
 import { majorityOf } from "../cluster/health";
 import type { Calls } from "../net/calls";
 import type { NetworkProfile } from "../net/profile";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import type { Boot, Effect, EventIn } from "../realm/mailbox";
 import { withFile } from "../run/machine-error";
 import { UNREACHABLE_MAX_MS } from "../run/run";

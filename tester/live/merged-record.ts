@@ -1,7 +1,7 @@
 /** Puts the records of all processes of a cluster together into one file, which can be replayed anywhere. */
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { copiedUntil } from "./far-process";
 import { lastInstantOf, readRecord, RecordWriter, type LiveFacts, type Recorded, type RecordedHead } from "./record";
 

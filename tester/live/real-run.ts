@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { Cluster } from "../cluster/cluster";
 import { reliable } from "../net/profile";
 import { protocolOf } from "../protocols/protocols";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { machineSentence } from "../run/machine-error";
 import { play, UNREACHABLE_MAX_MS } from "../run/run";
 import type { Scenario } from "../scenarios/scenario";

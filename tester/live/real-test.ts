@@ -1,7 +1,7 @@
 /** A test on real processes: its runs, and what came of them. */
 import { mkdirSync, renameSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult } from "../run/result";
 import { worstVerdict } from "../run/verdict";

@@ -1,6 +1,6 @@
 /** The record of a real run: what each process was given and did, a line each, only ever appended. */
 import { closeSync, existsSync, fstatSync, ftruncateSync, openSync, readSync, writeSync } from "node:fs";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import type { Effect, EventIn } from "../realm/mailbox";
 import { sha256 } from "../platform/sha256";
 import { withFile } from "../run/machine-error";

@@ -1,6 +1,6 @@
 /** Runs a record again: each realm is given the same events, and must do the same on them, byte for byte. */
 import { endOfEvent } from "../platform/end-of-event";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import type { Effect } from "../realm/mailbox";
 import { LoadedProgram, Realm } from "../realm/realm";
 import type { NodeId } from "../trace/event";

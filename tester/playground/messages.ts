@@ -1,5 +1,6 @@
 /** What the page and its workers tell each other. */
-import type { Program, Role } from "../realm/compile";
+import type { Role } from "../realm/compile";
+import type { Program } from "../realm/program";
 import type { FromChild, RunRequest } from "../run/message";
 import type { SeedChoice } from "../run/tiers";
 

@@ -1,6 +1,6 @@
 /** The pool of run/pool.ts, with workers in the place of processes: the build of the playground puts it there. */
 import pLimit from "p-limit";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { GivenUp, KitFault } from "../run/fault";
 import type { RunReply, RunRequest } from "../run/message";
 import { assets } from "./assets";

@@ -1,10 +1,7 @@
 /** What a protocol is to the tester. All else in tester/ knows the interface (api.ts) alone. */
 import type { Law } from "../checks/law";
-import type { Violation } from "../checks/violation";
-import type { Broken, Explanation } from "../diagnosis/diagnosis";
 import type { Differences } from "../cluster/differences";
 import type { ProtocolInterface } from "../realm/entries";
-import type { TraceEvent } from "../trace/event";
 import type { MessageWords } from "../trace/teller";
 
 /** The words of laws and demands, by their names. */
@@ -24,11 +21,4 @@ export interface Protocol extends ProtocolInterface {
   laws: readonly Law[];
   /** What its papers say of the laws and demands of every protocol; the words of Raft where absent. */
   lawWords?: WordsOfLaws;
-  /**
-   * What a failed run comes from: a pure function of its trace, one read from a file too, and of what was found in it. The
-   * trace ends where the run did, at the violation.
-   */
-  diagnose(events: readonly TraceEvent[], violation: Violation): Explanation;
-  /** The rules broken in a run, whatever it ended with: none in a right program's. */
-  brokenRules(events: readonly TraceEvent[]): Broken[];
 }

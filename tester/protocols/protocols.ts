@@ -2,8 +2,6 @@
 import { demands } from "../checks/demands";
 import { lawsWith } from "../checks/laws";
 import type { Law } from "../checks/law";
-import type { Violation } from "../checks/violation";
-import type { Broken, Explanation } from "../diagnosis/diagnosis";
 import type { TraceEvent } from "../trace/event";
 import { OF_THE_INTERFACE, withNumbers, type Numbers } from "../trace/numbers";
 import { plain } from "./plain/plain";
@@ -58,14 +56,4 @@ function worded(law: Law, words: WordsOfLaws, numbers: Numbers): Law {
       };
     },
   };
-}
-
-/** The rules broken in a run, whatever it ended with, as its own protocol sees them: none in a right program's. */
-export function brokenRules(events: readonly TraceEvent[]): Broken[] {
-  return protocolIn(events).brokenRules(events);
-}
-
-/** What a failed run comes from, as its own protocol sees it. */
-export function diagnose(events: readonly TraceEvent[], violation: Violation): Explanation {
-  return protocolIn(events).diagnose(events, violation);
 }

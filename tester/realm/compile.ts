@@ -9,28 +9,11 @@ import { isRefusal } from "../submission/take";
 import { entriesOf, HUNT_FILE, OWN, OWN_SOURCE, type ProtocolInterface, type ReplicaClass, type Role } from "./entries";
 import { kitRoot } from "./kit-root";
 import type { Problem } from "./problem";
+import type { Program } from "./program";
 import { countSteps } from "./step-count";
 
 export type { Origin } from "../submission/sources";
 export type { Role } from "./entries";
-
-/** A compiled submission: plain data, to be sent to the children that run it. */
-export interface Program {
-  role: Role;
-  /** Name of the protocol that it was compiled for, and what that demands. */
-  protocol: string;
-  replica: ReplicaClass;
-  /** One statement, which hands the submission's modules to the code inside the realm. */
-  script: string;
-  /** JSON of the script's source map; its sources are named as {@link sourceName} does. */
-  map: string;
-  /** The submission's own files, relative to its folder, sorted. */
-  files: string[];
-  /** SHA-256 of these files, names and contents, hex. */
-  hash: string;
-  /** Its student hunts the bug in it. */
-  isHunt?: true | undefined;
-}
 
 export type Compiled = { ok: true; program: Program } | { ok: false; problems: Problem[] };
 

@@ -1,5 +1,5 @@
 import { placeIn } from "../trace/event";
-import type { Program } from "./compile";
+import type { Program } from "./program";
 import { decodeEffects } from "./effects";
 import { misuse, type Effect } from "./mailbox";
 import { Positions } from "./source-map";

@@ -6,7 +6,7 @@
  */
 import { chooseStackWriters } from "../platform/stack-writer";
 import { LoneServer } from "./lone-server.fixture";
-import type { Program } from "./compile";
+import type { Program } from "./program";
 import { encode } from "./wire";
 import type { Boot, Effect, EventIn } from "./mailbox";
 

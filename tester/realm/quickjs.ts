@@ -6,7 +6,7 @@
  */
 // @ts-expect-error -- the package is an ES module, which esbuild turns into CommonJS with this file
 import { JSException, type JSValueHandle, type QuickJSOptions } from "quickjs-wasi";
-import type { Program } from "./compile";
+import type { Program } from "./program";
 import { EffectReader } from "./effect-reader";
 import { INSIDE_NAME, SUBMISSION_NAME, TAKE_DOORS } from "./entries";
 import { misuse, type Bootable, type Effect, type EventIn, type Mailbox } from "./mailbox";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { constants, createContext, Script } from "node:vm";
 import { own } from "../platform/end-of-event";
 import { lendStackWriter, takeStackWriterBack, type StackWriter } from "../platform/stack-writer";
-import type { Program } from "./compile";
+import type { Program } from "./program";
 import { EffectReader } from "./effect-reader";
 import { INSIDE_NAME, SUBMISSION_NAME, TAKE_DOORS } from "./entries";
 import { kitRoot } from "./kit-root";

@@ -1,6 +1,7 @@
 /** What there is to say of a run that is shown: worked out once, and only laid out by terminal, page, files and grades. */
 import type { Diagnosis, StoryLine } from "../diagnosis/diagnosis";
-import { diagnose, dialects, protocolIn } from "../protocols/protocols";
+import { dialects, protocolIn } from "../protocols/protocols";
+import { diagnose } from "../protocols/explainers";
 import type { RunOutcome } from "../run/outcome";
 import { readAgainFor } from "../run/read-again";
 import type { Violation } from "../run/result";

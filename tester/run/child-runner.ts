@@ -1,5 +1,5 @@
 import type { Duplex, Readable } from "node:stream";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { kitRoot } from "../realm/kit-root";
 import { RUN_CPU_LIMIT_MS, WATCH_INTERVAL_MS } from "./limits";
 import { readLines } from "./lines";

@@ -1,5 +1,5 @@
 /** Runs in a process that has done nothing before. */
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import type { RunRequest } from "./message";
 import type { RunOutcome } from "./outcome";
 import { Pool } from "./pool";

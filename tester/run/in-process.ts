@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { OWN_SOURCE } from "../realm/entries";
 import { LoadedProgram } from "../realm/realm";
 import { findScenario, labPart, protocolOfLab } from "./registry";

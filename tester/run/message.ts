@@ -1,4 +1,4 @@
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import type { Choices } from "./choices";
 import type { Extent } from "./extent";
 import type { RunOutcome } from "./outcome";

@@ -1,4 +1,4 @@
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { compile } from "./compile";
 import { GivenUp, KitFault } from "./fault";
 import type { RunRequest } from "./message";

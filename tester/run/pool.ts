@@ -1,5 +1,5 @@
 import pLimit from "p-limit";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { kitRoot } from "../realm/kit-root";
 import { Positions } from "../realm/source-map";
 import { CONTROL_REQUEST } from "./control/scenario";

@@ -4,7 +4,7 @@ import { compile } from "./compile";
 import { findScenario, labPart } from "./registry";
 import { runOnce } from "./run";
 import { firstDifference } from "../trace/trace";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { kitRoot } from "../realm/kit-root";
 import { programOf, raftWith } from "../realm/lone-server.fixture";
 import { inQuickJS } from "./quickjs";

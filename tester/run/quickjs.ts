@@ -1,6 +1,6 @@
 /** A program in QuickJS, under Node. */
 import { readFileSync } from "node:fs";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { QuickJSProgram } from "../realm/quickjs";
 import { builtFile } from "./kit";
 

@@ -1,6 +1,6 @@
 import { open, Session, url, waitForDebugger, type Debugger } from "node:inspector";
 import { SourceMap, type SourceMapPayload } from "node:module";
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { OWN_SOURCE } from "../realm/entries";
 import { SUBMISSION_NAME } from "../realm/entries";
 

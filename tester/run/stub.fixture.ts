@@ -1,5 +1,5 @@
 /** For tests whose child is a stub: it is asked for a run of a program that is none. */
-import type { Program } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { interfaceOf } from "./compile";
 import type { RunRequest } from "./message";
 import { LONE } from "./toy.fixture";

@@ -1,5 +1,6 @@
 /** Runs scenarios on many seeds, and sums up what came of it. */
-import type { Program, Role } from "../realm/compile";
+import type { Role } from "../realm/compile";
+import type { Program } from "../realm/program";
 import { compileIn } from "./compile-in-child";
 import { GivenUp, KitFault } from "./fault";
 import type { StepOptions } from "./gate-step";
@@ -14,8 +15,6 @@ import { checkSeal } from "./seal";
 import { seedsFor, type SeedChoice, type SeedCounts } from "./tiers";
 import { Typecheck } from "./typecheck";
 import { worstVerdict } from "./verdict";
-
-export type { Program } from "../realm/compile";
 
 /** What the suite needs to know of a scenario: its children know the rest. */
 export interface Planned extends SeedCounts {

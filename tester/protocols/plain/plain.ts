@@ -1,6 +1,4 @@
-/** Any protocol behind the interface: verdicts, stories and pictures that know of none. */
-import { storyOf } from "../../diagnosis/story";
-import { viewOf } from "../../diagnosis/run-view";
+/** Any protocol behind the interface. It owes only the laws that every protocol owes. */
 import type { Protocol } from "../protocol";
 
 export const plain: Protocol = {
@@ -16,8 +14,4 @@ export const plain: Protocol = {
   },
   topics: {},
   laws: [],
-  diagnose(events, violation) {
-    return { broken: [], story: storyOf(viewOf(events), undefined, violation), waiting: [], hidden: [] };
-  },
-  brokenRules: () => [],
 };

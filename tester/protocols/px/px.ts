@@ -1,9 +1,8 @@
-/** Multi-Paxos, after Lamport, and van Renesse and Altinbuken: the tester keeps all that it knows of it in this folder. */
+/** Multi-Paxos, after Lamport, and van Renesse and Altinbuken. This folder has all that decides a verdict about it. */
 import { onlyStartedCommandsOr } from "../../checks/only-started-commands";
 import { showsPoints } from "../../checks/shows-its-point";
 import type { Protocol } from "../protocol";
 import { electedByAMajority } from "../raft/laws/elected-by-a-majority";
-import { brokenRules, diagnose } from "./diagnose";
 import { differences } from "./differences";
 import { lawWords } from "./law-words";
 import { messageWords } from "./message-words";
@@ -22,6 +21,4 @@ export const px: Protocol = {
   laws: [electedByAMajority, onlyStartedCommandsOr(NO_OP), showsPoints(points)],
   lawWords,
   words: messageWords,
-  diagnose,
-  brokenRules,
 };

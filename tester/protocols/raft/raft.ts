@@ -1,6 +1,5 @@
-/** Raft, as Ongaro and Ousterhout tell it: all that the tester knows of it stands in this folder. */
+/** Raft, after Ongaro and Ousterhout. This folder has all that decides a verdict about it. */
 import type { Protocol } from "../protocol";
-import { brokenRules, diagnose } from "./diagnose";
 import { beginsAsFollower } from "./laws/begins-as-follower";
 import { electedByAMajority } from "./laws/elected-by-a-majority";
 import { termsNeverGoBack } from "./laws/terms-never-go-back";
@@ -12,6 +11,4 @@ export const raft: Protocol = {
   replica,
   topics: { requestVote: "vote", appendEntries: "log" },
   laws: [electedByAMajority, beginsAsFollower, termsNeverGoBack],
-  diagnose,
-  brokenRules,
 };

@@ -1,8 +1,7 @@
-/** Viewstamped Replication, as Liskov and Cowling revisited it in 2012: all that the tester knows of it stands here. */
+/** Viewstamped Replication, after Liskov and Cowling (2012). This folder has all that decides a verdict about it. */
 import { begunByAMajority } from "./begun-by-a-majority";
 import { showsPoints } from "../../checks/shows-its-point";
 import type { Protocol } from "../protocol";
-import { brokenRules, diagnose } from "./diagnose";
 import { differences } from "./differences";
 import { lawWords } from "./law-words";
 import { messageWords } from "./message-words";
@@ -18,6 +17,4 @@ export const vr: Protocol = {
   laws: [begunByAMajority, showsPoints(points)],
   lawWords,
   words: messageWords,
-  diagnose,
-  brokenRules,
 };

@@ -4,10 +4,8 @@
  */
 import type { Law } from "../../../checks/law";
 import type { Differences } from "../../../cluster/differences";
-import type { Broken } from "../../../diagnosis/diagnosis";
 import type { Protocol } from "../../protocol";
 import { raft } from "../raft";
-import type { RuleName } from "../rule";
 
 /** One change of a text that students read: `find` stands in the file exactly once. A blank in it is any white space. */
 interface HandoutChange {
@@ -21,6 +19,8 @@ export interface Dialect extends Protocol {
   rule: string;
   /** The name of the law that is the changed rule. */
   changed: string;
+  /** The rules of plain Raft that it doesn't owe, by the names that explanations have for them. */
+  without: readonly string[];
   /** How the handout states the changed rule. */
   handout: readonly HandoutChange[];
 }
@@ -35,15 +35,13 @@ interface Changed {
   after: Pick<HandoutChange, "file" | "find">;
   /** What else a handout says otherwise. */
   handout?: readonly HandoutChange[];
-  /** Rules of plain Raft that it doesn't owe. */
-  without?: readonly RuleName[];
+  without?: Dialect["without"];
   differences?: Differences;
   topics?: Protocol["topics"];
 }
 
 export function dialect({ laws, explanation, after, handout = [], without = [], ...own }: Changed): Dialect {
   const [{ name: changed, title }] = laws;
-  const isOwed = ({ rule }: Broken): boolean => !without.some((each) => each === rule);
   const stated = `${after.find}\n- **${title}.** This is a rule of your course, and not of the paper. ${explanation}`;
   return {
     ...raft,
@@ -52,11 +50,6 @@ export function dialect({ laws, explanation, after, handout = [], without = [], 
     rule: `${title}. ${explanation}`,
     handout: [{ ...after, replace: stated }, ...handout],
     laws: [...raft.laws.filter(({ name }) => !laws.some((law) => law.name === name)), ...laws],
-    diagnose: (events, violation) => {
-      const found = raft.diagnose(events, violation);
-      // The changed rule explains its own breach: those of the paper don't.
-      return { ...found, broken: violation.law === changed ? [] : found.broken.filter(isOwed) };
-    },
-    brokenRules: (events) => raft.brokenRules(events).filter(isOwed),
+    without,
   };
 }
