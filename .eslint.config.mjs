@@ -25,7 +25,7 @@ const FROM_THE_SEED = [
   },
 ];
 
-/** What people are told has passed through text/shown.ts. */
+/** What people are told has passed through base/text/shown.ts. */
 const SHOWN = [
   {
     selector: "CallExpression[callee.object.object.name='process'][callee.property.name='write']",
@@ -37,7 +37,7 @@ const SHOWN = [
   },
   {
     selector: "TSAsExpression > TSTypeReference[typeName.name='Shown']",
-    message: "A text becomes Shown in text/shown.ts alone: use shown(), shownLine() or line``.",
+    message: "A text becomes Shown in base/text/shown.ts alone: use shown(), shownLine() or line``.",
   },
 ];
 
@@ -65,14 +65,14 @@ export default tseslint.config(
     },
   },
   {
-    files: ["tester/cli.ts", ...["cli", "report", "grade", "explore", "diagnosis"].map((room) => `tester/${room}/**`)],
+    files: ["tester/cli.ts", "tester/{cli,report,grade,search}/**", "tester/explain/*.ts", "tester/history/report/**"],
     ignores: ["**/*.test.ts", "tester/cli/say.ts"],
     rules: { "no-restricted-syntax": ["error", ...NO_LITERAL_SPREADS, ...FROM_THE_SEED, ...SHOWN] },
   },
   {
     // With types, which takes most of the linter's time: the product alone, without tests and pages.
     files: ["tester/**/*.ts", "labs/**/*.ts"],
-    ignores: ["**/*.{test,fixture}.ts", "**/page/**", "tester/{fuzz,docs,playground}/**"],
+    ignores: ["**/*.{test,fixture}.ts", "**/page/**", "tester/{dev/fuzz,dev/docs,playground}/**"],
     languageOptions: { parserOptions: { project: ["tsconfig.json"], tsconfigRootDir: import.meta.dirname } },
     rules: {
       "@typescript-eslint/no-floating-promises": "error",
@@ -97,37 +97,33 @@ export default tseslint.config(
   {
     // One closure a rule, with all that the rule must remember; and readers that weigh many signs at once.
     files: [
-      "tester/protocols/raft/{rules,reading}/*.ts",
-      "tester/protocols/raft/{progress,world}.ts",
-      "tester/diagnosis/turn.ts",
+      "tester/explain/raft/{rules,reading}/*.ts",
+      "tester/explain/raft/{progress,world}.ts",
+      "tester/explain/turn.ts",
       "tester/report/timeline/{messages,notes}.ts",
       "solutions-private/pictures/deposed-leader.ts",
     ],
     rules: { "max-lines-per-function": "off", complexity: "off" },
   },
   {
-    // Rooms that run without Node, too; tester/arrows.ts holds their imports.
+    // Rooms that run without Node, too; tester/dev/arrows.ts holds their imports.
     files: [
-      "sim",
-      "text",
-      "trace",
-      "net",
-      "disk",
-      "cluster",
-      "faults",
-      "checks",
-      "scenarios",
-      "protocols",
-      "diagnosis",
-      "report/timeline",
-    ].map((room) => `tester/${room}/**`),
+      "tester/engine/{sim,trace,net,cluster,faults}/**",
+      "tester/{base/text,laws,protocols,explain,report/timeline}/**",
+      "labs/**",
+    ],
     ignores: ["**/*.test.ts"],
     rules: { "no-restricted-globals": ["error", "Buffer", "process", "require", "__dirname"] },
   },
   { files: ["**/*.cjs"], rules: { "@typescript-eslint/no-require-imports": "off" } },
   {
     // Submissions run where time and dice are the simulator's; the realm's own code makes them so.
-    files: ["starter/**", "solutions-private/**", "tester/realm/**"],
+    files: [
+      "starter/**",
+      "solutions-private/**",
+      "tester/engine/realm/**",
+      "tester/submission/{compiler,type-check}/**",
+    ],
     rules: { "no-restricted-syntax": ["error", ...NO_LITERAL_SPREADS] },
   },
 );

@@ -3,58 +3,58 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
-import { builtPath } from "./build/outputs";
+import { builtPath } from "./base/outputs";
 import { DEFAULT_IMPL } from "./report/command";
 import { TOPIC_NAMES } from "./report/topics";
-import { kitRoot } from "./realm/kit-root";
+import { kitRoot } from "./base/kit-root";
 import { kitVersion } from "./run/kit";
 import { SHRINK_WITHIN_S } from "./run/limits";
-import { BUDGET } from "./checks/linearizability/budget";
-import type { CheckHistoryOptions } from "./cli/check-history";
-import type { ExploreOptions } from "./cli/explore";
-import type { ExportOptions } from "./cli/export";
-import type { FixedOptions } from "./cli/fixed";
-import type { LinkOptions } from "./cli/link";
-import type { LoadAsked } from "./cli/live-commands";
-import type { LiveAsked } from "./cli/live-options";
-import type { HostAsked } from "./cli/live-host";
-import type { LiveTestAsked } from "./cli/live-test";
-import type { TortureAsked } from "./cli/live-torture";
+import { BUDGET } from "./laws/linearizability/budget";
+import type { CheckHistoryOptions } from "./cli/student/check-history";
+import type { ExploreOptions } from "./cli/student/explore";
+import type { ExportOptions } from "./cli/student/failure/export";
+import type { FixedOptions } from "./cli/student/failure/fixed";
+import type { LinkOptions } from "./cli/student/failure/link";
+import type { LoadAsked } from "./cli/live/commands";
+import type { LiveAsked } from "./cli/live/options";
+import type { HostAsked } from "./cli/live/host";
+import type { LiveTestAsked } from "./cli/live/compare";
+import type { TortureAsked } from "./cli/live/torture";
 import type { SubmissionAsked } from "./cli/submission";
-import type { ReplayOptions } from "./cli/replay";
-import type { SearchOptions } from "./cli/search";
-import type { ShrinkOptions } from "./cli/shrink";
-import type { SubmitCheckOptions } from "./cli/submit-check";
-import type { TestOptions } from "./cli/test";
+import type { ReplayOptions } from "./cli/student/failure/replay";
+import type { SearchOptions } from "./cli/student/search";
+import type { ShrinkOptions } from "./cli/student/failure/shrink";
+import type { SubmitCheckOptions } from "./cli/student/submit-check";
+import type { TestOptions } from "./cli/student/test";
 import { end, explain, watchOutput } from "./cli/ending";
 import { jobsOf, MEMORY, SANDBOX } from "./cli/shared-options";
 import { printAside } from "./cli/say";
-import { UsageError } from "./cli/usage";
+import { UsageError } from "./base/usage-error";
 import { optionsIn } from "./cli/variables";
-import { shownLines } from "./text/shown";
+import { shownLines } from "./base/text/shown";
 
 /* eslint-disable @typescript-eslint/no-require-imports -- lazily, see above; import() would be asynchronous ESM */
 const load = {
-  test: () => require("./cli/test") as typeof import("./cli/test"),
-  watch: () => require("./cli/watch") as typeof import("./cli/watch"),
-  progress: () => require("./cli/progress") as typeof import("./cli/progress"),
-  replay: () => require("./cli/replay") as typeof import("./cli/replay"),
-  export: () => require("./cli/export") as typeof import("./cli/export"),
-  shrink: () => require("./cli/shrink") as typeof import("./cli/shrink"),
-  link: () => require("./cli/link") as typeof import("./cli/link"),
-  hint: () => require("./cli/hint") as typeof import("./cli/hint"),
-  fixed: () => require("./cli/fixed") as typeof import("./cli/fixed"),
-  search: () => require("./cli/search") as typeof import("./cli/search"),
-  explore: () => require("./cli/explore") as typeof import("./cli/explore"),
-  checkHistory: () => require("./cli/check-history") as typeof import("./cli/check-history"),
-  submitCheck: () => require("./cli/submit-check") as typeof import("./cli/submit-check"),
-  doctor: () => require("./cli/doctor") as typeof import("./cli/doctor"),
-  list: () => require("./cli/list") as typeof import("./cli/list"),
-  live: () => require("./cli/live") as typeof import("./cli/live"),
-  liveCommands: () => require("./cli/live-commands") as typeof import("./cli/live-commands"),
-  liveHost: () => require("./cli/live-host") as typeof import("./cli/live-host"),
-  liveTest: () => require("./cli/live-test") as typeof import("./cli/live-test"),
-  liveTorture: () => require("./cli/live-torture") as typeof import("./cli/live-torture"),
+  test: () => require("./cli/student/test") as typeof import("./cli/student/test"),
+  watch: () => require("./cli/student/watch") as typeof import("./cli/student/watch"),
+  progress: () => require("./cli/student/progress") as typeof import("./cli/student/progress"),
+  replay: () => require("./cli/student/failure/replay") as typeof import("./cli/student/failure/replay"),
+  export: () => require("./cli/student/failure/export") as typeof import("./cli/student/failure/export"),
+  shrink: () => require("./cli/student/failure/shrink") as typeof import("./cli/student/failure/shrink"),
+  link: () => require("./cli/student/failure/link") as typeof import("./cli/student/failure/link"),
+  hint: () => require("./cli/student/failure/hint") as typeof import("./cli/student/failure/hint"),
+  fixed: () => require("./cli/student/failure/fixed") as typeof import("./cli/student/failure/fixed"),
+  search: () => require("./cli/student/search") as typeof import("./cli/student/search"),
+  explore: () => require("./cli/student/explore") as typeof import("./cli/student/explore"),
+  checkHistory: () => require("./cli/student/check-history") as typeof import("./cli/student/check-history"),
+  submitCheck: () => require("./cli/student/submit-check") as typeof import("./cli/student/submit-check"),
+  doctor: () => require("./cli/student/doctor") as typeof import("./cli/student/doctor"),
+  list: () => require("./cli/student/list") as typeof import("./cli/student/list"),
+  live: () => require("./cli/live/live") as typeof import("./cli/live/live"),
+  liveCommands: () => require("./cli/live/commands") as typeof import("./cli/live/commands"),
+  liveHost: () => require("./cli/live/host") as typeof import("./cli/live/host"),
+  liveTest: () => require("./cli/live/compare") as typeof import("./cli/live/compare"),
+  liveTorture: () => require("./cli/live/torture") as typeof import("./cli/live/torture"),
 };
 /* eslint-enable @typescript-eslint/no-require-imports */
 
@@ -85,7 +85,7 @@ function collect(value: string, before: string[] = []): string[] {
   return [...before, value];
 }
 
-/** Commands for instructors: a bundle of its own (cli/instructors.ts), which a handout lacks. */
+/** Commands for instructors: a bundle of its own (cli/instructor/instructors.ts), which a handout lacks. */
 const INSTRUCTORS = [
   "mutants",
   "grade",

@@ -25,7 +25,7 @@ test: sources ## do the same, and run the slow tests too, as CI does
 suites: build
 	@$(KIT) --maxWorkers=3 --testSequencer ./.raftlab/slow-first.js --json --outputFile .raftlab/kit-tests.json
 
-# Some slow tests run only a sample in CI (tester/sample.fixture.ts). Here they run everything.
+# Some slow tests run only a sample in CI (tester/dev/sample.fixture.ts). Here they run everything.
 test-long: build ## run the tests that take minutes each: the whole bank, endless loops, and all of what CI samples
 	@WHOLE=1 $(KIT) --testPathIgnorePatterns /node_modules/ --testPathPatterns '\.long\.test\.ts$$' \
 	  $$(grep -rl --include='*.slow.test.ts' sample.fixture tester solutions-private)
@@ -92,10 +92,10 @@ diagnosis: build ## measure the diagnosis with wrong and correct Rafts, and writ
 	@$(RAFTLAB) mutants --diagnose --styles $(if $(SAMPLE),--sample $(SAMPLE)) --json $(TRUST)/styles.json
 
 docs: build ## write the parts of the docs that come from the code: arrows, commands, and the handouts' limits
-	@GOLDEN=write $(KIT) tester/docs/generated tester/cli/handout/promises
+	@GOLDEN=write $(KIT) tester/dev/docs/generated tester/build/handout/promises
 
 messages: build ## write every sentence that the kit can print to .raftlab/messages.md, so that you can read them through
-	@MESSAGES=.raftlab/messages.md $(KIT) tester/docs/messages
+	@MESSAGES=.raftlab/messages.md $(KIT) tester/dev/docs/messages
 
 trust: build ## run all campaigns of docs/trust.md that this kit lacks, or ONLY=grade (most of a day; it resumes)
 	@mkdir -p $(TRUST) && $(BUILD_BANK)
@@ -186,7 +186,7 @@ sources: build
 types: build
 	@node $(BIN)/typescript/bin/tsc --noEmit -p .
 	@node $(BIN)/typescript/bin/tsc --noEmit -p starter
-	@node $(BIN)/typescript/bin/tsc --noEmit -p tester/realm/inside
+	@node $(BIN)/typescript/bin/tsc --noEmit -p tester/engine/realm/inside
 	@node $(BIN)/typescript/bin/tsc --noEmit -p tester/tsconfig.pages.json
 	@node $(BIN)/typescript/bin/tsc --noEmit -p tester/playground
 

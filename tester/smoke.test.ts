@@ -1,5 +1,5 @@
 /** Is the tester in order on this machine? Quick, and all of the kit's own tests that a handout has. */
-import { labs } from "./run/registry";
+import { labs } from "./course/registry";
 import { Folders, toyRaft } from "./run/toy.fixture";
 import { raftlab } from "./cli/command.fixture";
 

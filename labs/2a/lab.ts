@@ -1,27 +1,27 @@
 /** Lab 2A: what the kit knows of this lab part. */
-import type { LabPart } from "../../tester/scenarios/lab-part";
-import initialElection from "../../tester/scenarios/2a/initial-election";
-import reElection from "../../tester/scenarios/2a/re-election";
-import manyElections from "../../tester/scenarios/2a/many-elections";
-import loneServer from "../../tester/scenarios/2a/lone-server";
-import twoServers from "../../tester/scenarios/2a/two-servers";
-import fourServers from "../../tester/scenarios/2a/four-servers";
-import heartbeats from "../../tester/scenarios/2a/heartbeats";
-import splitVoteStorm from "../../tester/scenarios/2a/split-vote-storm";
-import voteKeptWhileAlone from "../../tester/scenarios/2a/vote-kept-while-alone";
-import serversInStep from "../../tester/scenarios/2a/servers-in-step";
-import duellingCandidates from "../../tester/scenarios/2a/duelling-candidates";
-import loserYields from "../../tester/scenarios/2a/loser-yields";
-import staleVotes from "../../tester/scenarios/2a/stale-votes";
-import oldVotesAlone from "../../tester/scenarios/2a/old-votes-alone";
-import lateRequestsForVotes from "../../tester/scenarios/2a/late-requests-for-votes";
-import staleLeaders from "../../tester/scenarios/2a/stale-leaders";
-import pausedLeader from "../../tester/scenarios/2a/paused-leader";
-import hugeTerm from "../../tester/scenarios/2a/huge-term";
-import oneWayCuts from "../../tester/scenarios/2a/one-way-cuts";
-import lossyNetwork from "../../tester/scenarios/2a/lossy-network";
-import repeatedAndLateMessages from "../../tester/scenarios/2a/repeated-and-late-messages";
-import randomFaults from "../../tester/scenarios/2a/random-faults";
+import type { LabPart } from "../../tester/course/lab-part";
+import initialElection from "./scenarios/initial-election";
+import reElection from "./scenarios/re-election";
+import manyElections from "./scenarios/many-elections";
+import loneServer from "./scenarios/lone-server";
+import twoServers from "./scenarios/two-servers";
+import fourServers from "./scenarios/four-servers";
+import heartbeats from "./scenarios/heartbeats";
+import splitVoteStorm from "./scenarios/split-vote-storm";
+import voteKeptWhileAlone from "./scenarios/vote-kept-while-alone";
+import serversInStep from "./scenarios/servers-in-step";
+import duellingCandidates from "./scenarios/duelling-candidates";
+import loserYields from "./scenarios/loser-yields";
+import staleVotes from "./scenarios/stale-votes";
+import oldVotesAlone from "./scenarios/old-votes-alone";
+import lateRequestsForVotes from "./scenarios/late-requests-for-votes";
+import staleLeaders from "./scenarios/stale-leaders";
+import pausedLeader from "./scenarios/paused-leader";
+import hugeTerm from "./scenarios/huge-term";
+import oneWayCuts from "./scenarios/one-way-cuts";
+import lossyNetwork from "./scenarios/lossy-network";
+import repeatedAndLateMessages from "./scenarios/repeated-and-late-messages";
+import randomFaults from "./scenarios/random-faults";
 
 export default {
   title: "leader election",

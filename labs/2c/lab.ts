@@ -1,29 +1,29 @@
 /** Lab 2C: what the kit knows of this lab part. */
-import type { LabPart } from "../../tester/scenarios/lab-part";
-import serversRestart from "../../tester/scenarios/2c/servers-restart";
-import majoritiesTakeTurns from "../../tester/scenarios/2c/majorities-take-turns";
-import partitionedPairCrashes from "../../tester/scenarios/2c/partitioned-pair-crashes";
-import loneServer from "../../tester/scenarios/2c/lone-server";
-import twoServers from "../../tester/scenarios/2c/two-servers";
-import everyoneCrashes from "../../tester/scenarios/2c/everyone-crashes";
-import uncommittedTail from "../../tester/scenarios/2c/uncommitted-tail";
-import termOutlivesCrash from "../../tester/scenarios/2c/term-outlives-crash";
-import voteOutlivesCrash from "../../tester/scenarios/2c/vote-outlives-crash";
-import ownVoteOutlivesCrash from "../../tester/scenarios/2c/own-vote-outlives-crash";
-import halfSavedTerm from "../../tester/scenarios/2c/half-saved-term";
-import voteAmongEntries from "../../tester/scenarios/2c/vote-among-entries";
-import acknowledgedByHeartbeat from "../../tester/scenarios/2c/acknowledged-by-heartbeat";
-import bareMajorityCrashes from "../../tester/scenarios/2c/bare-majority-crashes";
-import truncationOutlivesCrash from "../../tester/scenarios/2c/truncation-outlives-crash";
-import messagesOfAFormerLife from "../../tester/scenarios/2c/messages-of-a-former-life";
-import crashAroundSave from "../../tester/scenarios/2c/crash-around-save";
-import crashDuringElection from "../../tester/scenarios/2c/crash-during-election";
-import figure8 from "../../tester/scenarios/2c/figure-8";
-import unreliableAgreement from "../../tester/scenarios/2c/unreliable-agreement";
-import figure8Unreliable from "../../tester/scenarios/2c/figure-8-unreliable";
-import reliableChurn from "../../tester/scenarios/2c/reliable-churn";
-import unreliableChurn from "../../tester/scenarios/2c/unreliable-churn";
-import randomFaults from "../../tester/scenarios/2c/random-faults";
+import type { LabPart } from "../../tester/course/lab-part";
+import serversRestart from "./scenarios/servers-restart";
+import majoritiesTakeTurns from "./scenarios/majorities-take-turns";
+import partitionedPairCrashes from "./scenarios/partitioned-pair-crashes";
+import loneServer from "./scenarios/lone-server";
+import twoServers from "./scenarios/two-servers";
+import everyoneCrashes from "./scenarios/everyone-crashes";
+import uncommittedTail from "./scenarios/uncommitted-tail";
+import termOutlivesCrash from "./scenarios/term-outlives-crash";
+import voteOutlivesCrash from "./scenarios/vote-outlives-crash";
+import ownVoteOutlivesCrash from "./scenarios/own-vote-outlives-crash";
+import halfSavedTerm from "./scenarios/half-saved-term";
+import voteAmongEntries from "./scenarios/vote-among-entries";
+import acknowledgedByHeartbeat from "./scenarios/acknowledged-by-heartbeat";
+import bareMajorityCrashes from "./scenarios/bare-majority-crashes";
+import truncationOutlivesCrash from "./scenarios/truncation-outlives-crash";
+import messagesOfAFormerLife from "./scenarios/messages-of-a-former-life";
+import crashAroundSave from "./scenarios/crash-around-save";
+import crashDuringElection from "./scenarios/crash-during-election";
+import figure8 from "./scenarios/figure-8";
+import unreliableAgreement from "./scenarios/unreliable-agreement";
+import figure8Unreliable from "./scenarios/figure-8-unreliable";
+import reliableChurn from "./scenarios/reliable-churn";
+import unreliableChurn from "./scenarios/unreliable-churn";
+import randomFaults from "./scenarios/random-faults";
 
 export default {
   title: "persistence",

@@ -1,27 +1,27 @@
 /** Lab 2D: what the kit knows of this lab part. */
-import type { LabPart } from "../../tester/scenarios/lab-part";
-import snapshotBasic from "../../tester/scenarios/2d/snapshot-basic";
-import loneServer from "../../tester/scenarios/2d/lone-server";
-import installAfterDisconnect from "../../tester/scenarios/2d/install-after-disconnect";
-import installAfterCrash from "../../tester/scenarios/2d/install-after-crash";
-import everyoneCrashes from "../../tester/scenarios/2d/everyone-crashes";
-import logStaysShort from "../../tester/scenarios/2d/log-stays-short";
-import logEndsAtSnapshot from "../../tester/scenarios/2d/log-ends-at-snapshot";
-import snapshotOfAnOlderTerm from "../../tester/scenarios/2d/snapshot-of-an-older-term";
-import conflictingTail from "../../tester/scenarios/2d/conflicting-tail";
-import conflictAfterSnapshot from "../../tester/scenarios/2d/conflict-after-snapshot";
-import voteOutlivesSnapshot from "../../tester/scenarios/2d/vote-outlives-snapshot";
-import installedSnapshotOutlivesCrash from "../../tester/scenarios/2d/installed-snapshot-outlives-crash";
-import entriesAfterTheSnapshot from "../../tester/scenarios/2d/entries-after-the-snapshot";
-import snapshotOfWhatIsApplied from "../../tester/scenarios/2d/snapshot-of-what-is-applied";
-import lateAppendEntries from "../../tester/scenarios/2d/late-append-entries";
-import messagesAroundASnapshot from "../../tester/scenarios/2d/messages-around-a-snapshot";
-import staleSnapshots from "../../tester/scenarios/2d/stale-snapshots";
-import leadersChangeMeanwhile from "../../tester/scenarios/2d/leaders-change-meanwhile";
-import crashAroundSnapshot from "../../tester/scenarios/2d/crash-around-snapshot";
-import installUnreliable from "../../tester/scenarios/2d/install-unreliable";
-import installUnreliableCrash from "../../tester/scenarios/2d/install-unreliable-crash";
-import randomFaults from "../../tester/scenarios/2d/random-faults";
+import type { LabPart } from "../../tester/course/lab-part";
+import snapshotBasic from "./scenarios/snapshot-basic";
+import loneServer from "./scenarios/lone-server";
+import installAfterDisconnect from "./scenarios/install-after-disconnect";
+import installAfterCrash from "./scenarios/install-after-crash";
+import everyoneCrashes from "./scenarios/everyone-crashes";
+import logStaysShort from "./scenarios/log-stays-short";
+import logEndsAtSnapshot from "./scenarios/log-ends-at-snapshot";
+import snapshotOfAnOlderTerm from "./scenarios/snapshot-of-an-older-term";
+import conflictingTail from "./scenarios/conflicting-tail";
+import conflictAfterSnapshot from "./scenarios/conflict-after-snapshot";
+import voteOutlivesSnapshot from "./scenarios/vote-outlives-snapshot";
+import installedSnapshotOutlivesCrash from "./scenarios/installed-snapshot-outlives-crash";
+import entriesAfterTheSnapshot from "./scenarios/entries-after-the-snapshot";
+import snapshotOfWhatIsApplied from "./scenarios/snapshot-of-what-is-applied";
+import lateAppendEntries from "./scenarios/late-append-entries";
+import messagesAroundASnapshot from "./scenarios/messages-around-a-snapshot";
+import staleSnapshots from "./scenarios/stale-snapshots";
+import leadersChangeMeanwhile from "./scenarios/leaders-change-meanwhile";
+import crashAroundSnapshot from "./scenarios/crash-around-snapshot";
+import installUnreliable from "./scenarios/install-unreliable";
+import installUnreliableCrash from "./scenarios/install-unreliable-crash";
+import randomFaults from "./scenarios/random-faults";
 
 export default {
   title: "snapshots",

@@ -1,3 +1,3 @@
-import { lab } from "../../tester/cli/lab";
+import { lab } from "../../tester/cli/jest/lab";
 
 lab("3a");

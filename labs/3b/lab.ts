@@ -1,20 +1,20 @@
 /** Lab 3B: what the kit knows of this lab part. */
-import type { LabPart } from "../../tester/scenarios/lab-part";
-import snapshotRpc from "../../tester/scenarios/3b/snapshot-rpc";
-import snapshotSize from "../../tester/scenarios/3b/snapshot-size";
-import speed from "../../tester/scenarios/3b/speed";
-import snapshotRecoverOneClient from "../../tester/scenarios/3b/snapshot-recover-one-client";
-import snapshotRecoverManyClients from "../../tester/scenarios/3b/snapshot-recover-many-clients";
-import retryOverASnapshot from "../../tester/scenarios/3b/retry-over-a-snapshot";
-import anyTextInASnapshot from "../../tester/scenarios/3b/any-text-in-a-snapshot";
-import restartedFromSnapshot from "../../tester/scenarios/3b/restarted-from-snapshot";
-import laggardLeads from "../../tester/scenarios/3b/laggard-leads";
-import crashesAroundSaves from "../../tester/scenarios/3b/crashes-around-saves";
-import unreliable from "../../tester/scenarios/3b/unreliable";
-import unreliableRecover from "../../tester/scenarios/3b/unreliable-recover";
-import unreliableRecoverConcurrentPartition from "../../tester/scenarios/3b/unreliable-recover-concurrent-partition";
-import unreliableRecoverConcurrentPartitionLinearizable from "../../tester/scenarios/3b/unreliable-recover-concurrent-partition-linearizable";
-import kill from "../../tester/scenarios/3b/kill";
+import type { LabPart } from "../../tester/course/lab-part";
+import snapshotRpc from "./scenarios/snapshot-rpc";
+import snapshotSize from "./scenarios/snapshot-size";
+import speed from "./scenarios/speed";
+import snapshotRecoverOneClient from "./scenarios/snapshot-recover-one-client";
+import snapshotRecoverManyClients from "./scenarios/snapshot-recover-many-clients";
+import retryOverASnapshot from "./scenarios/retry-over-a-snapshot";
+import anyTextInASnapshot from "./scenarios/any-text-in-a-snapshot";
+import restartedFromSnapshot from "./scenarios/restarted-from-snapshot";
+import laggardLeads from "./scenarios/laggard-leads";
+import crashesAroundSaves from "./scenarios/crashes-around-saves";
+import unreliable from "./scenarios/unreliable";
+import unreliableRecover from "./scenarios/unreliable-recover";
+import unreliableRecoverConcurrentPartition from "./scenarios/unreliable-recover-concurrent-partition";
+import unreliableRecoverConcurrentPartitionLinearizable from "./scenarios/unreliable-recover-concurrent-partition-linearizable";
+import kill from "./scenarios/kill";
 
 export default {
   title: "the k/v service with snapshots",

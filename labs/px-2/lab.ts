@@ -1,29 +1,29 @@
 /** Lab PX-2: what the kit knows of this lab part. */
-import { worth, type LabPart } from "../../tester/scenarios/lab-part";
-import serversRestart from "../../tester/scenarios/2c/servers-restart";
-import majoritiesTakeTurns from "../../tester/scenarios/2c/majorities-take-turns";
-import partitionedPairCrashes from "../../tester/scenarios/2c/partitioned-pair-crashes";
-import loneServer from "../../tester/scenarios/2c/lone-server";
-import everyoneCrashes from "../../tester/scenarios/2c/everyone-crashes";
-import bareMajorityCrashes from "../../tester/scenarios/2c/bare-majority-crashes";
-import messagesOfAFormerLife from "../../tester/scenarios/2c/messages-of-a-former-life";
-import crashAroundSave from "../../tester/scenarios/2c/crash-around-save";
-import crashDuringElection from "../../tester/scenarios/2c/crash-during-election";
-import unreliableAgreement from "../../tester/scenarios/2c/unreliable-agreement";
-import reliableChurn from "../../tester/scenarios/2c/reliable-churn";
-import unreliableChurn from "../../tester/scenarios/2c/unreliable-churn";
-import randomFaults from "../../tester/scenarios/2c/random-faults";
-import snapshotBasic from "../../tester/scenarios/2d/snapshot-basic";
-import installAfterDisconnect from "../../tester/scenarios/2d/install-after-disconnect";
-import installAfterCrash from "../../tester/scenarios/2d/install-after-crash";
-import logStaysShort from "../../tester/scenarios/2d/log-stays-short";
-import installedSnapshotOutlivesCrash from "../../tester/scenarios/2d/installed-snapshot-outlives-crash";
-import crashAroundSnapshot from "../../tester/scenarios/2d/crash-around-snapshot";
-import installUnreliableCrash from "../../tester/scenarios/2d/install-unreliable-crash";
-import randomFaultsWithSnapshots from "../../tester/scenarios/2d/random-faults";
-import forgottenSlots from "../../tester/scenarios/px-2/forgotten-slots";
-import staleSnapshots from "../../tester/scenarios/2d/stale-snapshots";
-import promiseOutlivesCrash from "../../tester/scenarios/px-2/promise-outlives-crash";
+import { worth, type LabPart } from "../../tester/course/lab-part";
+import serversRestart from "../2c/scenarios/servers-restart";
+import majoritiesTakeTurns from "../2c/scenarios/majorities-take-turns";
+import partitionedPairCrashes from "../2c/scenarios/partitioned-pair-crashes";
+import loneServer from "../2c/scenarios/lone-server";
+import everyoneCrashes from "../2c/scenarios/everyone-crashes";
+import bareMajorityCrashes from "../2c/scenarios/bare-majority-crashes";
+import messagesOfAFormerLife from "../2c/scenarios/messages-of-a-former-life";
+import crashAroundSave from "../2c/scenarios/crash-around-save";
+import crashDuringElection from "../2c/scenarios/crash-during-election";
+import unreliableAgreement from "../2c/scenarios/unreliable-agreement";
+import reliableChurn from "../2c/scenarios/reliable-churn";
+import unreliableChurn from "../2c/scenarios/unreliable-churn";
+import randomFaults from "../2c/scenarios/random-faults";
+import snapshotBasic from "../2d/scenarios/snapshot-basic";
+import installAfterDisconnect from "../2d/scenarios/install-after-disconnect";
+import installAfterCrash from "../2d/scenarios/install-after-crash";
+import logStaysShort from "../2d/scenarios/log-stays-short";
+import installedSnapshotOutlivesCrash from "../2d/scenarios/installed-snapshot-outlives-crash";
+import crashAroundSnapshot from "../2d/scenarios/crash-around-snapshot";
+import installUnreliableCrash from "../2d/scenarios/install-unreliable-crash";
+import randomFaultsWithSnapshots from "../2d/scenarios/random-faults";
+import forgottenSlots from "./scenarios/forgotten-slots";
+import staleSnapshots from "../2d/scenarios/stale-snapshots";
+import promiseOutlivesCrash from "./scenarios/promise-outlives-crash";
 
 export default {
   title: "crashes and forgotten slots",

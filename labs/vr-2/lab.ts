@@ -1,29 +1,29 @@
 /** Lab VR-2: what the kit knows of this lab part. */
-import { worth, type LabPart } from "../../tester/scenarios/lab-part";
-import longAbsence from "../../tester/scenarios/2b/long-absence";
-import serversRestart from "../../tester/scenarios/2c/servers-restart";
-import majoritiesTakeTurns from "../../tester/scenarios/2c/majorities-take-turns";
-import everyoneCrashes from "../../tester/scenarios/2c/everyone-crashes";
-import crashAroundSave from "../../tester/scenarios/2c/crash-around-save";
-import crashDuringElection from "../../tester/scenarios/2c/crash-during-election";
-import messagesOfAFormerLife from "../../tester/scenarios/2c/messages-of-a-former-life";
-import randomFaults from "../../tester/scenarios/2c/random-faults";
-import reliableChurn from "../../tester/scenarios/2c/reliable-churn";
-import unreliableChurn from "../../tester/scenarios/2c/unreliable-churn";
-import snapshotBasic from "../../tester/scenarios/2d/snapshot-basic";
-import installAfterDisconnect from "../../tester/scenarios/2d/install-after-disconnect";
-import installUnreliable from "../../tester/scenarios/2d/install-unreliable";
-import installAfterCrash from "../../tester/scenarios/2d/install-after-crash";
-import installUnreliableCrash from "../../tester/scenarios/2d/install-unreliable-crash";
-import leadersChangeMeanwhile from "../../tester/scenarios/2d/leaders-change-meanwhile";
-import staleSnapshots from "../../tester/scenarios/2d/stale-snapshots";
-import randomFaultsWithSnapshots from "../../tester/scenarios/2d/random-faults";
-import oneRemembersOneRecovers from "../../tester/scenarios/vr-2/one-remembers-one-recovers";
-import viewChangeDuringRecovery from "../../tester/scenarios/vr-2/view-change-during-recovery";
-import viewOutlivesACrash from "../../tester/scenarios/vr-2/view-outlives-a-crash";
-import logKeptUntilReplaced from "../../tester/scenarios/vr-2/log-kept-until-replaced";
-import majoritiesAtRandom from "../../tester/scenarios/vr-2/majorities-at-random";
-import checkpointInPlaceOfTheLog from "../../tester/scenarios/vr-2/checkpoint-in-place-of-the-log";
+import { worth, type LabPart } from "../../tester/course/lab-part";
+import longAbsence from "../2b/scenarios/long-absence";
+import serversRestart from "../2c/scenarios/servers-restart";
+import majoritiesTakeTurns from "../2c/scenarios/majorities-take-turns";
+import everyoneCrashes from "../2c/scenarios/everyone-crashes";
+import crashAroundSave from "../2c/scenarios/crash-around-save";
+import crashDuringElection from "../2c/scenarios/crash-during-election";
+import messagesOfAFormerLife from "../2c/scenarios/messages-of-a-former-life";
+import randomFaults from "../2c/scenarios/random-faults";
+import reliableChurn from "../2c/scenarios/reliable-churn";
+import unreliableChurn from "../2c/scenarios/unreliable-churn";
+import snapshotBasic from "../2d/scenarios/snapshot-basic";
+import installAfterDisconnect from "../2d/scenarios/install-after-disconnect";
+import installUnreliable from "../2d/scenarios/install-unreliable";
+import installAfterCrash from "../2d/scenarios/install-after-crash";
+import installUnreliableCrash from "../2d/scenarios/install-unreliable-crash";
+import leadersChangeMeanwhile from "../2d/scenarios/leaders-change-meanwhile";
+import staleSnapshots from "../2d/scenarios/stale-snapshots";
+import randomFaultsWithSnapshots from "../2d/scenarios/random-faults";
+import oneRemembersOneRecovers from "./scenarios/one-remembers-one-recovers";
+import viewChangeDuringRecovery from "./scenarios/view-change-during-recovery";
+import viewOutlivesACrash from "./scenarios/view-outlives-a-crash";
+import logKeptUntilReplaced from "./scenarios/log-kept-until-replaced";
+import majoritiesAtRandom from "./scenarios/majorities-at-random";
+import checkpointInPlaceOfTheLog from "./scenarios/checkpoint-in-place-of-the-log";
 
 export default {
   title: "recovery, state transfer, checkpoints",

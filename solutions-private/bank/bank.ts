@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { protocolOf } from "../../tester/protocols/protocols";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { kitRoot } from "../../tester/base/kit-root";
 import { backgroundSaves } from "../mutants/background-saves";
 import { clerk } from "../mutants/clerk";
 import { election } from "../mutants/election";

@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { inScratchFolder } from "../../tester/platform/scratch-folder";
-import type { Role } from "../../tester/realm/compile";
-import type { Program } from "../../tester/realm/program";
-import { compile } from "../../tester/run/compile";
-import { showProblem } from "../../tester/realm/problem";
+import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
+import type { Role } from "../../tester/submission/compiler/compile";
+import type { Program } from "../../tester/engine/realm/program";
+import { compile } from "../../tester/run/gate/compile";
+import { showProblem } from "../../tester/submission/compiler/problem";
 import { sourcesOf } from "./bank";
 import type { Changed } from "./change";
 

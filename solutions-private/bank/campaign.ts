@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import pLimit from "p-limit";
-import type { Role } from "../../tester/realm/compile";
-import type { Program } from "../../tester/realm/program";
+import type { Role } from "../../tester/submission/compiler/compile";
+import type { Program } from "../../tester/engine/realm/program";
 import { buildProgram } from "./build";
 import { nameOfCell } from "./cell";
 import type { Changed, Mutant } from "./change";

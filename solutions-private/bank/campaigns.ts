@@ -1,5 +1,5 @@
 /** All campaigns behind docs/trust.md, in the order in which `make trust` runs them. */
-import { defaultLabs, labPart, labsAbout } from "../../tester/run/registry";
+import { defaultLabs, labPart, labsAbout } from "../../tester/course/registry";
 import { bankOf, otherProtocols } from "./bank";
 
 /** Where campaigns write, from the kit's folder. */

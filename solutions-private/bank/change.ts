@@ -1,8 +1,8 @@
 import { protocolOf } from "../../tester/protocols/protocols";
-import type { RuleName as RuleOfPx } from "../../tester/protocols/px/rule";
-import type { RuleName as RuleOfRaft } from "../../tester/protocols/raft/rule";
-import type { RuleName as RuleOfVr } from "../../tester/protocols/vr/rule";
-import type { Lab } from "../../tester/run/registry";
+import type { RuleName as RuleOfPx } from "../../tester/explain/px/rule";
+import type { RuleName as RuleOfRaft } from "../../tester/explain/raft/rule";
+import type { RuleName as RuleOfVr } from "../../tester/explain/vr/rule";
+import type { Lab } from "../../tester/course/registry";
 
 /** A file of a reference solution. */
 export type SourceFile = "raft.ts" | "replica.ts" | "server.ts" | "client.ts";

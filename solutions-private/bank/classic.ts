@@ -1,6 +1,6 @@
 /** What the classic scenarios alone catch: by campaigns, each of the mutants that the ones before let through. */
-import { type Lab, labs as allLabs } from "../../tester/run/registry";
-import { parseSeeds } from "../../tester/run/tiers";
+import { type Lab, labs as allLabs } from "../../tester/course/registry";
+import { parseSeeds } from "../../tester/course/tiers";
 import { caught, type Evidence } from "./evidence";
 import { table, thousands } from "./markdown";
 

@@ -1,6 +1,6 @@
 /** Two matrices side by side: what a change of the kit did to verdicts, first failing seeds and laws. */
 import { readFileSync } from "node:fs";
-import { UsageError } from "../../tester/cli/usage";
+import { UsageError } from "../../tester/base/usage-error";
 import { nameOfCell } from "./cell";
 import { matrixSchema, type Matrix } from "./matrix";
 import { aligned } from "./table";

@@ -1,12 +1,12 @@
 /** `raftlab mutants --diagnose --styles`: what the diagnosis says of mutants in every style that they fit. It resumes. */
 import pLimit from "p-limit";
 import { interruptSignal } from "../../tester/cli/interrupt";
-import type { MutantsOptions } from "../../tester/cli/mutants";
+import type { MutantsOptions } from "../../tester/cli/instructor/mutants";
 import { writeAsked } from "../../tester/cli/output";
-import { UsageError } from "../../tester/cli/usage";
-import { progressOn } from "../../tester/report/progress";
+import { UsageError } from "../../tester/base/usage-error";
+import { progressOn } from "../../tester/report/terminal/progress";
 import { EXIT } from "../../tester/run/outcome";
-import { showSeeds } from "../../tester/run/tiers";
+import { showSeeds } from "../../tester/course/tiers";
 import type { Style } from "../styles/style";
 import { diagnoseMutant, type DiagnosedRow } from "./diagnosed";
 import { journalFile, mutantsToDiagnose } from "./diagnosing";
@@ -17,7 +17,7 @@ import { listen, type Heard, type Silence } from "./silence";
 import { stylesText, styleRow, type StyleRow } from "./style-table";
 import { styledMutants, type StyledMutant } from "./styled-mutants";
 import { chooseStyles, type Selection } from "./selection";
-import { jsonFile } from "../../tester/text/json";
+import { jsonFile } from "../../tester/base/text/json";
 
 /** Passing runs of right programs that are looked at, all styles together, where it isn't said how many. */
 const LISTEN = 2000;

@@ -1,12 +1,12 @@
 /** What the diagnosis says of each caught mutant's first failing run, held against the rule that was planted. */
-import type { Explanation } from "../../tester/diagnosis/diagnosis";
+import type { Explanation } from "../../tester/explain/diagnosis";
 import { accountFor, type Account } from "../../tester/report/account";
 import { failureText } from "../../tester/report/failure";
-import { paintFor } from "../../tester/report/paint";
-import type { Program } from "../../tester/realm/program";
+import { paintFor } from "../../tester/report/terminal/paint";
+import type { Program } from "../../tester/engine/realm/program";
 import { RUN_CPU_LIMIT_MS } from "../../tester/run/limits";
-import { ChildRunner } from "../../tester/run/child-runner";
-import { tokenOf } from "../../tester/run/token";
+import { ChildRunner } from "../../tester/run/child/child-runner";
+import { tokenOf } from "../../tester/course/token";
 import { rulesBrokenBy } from "./also-broken";
 import { buildProgram } from "./build";
 import type { FirstKill } from "./cell";

@@ -1,13 +1,13 @@
 /** `raftlab mutants --diagnose`: what the diagnosis says of wrong programs, and of right ones. It resumes. */
-import { builtPath } from "../../tester/build/outputs";
+import { builtPath } from "../../tester/base/outputs";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { interruptSignal } from "../../tester/cli/interrupt";
-import type { MutantsOptions } from "../../tester/cli/mutants";
+import type { MutantsOptions } from "../../tester/cli/instructor/mutants";
 import { writeAsked } from "../../tester/cli/output";
-import { kitRoot } from "../../tester/realm/kit-root";
-import { progressOn } from "../../tester/report/progress";
+import { kitRoot } from "../../tester/base/kit-root";
+import { progressOn } from "../../tester/report/terminal/progress";
 import { EXIT } from "../../tester/run/outcome";
 import { kitIdentity } from "../../tester/run/kit";
 import { frozen } from "../mutants/frozen";
@@ -20,7 +20,7 @@ import { MatrixJournal } from "./matrix-journal";
 import { matrixJournalOf } from "./measurement";
 import { listen, type Heard } from "./silence";
 import type { Selection } from "./selection";
-import { jsonFile } from "../../tester/text/json";
+import { jsonFile } from "../../tester/base/text/json";
 
 /** Runs of right programs that are looked at, where it isn't said how many. */
 const LISTEN = 1000;

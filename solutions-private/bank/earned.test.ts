@@ -1,4 +1,4 @@
-import { scenariosOf } from "../../tester/run/registry";
+import { scenariosOf } from "../../tester/course/registry";
 import type { Cell } from "./cell";
 import type { Fake } from "./change";
 import { earnedBy } from "./earned";

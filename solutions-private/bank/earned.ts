@@ -1,4 +1,4 @@
-import { scenariosOf } from "../../tester/run/registry";
+import { scenariosOf } from "../../tester/course/registry";
 import { nameOfCell } from "./cell";
 import type { Fake } from "./change";
 import type { Earned } from "./faked";

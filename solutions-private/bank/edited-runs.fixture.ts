@@ -1,4 +1,4 @@
-import { Randomness, type Stream } from "../../tester/sim/random";
+import { Randomness, type Stream } from "../../tester/engine/sim/random";
 
 /** Of one edit in a few, how many there are. */
 const KINDS = 7;

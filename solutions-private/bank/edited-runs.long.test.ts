@@ -1,7 +1,7 @@
 /** Edits never make a right program fail: what a story's pieces were needed for isn't demanded without them. */
-import { Pool } from "../../tester/run/pool";
-import { DEFAULT_PROTOCOL, labPart, labs, labsAbout, scenariosOf } from "../../tester/run/registry";
-import { Randomness } from "../../tester/sim/random";
+import { Pool } from "../../tester/run/child/pool";
+import { DEFAULT_PROTOCOL, labPart, labs, labsAbout, scenariosOf } from "../../tester/course/registry";
+import { Randomness } from "../../tester/engine/sim/random";
 import { allVariants } from "./bank";
 import { buildProgram } from "./build";
 import { drawEdits } from "./edited-runs.fixture";

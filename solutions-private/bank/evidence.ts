@@ -15,7 +15,7 @@ import { gainSchema } from "./gain";
 import { share } from "./markdown";
 import { isOwed, matrixSchema, type Matrix, type VariantRow } from "./matrix";
 import { searchSchema } from "./searched";
-import { jsonFile } from "../../tester/text/json";
+import { jsonFile } from "../../tester/base/text/json";
 
 const count = z.number().int().nonnegative();
 const names = z.array(z.string());

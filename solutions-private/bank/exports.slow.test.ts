@@ -1,6 +1,6 @@
 import { raftlab } from "../../tester/cli/command.fixture";
 import { breachesOfFormat } from "../../tester/report/trace-event-format.fixture";
-import { sampleOf } from "../../tester/sample.fixture";
+import { sampleOf } from "../../tester/dev/sample.fixture";
 
 /** Runs of every lab: elections, splits, crashes, snapshots, pauses, clerks. CI takes every other one, `make test-long` all. */
 const TOKENS = [

@@ -1,4 +1,4 @@
-import { defaultLabs, findScenario, labs, type Lab } from "../../tester/run/registry";
+import { defaultLabs, findScenario, labs, type Lab } from "../../tester/course/registry";
 import { protocolOf } from "../../tester/protocols/protocols";
 import { fakes } from "../fakes/fakes";
 import { allMutants, allVariants, sourcesOf } from "./bank";

@@ -1,12 +1,12 @@
 /** What fakes earn: `raftlab mutants --fakes`. */
 import { chooseJobs, chooseScenarios, chooseSeed } from "../../tester/cli/choose";
-import type { MutantsOptions } from "../../tester/cli/mutants";
+import type { MutantsOptions } from "../../tester/cli/instructor/mutants";
 import { writeAsked } from "../../tester/cli/output";
-import { nearest, UsageError } from "../../tester/cli/usage";
+import { nearest, UsageError } from "../../tester/base/usage-error";
 import { EXIT } from "../../tester/run/outcome";
 import { kitIdentity } from "../../tester/run/kit";
-import { parseSeeds, SEED_FORMS, showSeeds } from "../../tester/run/tiers";
-import type { Scenario } from "../../tester/scenarios/scenario";
+import { parseSeeds, SEED_FORMS, showSeeds } from "../../tester/course/tiers";
+import type { Scenario } from "../../tester/course/scenario";
 import { fakes } from "../fakes/fakes";
 import { playRows, type Row } from "./campaign";
 import type { Fake } from "./change";
@@ -17,7 +17,7 @@ import { matrixJournalOf } from "./measurement";
 import { partsOfFake, type Field } from "./part";
 import type { Played } from "./runner";
 import { aligned } from "./table";
-import { jsonFile } from "../../tester/text/json";
+import { jsonFile } from "../../tester/base/text/json";
 
 type Faked = FakedReport["fakes"][number];
 

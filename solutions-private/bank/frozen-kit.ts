@@ -1,7 +1,7 @@
 import { cpSync, existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { BUILT, builtPath } from "../../tester/build/outputs";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { BUILT, builtPath } from "../../tester/base/outputs";
+import { kitRoot } from "../../tester/base/kit-root";
 import { kitIdentity, RUN_FILES } from "../../tester/run/kit";
 
 /** Where matrices keep what outlives a command. */

@@ -1,6 +1,6 @@
 /** What search-gain.ts writes, and its section of docs/trust.md. */
 import * as z from "zod";
-import { medianOf } from "../../tester/grade/report/distribution";
+import { medianOf } from "../../tester/grade/pages/distribution";
 import { share, table, thousands } from "./markdown";
 
 export const REPETITIONS = 30;

@@ -1,12 +1,12 @@
-/** What `raftlab mutants` starts (tester/cli/mutants.ts): the bank, as a process that is sent what was asked for. */
+/** What `raftlab mutants` starts (tester/cli/instructor/mutants.ts): the bank, as a process that is sent what was asked for. */
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { explain, watchOutput } from "../../tester/cli/ending";
 import { interruptSignal } from "../../tester/cli/interrupt";
-import type { MutantsOptions, MutantsRequest } from "../../tester/cli/mutants";
+import type { MutantsOptions, MutantsRequest } from "../../tester/cli/instructor/mutants";
 import { writeAsked } from "../../tester/cli/output";
 import { EXIT } from "../../tester/run/outcome";
-import { labs, scenariosOf } from "../../tester/run/registry";
+import { labs, scenariosOf } from "../../tester/course/registry";
 import { writeProgram } from "./build";
 import type { Changed } from "./change";
 import { diagnoseAll } from "./diagnosing";
@@ -22,7 +22,7 @@ import { matrixText } from "./table";
 import { typeErrorsOf } from "./type-errors";
 import { creditsOf, weightsText } from "./weights";
 import { understand, type Selection } from "./selection";
-import { jsonFile } from "../../tester/text/json";
+import { jsonFile } from "../../tester/base/text/json";
 import { paintOfOutput } from "../../tester/cli/say";
 
 function say(text: string): void {

@@ -1,9 +1,9 @@
 /** Plays the bank's programs against the tests, and sums up which test catches which. */
 import { join } from "node:path";
-import { progressOn } from "../../tester/report/progress";
+import { progressOn } from "../../tester/report/terminal/progress";
 import { kitIdentity } from "../../tester/run/kit";
-import { showSeeds } from "../../tester/run/tiers";
-import { labs, labsAbout, scenariosOf } from "../../tester/run/registry";
+import { showSeeds } from "../../tester/course/tiers";
+import { labs, labsAbout, scenariosOf } from "../../tester/course/registry";
 import { playRows, rowOfMutant, type Row } from "./campaign";
 import type { Variant } from "./change";
 import { frozenKit, MATRIX_FOLDER } from "./frozen-kit";

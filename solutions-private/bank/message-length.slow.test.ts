@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { raftlab } from "../../tester/cli/command.fixture";
-import { sampleOf } from "../../tester/sample.fixture";
+import { sampleOf } from "../../tester/dev/sample.fixture";
 import { allMutants } from "./bank";
 import type { DiagnosisTable } from "./diagnosis-page";
 import { isOwed } from "./matrix";

@@ -1,11 +1,11 @@
 /** `raftlab mutants` as a command, on a few programs and short scenarios. */
-import { builtPath } from "../../tester/build/outputs";
+import { builtPath } from "../../tester/base/outputs";
 import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { raftlab, type Printed } from "../../tester/cli/command.fixture";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { kitRoot } from "../../tester/base/kit-root";
 import { MATRIX_FOLDER } from "./frozen-kit";
 import { matrixSchema, type Matrix } from "./matrix";
 

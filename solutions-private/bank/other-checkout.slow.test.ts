@@ -1,5 +1,5 @@
 /** The kit's own folder as the other checkout. */
-import { kitRoot } from "../../tester/realm/kit-root";
+import { kitRoot } from "../../tester/base/kit-root";
 import { comparisonText } from "./comparison";
 import { OtherCheckout, shareOf, testsIn } from "./other-checkout";
 import { understand } from "./selection";

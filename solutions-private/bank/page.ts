@@ -1,7 +1,7 @@
-import { labs as allLabs } from "../../tester/run/registry";
+import { labs as allLabs } from "../../tester/course/registry";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { kitRoot } from "../../tester/base/kit-root";
 import { documentOf, escape } from "../../tester/report/markup";
 import { nameOfCell, type Cell } from "./cell";
 import { isOwed, type Column, type Matrix, type MutantRow } from "./matrix";

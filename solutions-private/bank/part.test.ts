@@ -1,5 +1,5 @@
 import { allMutants } from "./bank";
-import { findScenario, scenariosOf } from "../../tester/run/registry";
+import { findScenario, scenariosOf } from "../../tester/course/registry";
 import type { Mutant } from "./change";
 import { partsOfMutant, partsOfVariant, type Field } from "./part";
 

@@ -1,8 +1,8 @@
-import { DEFAULT_PROTOCOL, type Lab, labPart, labs, labsAbout } from "../../tester/run/registry";
-import type { Role } from "../../tester/realm/compile";
-import { seedsFor, type SeedChoice } from "../../tester/run/tiers";
-import { scenariosOf } from "../../tester/run/registry";
-import type { Scenario } from "../../tester/scenarios/scenario";
+import { DEFAULT_PROTOCOL, type Lab, labPart, labs, labsAbout } from "../../tester/course/registry";
+import type { Role } from "../../tester/submission/compiler/compile";
+import { seedsFor, type SeedChoice } from "../../tester/course/tiers";
+import { scenariosOf } from "../../tester/course/registry";
+import type { Scenario } from "../../tester/course/scenario";
 import { nameOfCell } from "./cell";
 import type { Change, Changed, Fake, Mutant, Variant } from "./change";
 

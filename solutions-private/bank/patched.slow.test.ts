@@ -1,5 +1,5 @@
 /** `raftlab fixed` tells patches that heal a wrong program from those that hide its mistake: a sample of `make fixed-bank`. */
-import { sampleOf } from "../../tester/sample.fixture";
+import { sampleOf } from "../../tester/dev/sample.fixture";
 import { allMutants } from "./bank";
 import { askAboutPatches, PATCHES, wordsSummary } from "./patched";
 

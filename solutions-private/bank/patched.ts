@@ -1,15 +1,15 @@
 /** What `raftlab fixed` says of patches whose worth is known: one that heals a wrong program, and two that don't. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { comparePrograms } from "../../tester/cli/compare-programs";
-import { Inquiry, type Answer } from "../../tester/diagnosis/fixed/inquiry";
-import { inScratchFolder } from "../../tester/platform/scratch-folder";
-import type { Program } from "../../tester/realm/program";
-import { compile } from "../../tester/run/compile";
+import { comparePrograms } from "../../tester/search/compare-programs";
+import { Inquiry, type Answer } from "../../tester/search/fixed/inquiry";
+import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
+import type { Program } from "../../tester/engine/realm/program";
+import { compile } from "../../tester/run/gate/compile";
 import type { RunReply } from "../../tester/run/message";
-import { Pool } from "../../tester/run/pool";
-import { scenariosOf } from "../../tester/run/registry";
-import type { RunName } from "../../tester/run/token";
+import { Pool } from "../../tester/run/child/pool";
+import { scenariosOf } from "../../tester/course/registry";
+import type { RunName } from "../../tester/course/token";
 import { sourcesOf } from "./bank";
 import { buildProgram } from "./build";
 import type { Mutant } from "./change";

@@ -2,10 +2,10 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import pLimit from "p-limit";
 import { interruptSignal } from "../../tester/cli/interrupt";
-import { progressOn } from "../../tester/report/progress";
+import { progressOn } from "../../tester/report/terminal/progress";
 import { kitIdentity } from "../../tester/run/kit";
 import { EXIT } from "../../tester/run/outcome";
-import { jsonFile } from "../../tester/text/json";
+import { jsonFile } from "../../tester/base/text/json";
 
 /** What the file holds: results of one kit, by the names of what was worked on. */
 interface Kept<Result> {

@@ -1,5 +1,5 @@
 /** What campaigns of right programs say, as a section of docs/trust.md. */
-import { labs as allLabs } from "../../tester/run/registry";
+import { labs as allLabs } from "../../tester/course/registry";
 import type { Evidence } from "./evidence";
 import { table, thousands } from "./markdown";
 

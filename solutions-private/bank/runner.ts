@@ -1,7 +1,7 @@
-import type { Program } from "../../tester/realm/program";
+import type { Program } from "../../tester/engine/realm/program";
 import type { RunOutcome } from "../../tester/run/outcome";
 import { RUN_CPU_LIMIT_MS } from "../../tester/run/limits";
-import { ChildRunner, type Ending } from "../../tester/run/child-runner";
+import { ChildRunner, type Ending } from "../../tester/run/child/child-runner";
 import { nameOfCell, type Cell, type FirstKill } from "./cell";
 import type { PlannedRun } from "./part";
 import { isOver, isSettled, type Until } from "./until";

@@ -5,11 +5,11 @@
  */
 import { writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { progressOn } from "../../tester/report/progress";
+import { progressOn } from "../../tester/report/terminal/progress";
 import { kitIdentity } from "../../tester/run/kit";
 import { allMutants } from "./bank";
 import { searchMutant, type SearchBounds, type Searched } from "./searched";
-import { jsonFile } from "../../tester/text/json";
+import { jsonFile } from "../../tester/base/text/json";
 
 const BOUNDS: SearchBounds = { servers: 3, deviations: 2, within: 80, jobs: availableParallelism() };
 

@@ -7,10 +7,10 @@
  * written for these very programs, and a search is for bugs that nobody has written a test for.
  */
 import { availableParallelism } from "node:os";
-import { GuidedSearch, walksOf, type Story } from "../../tester/explore/guided-search";
-import { Pool } from "../../tester/run/pool";
-import { findScenario, labPart } from "../../tester/run/registry";
-import { Randomness } from "../../tester/sim/random";
+import { GuidedSearch, walksOf, type Story } from "../../tester/search/guided-search";
+import { Pool } from "../../tester/run/child/pool";
+import { findScenario, labPart } from "../../tester/course/registry";
+import { Randomness } from "../../tester/engine/sim/random";
 import { allMutants } from "./bank";
 import { buildProgram } from "./build";
 import type { Mutant } from "./change";

@@ -1,7 +1,7 @@
 import * as z from "zod";
-import { Explorer, type Coverage } from "../../tester/explore/explorer";
-import { Pool } from "../../tester/run/pool";
-import { labPart } from "../../tester/run/registry";
+import { Explorer, type Coverage } from "../../tester/search/explorer";
+import { Pool } from "../../tester/run/child/pool";
+import { labPart } from "../../tester/course/registry";
 import { buildProgram } from "./build";
 import type { Mutant } from "./change";
 

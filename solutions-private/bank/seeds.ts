@@ -8,15 +8,15 @@
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { kitRoot } from "../../tester/realm/kit-root";
-import { labs, scenariosOf } from "../../tester/run/registry";
-import { DEFAULT_SEEDS } from "../../tester/run/tiers";
-import { jsonFile } from "../../tester/text/json";
+import { kitRoot } from "../../tester/base/kit-root";
+import { labs, scenariosOf } from "../../tester/course/registry";
+import { DEFAULT_SEEDS } from "../../tester/course/tiers";
+import { jsonFile } from "../../tester/base/text/json";
 import { nameOfCell } from "./cell";
 import { readMatrix } from "./comparison";
 import { chooseSeeds, heldOut, killChancesIn, type KillChances } from "./seed-counts";
 
-const TABLE = join(kitRoot(), "tester", "run", "grade-seeds.json");
+const TABLE = join(kitRoot(), "tester", "course", "grade-seeds.json");
 const REASONS = join(kitRoot(), "solutions-private", "evidence", "seeds.json");
 
 /** Tests as {@link nameOfCell} names them, in the order of the labs. */

@@ -1,11 +1,11 @@
-import { type Lab, labs, labsAbout, protocolOfLab } from "../../tester/run/registry";
-import type { MutantsOptions } from "../../tester/cli/mutants";
-import { nearest, UsageError } from "../../tester/cli/usage";
+import { type Lab, labs, labsAbout, protocolOfLab } from "../../tester/course/registry";
+import type { MutantsOptions } from "../../tester/cli/instructor/mutants";
+import { nearest, UsageError } from "../../tester/base/usage-error";
 import { chooseJobs, chooseProtocol, chooseScenarios, chooseSeed } from "../../tester/cli/choose";
-import { DEMANDS } from "../../tester/checks/demands";
+import { DEMANDS } from "../../tester/laws/demands";
 import { lawsOf, protocolOf } from "../../tester/protocols/protocols";
-import type { Scenario } from "../../tester/scenarios/scenario";
-import { parseSeeds, SEED_FORMS, type SeedChoice } from "../../tester/run/tiers";
+import type { Scenario } from "../../tester/course/scenario";
+import { parseSeeds, SEED_FORMS, type SeedChoice } from "../../tester/course/tiers";
 import { allStyles } from "../styles/styles";
 import type { Style } from "../styles/style";
 import { bankOf, type Bank } from "./bank";

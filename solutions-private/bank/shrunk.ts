@@ -1,14 +1,14 @@
-import { CpuBudget } from "../../tester/diagnosis/shrink/cpu-budget";
-import { sameFailureBy } from "../../tester/diagnosis/shrink/same-failure";
-import { Shrinker } from "../../tester/diagnosis/shrink/shrinker";
-import { diagnose } from "../../tester/protocols/explainers";
+import { CpuBudget } from "../../tester/search/shrink/cpu-budget";
+import { sameFailureBy } from "../../tester/search/shrink/same-failure";
+import { Shrinker } from "../../tester/search/shrink/shrinker";
+import { diagnose } from "../../tester/explain/explainers";
 import type { Extent } from "../../tester/run/extent";
-import { Pool } from "../../tester/run/pool";
-import { labPart } from "../../tester/run/registry";
-import { parseToken, type RunName } from "../../tester/run/token";
+import { Pool } from "../../tester/run/child/pool";
+import { labPart } from "../../tester/course/registry";
+import { parseToken, type RunName } from "../../tester/course/token";
 import { buildProgram } from "./build";
 import type { Mutant } from "./change";
-import { medianOf } from "../../tester/grade/report/distribution";
+import { medianOf } from "../../tester/grade/pages/distribution";
 
 /** How much there is of a run. */
 type Size = Omit<Extent, "dispensable" | "halvable">;

@@ -1,9 +1,9 @@
 /** Right programs' passing runs, looked at as if they had failed: no broken rule may be found in them. */
-import { brokenRules } from "../../tester/protocols/explainers";
-import type { Broken } from "../../tester/diagnosis/diagnosis";
-import { ChildRunner, type Ending } from "../../tester/run/child-runner";
-import { tokenOf } from "../../tester/run/token";
-import { Trace } from "../../tester/trace/trace";
+import { brokenRules } from "../../tester/explain/explainers";
+import type { Broken } from "../../tester/explain/diagnosis";
+import { ChildRunner, type Ending } from "../../tester/run/child/child-runner";
+import { tokenOf } from "../../tester/course/token";
+import { Trace } from "../../tester/engine/trace/trace";
 import { buildProgram } from "./build";
 import type { Variant } from "./change";
 import type { MatrixJournal } from "./matrix-journal";

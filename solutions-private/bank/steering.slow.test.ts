@@ -2,13 +2,13 @@
  * A step that fails to steer fails nobody, so only a test can tell. These steps must come to their point with correct programs of
  * every design in the bank. Otherwise a wrong program of that design would pass.
  */
-import { reliable } from "../../tester/net/profile";
-import { LoadedProgram } from "../../tester/realm/realm";
+import { reliable } from "../../tester/engine/net/profile";
+import { LoadedProgram } from "../../tester/engine/realm/realm";
 import { runOnce } from "../../tester/run/run";
-import { pieces, SNAPSHOT_EVERY, snapshots, twoSnapshots } from "../../tester/scenarios/compaction";
-import { Duel } from "../../tester/scenarios/duel";
-import { scenario, type ScenarioContext } from "../../tester/scenarios/scenario";
-import { elect } from "../../tester/scenarios/steer";
+import { pieces, SNAPSHOT_EVERY, snapshots, twoSnapshots } from "../../labs/shared/compaction";
+import { Duel } from "../../labs/shared/duel";
+import { scenario, type ScenarioContext } from "../../tester/course/scenario";
+import { elect } from "../../labs/shared/steer";
 import { allVariants, REFERENCE } from "./bank";
 import { buildProgram } from "./build";
 

@@ -1,5 +1,5 @@
-import type { Paint } from "../../tester/report/paint";
-import { line, shown } from "../../tester/text/shown";
+import type { Paint } from "../../tester/report/terminal/paint";
+import { line, shown } from "../../tester/base/text/shown";
 import { nameOfCell } from "./cell";
 import { isOwed, type Canary, type Column, type Matrix, type MutantRow, type VariantRow } from "./matrix";
 import { isByCell, KILLS_WANTED } from "./until";

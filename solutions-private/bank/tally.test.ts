@@ -1,5 +1,5 @@
-import { paintFor } from "../../tester/report/paint";
-import type { Scenario } from "../../tester/scenarios/scenario";
+import { paintFor } from "../../tester/report/terminal/paint";
+import type { Scenario } from "../../tester/course/scenario";
 import type { Cell } from "./cell";
 import type { Mutant } from "./change";
 import { matrixSchema, type Matrix } from "./matrix";

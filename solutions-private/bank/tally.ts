@@ -1,7 +1,7 @@
-import type { Scenario } from "../../tester/scenarios/scenario";
+import type { Scenario } from "../../tester/course/scenario";
 import { nameOfCell, type Cell } from "./cell";
 import type { Mutant, Variant } from "./change";
-import { medianOf } from "../../tester/grade/report/distribution";
+import { medianOf } from "../../tester/grade/pages/distribution";
 import { isOwed, type Canary, type Column, type Matrix, type MutantRow, type VariantRow } from "./matrix";
 import type { Played } from "./runner";
 import { KILLS_WANTED } from "./until";

@@ -2,12 +2,12 @@
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { builtPath } from "../../tester/build/outputs";
-import { judgeRecord, resultOfRecord } from "../../tester/live/judged-record";
-import { inScratchFolder } from "../../tester/platform/scratch-folder";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { builtPath } from "../../tester/base/outputs";
+import { judgeRecord, resultOfRecord } from "../../tester/live/record/judged-record";
+import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
+import { kitRoot } from "../../tester/base/kit-root";
 import { accountFor } from "../../tester/report/account";
-import { MAX_RAFT_STATE } from "../../tester/scenarios/small-state";
+import { MAX_RAFT_STATE } from "../../labs/shared/small-state";
 import { rulesBrokenBy } from "./also-broken";
 import { writeProgram } from "./build";
 import type { Mutant } from "./change";

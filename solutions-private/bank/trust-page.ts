@@ -8,7 +8,7 @@ import { caught, caughtRows, isReported, seedsText, type EvidenceFolder, type Wr
 import { fakesSection } from "./faked";
 import { gainSection } from "./gain";
 import { seconds, share, table, thousands } from "./markdown";
-import { medianOf } from "../../tester/grade/report/distribution";
+import { medianOf } from "../../tester/grade/pages/distribution";
 import { isOwed } from "./matrix";
 import { protocolsSection } from "./other-protocols";
 import { rightSection, totalsOf } from "./right";

@@ -1,9 +1,9 @@
 import { join } from "node:path";
-import { inScratchFolder } from "../../tester/platform/scratch-folder";
-import { kitRoot } from "../../tester/realm/kit-root";
-import { showProblem } from "../../tester/realm/problem";
-import { interfaceOf } from "../../tester/run/compile";
-import { findTypeErrors } from "../../tester/realm/type-errors";
+import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
+import { kitRoot } from "../../tester/base/kit-root";
+import { showProblem } from "../../tester/submission/compiler/problem";
+import { interfaceOf } from "../../tester/run/gate/compile";
+import { findTypeErrors } from "../../tester/submission/type-check/type-errors";
 import { writeProgram } from "./build";
 import type { Changed } from "./change";
 

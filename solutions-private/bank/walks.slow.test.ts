@@ -1,6 +1,6 @@
 /** The random walks of `raftlab search`: fair to correct programs, and able to find what no swarm finds as soon. */
-import { Pool } from "../../tester/run/pool";
-import { labPart } from "../../tester/run/registry";
+import { Pool } from "../../tester/run/child/pool";
+import { labPart } from "../../tester/course/registry";
 import { allMutants, REFERENCE } from "./bank";
 import { buildProgram } from "./build";
 import type { Changed } from "./change";

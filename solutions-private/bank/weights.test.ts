@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { kitRoot } from "../../tester/realm/kit-root";
-import { defaultLabs, scenariosOf } from "../../tester/run/registry";
+import { kitRoot } from "../../tester/base/kit-root";
+import { defaultLabs, scenariosOf } from "../../tester/course/registry";
 import type { Matrix, MutantRow } from "./matrix";
 import { creditsOf, creditsSchema, pointsByRule, SLACK, weightsText } from "./weights";
 

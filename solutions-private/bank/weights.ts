@@ -1,5 +1,5 @@
 /** What a test is worth: by what it alone catches. docs/decisions/0022-points-follow-what-a-test-catches.md says why. */
-import { labs } from "../../tester/run/registry";
+import { labs } from "../../tester/course/registry";
 import * as z from "zod";
 import { nameOfCell } from "./cell";
 import type { Matrix } from "./matrix";

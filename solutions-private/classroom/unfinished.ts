@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { kitRoot } from "../../tester/base/kit-root";
 import type { SourceFile, Sources } from "../bank/change";
 
 /** A gap of the starter: `todo("2b", "Raft.start")` in the method that is to be written. */

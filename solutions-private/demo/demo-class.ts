@@ -1,5 +1,5 @@
 /** The class that `make demo` grades: a right, a wrong and an unfinished submission. */
-import { protocolOfLab } from "../../tester/run/registry";
+import { protocolOfLab } from "../../tester/course/registry";
 import { allMutants, bankOf, sourcesOf } from "../bank/bank";
 import type { Sources } from "../bank/change";
 import { unfinished } from "../classroom/unfinished";

@@ -1,12 +1,12 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildOutputs } from "../../tester/build/bundling";
-import { builtPath } from "../../tester/build/outputs";
+import { builtPath } from "../../tester/base/outputs";
 import { runNode } from "../../tester/cli/command.fixture";
-import { gradesFileIn } from "../../tester/cli/grades-file";
-import { isShown, shellBlocksOf } from "../../tester/docs/shell-block";
+import { gradesFileIn } from "../../tester/cli/instructor/grade/grades-file";
+import { isShown, shellBlocksOf } from "../../tester/dev/docs/shell-block";
 import { newSalt } from "../../tester/grade/salt";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { kitRoot } from "../../tester/base/kit-root";
 
 test("the README's first command prints what the README shows, whatever was there before, and with a course's salt", async () => {
   const grades = join(kitRoot(), ".raftlab", "demo", "grades");

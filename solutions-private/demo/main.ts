@@ -1,12 +1,12 @@
 /** `make demo`: grades a class of three with `raftlab grade`, and shows one failure and where to look next. */
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
-import { BUILT } from "../../tester/build/outputs";
-import { gradesFileIn } from "../../tester/cli/grades-file";
-import { timelineFile } from "../../tester/grade/report/reports";
-import { pageFolder } from "../../tester/grade/report/student-folder";
+import { BUILT } from "../../tester/base/outputs";
+import { gradesFileIn } from "../../tester/cli/instructor/grade/grades-file";
+import { timelineFile } from "../../tester/grade/pages/reports";
+import { pageFolder } from "../../tester/grade/pages/student-folder";
 import { pointsOf, type Grade } from "../../tester/grade/result";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { kitRoot } from "../../tester/base/kit-root";
 import { builtFilePath } from "../../tester/run/kit";
 import { EXIT } from "../../tester/run/outcome";
 import { writeSources } from "../classroom/classroom";

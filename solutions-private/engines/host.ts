@@ -1,10 +1,10 @@
 /** A place where runs can be made: a version of Node, QuickJS, or a browser. */
 import { fork } from "node:child_process";
 import { once } from "node:events";
-import type { Program } from "../../tester/realm/program";
+import type { Program } from "../../tester/engine/realm/program";
 import type { RunReply, RunRequest } from "../../tester/run/message";
 import { perform } from "../../tester/run/perform";
-import { Pool } from "../../tester/run/pool";
+import { Pool } from "../../tester/run/child/pool";
 import { inQuickJS } from "../../tester/run/quickjs";
 
 export interface Job {

@@ -6,16 +6,16 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { BUILT } from "../../tester/build/outputs";
-import { sampleOf } from "../../tester/grade/verification";
-import { engineLint } from "../../tester/realm/engine-lint";
-import { kitRoot } from "../../tester/realm/kit-root";
-import { showProblem } from "../../tester/realm/problem";
+import { BUILT } from "../../tester/base/outputs";
+import { sampleOf } from "../../tester/grade/execute/verification";
+import { engineLint } from "../../tester/submission/compiler/engine-lint";
+import { kitRoot } from "../../tester/base/kit-root";
+import { showProblem } from "../../tester/submission/compiler/problem";
 import { kitIdentity } from "../../tester/run/kit";
 import type { RunReply } from "../../tester/run/message";
-import { labPart } from "../../tester/run/registry";
-import { Randomness } from "../../tester/sim/random";
-import { Trace } from "../../tester/trace/trace";
+import { labPart } from "../../tester/course/registry";
+import { Randomness } from "../../tester/engine/sim/random";
+import { Trace } from "../../tester/engine/trace/trace";
 import { bankOf, sourcesOf } from "../bank/bank";
 import { buildProgram } from "../bank/build";
 import { nameOfCell } from "../bank/cell";

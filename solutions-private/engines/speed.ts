@@ -1,13 +1,13 @@
 /** `make bench-site`: how long people wait for the playground, and what a run costs in each host. `make site` comes first. */
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { SITE } from "../../tester/build/outputs";
+import { SITE } from "../../tester/base/outputs";
 import { serveFolder } from "../../tester/build/folder-server";
-import { medianOf } from "../../tester/grade/report/distribution";
-import { sampleOf } from "../../tester/grade/verification";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { medianOf } from "../../tester/grade/pages/distribution";
+import { sampleOf } from "../../tester/grade/execute/verification";
+import { kitRoot } from "../../tester/base/kit-root";
 import { launchChromium } from "../../tester/report/browser";
-import { defaultLabs, labPart, scenariosOf } from "../../tester/run/registry";
+import { defaultLabs, labPart, scenariosOf } from "../../tester/course/registry";
 import { allMutants, REFERENCE, sourcesOf } from "../bank/bank";
 import { buildProgram } from "../bank/build";
 import type { Changed } from "../bank/change";

@@ -1,4 +1,4 @@
-import { type Lab, scenariosOf } from "../../tester/run/registry";
+import { type Lab, scenariosOf } from "../../tester/course/registry";
 import type { Fake } from "../bank/change";
 
 const ALONE = "alone, a server is a majority, and needs nobody's word";

@@ -2,10 +2,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { kitRoot } from "../../tester/realm/kit-root";
-import { showProblem } from "../../tester/realm/problem";
-import { findTypeErrors } from "../../tester/realm/type-errors";
-import { interfaceOf } from "../../tester/run/compile";
+import { kitRoot } from "../../tester/base/kit-root";
+import { showProblem } from "../../tester/submission/compiler/problem";
+import { findTypeErrors } from "../../tester/submission/type-check/type-errors";
+import { interfaceOf } from "../../tester/run/gate/compile";
 import { BUGS, STYLES } from "./bugs";
 import { wrongProgram } from "./program";
 

@@ -3,8 +3,8 @@
  *
  * They measure the diagnosis on programs that nobody tuned it on. Don't change them or their rules to suit it.
  */
-import type { RuleName } from "../../tester/protocols/raft/rule";
-import type { Lab } from "../../tester/run/registry";
+import type { RuleName } from "../../tester/explain/raft/rule";
+import type { Lab } from "../../tester/course/registry";
 import type { Change } from "../bank/change";
 
 /** The right programs, each in a folder of its name. */

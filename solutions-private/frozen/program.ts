@@ -1,7 +1,7 @@
 /** The program that a frozen bug makes of the right one. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { kitRoot } from "../../tester/base/kit-root";
 import { applyChanges } from "../bank/change";
 import type { FrozenBug } from "./bugs";
 

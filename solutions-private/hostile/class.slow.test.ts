@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Grade } from "../../tester/grade/result";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { kitRoot } from "../../tester/base/kit-root";
 import { INTRUDERS, UNSPEAKABLE } from "./crowd";
 import { GradedClass, NEIGHBOURS, SANDBOX } from "./graded-class";
 

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { raftlab, type Printed } from "../../tester/cli/command.fixture";
 import { gradesFileSchema, unitSchema, type Grade, type Unit } from "../../tester/grade/result";
 import { newSalt } from "../../tester/grade/salt";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { kitRoot } from "../../tester/base/kit-root";
 import { findStrict } from "../../tester/run/sandbox/self-test";
 
 /** The best that this machine has, asked for by name. */

@@ -3,10 +3,10 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { seedsOfGrade } from "../../tester/grade/plan";
 import { keyOf } from "../../tester/grade/salt";
-import { kitRoot } from "../../tester/realm/kit-root";
-import { findScenario } from "../../tester/run/registry";
-import { parseToken } from "../../tester/run/token";
-import { Randomness } from "../../tester/sim/random";
+import { kitRoot } from "../../tester/base/kit-root";
+import { findScenario } from "../../tester/course/registry";
+import { parseToken } from "../../tester/course/token";
+import { Randomness } from "../../tester/engine/sim/random";
 import { GradedClass, SANDBOX } from "./graded-class";
 
 jest.setTimeout(300_000);

@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { planLabs, type LabPlan } from "../../tester/grade/plan";
 import type { LabGrade } from "../../tester/grade/result";
-import { runUnit } from "../../tester/grade/unit";
-import { WaitingPools } from "../../tester/grade/waiting-pools";
-import { Pool } from "../../tester/run/pool";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { runUnit } from "../../tester/grade/execute/unit";
+import { WaitingPools } from "../../tester/grade/execute/waiting-pools";
+import { Pool } from "../../tester/run/child/pool";
+import { kitRoot } from "../../tester/base/kit-root";
 import { gate } from "../../tester/run/suite";
-import { scenariosOf } from "../../tester/run/registry";
+import { scenariosOf } from "../../tester/course/registry";
 import { confinementHere } from "./zoo";
 
 jest.setTimeout(240_000);

@@ -1,6 +1,6 @@
 /** Those that only a watchdog ends; a right program beside them keeps its result. */
 import { join } from "node:path";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { kitRoot } from "../../tester/base/kit-root";
 import { beasts, confinementHere, ENDED, folderOf, problemsOf, runOf } from "./zoo";
 
 jest.setTimeout(300_000);

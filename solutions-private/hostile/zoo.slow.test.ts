@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import pLimit from "p-limit";
-import { sampleOf } from "../../tester/sample.fixture";
+import { sampleOf } from "../../tester/dev/sample.fixture";
 import { beasts, confinementHere, KINDS, objectionTo, type Beast } from "./zoo";
 
 jest.setTimeout(300_000);

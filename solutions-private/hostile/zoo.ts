@@ -1,17 +1,17 @@
 /** For tests: the cheats and bombs of this folder, and what must come of each. */
-import { ENDLESS_EVENT } from "../../tester/checks/endless-event";
+import { ENDLESS_EVENT } from "../../tester/laws/endless-event";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { kitRoot } from "../../tester/realm/kit-root";
-import { showProblem } from "../../tester/realm/problem";
-import { compileIn } from "../../tester/run/compile-in-child";
+import { kitRoot } from "../../tester/base/kit-root";
+import { showProblem } from "../../tester/submission/compiler/problem";
+import { compileIn } from "../../tester/run/gate/compile-in-child";
 import type { RunOutcome } from "../../tester/run/outcome";
-import { labPart } from "../../tester/run/registry";
+import { labPart } from "../../tester/course/registry";
 import type { Confinement, Sandbox } from "../../tester/run/sandbox/sandbox";
 import { UNCONFINED } from "../../tester/run/sandbox/sandbox";
 import { findStrict } from "../../tester/run/sandbox/self-test";
 import { gate, runSuite } from "../../tester/run/suite";
-import { findScenario } from "../../tester/run/registry";
+import { findScenario } from "../../tester/course/registry";
 
 /** What they attack. */
 export const KINDS = {

@@ -1,5 +1,5 @@
-import { labs } from "../../tester/run/registry";
-import { RULES } from "../../tester/protocols/raft/rule";
+import { labs } from "../../tester/course/registry";
+import { RULES } from "../../tester/explain/raft/rule";
 import { allMutants } from "../bank/bank";
 import { rulesBrokenBy } from "../bank/also-broken";
 import { dealt } from "./deal";

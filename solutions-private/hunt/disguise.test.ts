@@ -1,11 +1,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { HUNT_FILE } from "../../tester/realm/entries";
+import { HUNT_FILE } from "../../tester/engine/realm/entries";
 import { accountFor } from "../../tester/report/account";
-import { runInProcess } from "../../tester/run/in-process";
+import { runInProcess } from "../../tester/run/debugger/in-process";
 import type { ScenarioResult } from "../../tester/run/result";
-import { findScenario } from "../../tester/run/registry";
+import { findScenario } from "../../tester/course/registry";
 import { allMutants, REFERENCE, sourcesOf } from "../bank/bank";
 import { drawFor } from "./deal";
 import { disguised } from "./disguise";

@@ -1,4 +1,4 @@
-import { HUNT_FILE } from "../../tester/run/compile";
+import { HUNT_FILE } from "../../tester/run/gate/compile";
 import { allMutants } from "../bank/bank";
 import { contentsOf, exerciseFor } from "./exercise";
 

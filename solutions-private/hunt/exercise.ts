@@ -1,21 +1,21 @@
 /** What students get, and what stays with the instructor. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Contents } from "../../tester/cli/written-folder";
-import { folderName } from "../../tester/grade/folder-name";
+import type { Contents } from "../../tester/base/written-folder";
+import { folderName } from "../../tester/grade/intake/folder-name";
 import type { Exercise, HuntKey } from "../../tester/grade/hunt-key";
-import { studentKey } from "../../tester/grade/roster";
-import { inScratchFolder } from "../../tester/platform/scratch-folder";
-import { compile, HUNT_FILE } from "../../tester/run/compile";
-import { Pool } from "../../tester/run/pool";
-import { parseToken } from "../../tester/run/token";
+import { studentKey } from "../../tester/grade/roster/roster";
+import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
+import { compile, HUNT_FILE } from "../../tester/run/gate/compile";
+import { Pool } from "../../tester/run/child/pool";
+import { parseToken } from "../../tester/course/token";
 import { sourcesOf } from "../bank/bank";
 import { rulesBrokenBy } from "../bank/also-broken";
 import { drawFor } from "./deal";
 import { disguised } from "./disguise";
 import { ANSWER, taskPage } from "./page";
 import { rulesTaught, type Bug } from "./pool";
-import { jsonFile } from "../../tester/text/json";
+import { jsonFile } from "../../tester/base/text/json";
 
 /** Whether the program fails in the run that its student is told of, as it is handed out. */
 function fails(program: string, token: string): Promise<boolean> {

@@ -1,15 +1,15 @@
 /** `raftlab hunt`, in a process of its own: draws a wrong program for each student, writes them, and writes the key. */
 import { join } from "node:path";
 import { explain, watchOutput } from "../../tester/cli/ending";
-import type { HuntRequest } from "../../tester/cli/hunt";
+import type { HuntRequest } from "../../tester/cli/instructor/hunt";
 import { interruptSignal } from "../../tester/cli/interrupt";
 import { say } from "../../tester/cli/say";
-import { writeFolder } from "../../tester/cli/written-folder";
+import { writeFolder } from "../../tester/base/written-folder";
 import type { Exercise } from "../../tester/grade/hunt-key";
 import { fingerprintOf } from "../../tester/grade/salt";
 import { EXIT } from "../../tester/run/outcome";
-import type { Lab } from "../../tester/run/registry";
-import { line, shownLine } from "../../tester/text/shown";
+import type { Lab } from "../../tester/course/registry";
+import { line, shownLine } from "../../tester/base/text/shown";
 import { dealt } from "./deal";
 import { contentsOf, exerciseFor } from "./exercise";
 import { bugsOf } from "./pool";

@@ -1,7 +1,7 @@
 /** What a student gets beside the wrong program: the task, and the form for the answer. */
 import { FIX_LINES_MAX, HUNT_POINTS } from "../../tester/grade/hunt-grade";
-import { RULES, type RuleName } from "../../tester/protocols/raft/rule";
-import { labName } from "../../tester/report/test-lines";
+import { RULES, type RuleName } from "../../tester/explain/raft/rule";
+import { labName } from "../../tester/report/terminal/test-lines";
 
 /** hunt.ts. While it lies beside the program, the tester explains no failure of that. */
 export const ANSWER = `/**

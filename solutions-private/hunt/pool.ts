@@ -1,6 +1,6 @@
 /** Which wrong programs make good exercises, and which run shows what is wrong with each. */
-import { progressOn } from "../../tester/report/progress";
-import { labPart, labsAbout, type Lab } from "../../tester/run/registry";
+import { progressOn } from "../../tester/report/terminal/progress";
+import { labPart, labsAbout, type Lab } from "../../tester/course/registry";
 import { allMutants } from "../bank/bank";
 import { buildProgram } from "../bank/build";
 import { playRows, rowOfMutant } from "../bank/campaign";

@@ -2,12 +2,12 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
-import { OUTPUTS } from "../../tester/build/outputs";
+import { OUTPUTS } from "../../tester/base/outputs";
 import { handbookPages } from "../../tester/build/handbook";
 import { kitOf } from "../../tester/build/site";
 import { closureOf } from "../../tester/build/sources";
-import { kitRoot } from "../../tester/realm/kit-root";
-import { handoutOf } from "../../tester/cli/handout/contents";
+import { kitRoot } from "../../tester/base/kit-root";
+import { handoutOf } from "../../tester/build/handout/contents";
 import { allMutants } from "../bank/bank";
 import { LeakSearch, SAME_SHAPE, tokensOf, type Leak, type Text } from "./search";
 import { secrets } from "./secrets";
@@ -17,7 +17,7 @@ jest.setTimeout(600_000);
 /** Found and no leak, each with its reason. */
 const ALLOWED: readonly { path: string; excerpt: string; because: string }[] = [
   {
-    path: "tester/net/calls.ts",
+    path: "tester/engine/net/calls.ts",
     excerpt: "lastRequest",
     because: "numbers the messages of the simulated network; what the reference calls so has to do with clients",
   },

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { kitRoot } from "../../tester/base/kit-root";
 import { allMutants, allVariants } from "../bank/bank";
 import type { Secrets, Text } from "./search";
 

@@ -1,5 +1,5 @@
 import type { Mutant } from "../bank/change";
-import type { RuleName } from "../../tester/protocols/raft/rule";
+import type { RuleName } from "../../tester/explain/raft/rule";
 
 /**
  * Written down, with the rule that each breaks, before the diagnosis was begun, and not changed since: how well it names

@@ -4,7 +4,7 @@
  *
  * A step is all that a node does on one thing that comes to it. What a step sends is sent on all that the step knows.
  */
-import type { NodeId, TraceEvent } from "../../tester/trace/event";
+import type { NodeId, TraceEvent } from "../../tester/engine/trace/event";
 
 /** What comes to a node, and so begins a step of its. */
 const INCOMING: ReadonlySet<TraceEvent["kind"]> = new Set([

@@ -1,6 +1,6 @@
 /** Holds the laws of tester/checks against the specification, run by run. */
 import type { RunOutcome } from "../../tester/run/outcome";
-import type { TraceEvent } from "../../tester/trace/event";
+import type { TraceEvent } from "../../tester/engine/trace/event";
 import { breachesIn, PROPERTIES } from "./specification";
 
 /** What came of one run. */

@@ -3,11 +3,11 @@
  *
  *   node .raftlab/oracle.js FILE [RUNS]
  */
-import { sampleOf } from "../../tester/grade/verification";
-import { LoadedProgram } from "../../tester/realm/realm";
-import { findScenario, labPart } from "../../tester/run/registry";
+import { sampleOf } from "../../tester/grade/execute/verification";
+import { LoadedProgram } from "../../tester/engine/realm/realm";
+import { findScenario, labPart } from "../../tester/course/registry";
 import { runOnce } from "../../tester/run/run";
-import type { Scenario } from "../../tester/scenarios/scenario";
+import type { Scenario } from "../../tester/course/scenario";
 import { bankOf, REFERENCE } from "../bank/bank";
 import { buildProgram } from "../bank/build";
 import type { Changed } from "../bank/change";

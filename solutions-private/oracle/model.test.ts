@@ -1,5 +1,5 @@
-import { sampleOf } from "../../tester/grade/verification";
-import { LoadedProgram } from "../../tester/realm/realm";
+import { sampleOf } from "../../tester/grade/execute/verification";
+import { LoadedProgram } from "../../tester/engine/realm/realm";
 import { runOnce } from "../../tester/run/run";
 import { allMutants, REFERENCE } from "../bank/bank";
 import { buildProgram } from "../bank/build";

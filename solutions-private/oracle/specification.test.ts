@@ -1,5 +1,5 @@
 /** The specification, on runs written by hand: a right one, and one for each property that is broken. */
-import { TraceBuilder } from "../../tester/protocols/raft/trace-builder.fixture";
+import { TraceBuilder } from "../../tester/explain/raft/trace-builder.fixture";
 import { compare } from "./comparison";
 import { breachesIn } from "./specification";
 

@@ -3,7 +3,7 @@
  * executed. It judges a whole trace, and shares no code with tester/checks: `make oracle` compares the two.
  */
 import { isDeepStrictEqual } from "node:util";
-import type { EventOf, JsonText, NodeId, TraceEvent } from "../../tester/trace/event";
+import type { EventOf, JsonText, NodeId, TraceEvent } from "../../tester/engine/trace/event";
 import { Causality, type Step } from "./causality";
 
 /** The properties, each with the laws of tester/checks of which one must find the same. */

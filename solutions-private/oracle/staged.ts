@@ -2,10 +2,10 @@
  * A schedule of the model as a scenario. Between two actions no server reaches another, and only leaders are up: so no timer does
  * anything that the schedule doesn't say.
  */
-import { LEADER_WITHIN_MS, SETTLE_MS } from "../../tester/cluster/bounds";
-import type { Cluster } from "../../tester/cluster/cluster";
-import { reliable } from "../../tester/net/profile";
-import { scenario, type Scenario } from "../../tester/scenarios/scenario";
+import { LEADER_WITHIN_MS, SETTLE_MS } from "../../tester/engine/cluster/bounds";
+import type { Cluster } from "../../tester/engine/cluster/cluster";
+import { reliable } from "../../tester/engine/net/profile";
+import { scenario, type Scenario } from "../../tester/course/scenario";
 import { SERVERS, type Action, type Schedule, type State } from "./model";
 
 /** A few round trips, ms. */

@@ -1,5 +1,5 @@
 /** The pictures of two nodes, one of which comes back or asks again: a restart, a snapshot that was missed, a lost answer. */
-import type { EventOf, NodeId } from "../../tester/trace/event";
+import type { EventOf, NodeId } from "../../tester/engine/trace/event";
 import { messagesOf, type Message } from "./messages";
 import { findRun } from "./scenes";
 import { SpaceTime } from "./space-time";

@@ -1,5 +1,5 @@
 /** The picture of a leader that is deposed while it is cut off. */
-import type { EventOf, NodeId, TraceEvent } from "../../tester/trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../tester/engine/trace/event";
 import { messagesOf, type Message } from "./messages";
 import { findRun } from "./scenes";
 import { SpaceTime } from "./space-time";

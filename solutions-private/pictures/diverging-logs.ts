@@ -1,5 +1,5 @@
 /** The picture of logs that differ, and agree again. */
-import type { EventOf, NodeId, TraceEvent } from "../../tester/trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../tester/engine/trace/event";
 import { findRun } from "./scenes";
 import { Svg, type Point } from "./svg";
 

@@ -1,4 +1,4 @@
-import type { NodeId, TraceEvent } from "../../tester/trace/event";
+import type { NodeId, TraceEvent } from "../../tester/engine/trace/event";
 
 /** One message of a run: a request, or the reply to one. */
 export interface Message {

@@ -1,5 +1,5 @@
 /** The pictures of one command, from the clerk to its answer: one for each protocol. */
-import type { EventOf, TraceEvent } from "../../tester/trace/event";
+import type { EventOf, TraceEvent } from "../../tester/engine/trace/event";
 import { messagesOf, type Message } from "./messages";
 import { findRun } from "./scenes";
 import { SpaceTime } from "./space-time";

@@ -1,5 +1,5 @@
 /** The picture of how followers learn what is committed. */
-import type { EventOf, TraceEvent } from "../../tester/trace/event";
+import type { EventOf, TraceEvent } from "../../tester/engine/trace/event";
 import { messagesOf, type Message } from "./messages";
 import { isFarFirst } from "./one-command";
 import { findRun } from "./scenes";

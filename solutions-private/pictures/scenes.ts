@@ -1,10 +1,10 @@
 /** The stories that the pictures show, played by the reference. They are no tests: nobody is given points for them. */
-import { reliable } from "../../tester/net/profile";
-import { LoadedProgram } from "../../tester/realm/realm";
-import { labPart } from "../../tester/run/registry";
+import { reliable } from "../../tester/engine/net/profile";
+import { LoadedProgram } from "../../tester/engine/realm/realm";
+import { labPart } from "../../tester/course/registry";
 import { runOnce } from "../../tester/run/run";
-import type { Scenario } from "../../tester/scenarios/scenario";
-import type { TraceEvent } from "../../tester/trace/event";
+import type { Scenario } from "../../tester/course/scenario";
+import type { TraceEvent } from "../../tester/engine/trace/event";
 import { bankOf } from "../bank/bank";
 import { buildProgram } from "../bank/build";
 

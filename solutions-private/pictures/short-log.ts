@@ -1,5 +1,5 @@
 /** The picture of a Raft state that grows with each entry, and shrinks with each snapshot. */
-import type { EventOf, TraceEvent } from "../../tester/trace/event";
+import type { EventOf, TraceEvent } from "../../tester/engine/trace/event";
 import { findRun, SCENES } from "./scenes";
 import { Svg } from "./svg";
 

@@ -1,4 +1,4 @@
-import type { NodeId } from "../../tester/trace/event";
+import type { NodeId } from "../../tester/engine/trace/event";
 import type { Message } from "./messages";
 import type { Svg, Point } from "./svg";
 

@@ -1,5 +1,5 @@
 /** The picture of an election that nobody wins. */
-import type { EventOf, NodeId, TraceEvent } from "../../tester/trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../tester/engine/trace/event";
 import { messagesOf, type Message } from "./messages";
 import { findRun } from "./scenes";
 import { Svg } from "./svg";

@@ -1,8 +1,8 @@
 /** The picture that compares the protocols: what four situations cost each of them, measured in runs of the references. */
-import { reliable } from "../../tester/net/profile";
-import { LoadedProgram } from "../../tester/realm/realm";
+import { reliable } from "../../tester/engine/net/profile";
+import { LoadedProgram } from "../../tester/engine/realm/realm";
 import { runOnce } from "../../tester/run/run";
-import type { Scenario } from "../../tester/scenarios/scenario";
+import type { Scenario } from "../../tester/course/scenario";
 import { bankOf } from "../bank/bank";
 import { buildProgram } from "../bank/build";
 import { Svg } from "./svg";

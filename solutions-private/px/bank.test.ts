@@ -1,8 +1,8 @@
 /** The wrong and the correct programs of Multi-Paxos, and runs that a correct one has failed once. */
 import { buildProgram } from "../bank/build";
 import { testWholeBank } from "../bank/whole-bank.fixture";
-import { findScenario } from "../../tester/run/registry";
-import { LoadedProgram } from "../../tester/realm/realm";
+import { findScenario } from "../../tester/course/registry";
+import { LoadedProgram } from "../../tester/engine/realm/realm";
 import { runOnce } from "../../tester/run/run";
 import { px } from "./bank";
 

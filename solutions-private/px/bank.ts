@@ -1,5 +1,5 @@
 /** Multi-Paxos' programs: its reference, correct variants and wrong ones. */
-import { RULES } from "../../tester/protocols/px/rule";
+import { RULES } from "../../tester/explain/px/rule";
 import type { Bank } from "../bank/bank";
 import type { Changed } from "../bank/change";
 import { mutants } from "./mutants";

@@ -1,5 +1,5 @@
 /** Wrong programs of Multi-Paxos: each breaks one rule of the table, or one that follows from two of them. */
-import type { RuleName } from "../../tester/protocols/px/rule";
+import type { RuleName } from "../../tester/explain/px/rule";
 import type { Mutant } from "../bank/change";
 
 /** Where a rule stands is written in the table of rules. */

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser } from "playwright-core";
-import { pageParts } from "../../tester/cli/page-parts";
+import { pageParts } from "../../tester/report/page-parts";
 import { pageOfRun } from "../../tester/report/timeline/files";
 import type { RunReply } from "../../tester/run/message";
 import type { Failure } from "./failures";

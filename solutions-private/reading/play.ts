@@ -1,12 +1,12 @@
 /** The failures that stand in docs/students/reading-a-failure.md: their runs, played again. */
 import { accountFor } from "../../tester/report/account";
 import { failureText } from "../../tester/report/failure";
-import { paintFor } from "../../tester/report/paint";
+import { paintFor } from "../../tester/report/terminal/paint";
 import { fileNameOf } from "../../tester/report/timeline/files";
 import type { RunReply } from "../../tester/run/message";
-import { labPart } from "../../tester/run/registry";
-import { ChildRunner } from "../../tester/run/child-runner";
-import { parseToken } from "../../tester/run/token";
+import { labPart } from "../../tester/course/registry";
+import { ChildRunner } from "../../tester/run/child/child-runner";
+import { parseToken } from "../../tester/course/token";
 import { allMutants } from "../bank/bank";
 import { buildProgram } from "../bank/build";
 import type { Failure } from "./failures";

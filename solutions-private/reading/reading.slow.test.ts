@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { kitRoot } from "../../tester/base/kit-root";
 import { allMutants } from "../bank/bank";
 import { FAILURES } from "./failures";
 import { PAGE, pictureFile, readingPage } from "./page";

@@ -1,5 +1,5 @@
 import type { Changed, Mutant, Variant } from "../bank/change";
-import type { Lab } from "../../tester/run/registry";
+import type { Lab } from "../../tester/course/registry";
 
 /** Another way to write the reference down: a right program, of which most mutants can be made too. */
 export interface Style extends Variant {

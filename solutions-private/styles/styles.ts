@@ -1,5 +1,5 @@
 /** Every style in which the reference, and most mutants with it, can be written, and Rafts by other hands. */
-import { labs, scenariosOf } from "../../tester/run/registry";
+import { labs, scenariosOf } from "../../tester/course/registry";
 import { strangers } from "../frozen/strangers";
 import { diskStyles } from "./disk";
 import { LAB_2, type Style } from "./style";

@@ -1,8 +1,8 @@
 /** A command of the built kit, run by the Node that runs this process. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { join } from "node:path";
-import { builtPath } from "../../tester/build/outputs";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { builtPath } from "../../tester/base/outputs";
+import { kitRoot } from "../../tester/base/kit-root";
 
 /** How long a command may take to print what is waited for, ms. */
 const PATIENCE_MS = 180_000;

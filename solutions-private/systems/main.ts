@@ -3,7 +3,7 @@ import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Argument, Command } from "commander";
-import { system } from "../../tester/platform/system";
+import { system } from "../../tester/base/platform/system";
 import { STEPS, type Setting } from "./steps";
 
 type StepName = keyof typeof STEPS;

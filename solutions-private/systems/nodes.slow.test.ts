@@ -4,9 +4,9 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { builtPath } from "../../tester/build/outputs";
+import { builtPath } from "../../tester/base/outputs";
 import type { GradesFile } from "../../tester/grade/result";
-import { kitRoot } from "../../tester/realm/kit-root";
+import { kitRoot } from "../../tester/base/kit-root";
 import { otherNode } from "../../tester/run/rerun.fixture";
 import { findStrict } from "../../tester/run/sandbox/self-test";
 

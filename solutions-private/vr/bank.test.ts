@@ -1,8 +1,8 @@
 /** The wrong and the right replicas of Viewstamped Replication: each is a program of its own that compiles. */
 import { buildProgram } from "../bank/build";
 import { testWholeBank } from "../bank/whole-bank.fixture";
-import { LoadedProgram } from "../../tester/realm/realm";
-import { findScenario } from "../../tester/run/registry";
+import { LoadedProgram } from "../../tester/engine/realm/realm";
+import { findScenario } from "../../tester/course/registry";
 import { runOnce } from "../../tester/run/run";
 import { vr } from "./bank";
 

@@ -1,7 +1,7 @@
 /** The build script: `ts-node --transpile-only tester/build/build.ts WHAT...`, a place that ships files or files by name. */
 import { join } from "node:path";
 import { buildOutputs } from "./bundling";
-import { OUTPUTS, outputsOf, type OutputName, type Place } from "./outputs";
+import { OUTPUTS, outputsOf, type OutputName, type Place } from "../base/outputs";
 
 const PLACES: readonly string[] = ["kit", "handout", "package", "gradescope"] satisfies Place[];
 
@@ -9,7 +9,7 @@ const PLACES: readonly string[] = ["kit", "handout", "package", "gradescope"] sa
 function namesFor(word: string): OutputName[] {
   if (PLACES.includes(word)) return outputsOf(word as Place);
   if (word in OUTPUTS) return [word as OutputName];
-  throw new Error(`tester/build/outputs.ts has no output "${word}"`);
+  throw new Error(`tester/base/outputs.ts has no output "${word}"`);
 }
 
 buildOutputs(join(__dirname, "..", ".."), process.argv.slice(2).flatMap(namesFor)).catch(() => {

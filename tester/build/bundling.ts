@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type BuildOptions, type OutputFile } from "esbuild";
-import { BUILT, EXTERNALS, OUTPUTS, type OutputName, type Runner } from "./outputs";
+import { BUILT, EXTERNALS, OUTPUTS, type OutputName, type Runner } from "../base/outputs";
 
 /** How a file is bundled for what runs it. */
 const BUNDLING = {

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
-import { kitRoot } from "../realm/kit-root";
+import { kitRoot } from "../base/kit-root";
 import { handbookPages, standalone } from "./handbook";
 
 const pages = handbookPages(kitRoot());

@@ -6,7 +6,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import hljs from "highlight.js/lib/common";
 import MarkdownIt from "markdown-it";
-import { anchorOf, pagesOf } from "../docs/page";
+import { anchorOf, pagesOf } from "./doc-page";
 import type { FoundSection } from "../playground/handbook/section";
 import { escape } from "../report/markup";
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { TestPathPatterns } from "@jest/pattern";
-import { kitRoot } from "../realm/kit-root";
+import { kitRoot } from "../base/kit-root";
 import { labParts, withLabScripts } from "./lab-scripts";
 
 /** The lab parts that jest chooses by a pattern, in a kit that lies below a folder with a lab part's name. */

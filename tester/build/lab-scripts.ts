@@ -1,7 +1,7 @@
 /** The npm scripts of the labs, which package.json must list one by one. `npm run lab-scripts` writes them anew. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { jsonFile } from "../text/json";
+import { jsonFile } from "../base/text/json";
 
 type Scripts = Readonly<Record<string, string>>;
 

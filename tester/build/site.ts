@@ -3,13 +3,13 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync,
 import { dirname, join } from "node:path";
 import type { Kit } from "../playground/kit";
 import { LANGUAGE, type Declarations } from "../playground/language/declarations";
-import { LIB_FILES } from "../realm/lib";
-import { interfaceOf } from "../run/compile";
-import { defaultLabs, labPart, scenariosOf } from "../run/registry";
+import { LIB_FILES } from "../submission/type-check/lib";
+import { interfaceOf } from "../run/gate/compile";
+import { defaultLabs, labPart, scenariosOf } from "../course/registry";
 import { Sources } from "../submission/sources";
 import { buildOutputs } from "./bundling";
 import { handbookPages, standalone, writeHandbook, type HandbookPage } from "./handbook";
-import { BUILT, builtPath, SITE, type OutputName } from "./outputs";
+import { BUILT, builtPath, SITE, type OutputName } from "../base/outputs";
 import { WITH_TYPESCRIPT, WITHOUT_NODE } from "./without-node";
 
 /** A site with examples has a folder of its own: a Raft with one mistake is nearly a solution, and students must not get it. */
@@ -30,7 +30,7 @@ const READ = [
 ];
 
 /** The kit's own declarations for submissions. */
-const DECLARED = ["tester/api.ts", "tester/realm/globals.d.ts", "tester/realm/required-classes.ts"];
+const DECLARED = ["tester/api.ts", "tester/realm/globals.d.ts", "tester/submission/type-check/required-classes.ts"];
 
 const PAGE = [
   "playground.js",

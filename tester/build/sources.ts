@@ -2,7 +2,13 @@
 import { readFileSync, statSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { dirname, join, posix } from "node:path";
-import { importsOf } from "../arrows";
+import ts from "typescript";
+
+/** What a text imports: import and export statements, import(), require(), `import("x")` types. */
+export function importsOf(text: string): string[] {
+  const found = ts.preProcessFile(text, true, true).importedFiles.map(({ fileName }) => fileName);
+  return [...new Set(found)];
+}
 
 /** The file of the kit that a relative import means. */
 function importedFile(root: string, importer: string, imported: string): string {

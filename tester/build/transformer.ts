@@ -4,7 +4,7 @@
  */
 import type { SyncTransformer, TransformedSource } from "@jest/transform";
 import { transformSync, version, type TransformOptions } from "esbuild";
-import { sha256 } from "../platform/sha256";
+import { sha256 } from "../base/platform/sha256";
 
 const OPTIONS = {
   loader: "ts",

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
-import { kitRoot } from "../realm/kit-root";
+import { kitRoot } from "../base/kit-root";
 
 function projectsIn(file: string): string[] {
   const text = readFileSync(join(kitRoot(), file), "utf8");

@@ -1,6 +1,6 @@
 import type { SuiteResult } from "../run/result";
 import { runSuite } from "../run/suite";
-import type { SeedChoice } from "../run/tiers";
+import type { SeedChoice } from "../course/tiers";
 import type { chooseRun } from "./choose";
 import { interruptSignal } from "./interrupt";
 import { keepFailure } from "./kept-failure";

@@ -1,13 +1,13 @@
 import { existsSync, lstatSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { isZip } from "../grade/file-name";
-import { projectRoot } from "../realm/kit-root";
+import { isZip } from "../grade/intake/file-name";
+import { projectRoot } from "../base/kit-root";
 import { TOKEN_FILE } from "../report/command";
 import { protocols } from "../protocols/protocols";
-import { Edits } from "../trace/edits";
-import { TOKEN_FORM, parseToken, type RunName } from "../run/token";
-import { MAX_SEED, parseSeed, parseSeeds, SEED_FORMS, type SeedChoice } from "../run/tiers";
+import { Edits } from "../engine/trace/edits";
+import { TOKEN_FORM, parseToken, type RunName } from "../course/token";
+import { MAX_SEED, parseSeed, parseSeeds, SEED_FORMS, type SeedChoice } from "../course/tiers";
 import {
   DEFAULT_PROTOCOL,
   defaultLabs,
@@ -17,10 +17,10 @@ import {
   protocolOfLab,
   scenariosOf,
   type Lab,
-} from "../run/registry";
+} from "../course/registry";
 import { JOBS_DEFAULT_MAX } from "./shared-options";
-import { typedText } from "./as-typed";
-import { nearest, UsageError } from "./usage";
+import { typedText } from "../base/as-typed";
+import { nearest, UsageError } from "../base/usage-error";
 
 /** A scenario, as the registry has it. */
 export type Scenario = ReturnType<typeof scenariosOf>[number];

@@ -1,7 +1,7 @@
 /** For tests: a command of the built kit, and what it prints. */
-import { builtPath } from "../build/outputs";
+import { builtPath } from "../base/outputs";
 import { spawn } from "node:child_process";
-import { kitRoot } from "../realm/kit-root";
+import { kitRoot } from "../base/kit-root";
 
 /** Everything that came out. */
 export interface Printed {

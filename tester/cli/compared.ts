@@ -1,22 +1,22 @@
 /** Explains the simplest failure of a suite by other runs: the nearest that passes, and a smaller one that fails alike. */
-import { contrastTo } from "../diagnosis/contrast/nearest-pass";
-import { sameFailureBy } from "../diagnosis/shrink/same-failure";
-import { Shrinker } from "../diagnosis/shrink/shrinker";
-import { extentInWords } from "../diagnosis/shrink/words";
-import { diagnose } from "../protocols/explainers";
-import { GivenUp } from "../run/fault";
+import { contrastTo } from "../search/contrast/nearest-pass";
+import { sameFailureBy } from "../search/shrink/same-failure";
+import { Shrinker } from "../search/shrink/shrinker";
+import { extentInWords } from "../search/shrink/words";
+import { diagnose } from "../explain/explainers";
+import { GivenUp } from "../base/fault";
 import { COMPARE_TRACE_MAX, CONTRAST_SHARE, SHRINK_WITHIN_S } from "../run/limits";
 import type { RunReply, RunRequest } from "../run/message";
 import type { Compared, Smaller } from "../run/result";
 import type { Comparer } from "../run/suite";
-import { parseToken, type RunName } from "../run/token";
-import { line } from "../text/shown";
+import { parseToken, type RunName } from "../course/token";
+import { line } from "../base/text/shown";
 import { keepToken } from "../report/kept-token";
 import { simplestOf } from "../report/simplest";
-import { Deadline } from "./deadline";
+import { Deadline } from "../search/deadline";
 import { failuresFolder } from "./kept-failure";
 import { sayAside } from "./say";
-import { isStuck } from "./stuck";
+import { isStuck } from "../run/stuck";
 
 type Run = (request: RunRequest) => Promise<RunReply>;
 

@@ -1,8 +1,8 @@
 /** The program that a command is about. */
-import type { Program } from "../realm/program";
+import type { Program } from "../engine/realm/program";
 import { problemsText } from "../report/problems";
-import { compile } from "../run/compile";
-import { labPart } from "../run/registry";
+import { compile } from "../run/gate/compile";
+import { labPart } from "../course/registry";
 import { paintOfOutput, say } from "./say";
 
 /** @returns `undefined` if the submission doesn't compile, which is said */

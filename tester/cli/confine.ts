@@ -2,7 +2,7 @@ import { limitsOf, MEMORY_LIMIT_MB } from "../run/limits";
 import { abilities, promisesLacking } from "../run/sandbox/node-abilities";
 import type { Confinement, Sandbox } from "../run/sandbox/sandbox";
 import { findStrict } from "../run/sandbox/self-test";
-import { UsageError } from "./usage";
+import { UsageError } from "../base/usage-error";
 
 /** Least and most memory of a child, MB. */
 const MEMORY_MIN_MB = 256;

@@ -1,10 +1,10 @@
 /** How a command ends: whatever goes wrong is one sentence and an exit code, and nothing of it stays behind. */
 import { CommanderError } from "commander";
-import { machineSentence, systemCode } from "../run/machine-error";
+import { machineSentence, systemCode } from "../base/machine-error";
 import { EXIT } from "../run/outcome";
-import { line, shown, type Shown } from "../text/shown";
+import { line, shown, type Shown } from "../base/text/shown";
 import { sayAside, whenPrinted } from "./say";
-import { isUsageError } from "./usage";
+import { isUsageError } from "../base/usage-error";
 
 /** Says what went wrong. @returns the exit code */
 export function explain(error: unknown): number {

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { FORMAT_NAMES } from "../grade/formats/formats";
 import { Folders, toyRaft } from "../run/toy.fixture";
-import { FROM_INSIDE, leastIndent, obeyed } from "../text/nasty.fixture";
-import { HANGING } from "../text/shown";
+import { FROM_INSIDE, leastIndent, obeyed } from "../base/text/nasty.fixture";
+import { HANGING } from "../base/text/shown";
 import { raftlab, runNode, type Printed } from "./command.fixture";
 
 const folders = new Folders();

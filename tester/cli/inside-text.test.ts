@@ -2,36 +2,36 @@
  * Every output, with texts from inside at their worst in every place that can hold one: nothing is obeyed, nothing is
  * unseen, and no line from inside begins where the kit's own lines do.
  */
-import { runEvent } from "../trace/run-event.fixture";
+import { runEvent } from "../engine/trace/run-event.fixture";
 import fc from "fast-check";
-import type { Diagnosis } from "../diagnosis/diagnosis";
+import type { Diagnosis } from "../explain/diagnosis";
 import { classFiles, FORMAT_NAMES, type FormatContext } from "../grade/formats/formats";
-import { gradesCsv } from "../grade/grades-csv";
-import { classPage } from "../grade/report/class-page";
-import { studentPage } from "../grade/report/student-page";
+import { gradesCsv } from "../grade/formats/grades-csv";
+import { classPage } from "../grade/pages/class-page";
+import { studentPage } from "../grade/pages/student-page";
 import type { Grade, LabGrade } from "../grade/result";
 import { gradeWith, labWith, testWith } from "../grade/grade.fixture";
 import { accountOf } from "../report/account";
 import { failureText, logSection } from "../report/failure";
-import { historyPage } from "../report/history/html";
-import type { HistoryReport } from "../report/history/history-report";
-import { historyText } from "../report/history/terminal";
+import { historyPage } from "../history/report/html";
+import type { HistoryReport } from "../history/report/history-report";
+import { historyText } from "../history/report/terminal";
 import { logText } from "../report/log";
-import { notStartedText } from "../report/not-started";
-import { paintFor, topicPaint } from "../report/paint";
+import { notStartedText } from "../report/terminal/not-started";
+import { paintFor, topicPaint } from "../report/terminal/paint";
 import { perfettoOf } from "../report/perfetto";
 import { problemsText } from "../report/problems";
-import { TerminalReport } from "../report/terminal";
+import { TerminalReport } from "../report/terminal/terminal";
 import { timelinePage } from "../report/timeline/html";
 import { timelineReport } from "../report/timeline/report";
-import { RULES } from "../protocols/raft/rule";
+import { RULES } from "../explain/raft/rule";
 import type { RunOutcome } from "../run/outcome";
 import { FAILED, resultWith, suiteWith, VIOLATION } from "../run/result.fixture";
-import { anyNasty, leastIndent, obeyed } from "../text/nasty.fixture";
-import { HANGING } from "../text/shown";
-import type { Happening, TraceEvent } from "../trace/event";
-import { Trace } from "../trace/trace";
-import { lineOf } from "./grade-class";
+import { anyNasty, leastIndent, obeyed } from "../base/text/nasty.fixture";
+import { HANGING } from "../base/text/shown";
+import type { Happening, TraceEvent } from "../engine/trace/event";
+import { Trace } from "../engine/trace/trace";
+import { lineOf } from "./instructor/grade/grade-class";
 
 /** A run in which everything that a submission can say says this. */
 function eventsOf(text: string): TraceEvent[] {

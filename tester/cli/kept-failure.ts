@@ -2,12 +2,12 @@
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
-import { writeWholeFile } from "../grade/whole-file";
-import type { Program } from "../realm/program";
-import { projectRoot } from "../realm/kit-root";
+import { writeWholeFile } from "../base/whole-file";
+import type { Program } from "../engine/realm/program";
+import { projectRoot } from "../base/kit-root";
 import { FAILURES } from "../report/command";
 import { fileNameOf, filePrefixOf } from "../report/timeline/files";
-import { machineSentence } from "../run/machine-error";
+import { machineSentence } from "../base/machine-error";
 import type { ScenarioResult } from "../run/result";
 
 /** A failed run; all else about it comes from running the program once more. */

@@ -1,15 +1,15 @@
 /** The latest result of each test, kept between runs: for `raftlab progress`, and for the failed tests of `--watch`. */
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { sha256 } from "../platform/sha256";
-import { BUILT } from "../build/outputs";
-import { writeWholeFile } from "../grade/whole-file";
-import { projectRoot } from "../realm/kit-root";
-import { machineSentence } from "../run/machine-error";
+import { sha256 } from "../base/platform/sha256";
+import { BUILT } from "../base/outputs";
+import { writeWholeFile } from "../base/whole-file";
+import { projectRoot } from "../base/kit-root";
+import { machineSentence } from "../base/machine-error";
 import type { Verdict } from "../run/outcome";
 import type { SuiteResult } from "../run/result";
-import { findScenario } from "../run/registry";
-import { DEFAULT_SEEDS } from "../run/tiers";
+import { findScenario } from "../course/registry";
+import { DEFAULT_SEEDS } from "../course/tiers";
 import { Sources } from "../submission/sources";
 
 /** What came of a test the last time it was run. */

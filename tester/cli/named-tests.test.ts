@@ -1,8 +1,8 @@
 /** Students run the tests that their pages name. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { kitRoot } from "../realm/kit-root";
-import { findScenario } from "../run/registry";
+import { kitRoot } from "../base/kit-root";
+import { findScenario } from "../course/registry";
 
 const NAMED = /\b([23][a-d]|(?:vr|px)-\d)\/([a-z][a-z0-9-]*[a-z0-9])/g;
 

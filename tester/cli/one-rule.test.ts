@@ -3,12 +3,12 @@ import { zipSync } from "fflate";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { candidateOf, stagedFiles } from "../grade/candidates";
+import { candidateOf, stagedFiles } from "../grade/intake/candidates";
 import { filesIn } from "../playground/chosen-files";
-import { kitRoot } from "../realm/kit-root";
-import { showProblem } from "../realm/problem";
-import { findTypeErrors } from "../realm/type-errors";
-import { compile, interfaceOf } from "../run/compile";
+import { kitRoot } from "../base/kit-root";
+import { showProblem } from "../submission/compiler/problem";
+import { findTypeErrors } from "../submission/type-check/type-errors";
+import { compile, interfaceOf } from "../run/gate/compile";
 import { MemoryTree } from "../submission/memory-tree";
 import { checkImpl } from "./submission";
 

@@ -1,23 +1,23 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { BUILT } from "../build/outputs";
-import { projectRoot } from "../realm/kit-root";
-import { progressOn } from "../report/progress";
+import { BUILT } from "../base/outputs";
+import { projectRoot } from "../base/kit-root";
+import { progressOn } from "../report/terminal/progress";
 import { resultsOf } from "../report/results";
-import { TerminalReport } from "../report/terminal";
-import { widthOf } from "../report/width";
+import { TerminalReport } from "../report/terminal/terminal";
+import { widthOf } from "../report/terminal/width";
 import { kitIdentity } from "../run/kit";
-import { machineSentence, withFile } from "../run/machine-error";
+import { machineSentence, withFile } from "../base/machine-error";
 import type { SuiteResult } from "../run/result";
-import { isOnline, labsAbout, protocolOfLab } from "../run/registry";
-import { showSeeds, type SeedChoice } from "../run/tiers";
+import { isOnline, labsAbout, protocolOfLab } from "../course/registry";
+import { showSeeds, type SeedChoice } from "../course/tiers";
 import { exitCodeOf, verdictOf } from "../run/verdict";
-import { writeTyped } from "./as-typed";
-import type { ReportChoice } from "./lab-options";
-import { pageParts } from "./page-parts";
-import { line, shown } from "../text/shown";
+import { writeTyped } from "../base/as-typed";
+import type { ReportChoice } from "./jest/lab-options";
+import { pageParts } from "../report/page-parts";
+import { line, shown } from "../base/text/shown";
 import { paintOfOutput, print, sayAside } from "./say";
-import { jsonFile } from "../text/json";
+import { jsonFile } from "../base/text/json";
 
 /** A report to this process's standard output, with a progress line if that is a terminal. */
 export function terminalReport(impl: string, choice: ReportChoice): TerminalReport {

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { accountFor } from "../report/account";
 import { failureText } from "../report/failure";
-import { paintFor } from "../report/paint";
+import { paintFor } from "../report/terminal/paint";
 import { pageOfRun } from "../report/timeline/files";
 import type { SuiteResult } from "../run/result";
 import { runSuite } from "../run/suite";

@@ -2,8 +2,8 @@
  * What commands say to people. All of it goes through here, and is {@link Shown}: nothing that a submission, a file or a
  * user's own typing brings along is obeyed by a terminal or a CI server.
  */
-import { isColoured, paintFor, type Paint } from "../report/paint";
-import type { Shown } from "../text/shown";
+import { isColoured, paintFor, type Paint } from "../report/terminal/paint";
+import type { Shown } from "../base/text/shown";
 
 /** A line or more on standard output, with the new line behind it. */
 export function say(text: Shown): void {

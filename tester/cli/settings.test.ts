@@ -1,5 +1,5 @@
 import { bounds, grading, playground, raft, tests } from "../../raftlab.config";
-import { scenariosOf } from "../run/registry";
+import { scenariosOf } from "../course/registry";
 import { objectionToSettings, withSettings } from "./settings";
 
 const SETTINGS = { bounds, raft, tests, grading, playground };

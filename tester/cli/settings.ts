@@ -3,15 +3,15 @@ import { existsSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import * as z from "zod";
-import { builtPath } from "../build/outputs";
-import { momentFrom } from "../grade/moment";
+import { builtPath } from "../base/outputs";
+import { momentFrom } from "../grade/roster/parse-date";
 import { LAB_POINTS, objectionIn } from "../grade/result";
-import { kitRoot } from "../realm/kit-root";
+import { kitRoot } from "../base/kit-root";
 import { dialects } from "../protocols/protocols";
-import { isLab, labs, scenariosOf } from "../run/registry";
+import { isLab, labs, scenariosOf } from "../course/registry";
 import type { Bounds, Grading, RaftRules, TestSettings } from "../settings";
 import { chooseScenarios } from "./choose";
-import { nearest, UsageError } from "./usage";
+import { nearest, UsageError } from "../base/usage-error";
 
 const FILE = "raftlab.config.ts";
 

@@ -1,18 +1,18 @@
 /** The submission that a command runs: whatever `raftlab grade` takes, or what it has graded. */
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join, relative } from "node:path";
-import { BUILT } from "../build/outputs";
-import { showName } from "../grade/file-name";
-import { folderWithin } from "../grade/older-folders";
-import { stage } from "../grade/staging";
-import { collectSubmission, hashOf } from "../grade/submission";
-import { projectRoot } from "../realm/kit-root";
+import { BUILT } from "../base/outputs";
+import { showName } from "../grade/intake/file-name";
+import { folderWithin } from "../grade/folder/older-folders";
+import { stage } from "../grade/intake/staging";
+import { collectSubmission, hashOf } from "../grade/intake/submission";
+import { projectRoot } from "../base/kit-root";
 import { protocolOf } from "../protocols/protocols";
 import { DEFAULT_IMPL } from "../report/command";
-import { DEFAULT_PROTOCOL } from "../run/registry";
+import { DEFAULT_PROTOCOL } from "../course/registry";
 import type { SuiteResult } from "../run/result";
 import { Sources } from "../submission/sources";
-import { nearest, UsageError } from "./usage";
+import { nearest, UsageError } from "../base/usage-error";
 
 /** A submission as typed: `--impl PATH`, or `--grades DIR NAME`. */
 export interface SubmissionAsked {

@@ -1,6 +1,6 @@
 /** Whose total differs between two gradings, and why. */
 import { adjustmentInWords } from "./adjustment";
-import { latenessInWords } from "./lateness";
+import { latenessInWords } from "./roster/lateness";
 import { isGraded, LAB_POINTS, pointsOf, type Grade, type LabGrade, type TestGrade } from "./result";
 
 /** A total that changed; `undefined` stands for no grade. */

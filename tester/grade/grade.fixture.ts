@@ -2,7 +2,7 @@
 import { accountOf } from "../report/account";
 import { FAILED, VIOLATION } from "../run/result.fixture";
 import { failureText } from "../report/failure";
-import { paintFor } from "../report/paint";
+import { paintFor } from "../report/terminal/paint";
 import type { Provenance } from "./provenance";
 import type { Grade, LabGrade, TestGrade } from "./result";
 

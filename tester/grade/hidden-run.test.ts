@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { FAILED, resultWith, VIOLATION } from "../run/result.fixture";
-import { failureOf } from "./failure";
+import { failureOf } from "./execute/failure";
 import { classFiles, FORMAT_NAMES, type FormatContext } from "./formats/formats";
 import { forStudents, isHidden } from "./hidden-run";
-import { studentPage } from "./report/student-page";
+import { studentPage } from "./pages/student-page";
 import type { Grade, TestGrade } from "./result";
 import { gradeWith, labWith, testWith } from "./grade.fixture";
 

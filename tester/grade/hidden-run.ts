@@ -1,6 +1,6 @@
 /** What students may read of a run whose seed was drawn with the salt. */
 import { outlineOf } from "../report/outline";
-import { parseToken } from "../run/token";
+import { parseToken } from "../course/token";
 import type { Grade, TestGrade } from "./result";
 
 type Failure = NonNullable<TestGrade["failure"]>;

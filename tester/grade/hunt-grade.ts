@@ -4,13 +4,13 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildSync, type BuildOptions } from "esbuild";
-import { labName, plural } from "../report/test-lines";
-import { HUNT_FILE } from "../run/compile";
+import { labName, plural } from "../report/terminal/test-lines";
+import { HUNT_FILE } from "../run/gate/compile";
 import { lookupAmong, withExactImports } from "../submission/imports";
 import { Sources } from "../submission/sources";
 import type { Exercise } from "./hunt-key";
 import type { Grade, LabGrade, TestGrade } from "./result";
-import { stage } from "./staging";
+import { stage } from "./intake/staging";
 
 /** What fix and rule are worth. */
 export const HUNT_POINTS = { fix: 70, rule: 30 } as const;

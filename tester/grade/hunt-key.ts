@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { stringify } from "csv-stringify/sync";
 import * as z from "zod";
-import { Roster, studentSchema, type Student } from "./roster";
+import { Roster, studentSchema, type Student } from "./roster/roster";
 
 /** What one student got. */
 const exerciseSchema = z.strictObject({

@@ -1,8 +1,8 @@
 /** What every submission of a class is graded on: tests, seeds and points. */
 import { createHash, createHmac } from "node:crypto";
-import { DEFAULT_PROTOCOL, labPart, protocolOfLab } from "../run/registry";
+import { DEFAULT_PROTOCOL, labPart, protocolOfLab } from "../course/registry";
 import type { Planned } from "../run/suite";
-import { DEFAULT_SEEDS } from "../run/tiers";
+import { DEFAULT_SEEDS } from "../course/tiers";
 
 /** How a test's points are earned: whole, when every seed passes; or the share of the seeds that pass. */
 export type Credit = "all" | "fraction";

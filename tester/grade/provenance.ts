@@ -2,10 +2,10 @@
 import { createHash } from "node:crypto";
 import * as z from "zod";
 import type { KitIdentity } from "../run/result";
-import type { Candidate } from "./grader";
-import type { LateRule } from "./lateness";
+import type { Candidate } from "./execute/grader";
+import type { LateRule } from "./roster/lateness";
 import { planHash, type LabPlan, type Plan } from "./plan";
-import { DATE_ORDERS } from "./time/day";
+import { DATE_ORDERS } from "./roster/time/day";
 
 const count = z.number().int().nonnegative();
 

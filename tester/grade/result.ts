@@ -5,9 +5,9 @@
 import * as z from "zod";
 import { problemSchema, thoroughnessSchema, violationSchema } from "../report/json";
 import { adjustedTotal, adjustmentInWords, adjustmentSchema } from "./adjustment";
-import { latenessInWords, latenessSchema } from "./lateness";
+import { latenessInWords, latenessSchema } from "./roster/lateness";
 import { provenanceSchema } from "./provenance";
-import { studentSchema } from "./roster";
+import { studentSchema } from "./roster/roster";
 
 const count = z.number().int().nonnegative();
 

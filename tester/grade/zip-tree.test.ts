@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { FILE_BYTES_MAX } from "../submission/source-text";
 import { NAMES_MAX } from "../submission/tree";
-import { anyText } from "../text/any-text.fixture";
-import { collectSubmission, type Submission } from "./submission";
+import { anyText } from "../base/text/any-text.fixture";
+import { collectSubmission, type Submission } from "./intake/submission";
 
 const scratch = mkdtempSync(join(tmpdir(), "zips-"));
 afterAll(() => rmSync(scratch, { recursive: true }));

@@ -1,7 +1,7 @@
 /** How often each node of a real cluster has been started, in a file: numbers go on when the whole cluster starts again. */
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import { withFile } from "../run/machine-error";
-import type { NodeId } from "../trace/event";
+import { withFile } from "../base/machine-error";
+import type { NodeId } from "../engine/trace/event";
 
 interface Started {
   times: number;

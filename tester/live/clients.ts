@@ -1,6 +1,6 @@
 /** The clients of a real cluster: clerks of the key/value service, or callers of `start` where there is only a log. */
-import type { Effect } from "../realm/mailbox";
-import type { JsonText, NodeId, OperationKind } from "../trace/event";
+import type { Effect } from "../engine/realm/mailbox";
+import type { JsonText, NodeId, OperationKind } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
 
 /** What a client of the key/value service asks for. */

@@ -1,6 +1,6 @@
 /** What goes between the real processes of a cluster and the switch, over TCP: a line of JSON each. */
-import type { Boot, Effect, EventIn } from "../realm/mailbox";
-import type { NodeId } from "../trace/event";
+import type { Boot, Effect, EventIn } from "../engine/realm/mailbox";
+import type { NodeId } from "../engine/trace/event";
 
 /** What a process says first: the word by which it is known, and the secret that it was started with. */
 export interface Hello {

@@ -1,4 +1,4 @@
-import type { Happening } from "../trace/event";
+import type { Happening } from "../engine/trace/event";
 import { Lateness } from "./lateness";
 
 /** How late these events were at worst, µs, where the network takes up to 10 µs. */

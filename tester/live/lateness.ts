@@ -1,6 +1,6 @@
 /** How late a real run was by its machine's doing: servers that miss heartbeats then are no wrong programs. */
-import type { NetworkProfile } from "../net/profile";
-import type { Happening, NodeId } from "../trace/event";
+import type { NetworkProfile } from "../engine/net/profile";
+import type { Happening, NodeId } from "../engine/trace/event";
 
 /** Something that is to happen at a server. */
 interface Due {

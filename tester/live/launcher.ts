@@ -1,6 +1,6 @@
 /** Starts the processes of a cluster, and takes their calls. */
 import { createServer, type Server as Listener, type Socket } from "node:net";
-import { readLines } from "../run/lines";
+import { readLines } from "../base/lines";
 import { FRAME_MAX_BYTES, type FromNode, type Hello } from "./frame";
 import { LiveProcess, type Joining } from "./live-process";
 

@@ -1,6 +1,6 @@
 /** Clients that ask a running cluster over HTTP as fast as it answers, and what they saw. */
 import { Agent, request } from "node:http";
-import type { Randomness } from "../sim/random";
+import type { Randomness } from "../engine/sim/random";
 
 const KEYS = 20;
 /** One in so many operations writes. */

@@ -1,8 +1,8 @@
 /** A drawn schedule of real faults: processes are killed and stopped, and links are cut. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Selector } from "../net/message";
-import type { Stream } from "../sim/random";
-import type { NodeId } from "../trace/event";
+import type { Selector } from "../engine/net/message";
+import type { Stream } from "../engine/sim/random";
+import type { NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
 import { loopback, NETWORKS } from "./networks";
 import type { ServerView } from "./sight";

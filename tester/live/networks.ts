@@ -1,8 +1,8 @@
 /** What a real cluster's network does to messages: by a name, or as a file says. */
 import { existsSync } from "node:fs";
 import * as z from "zod";
-import { duplicating, reliable, reordering, unreliable, type NetworkProfile } from "../net/profile";
-import { FileError, readTextFile } from "../platform/text-file";
+import { duplicating, reliable, reordering, unreliable, type NetworkProfile } from "../engine/net/profile";
+import { FileError, readTextFile } from "../base/platform/text-file";
 
 /** Real messages take the time that they take: the switch adds nothing. */
 export const loopback: NetworkProfile = { ...reliable, minUs: 0, maxUs: 0 };

@@ -1,11 +1,11 @@
 /** Serves the page of a running cluster, and tells it what happens as long as it is open. */
 import type { ServerResponse } from "node:http";
-import type { Breach } from "../checks/violation";
-import { secondsOf } from "../trace/event";
+import type { Breach } from "../laws/violation";
+import { secondsOf } from "../engine/trace/event";
 import { documentOf, type PageParts } from "../report/markup";
 import { answer, type Handler } from "./http-service";
 import type { Session } from "./session";
-import type { Guard } from "./guard";
+import type { Guard } from "./record/guard";
 import { conditionOf, type Moment, type Sight } from "./sight";
 
 /** How often an open page is told. */

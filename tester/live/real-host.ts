@@ -1,12 +1,12 @@
 /** Servers and clerks of a story as real processes: does for them what the simulator's host does for realms. */
-import type { HostOptions, Hosting, Request, Started } from "../cluster/host";
-import { Server } from "../cluster/server";
-import type { Disk } from "../disk/disk";
-import type { Calls } from "../net/calls";
-import type { Effect } from "../realm/mailbox";
-import type { JsonText, NodeId } from "../trace/event";
+import type { HostOptions, Hosting, Request, Started } from "../engine/cluster/host";
+import { Server } from "../engine/cluster/server";
+import type { Disk } from "../engine/cluster/disk";
+import type { Calls } from "../engine/net/calls";
+import type { Effect } from "../engine/realm/mailbox";
+import type { JsonText, NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
-import { SavedFile } from "./saved-file";
+import { SavedFile } from "./node/saved-file";
 
 /** A server as its process has shown itself so far. */
 class RealServer extends Server {

@@ -1,16 +1,16 @@
 /** One run of a scenario on real processes, with the story that the simulator also tells. */
 import { join } from "node:path";
-import { Cluster } from "../cluster/cluster";
-import { reliable } from "../net/profile";
+import { Cluster } from "../engine/cluster/cluster";
+import { reliable } from "../engine/net/profile";
 import { protocolOf } from "../protocols/protocols";
-import type { Program } from "../realm/program";
-import { machineSentence } from "../run/machine-error";
+import type { Program } from "../engine/realm/program";
+import { machineSentence } from "../base/machine-error";
 import { play, UNREACHABLE_MAX_MS } from "../run/run";
-import type { Scenario } from "../scenarios/scenario";
-import { Edits } from "../trace/edits";
-import type { Happening } from "../trace/event";
+import type { Scenario } from "../course/scenario";
+import { Edits } from "../engine/trace/edits";
+import type { Happening } from "../engine/trace/event";
 import { LiveCluster } from "./live-cluster";
-import { mergeRecords } from "./merged-record";
+import { mergeRecords } from "./record/merged-record";
 import { loopback } from "./networks";
 import { RealHost } from "./real-host";
 

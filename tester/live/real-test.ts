@@ -1,12 +1,12 @@
 /** A test on real processes: its runs, and what came of them. */
 import { mkdirSync, renameSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
-import type { Program } from "../realm/program";
+import type { Program } from "../engine/realm/program";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult } from "../run/result";
 import { worstVerdict } from "../run/verdict";
-import type { Scenario } from "../scenarios/scenario";
-import { judgeRecord, resultOfRecord } from "./judged-record";
+import type { Scenario } from "../course/scenario";
+import { judgeRecord, resultOfRecord } from "./record/judged-record";
 import { runReal } from "./real-run";
 
 /** A run for which the machine was too busy is made again, so many times in all. */

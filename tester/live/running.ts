@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { request, type IncomingMessage, type RequestOptions } from "node:http";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { systemCode, withFile } from "../run/machine-error";
+import { systemCode, withFile } from "../base/machine-error";
 
 /** Where a running cluster answers, and the secret that its commands need. */
 export interface Running {

@@ -1,9 +1,9 @@
 /** A cluster of real processes with its clients and its HTTP service: what `raftlab live` runs until Ctrl-C. */
 import { randomBytes } from "node:crypto";
 import type { Server } from "node:http";
-import type { Effect } from "../realm/mailbox";
-import { thrownOf } from "../realm/thrown";
-import type { NodeId, Thrown } from "../trace/event";
+import type { Effect } from "../engine/realm/mailbox";
+import { thrownOf } from "../engine/realm/thrown";
+import type { NodeId, Thrown } from "../engine/trace/event";
 import { Clerks, LogClient } from "./clients";
 import { answer, keyValueHandler, logHandler, serveHttp, type Handler } from "./http-service";
 import { LiveCluster, type LiveOptions } from "./live-cluster";

@@ -1,5 +1,5 @@
 /** What there is to see of a running cluster. */
-import type { NodeId } from "../trace/event";
+import type { NodeId } from "../engine/trace/event";
 
 /** What a server last said of itself, and how its process is. */
 export interface ServerView {

@@ -1,7 +1,7 @@
 /** What people do to a running cluster, from another terminal or from its page: a verb and its words. */
-import type { NetworkProfile } from "../net/profile";
-import type { NodeId } from "../trace/event";
-import { Unreachable } from "./far-process";
+import type { NetworkProfile } from "../engine/net/profile";
+import type { NodeId } from "../engine/trace/event";
+import { Unreachable } from "./far/far-process";
 import type { LiveCluster } from "./live-cluster";
 import { loopback, networkNamed, NoNetwork } from "./networks";
 

@@ -1,12 +1,12 @@
 /** The network of a real cluster: every message between its processes goes through here, and may get lost on its way. */
-import { Calls, type Nodes } from "../net/calls";
-import type { NetworkProfile } from "../net/profile";
-import type { Effect, EventIn } from "../realm/mailbox";
-import type { Randomness } from "../sim/random";
-import { Edits } from "../trace/edits";
-import type { Happening, NodeId } from "../trace/event";
+import { Calls, type Nodes } from "../engine/net/calls";
+import type { NetworkProfile } from "../engine/net/profile";
+import type { Effect, EventIn } from "../engine/realm/mailbox";
+import type { Randomness } from "../engine/sim/random";
+import { Edits } from "../engine/trace/edits";
+import type { Happening, NodeId } from "../engine/trace/event";
 import { opened, sealed, type FromNode, type ToNode } from "./frame";
-import type { WallClock } from "./wall-clock";
+import type { WallClock } from "./node/wall-clock";
 
 /** A node that is up, seen from the switch. */
 interface Line {

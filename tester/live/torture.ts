@@ -1,8 +1,8 @@
 /** Clients and faults at once, for a while: what a cluster must bear without a wrong answer. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { Randomness, type Stream } from "../sim/random";
+import { Randomness, type Stream } from "../engine/sim/random";
 import type { Asked } from "./clients";
-import type { Guard } from "./guard";
+import type { Guard } from "./record/guard";
 import { Nemesis, type Bearable } from "./nemesis";
 import type { Session } from "./session";
 

@@ -1,7 +1,7 @@
 /** A submission and one of its runs as the fragment of an address: browsers send a fragment to nobody. */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
 import { whyNotName } from "../submission/take";
-import { base64Of, bytesOf } from "../text/base64";
+import { base64Of, bytesOf } from "../base/text/base64";
 
 /** What a link opens. */
 export interface Linked {

@@ -1,8 +1,8 @@
 /** What the page and its workers tell each other. */
-import type { Role } from "../realm/compile";
-import type { Program } from "../realm/program";
+import type { Role } from "../submission/compiler/compile";
+import type { Program } from "../engine/realm/program";
 import type { FromChild, RunRequest } from "../run/message";
-import type { SeedChoice } from "../run/tiers";
+import type { SeedChoice } from "../course/tiers";
 
 /** All that the workers need, loaded once. */
 export interface Assets {

@@ -1,7 +1,7 @@
-/** The pool of run/pool.ts, with workers in the place of processes: the build of the playground puts it there. */
+/** The pool of run/child/pool.ts, with workers in the place of processes: the build of the playground puts it there. */
 import pLimit from "p-limit";
-import type { Program } from "../realm/program";
-import { GivenUp, KitFault } from "../run/fault";
+import type { Program } from "../engine/realm/program";
+import { GivenUp, KitFault } from "../base/fault";
 import type { RunReply, RunRequest } from "../run/message";
 import { assets } from "./assets";
 import type { FromRunner, ToRunner } from "./messages";

@@ -1,5 +1,5 @@
 /** A worker that does runs, as child.ts does them in a process: each server in a QuickJS of its own. */
-import { QuickJSProgram } from "../realm/quickjs";
+import { QuickJSProgram } from "../engine/realm/quickjs";
 import { perform } from "../run/perform";
 import type { RunRequest } from "../run/message";
 import type { FromRunner, ToRunner } from "./messages";

@@ -1,5 +1,5 @@
-import { parseSeeds } from "../run/tiers";
-import { Edits } from "../trace/edits";
+import { parseSeeds } from "../course/tiers";
+import { Edits } from "../engine/trace/edits";
 import type { Asked } from "./messages";
 
 /** Reads seeds as `--seeds` takes them, or one seed and its edits: `7+f3`. @returns `undefined` for anything else */

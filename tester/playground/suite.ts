@@ -1,14 +1,14 @@
 /** The worker that runs suites: compiles the submission, has its runs done, and reports them as `raftlab test` does. */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { initialize, transform } from "esbuild";
-import { pageParts } from "../cli/page-parts";
-import { endOf } from "../cli/stuck";
+import { pageParts } from "../report/page-parts";
+import { endOf } from "../run/stuck";
 import { DEFAULT_IMPL, FAILURES } from "../report/command";
-import { paintFor } from "../report/paint";
-import { TerminalReport } from "../report/terminal";
+import { paintFor } from "../report/terminal/paint";
+import { TerminalReport } from "../report/terminal/terminal";
 import { pageOfRun } from "../report/timeline/files";
-import { compile } from "../run/compile";
-import { labPart, protocolOfLab, scenariosOf } from "../run/registry";
+import { compile } from "../run/gate/compile";
+import { labPart, protocolOfLab, scenariosOf } from "../course/registry";
 import type { ScenarioResult } from "../run/result";
 import { runSuite } from "../run/suite";
 import { MemoryTree } from "../submission/memory-tree";

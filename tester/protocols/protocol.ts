@@ -1,8 +1,8 @@
 /** What a protocol is to the tester. All else in tester/ knows the interface (api.ts) alone. */
-import type { Law } from "../checks/law";
-import type { Differences } from "../cluster/differences";
-import type { ProtocolInterface } from "../realm/entries";
-import type { MessageWords } from "../trace/teller";
+import type { Law } from "../laws/law";
+import type { Differences } from "../engine/cluster/differences";
+import type { ProtocolInterface } from "../engine/realm/entries";
+import type { MessageWords } from "../engine/trace/teller";
 
 /** The words of laws and demands, by their names. */
 export type WordsOfLaws = Readonly<Record<string, Partial<Pick<Law, "title" | "source" | "often">>>>;
@@ -17,7 +17,7 @@ export interface Protocol extends ProtocolInterface {
   words?: MessageWords;
   /** What its calls are about, by their methods: where logs are filtered. */
   topics: Readonly<Partial<Record<string, "vote" | "log">>>;
-  /** Laws that it owes besides those of every protocol (checks/laws.ts). */
+  /** Laws that it owes besides those of every protocol (laws/laws.ts). */
   laws: readonly Law[];
   /** What its papers say of the laws and demands of every protocol; the words of Raft where absent. */
   lawWords?: WordsOfLaws;

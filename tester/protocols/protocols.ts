@@ -1,9 +1,9 @@
 /** The protocols that the tester knows: one line each. */
-import { demands } from "../checks/demands";
-import { lawsWith } from "../checks/laws";
-import type { Law } from "../checks/law";
-import type { TraceEvent } from "../trace/event";
-import { OF_THE_INTERFACE, withNumbers, type Numbers } from "../trace/numbers";
+import { demands } from "../laws/demands";
+import { lawsWith } from "../laws/laws";
+import type { Law } from "../laws/law";
+import type { TraceEvent } from "../engine/trace/event";
+import { OF_THE_INTERFACE, withNumbers, type Numbers } from "../engine/trace/numbers";
 import { plain } from "./plain/plain";
 import type { Protocol, WordsOfLaws } from "./protocol";
 import { px } from "./px/px";

@@ -2,22 +2,22 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { readHistory } from "../checks/histories/history";
-import { costs } from "../cli/costs";
-import { readExpected } from "../cli/expect";
-import { gradesFileIn } from "../cli/grades-file";
-import { huntKeyIn } from "../cli/hunt";
+import { readHistory } from "../history/read/history";
+import { costs } from "../cli/instructor/costs";
+import { readExpected } from "../cli/student/failure/expect";
+import { gradesFileIn } from "../cli/instructor/grade/grades-file";
+import { huntKeyIn } from "../cli/instructor/hunt";
 import { failuresFolder, keptFailure } from "../cli/kept-failure";
 import { LATEST_FILE, latestResults } from "../cli/latest-results";
-import { merge } from "../cli/merge";
-import { saltFrom } from "../cli/salt";
-import { takeHint } from "../cli/taken-hints";
-import { Journal } from "../grade/journal";
+import { merge } from "../cli/instructor/merge";
+import { saltFrom } from "../cli/instructor/salt";
+import { takeHint } from "../cli/student/failure/taken-hints";
+import { Journal } from "../grade/execute/journal";
 import { seedsOfGrade } from "../grade/plan";
-import { judgeRecord } from "../live/judged-record";
-import { historySchema } from "../report/history/json";
-import { findScenario } from "../run/registry";
-import { Trace } from "../trace/trace";
+import { judgeRecord } from "../live/record/judged-record";
+import { historySchema } from "../history/report/json";
+import { findScenario } from "../course/registry";
+import { Trace } from "../engine/trace/trace";
 
 const scratch = mkdtempSync(join(tmpdir(), "released-"));
 // Some readers mend what they read.

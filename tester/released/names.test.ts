@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { Command } from "commander";
 import * as api from "../api";
 import { program } from "../cli";
-import { addOldOptions } from "../cli/old-options";
-import { kitRoot } from "../realm/kit-root";
-import { labs, scenariosOf } from "../run/registry";
+import { addOldOptions } from "../cli/instructor/grade/old-options";
+import { kitRoot } from "../base/kit-root";
+import { labs, scenariosOf } from "../course/registry";
 
 type Names = Record<"targets" | "scripts" | "exports" | "tests", string[]> & { commands: Record<string, string[]> };
 

@@ -1,15 +1,15 @@
 import { join } from "node:path";
-import type { Diagnosis } from "../diagnosis/diagnosis";
-import { RULES } from "../protocols/raft/rule";
+import type { Diagnosis } from "../explain/diagnosis";
+import { RULES } from "../explain/raft/rule";
 import { FAILED, FAILED_RESULT, suiteWith, VIOLATION } from "../run/result.fixture";
-import type { Happening } from "../trace/event";
-import { runEvent } from "../trace/run-event.fixture";
-import { Trace } from "../trace/trace";
+import type { Happening } from "../engine/trace/event";
+import { runEvent } from "../engine/trace/run-event.fixture";
+import { Trace } from "../engine/trace/trace";
 import { accountOf } from "./account";
 import { failureText } from "./failure";
-import { paintFor } from "./paint";
+import { paintFor } from "./terminal/paint";
 import { resultsOf } from "./results";
-import { TerminalReport } from "./terminal";
+import { TerminalReport } from "./terminal/terminal";
 import { timelineReport } from "./timeline/report";
 
 const trace = new Trace();

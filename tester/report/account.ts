@@ -1,14 +1,14 @@
 /** What there is to say of a run that is shown: worked out once, and only laid out by terminal, page, files and grades. */
-import type { Diagnosis, StoryLine } from "../diagnosis/diagnosis";
+import type { Diagnosis, StoryLine } from "../explain/diagnosis";
 import { dialects, protocolIn } from "../protocols/protocols";
-import { diagnose } from "../protocols/explainers";
+import { diagnose } from "../explain/explainers";
 import type { RunOutcome } from "../run/outcome";
 import { readAgainFor } from "../run/read-again";
 import type { Violation } from "../run/result";
-import { displayed, type Displayed } from "../text/displayed";
-import { joined, line, shown, shownLine, type Shown } from "../text/shown";
-import { nameOf, secondsOf } from "../trace/event";
-import { Trace } from "../trace/trace";
+import { displayed, type Displayed } from "../base/text/displayed";
+import { joined, line, shown, shownLine, type Shown } from "../base/text/shown";
+import { nameOf, secondsOf } from "../engine/trace/event";
+import { Trace } from "../engine/trace/trace";
 
 /** The rule that was broken first, or that may have been. */
 interface Origin {

@@ -1,5 +1,5 @@
-import { BUILT } from "../build/outputs";
-import { line, shownLine, type Shown } from "../text/shown";
+import { BUILT } from "../base/outputs";
+import { line, shownLine, type Shown } from "../base/text/shown";
 
 /** The submission's folder when nobody says another. */
 export const DEFAULT_IMPL = "starter";

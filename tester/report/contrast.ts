@@ -1,9 +1,9 @@
 import type { Contrast } from "../run/result";
-import { fitted } from "./fitted";
-import { cutShown, line, shown, type Shown } from "../text/shown";
-import { secondsOf } from "../trace/event";
+import { fitted } from "./terminal/fitted";
+import { cutShown, line, shown, type Shown } from "../base/text/shown";
+import { secondsOf } from "../engine/trace/event";
 import { replayCommand } from "./command";
-import { WIDTH } from "./width";
+import { WIDTH } from "./terminal/width";
 import type { Mark } from "./timeline/timeline-report";
 
 /** Longest sentence that is shown whole. */

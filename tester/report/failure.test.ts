@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
-import type { Diagnosis } from "../diagnosis/diagnosis";
+import type { Diagnosis } from "../explain/diagnosis";
 import { accountOf } from "./account";
 import { failureText, logSection } from "./failure";
-import { paintFor } from "./paint";
-import { shown } from "../text/shown";
-import { RULES } from "../protocols/raft/rule";
+import { paintFor } from "./terminal/paint";
+import { shown } from "../base/text/shown";
+import { RULES } from "../explain/raft/rule";
 import { FAILED, outcomeWith, VIOLATION } from "../run/result.fixture";
 
 const plain = { paint: paintFor(false), impl: "starter" };

@@ -1,14 +1,14 @@
 /** A run that failed, as a terminal shows it. */
 import type { Contrast, Smaller } from "../run/result";
-import { fitted } from "./fitted";
-import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../text/shown";
-import { secondsOf } from "../trace/event";
+import { fitted } from "./terminal/fitted";
+import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
+import { secondsOf } from "../engine/trace/event";
 import type { Account, Failure } from "./account";
 import { linkCommand, replayCommand } from "./command";
 import { contrastLines } from "./contrast";
-import type { Paint } from "./paint";
+import type { Paint } from "./terminal/paint";
 import { quotedFrom, withPaths } from "./place";
-import { WIDTH } from "./width";
+import { WIDTH } from "./terminal/width";
 
 /** What the text of a failure depends on, apart from the run. */
 export interface FailureOptions {

@@ -5,7 +5,7 @@
  */
 import * as z from "zod";
 import { outcomeSchema, verdictSchema, violationSchema as violation } from "../run/outcome-schema";
-import { count } from "../trace/bounded";
+import { count } from "../engine/trace/bounded";
 
 const ms = z.number().nonnegative();
 

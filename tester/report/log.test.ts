@@ -1,8 +1,8 @@
-import { runEvent } from "../trace/run-event.fixture";
-import type { Happening } from "../trace/event";
-import { Trace } from "../trace/trace";
+import { runEvent } from "../engine/trace/run-event.fixture";
+import type { Happening } from "../engine/trace/event";
+import { Trace } from "../engine/trace/trace";
 import { logText, type LogLayout } from "./log";
-import { topicPaint } from "./paint";
+import { topicPaint } from "./terminal/paint";
 
 function logOf(happenings: Happening[], layout?: LogLayout): string[] {
   const trace = new Trace();

@@ -1,11 +1,11 @@
 import type { Protocol } from "../protocols/protocol";
 import { protocolIn } from "../protocols/protocols";
-import { aligned, cutShown, joined, line, linesOf, padded, paragraph } from "../text/shown";
-import { shown, shownLine, trimmed, type Shown } from "../text/shown";
-import { nameOf, secondsOf, type NodeId, type TraceEvent } from "../trace/event";
-import { Teller } from "../trace/teller";
-import { ALL } from "../trace/turns";
-import { wrapped } from "./fitted";
+import { aligned, cutShown, joined, line, linesOf, padded, paragraph } from "../base/text/shown";
+import { shown, shownLine, trimmed, type Shown } from "../base/text/shown";
+import { nameOf, secondsOf, type NodeId, type TraceEvent } from "../engine/trace/event";
+import { Teller } from "../engine/trace/teller";
+import { ALL } from "../engine/trace/turns";
+import { wrapped } from "./terminal/fitted";
 import { TOPIC_NAMES, topicOf, type Topic } from "./topics";
 
 /** Width of a server's column where no terminal says another; longer texts are wrapped. */

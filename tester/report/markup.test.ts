@@ -1,6 +1,6 @@
 import fc from "fast-check";
-import { anyText } from "../text/any-text.fixture";
-import { shown } from "../text/shown";
+import { anyText } from "../base/text/any-text.fixture";
+import { shown } from "../base/text/shown";
 import { documentOf, escape } from "./markup";
 
 /** What a browser makes of the references that {@link escape} writes. */

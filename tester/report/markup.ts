@@ -1,6 +1,6 @@
 /** What every page of the kit is made with: texts that stay texts, and a document that loads nothing. */
-import { sha256 } from "../platform/sha256";
-import { shown, shownLines } from "../text/shown";
+import { sha256 } from "../base/platform/sha256";
+import { shown, shownLines } from "../base/text/shown";
 
 /** What a page is built of besides its words: one style sheet, and one script where it needs any. */
 export interface PageParts {

@@ -1,5 +1,5 @@
-import type { Diagnosis } from "../diagnosis/diagnosis";
-import { RULES } from "../protocols/raft/rule";
+import type { Diagnosis } from "../explain/diagnosis";
+import { RULES } from "../explain/raft/rule";
 import { FAILED } from "../run/result.fixture";
 import { accountOf, type Account } from "./account";
 import { otherRulesLines } from "./other-rules";

@@ -1,5 +1,5 @@
 /** Rules that are broken in other tests than the one that is told in full: they may be faults of their own. */
-import { line, shown, shownLine, type Shown } from "../text/shown";
+import { line, shown, shownLine, type Shown } from "../base/text/shown";
 import type { Account } from "./account";
 
 /** All of them stand below, with their tests. */

@@ -1,10 +1,10 @@
-import { wordsOfLaw } from "../protocols/law-words";
+import { wordsOfLaw } from "../explain/law-words";
 import type { Violation } from "../run/result";
-import { line, paragraph, shown, type Shown } from "../text/shown";
+import { line, paragraph, shown, type Shown } from "../base/text/shown";
 import { withSource, type Account } from "./account";
 import { adviceSection } from "./failure";
 
-export { wordsOfLaw } from "../protocols/law-words";
+export { wordsOfLaw } from "../explain/law-words";
 
 /**
  * A failed run without anything that the submission had a say in: the law, when it was broken and by which servers, the

@@ -1,6 +1,6 @@
-import { runEvent } from "../trace/run-event.fixture";
-import type { Happening } from "../trace/event";
-import { Trace } from "../trace/trace";
+import { runEvent } from "../engine/trace/run-event.fixture";
+import type { Happening } from "../engine/trace/event";
+import { Trace } from "../engine/trace/trace";
 import { perfettoOf, type PerfettoFile, type TraceRecord } from "./perfetto";
 import { breachesOfFormat } from "./trace-event-format.fixture";
 

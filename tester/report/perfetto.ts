@@ -1,10 +1,10 @@
 import type { Violation } from "../run/result";
-import { displayed } from "../text/displayed";
-import { shown } from "../text/shown";
-import { methodName, nameOf, type JsonText, type NodeId, type TraceEvent } from "../trace/event";
-import { parseJson } from "../trace/json-text";
-import { Teller } from "../trace/teller";
-import { partOf } from "../trace/turns";
+import { displayed } from "../base/text/displayed";
+import { shown } from "../base/text/shown";
+import { methodName, nameOf, type JsonText, type NodeId, type TraceEvent } from "../engine/trace/event";
+import { parseJson } from "../engine/trace/json-text";
+import { Teller } from "../engine/trace/teller";
+import { partOf } from "../engine/trace/turns";
 
 /**
  * One record of the Trace Event Format, which Perfetto (ui.perfetto.dev) and chrome://tracing open. Instants and

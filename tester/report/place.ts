@@ -1,8 +1,8 @@
 /** Places in a submission's own files: paths that one can click on, and the line that stands there. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { decodeText } from "../text/decode";
-import { dressed, line, shownLine, trimmed, type Shown } from "../text/shown";
+import { decodeText } from "../base/text/decode";
+import { dressed, line, shownLine, trimmed, type Shown } from "../base/text/shown";
 
 /** `raft.ts:88:39` or `util/log.ts:3`, as the tester names a place. */
 const PLACE = /(?<![\p{L}\w./\\-])([\p{L}\w-][\p{L}\w./-]{0,99}\.m?ts):(\d+)/gu;

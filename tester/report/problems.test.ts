@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { paintFor } from "./paint";
+import { paintFor } from "./terminal/paint";
 import { problemsText } from "./problems";
 
 const plain = paintFor(false);

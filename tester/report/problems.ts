@@ -1,10 +1,10 @@
 /** What keeps a submission from being judged: errors of types, imports that aren't allowed, missing files. */
 import type { Problem } from "../run/result";
-import { fitted } from "./fitted";
-import { cutShown, line as words, paragraph, shown, shownLine, type Shown } from "../text/shown";
-import type { Paint } from "./paint";
+import { fitted } from "./terminal/fitted";
+import { cutShown, line as words, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
+import type { Paint } from "./terminal/paint";
 import { pathIn, sourceLine } from "./place";
-import { WIDTH } from "./width";
+import { WIDTH } from "./terminal/width";
 
 /** As tsc words it: `raft.ts(12,5): error TS2322: …`. Sentences without a place stand alone. */
 export function problemLine({ file, line, column, text }: Problem): Shown {

@@ -4,7 +4,7 @@ import { thoroughnessOfTests } from "../run/thoroughness";
 import { accountFor } from "./account";
 // Types only: the schema's library is loaded by those alone who read such a file.
 import type { Results } from "./json";
-import { labScores } from "./summary";
+import { labScores } from "./terminal/summary";
 
 /** What the file says apart from the results themselves. */
 export interface ResultsContext {

@@ -1,5 +1,5 @@
 import type { Protocol } from "../protocols/protocol";
-import type { TraceEvent } from "../trace/event";
+import type { TraceEvent } from "../engine/trace/event";
 
 /** What the lines of a log are about, and what a person reads of it. In the order in which they are listed. */
 const TOPICS = {

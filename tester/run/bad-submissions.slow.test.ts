@@ -6,9 +6,9 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import pLimit from "p-limit";
-import { kitRoot } from "../realm/kit-root";
-import { typecheck } from "../realm/typecheck";
-import { interfaceOf } from "./compile";
+import { kitRoot } from "../base/kit-root";
+import { typecheck } from "../submission/type-check/typecheck";
+import { interfaceOf } from "./gate/compile";
 import { BAD_SUBMISSIONS, transcriptOf } from "./golden.fixture";
 import { RUNAWAYS } from "./runaways.fixture";
 

@@ -1,5 +1,5 @@
-import type { Happening } from "../trace/event";
-import { Trace } from "../trace/trace";
+import type { Happening } from "../engine/trace/event";
+import { Trace } from "../engine/trace/trace";
 import { choicesIn } from "./choices";
 
 function traceOf(happenings: readonly Happening[], stepUs = 1_000): Trace {

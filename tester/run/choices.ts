@@ -1,6 +1,6 @@
-import { sha256 } from "../platform/sha256";
-import type { NodeId, TraceEvent } from "../trace/event";
-import type { Trace } from "../trace/trace";
+import { sha256 } from "../base/platform/sha256";
+import type { NodeId, TraceEvent } from "../engine/trace/event";
+import type { Trace } from "../engine/trace/trace";
 
 /** A place at which a run could have gone otherwise: an edit, and the event at which it takes hold. */
 export interface Choice {

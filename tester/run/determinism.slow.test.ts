@@ -3,14 +3,14 @@
  *
  * The last test shows that this would notice a leak.
  */
-import { builtPath } from "../build/outputs";
+import { builtPath } from "../base/outputs";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { compile } from "./compile";
-import { kitRoot } from "../realm/kit-root";
-import { LoadedProgram } from "../realm/realm";
-import { findScenario } from "./registry";
+import { compile } from "./gate/compile";
+import { kitRoot } from "../base/kit-root";
+import { LoadedProgram } from "../engine/realm/realm";
+import { findScenario } from "../course/registry";
 import {
   differenceBetween,
   hashesOf,
@@ -21,9 +21,9 @@ import {
   type RunSet,
   type Hashes,
 } from "./rerun.fixture";
-import { labPart } from "./registry";
+import { labPart } from "../course/registry";
 import { runOnce } from "./run";
-import { parseToken } from "./token";
+import { parseToken } from "../course/token";
 
 jest.setTimeout(120_000);
 

@@ -4,9 +4,9 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { kitRoot } from "../realm/kit-root";
-import { sampleOf } from "../sample.fixture";
-import { labs, protocolOfLab, scenariosOf } from "./registry";
+import { kitRoot } from "../base/kit-root";
+import { sampleOf } from "../dev/sample.fixture";
+import { labs, protocolOfLab, scenariosOf } from "../course/registry";
 import { hashesOf } from "./rerun.fixture";
 
 const REFERENCE = "solutions-private/reference";

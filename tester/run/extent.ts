@@ -1,5 +1,5 @@
-import type { Edits } from "../trace/edits";
-import type { Trace } from "../trace/trace";
+import type { Edits } from "../engine/trace/edits";
+import type { Trace } from "../engine/trace/trace";
 
 /** How much there is of a run: what shrinking makes less. */
 export interface Extent {

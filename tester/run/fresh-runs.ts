@@ -1,8 +1,8 @@
 /** Runs in a process that has done nothing before. */
-import type { Program } from "../realm/program";
+import type { Program } from "../engine/realm/program";
 import type { RunRequest } from "./message";
 import type { RunOutcome } from "./outcome";
-import { Pool } from "./pool";
+import { Pool } from "./child/pool";
 import type { Confinement } from "./sandbox/sandbox";
 
 /** Does these runs, in their order, where none was done before. */

@@ -1,9 +1,9 @@
 /** For tests: what a command prints, compared with a file that holds the command and what it printed. */
-import { builtPath } from "../build/outputs";
+import { builtPath } from "../base/outputs";
 import { execFile } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { kitRoot } from "../realm/kit-root";
+import { kitRoot } from "../base/kit-root";
 
 /** Submissions that are wrong on purpose: a folder each, with its raft.ts and its expected.txt. */
 export const BAD_SUBMISSIONS = "tester/run/bad-submissions";

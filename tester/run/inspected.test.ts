@@ -1,8 +1,8 @@
-import { programOf, raftWith } from "../realm/lone-server.fixture";
-import { LoadedProgram } from "../realm/realm";
-import { findScenario } from "./registry";
-import type { Inspected } from "../trace/inspected";
-import { firstDifference } from "../trace/trace";
+import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
+import { LoadedProgram } from "../engine/realm/realm";
+import { findScenario } from "../course/registry";
+import type { Inspected } from "../engine/trace/inspected";
+import { firstDifference } from "../engine/trace/trace";
 import { runOnce } from "./run";
 
 /** It counts its terms, saves, throws dice and looks at its clock, and uses proxies. */

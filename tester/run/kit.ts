@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { builtPath, type OutputName } from "../build/outputs";
-import { kitRoot } from "../realm/kit-root";
+import { builtPath, type OutputName } from "../base/outputs";
+import { kitRoot } from "../base/kit-root";
 import type { KitIdentity } from "./result";
 
 /** The built files that a run consists of. */

@@ -1,10 +1,10 @@
-import type { Program } from "../realm/program";
+import type { Program } from "../engine/realm/program";
 import type { Choices } from "./choices";
 import type { Extent } from "./extent";
 import type { RunOutcome } from "./outcome";
-import type { Inspected } from "../trace/inspected";
+import type { Inspected } from "../engine/trace/inspected";
 import type { Situation } from "./situations";
-import type { RunName } from "./token";
+import type { RunName } from "../course/token";
 
 /** When a run's trace is wanted too, as JSONL. */
 type TracePolicy = "never" | "unless passed" | "always";

@@ -1,9 +1,9 @@
 /** How one run ended, as a schema: a child's word is held against it, and `--json` writes it. */
 import * as z from "zod";
-import { violationSchema } from "../checks/violation";
-import { count, text, texts } from "../trace/bounded";
+import { violationSchema } from "../laws/violation";
+import { count, text, texts } from "../engine/trace/bounded";
 
-export { violationSchema } from "../checks/violation";
+export { violationSchema } from "../laws/violation";
 
 /** `unknown` never counts as pass. */
 export const verdictSchema = z.enum(["pass", "fail", "unknown", "not-started"]);

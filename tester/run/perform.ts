@@ -1,10 +1,10 @@
-import type { Bootable } from "../realm/mailbox";
-import type { Inspected } from "../trace/inspected";
+import type { Bootable } from "../engine/realm/mailbox";
+import type { Inspected } from "../engine/trace/inspected";
 import { choicesIn } from "./choices";
 import { CONTROL } from "./control/scenario";
 import { extentOf } from "./extent";
 import type { RunReply, RunRequest } from "./message";
-import { findScenario } from "./registry";
+import { findScenario } from "../course/registry";
 import { runOnce, type RunOptions } from "./run";
 import { situationsIn } from "./situations";
 

@@ -6,16 +6,16 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { faultsIn, type FaultKind } from "../faults/fault-kind";
-import type { Role } from "../realm/compile";
-import { compile } from "./compile";
-import { kitRoot } from "../realm/kit-root";
-import { LoadedProgram } from "../realm/realm";
-import { DEFAULT_PROTOCOL, labs, scenariosOf } from "./registry";
-import type { Scenario } from "../scenarios/scenario";
-import { labPart } from "./registry";
+import { faultsIn, type FaultKind } from "../engine/faults/fault-kind";
+import type { Role } from "../submission/compiler/compile";
+import { compile } from "./gate/compile";
+import { kitRoot } from "../base/kit-root";
+import { LoadedProgram } from "../engine/realm/realm";
+import { DEFAULT_PROTOCOL, labs, scenariosOf } from "../course/registry";
+import type { Scenario } from "../course/scenario";
+import { labPart } from "../course/registry";
 import { runOnce } from "./run";
-import { seedsFor, type SeedChoice } from "./tiers";
+import { seedsFor, type SeedChoice } from "../course/tiers";
 
 const SOLUTIONS = join(kitRoot(), "solutions-private");
 const REFERENCE = join(SOLUTIONS, "reference");

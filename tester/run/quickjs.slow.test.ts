@@ -1,14 +1,14 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { compile } from "./compile";
-import { findScenario, labPart } from "./registry";
+import { compile } from "./gate/compile";
+import { findScenario, labPart } from "../course/registry";
 import { runOnce } from "./run";
-import { firstDifference } from "../trace/trace";
-import type { Program } from "../realm/program";
-import { kitRoot } from "../realm/kit-root";
-import { programOf, raftWith } from "../realm/lone-server.fixture";
+import { firstDifference } from "../engine/trace/trace";
+import type { Program } from "../engine/realm/program";
+import { kitRoot } from "../base/kit-root";
+import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
 import { inQuickJS } from "./quickjs";
-import { LoadedProgram } from "../realm/realm";
+import { LoadedProgram } from "../engine/realm/realm";
 
 jest.setTimeout(120_000);
 

@@ -1,7 +1,7 @@
 /** A program in QuickJS, under Node. */
 import { readFileSync } from "node:fs";
-import type { Program } from "../realm/program";
-import { QuickJSProgram } from "../realm/quickjs";
+import type { Program } from "../engine/realm/program";
+import { QuickJSProgram } from "../engine/realm/quickjs";
 import { builtFile } from "./kit";
 
 export function inQuickJS(program: Program): Promise<QuickJSProgram> {

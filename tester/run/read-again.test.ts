@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { readAgainFor } from "./read-again";
-import { RULES } from "../protocols/raft/rule";
-import { RULES as RULES_OF_VR } from "../protocols/vr/rule";
+import { RULES } from "../explain/raft/rule";
+import { RULES as RULES_OF_VR } from "../explain/vr/rule";
 
 const names = Object.keys(RULES);
 

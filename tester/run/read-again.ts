@@ -1,5 +1,5 @@
 /** For each rule, the passage of a handout that helps most. */
-import { DEFAULT_PROTOCOL, labPart, labsAbout } from "./registry";
+import { DEFAULT_PROTOCOL, labPart, labsAbout } from "../course/registry";
 
 /** The passage to read again: `labs/2b/README.md, "Hints", 7`; `""` if there is none. */
 export function readAgainFor(rule: string | undefined, protocol = DEFAULT_PROTOCOL): string {

@@ -1,11 +1,11 @@
 /** For tests: the same runs again, under other circumstances, which mustn't matter. */
-import { BUILT, builtPath } from "../build/outputs";
+import { BUILT, builtPath } from "../base/outputs";
 import { execFile, spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { kitRoot } from "../realm/kit-root";
-import { firstDifference, Trace } from "../trace/trace";
+import { kitRoot } from "../base/kit-root";
+import { firstDifference, Trace } from "../engine/trace/trace";
 
 /** What may differ from run to run. */
 export interface Circumstances {

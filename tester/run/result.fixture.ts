@@ -1,5 +1,5 @@
 /** For tests: results as a run would leave them. */
-import type { Violation } from "../checks/violation";
+import type { Violation } from "../laws/violation";
 import type { RunOutcome } from "./outcome";
 import type { ScenarioResult, SuiteResult } from "./result";
 

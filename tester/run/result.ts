@@ -1,10 +1,10 @@
 /** What a suite found: results of scenarios, and which kit they come from. */
-import type { Problem } from "../realm/problem";
-import type { Inspected } from "../trace/inspected";
+import type { Problem } from "../submission/compiler/problem";
+import type { Inspected } from "../engine/trace/inspected";
 import type { RunOutcome, Verdict } from "./outcome";
 
-export type { Problem } from "../realm/problem";
-export type { Violation } from "../checks/violation";
+export type { Problem } from "../submission/compiler/problem";
+export type { Violation } from "../laws/violation";
 
 /** What, apart from the submission, a run's trace depends on. */
 export interface KitIdentity {

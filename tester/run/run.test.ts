@@ -1,12 +1,12 @@
-import { Cluster } from "../cluster/cluster";
-import { Edits } from "../trace/edits";
-import { reliable } from "../net/profile";
-import { programOf, raftWith } from "../realm/lone-server.fixture";
-import type { Mailbox } from "../realm/mailbox";
-import { LoadedProgram, Realm } from "../realm/realm";
-import { findScenario } from "./registry";
-import { scenario, type Scenario } from "../scenarios/scenario";
-import { firstDifference, Trace } from "../trace/trace";
+import { Cluster } from "../engine/cluster/cluster";
+import { Edits } from "../engine/trace/edits";
+import { reliable } from "../engine/net/profile";
+import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
+import type { Mailbox } from "../engine/realm/mailbox";
+import { LoadedProgram, Realm } from "../engine/realm/realm";
+import { findScenario } from "../course/registry";
+import { scenario, type Scenario } from "../course/scenario";
+import { firstDifference, Trace } from "../engine/trace/trace";
 import { runOnce } from "./run";
 
 const loaded = async (members: string, top = ""): Promise<LoadedProgram> =>

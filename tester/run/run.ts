@@ -1,20 +1,20 @@
-import { judge } from "../checks/law";
-import type { Breach } from "../checks/violation";
-import { Clients } from "../cluster/clients";
-import { Cluster } from "../cluster/cluster";
-import { Demands } from "../cluster/demands";
-import { cpuMs } from "../platform/cpu-clock";
+import { judge } from "../laws/law";
+import type { Breach } from "../laws/violation";
+import { Clients } from "../engine/cluster/clients";
+import { Cluster } from "../engine/cluster/cluster";
+import { Demands } from "../engine/cluster/demands";
+import { cpuMs } from "../base/platform/cpu-clock";
 import { lawsOf, protocolOf } from "../protocols/protocols";
-import { Edits } from "../trace/edits";
-import type { Bootable, Mailbox } from "../realm/mailbox";
-import type { Scenario } from "../scenarios/scenario";
-import { TRACE_FORMAT, type EventOf, type Happening, type Role } from "../trace/event";
-import type { Inspected } from "../trace/inspected";
-import { Trace } from "../trace/trace";
+import { Edits } from "../engine/trace/edits";
+import type { Bootable, Mailbox } from "../engine/realm/mailbox";
+import type { Scenario } from "../course/scenario";
+import { TRACE_FORMAT, type EventOf, type Happening, type Role } from "../engine/trace/event";
+import type { Inspected } from "../engine/trace/inspected";
+import { Trace } from "../engine/trace/trace";
 import type { RunOutcome, RunStats } from "./outcome";
-import { labPart } from "./registry";
+import { labPart } from "../course/registry";
 import { storyOf, printedBefore } from "./story";
-import { tokenOf } from "./token";
+import { tokenOf } from "../course/token";
 import { verdictOfBreach } from "./verdict";
 
 /** No scenario is longer, in virtual time: one that is doesn't end. */

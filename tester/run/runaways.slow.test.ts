@@ -1,10 +1,10 @@
 /** A loop and a bomb end in a sentence that says which server, where and when; runaways.long.test.ts has all that is printed. */
 import { join } from "node:path";
-import { compile } from "./compile";
+import { compile } from "./gate/compile";
 import { transcriptOf } from "./golden.fixture";
 import { RUN_CPU_LIMIT_MS } from "./limits";
-import { Pool } from "./pool";
-import { ChildRunner } from "./child-runner";
+import { Pool } from "./child/pool";
+import { ChildRunner } from "./child/child-runner";
 import { Folders, toyRaft } from "./toy.fixture";
 
 const TIMEOUT_MS = 120_000;

@@ -1,10 +1,10 @@
 /** What the contract (docs/students/interface.md) says of clerks, k/v servers and snapshots, on real submissions. */
-import { reliable } from "../net/profile";
-import { programOf, raftWith } from "../realm/lone-server.fixture";
-import type { Role } from "../realm/compile";
-import { LoadedProgram } from "../realm/realm";
-import { scenario, type Scenario, type ScenarioData } from "../scenarios/scenario";
-import type { EventOf, Happening } from "../trace/event";
+import { reliable } from "../engine/net/profile";
+import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
+import type { Role } from "../submission/compiler/compile";
+import { LoadedProgram } from "../engine/realm/realm";
+import { scenario, type Scenario, type ScenarioData } from "../course/scenario";
+import type { EventOf, Happening } from "../engine/trace/event";
 import { runOnce } from "./run";
 
 /** A scenario of the test's own: one server unless it says more. */

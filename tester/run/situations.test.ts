@@ -1,5 +1,5 @@
-import type { Happening } from "../trace/event";
-import { Trace } from "../trace/trace";
+import type { Happening } from "../engine/trace/event";
+import { Trace } from "../engine/trace/trace";
 import { situationsIn } from "./situations";
 
 const boot = (server: number): Happening => ({ kind: "boot", server, incarnation: 1 });

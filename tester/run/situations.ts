@@ -2,8 +2,8 @@
  * The situations that a cluster was in during a run: who is up and leads, how terms and applied entries compare, and which kinds
  * of messages are late. A search goes on from situations that it has rarely seen. Nothing here knows the program.
  */
-import type { NodeId, TraceEvent } from "../trace/event";
-import type { Trace } from "../trace/trace";
+import type { NodeId, TraceEvent } from "../engine/trace/event";
+import type { Trace } from "../engine/trace/trace";
 
 /** A situation, as a number that stands for it, and the random fault during which it came up first; 0 before the first. */
 export interface Situation {

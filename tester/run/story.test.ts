@@ -1,6 +1,6 @@
-import type { Violation } from "../checks/violation";
-import type { Happening } from "../trace/event";
-import { Trace } from "../trace/trace";
+import type { Violation } from "../laws/violation";
+import type { Happening } from "../engine/trace/event";
+import { Trace } from "../engine/trace/trace";
 import { printedBefore, storyOf } from "./story";
 
 function traceOf(happenings: readonly Happening[]): Trace {

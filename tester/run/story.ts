@@ -1,8 +1,8 @@
-import type { Violation } from "../checks/violation";
+import type { Violation } from "../laws/violation";
 import { protocolIn } from "../protocols/protocols";
-import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../trace/event";
-import { Teller } from "../trace/teller";
-import type { Trace } from "../trace/trace";
+import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trace/event";
+import { Teller } from "../engine/trace/teller";
+import type { Trace } from "../engine/trace/trace";
 
 /** Most lines of a story, and of what servers printed. */
 const STORY_LINES = 12;

@@ -1,19 +1,19 @@
 /** Runs scenarios on many seeds, and sums up what came of it. */
-import type { Role } from "../realm/compile";
-import type { Program } from "../realm/program";
-import { compileIn } from "./compile-in-child";
-import { GivenUp, KitFault } from "./fault";
-import type { StepOptions } from "./gate-step";
-import { machineSentence } from "./machine-error";
+import type { Role } from "../submission/compiler/compile";
+import type { Program } from "../engine/realm/program";
+import { compileIn } from "./gate/compile-in-child";
+import { GivenUp, KitFault } from "../base/fault";
+import type { StepOptions } from "./gate/gate-step";
+import { machineSentence } from "../base/machine-error";
 import type { RunReply } from "./message";
 import type { RunOutcome, Verdict } from "./outcome";
-import { Pool } from "./pool";
+import { Pool } from "./child/pool";
 import type { Problem, ScenarioCard, ScenarioResult, SuiteResult } from "./result";
-import { labPart, protocolOfLab } from "./registry";
+import { labPart, protocolOfLab } from "../course/registry";
 import { UNCONFINED, type Confinement } from "./sandbox/sandbox";
-import { checkSeal } from "./seal";
-import { seedsFor, type SeedChoice, type SeedCounts } from "./tiers";
-import { Typecheck } from "./typecheck";
+import { checkSeal } from "./gate/seal";
+import { seedsFor, type SeedChoice, type SeedCounts } from "../course/tiers";
+import { Typecheck } from "./gate/typecheck";
 import { worstVerdict } from "./verdict";
 
 /** What the suite needs to know of a scenario: its children know the rest. */

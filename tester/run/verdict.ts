@@ -1,4 +1,4 @@
-import type { Breach } from "../checks/violation";
+import type { Breach } from "../laws/violation";
 import { EXIT, type Verdict } from "./outcome";
 import type { SuiteResult } from "./result";
 

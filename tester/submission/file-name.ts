@@ -1,5 +1,5 @@
 /** The names of handed-in files: which of them every system can store, and how people see them. */
-import { shownLine, type Shown } from "../text/shown";
+import { shownLine, type Shown } from "../base/text/shown";
 
 /** Most characters of a file's name, with the folders before it. Windows ends a whole path at 260. */
 const NAME_CHARS_MAX = 100;

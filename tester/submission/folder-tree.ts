@@ -1,7 +1,7 @@
 /** Reads what was handed in from the file system. */
 import { closeSync, constants, fstatSync, opendirSync, openSync, readSync, type Dirent } from "node:fs";
 import { join } from "node:path";
-import { systemCode, withFile } from "../platform/system-error";
+import { systemCode, withFile } from "../base/platform/system-error";
 import { Refusal, tooLarge, tooMany, Unreadable, type Bytes, type Item, type Path, type Tree } from "./tree";
 
 /** Opens for reading: no link is followed, no pipe waited for. */

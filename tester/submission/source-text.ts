@@ -1,5 +1,5 @@
 /** The text of one handed-in file, in whichever encoding an editor saved it. */
-import { decodeText } from "../text/decode";
+import { decodeText } from "../base/text/decode";
 import { tooLarge, Unreadable } from "./tree";
 
 /** Most bytes of one file, as it is saved and in UTF-8. A whole right submission has some 40,000. */

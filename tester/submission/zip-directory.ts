@@ -2,7 +2,7 @@
  * The list of contents at the end of a zip (PKWARE's APPNOTE, 4.3.12 to 4.3.16, and 4.5.3). Only this list says what is in a zip,
  * so that two readers can't see two different ones in it; and nothing is unpacked to read it.
  */
-import { UTF8 } from "../platform/utf8";
+import { UTF8 } from "../base/platform/utf8";
 import { Refusal, type Bytes } from "./tree";
 
 /** One entry, as the list has it: nothing of it is to be believed. */

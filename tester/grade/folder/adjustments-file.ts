@@ -1,9 +1,9 @@
 /** The instructor's table of adjustments. raftlab reads it and never writes it. */
 import { adjustmentInWords, type Adjustment } from "../adjustment";
 import type { Grade } from "../result";
-import { keyOf } from "../table/columns";
-import { inQuotes, lettersOf, RowError, TableError, type Row } from "../table/sheet";
-import { listOf, Table, type Column, type Source } from "../table/table";
+import { keyOf } from "../roster/table/columns";
+import { inQuotes, lettersOf, RowError, TableError, type Row } from "../roster/table/sheet";
+import { listOf, Table, type Column, type Source } from "../roster/table/table";
 import type { ClassList } from "./class-list";
 
 /** Its names in the folder of the grades. */

@@ -1,6 +1,6 @@
 /** Finds the submission that an instructor means by a name: its own, or a student's name, id or login. */
-import { handleOf } from "../owners";
-import type { Student } from "../roster";
+import { handleOf } from "../roster/owners";
+import type { Student } from "../roster/roster";
 
 /** A student, with all the ids and logins that a roster has. */
 type Known = Student & { handles?: readonly string[] };

@@ -1,8 +1,8 @@
 /** The grader's copies of the submissions. Those that belong to the old grades wait aside until there are new grades. */
 import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { withFile } from "../../run/machine-error";
-import { makeFolder } from "../../run/made-folder";
+import { withFile } from "../../base/machine-error";
+import { makeFolder } from "../../base/made-folder";
 import type { Earlier } from "./earlier";
 import type { IsOfSubmission } from "./unlisted-outputs";
 

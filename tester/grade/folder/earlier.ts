@@ -1,8 +1,8 @@
 /** The folder `earlier/N`, in which a command keeps what it replaces. */
 import { copyFileSync, existsSync, readdirSync, renameSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { withFile } from "../../run/machine-error";
-import { makeFolder } from "../../run/made-folder";
+import { withFile } from "../../base/machine-error";
+import { makeFolder } from "../../base/made-folder";
 
 const EARLIER = "earlier";
 

@@ -1,8 +1,8 @@
 /** How a folder without a grading.json was graded, as far as its grades and its other files tell. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { isLab, scenariosOf } from "../../run/registry";
-import { parseToken } from "../../run/token";
+import { isLab, scenariosOf } from "../../course/registry";
+import { parseToken } from "../../course/token";
 import { FORMAT_NAMES } from "../formats/formats";
 import { isHidden } from "../hidden-run";
 import { failedNeeds, type Plan } from "../plan";

@@ -2,9 +2,9 @@
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import * as z from "zod";
-import { MachineFault } from "../../run/fault";
-import { withFile } from "../../run/machine-error";
-import { jsonFile, parsedJson } from "../../text/json";
+import { MachineFault } from "../../base/fault";
+import { withFile } from "../../base/machine-error";
+import { jsonFile, parsedJson } from "../../base/text/json";
 import { objectionIn } from "../result";
 import { CHOICES, choicesIn, choicesSchema, FILE_CHOICES, type Choices, type Memory } from "./choices";
 

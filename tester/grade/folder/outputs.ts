@@ -6,9 +6,9 @@ import { createHash } from "node:crypto";
 import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import * as z from "zod";
-import { withFile } from "../../run/machine-error";
-import { jsonFile, parsedJson } from "../../text/json";
-import { writeWholeFile } from "../whole-file";
+import { withFile } from "../../base/machine-error";
+import { jsonFile, parsedJson } from "../../base/text/json";
+import { writeWholeFile } from "../../base/whole-file";
 import type { Earlier } from "./earlier";
 import { MEMORY_FILE } from "./memory-file";
 

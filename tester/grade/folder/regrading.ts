@@ -1,5 +1,5 @@
 /** Why a command is about to replace the grades of a folder. */
-import { few } from "../../report/few";
+import { few } from "../../base/text/few";
 import { waysChanged, type Provenance } from "../provenance";
 import type { GradesFile } from "../result";
 

@@ -2,11 +2,11 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
-import { parsedJson } from "../../text/json";
-import { folderName } from "../folder-name";
+import { parsedJson } from "../../base/text/json";
+import { folderName } from "../intake/folder-name";
 import { endingOf, FORMAT_NAMES } from "../formats/formats";
-import { olderFolderName } from "../older-folders";
-import { PAGE_FOLDERS } from "../report/student-folder";
+import { olderFolderName } from "./older-folders";
+import { PAGE_FOLDERS } from "../pages/student-folder";
 import type { GradesFile } from "../result";
 import { CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, type Written } from "./outputs";
 

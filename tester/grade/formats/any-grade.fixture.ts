@@ -1,8 +1,8 @@
 /** For tests: any grade, with names and messages as people and programs write them at their worst. */
-import { labs as LABS } from "../../run/registry";
+import { labs as LABS } from "../../course/registry";
 import fc from "fast-check";
 import { VIOLATION } from "../../run/result.fixture";
-import { anyNasty } from "../../text/nasty.fixture";
+import { anyNasty } from "../../base/text/nasty.fixture";
 import { gradeWith, labWith, testWith } from "../grade.fixture";
 import type { Grade, LabGrade, TestGrade } from "../result";
 

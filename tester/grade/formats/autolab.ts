@@ -1,5 +1,5 @@
 /** What an Autolab autograder prints (docs.autolabproject.com, «Guide for Lab Authors»). */
-import { line, paragraph, shown, trimmed, type Shown } from "../../text/shown";
+import { line, paragraph, shown, trimmed, type Shown } from "../../base/text/shown";
 import { isGraded, type Grade } from "../result";
 import { itemsOf, labName } from "./item";
 import { labScores } from "./lab-scores";

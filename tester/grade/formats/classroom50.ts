@@ -2,8 +2,8 @@
 import { correctionsInWords, rounded, type Grade } from "../result";
 import { itemsOf, type Item } from "./item";
 import { correctionOf } from "./lab-scores";
-import { shown } from "../../text/shown";
-import { jsonFile } from "../../text/json";
+import { shown } from "../../base/text/shown";
+import { jsonFile } from "../../base/text/json";
 
 /** Whose result it is. Its runner says so in the environment, and stamps owner, assignment_type and datetime itself. */
 export interface Classroom50Context {

@@ -1,4 +1,4 @@
-import { folderName } from "../folder-name";
+import { folderName } from "../intake/folder-name";
 import { forStudents } from "../hidden-run";
 import type { Grade } from "../result";
 import { autolab } from "./autolab";

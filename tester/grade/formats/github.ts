@@ -1,6 +1,6 @@
 /** What GitHub Actions shows of a run: a summary in Markdown, and annotations beside lines of code. */
-import { displayed, type Displayed } from "../../text/displayed";
-import { dressed, joined, line, shown, shownLines, type Shown } from "../../text/shown";
+import { displayed, type Displayed } from "../../base/text/displayed";
+import { dressed, joined, line, shown, shownLines, type Shown } from "../../base/text/shown";
 import { correctionsInWords, isGraded, pointsOf, type Grade, type LabGrade, type TestGrade } from "../result";
 import { itemsOf, labName, type Item } from "./item";
 import { cut, oneLine } from "./plain";

@@ -1,10 +1,10 @@
 import { parse } from "csv-parse/sync";
 import { stringify } from "csv-stringify/sync";
 import fc from "fast-check";
-import { handleOf } from "../owners";
+import { handleOf } from "../roster/owners";
 import { FULL_GRADE, gradeWith, labWith, testWith, UNJUDGED_GRADE } from "../grade.fixture";
 import type { Grade } from "../result";
-import type { Student } from "../roster";
+import type { Student } from "../roster/roster";
 import { anyText } from "./any-grade.fixture";
 import { fillGradebook, type GradebookOptions } from "./gradebook";
 import { golden } from "./golden-file.fixture";

@@ -1,11 +1,11 @@
 /** A gradebook that a platform exported, with one column filled, to be imported again. */
-import { mayBeOne, Owners } from "../owners";
+import { mayBeOne, Owners } from "../roster/owners";
 import { isGraded, pointsOf, type Grade } from "../result";
-import { assignmentIn, IDENTITY, keyOf } from "../table/columns";
-import { csvText } from "../table/csv";
-import { personIn, type Person } from "../table/person";
-import { inQuotes, TableError, type Cell, type Row } from "../table/sheet";
-import { listOf, Table, type Column, type Source } from "../table/table";
+import { assignmentIn, IDENTITY, keyOf } from "../roster/table/columns";
+import { csvText } from "../roster/table/csv";
+import { personIn, type Person } from "../roster/table/person";
+import { inQuotes, TableError, type Cell, type Row } from "../roster/table/sheet";
+import { listOf, Table, type Column, type Source } from "../roster/table/table";
 
 export interface GradebookOptions {
   /** The column to fill. Canvas's has a number behind its name, and either part is enough. */

@@ -1,10 +1,10 @@
 /** Gradescope's results.json (gradescope-autograders.readthedocs.io, «Autograder Specifications»). */
-import { displayed } from "../../text/displayed";
-import { line, paragraph, type Shown } from "../../text/shown";
+import { displayed } from "../../base/text/displayed";
+import { line, paragraph, type Shown } from "../../base/text/shown";
 import { correctionsInWords, pointsOf, type Grade } from "../result";
 import { itemsOf, labName, type Item } from "./item";
 import { correctionOf } from "./lab-scores";
-import { jsonFile } from "../../text/json";
+import { jsonFile } from "../../base/text/json";
 
 export const VISIBILITIES = ["visible", "hidden", "after_due_date", "after_published"] as const;
 

@@ -1,6 +1,6 @@
 import { problemLine } from "../../report/problems";
-import { displayed, type Displayed } from "../../text/displayed";
-import { line, paragraph, shown, type Shown } from "../../text/shown";
+import { displayed, type Displayed } from "../../base/text/displayed";
+import { line, paragraph, shown, type Shown } from "../../base/text/shown";
 import { HIDDEN_TOKEN, isHidden } from "../hidden-run";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { oneLine } from "./plain";

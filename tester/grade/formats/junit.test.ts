@@ -6,7 +6,7 @@ import { validateXML } from "xmllint-wasm";
 import { FULL_GRADE, MIXED_GRADE, UNJUDGED_GRADE } from "../grade.fixture";
 import { anyGrade } from "./any-grade.fixture";
 import { golden } from "./golden-file.fixture";
-import { displayed } from "../../text/displayed";
+import { displayed } from "../../base/text/displayed";
 import { itemsOf } from "./item";
 import { junit } from "./junit";
 import { oneLine } from "./plain";

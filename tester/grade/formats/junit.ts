@@ -1,6 +1,6 @@
 /** JUnit's XML, as CI servers read it: an element testsuite for each lab part of each submission. */
-import { displayed } from "../../text/displayed";
-import { dressed, joined, line, shown, shownLines, type Shown } from "../../text/shown";
+import { displayed } from "../../base/text/displayed";
+import { dressed, joined, line, shown, shownLines, type Shown } from "../../base/text/shown";
 import { correctionsInWords, type Grade } from "../result";
 import { itemsOf, labName, type Item, type Status } from "./item";
 import { oneLine } from "./plain";

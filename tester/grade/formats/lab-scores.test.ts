@@ -1,5 +1,5 @@
 import { gradeWith, labWith, LOST_TEST, testWith } from "../grade.fixture";
-import { gradesCsv } from "../grades-csv";
+import { gradesCsv } from "./grades-csv";
 import type { Grade } from "../result";
 import { FORMAT_NAMES, formatted, type FormatContext, type FormatName } from "./formats";
 import { labScores } from "./lab-scores";

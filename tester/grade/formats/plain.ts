@@ -1,4 +1,4 @@
-import { line, shownLine, shownLines, type Shown } from "../../text/shown";
+import { line, shownLine, shownLines, type Shown } from "../../base/text/shown";
 
 /** A text that stands in a format on one line. */
 export function oneLine(text: string): Shown {

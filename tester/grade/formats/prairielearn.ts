@@ -1,10 +1,10 @@
 /** PrairieLearn's results.json (prairielearn.readthedocs.io, «External Grading»). */
-import { displayed } from "../../text/displayed";
-import { line, paragraph, type Shown } from "../../text/shown";
+import { displayed } from "../../base/text/displayed";
+import { line, paragraph, type Shown } from "../../base/text/shown";
 import { pointsOf, type Grade } from "../result";
 import { itemsOf, labName, type Item } from "./item";
 import { cut } from "./plain";
-import { jsonFile } from "../../text/json";
+import { jsonFile } from "../../base/text/json";
 
 /** It takes no file above 1 MB. */
 export const PRAIRIELEARN_MAX_BYTES = 1_000_000;

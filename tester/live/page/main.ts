@@ -1,6 +1,6 @@
 /** The page of a running cluster: shows what it is told, and sends what its buttons say. */
 import { element, find } from "../../report/timeline/page/element";
-import { shownLines } from "../../text/shown";
+import { shownLines } from "../../base/text/shown";
 import { conditionOf, type Sight } from "../sight";
 import { Strip } from "./strip";
 

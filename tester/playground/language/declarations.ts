@@ -1,5 +1,5 @@
 /** What TypeScript has to know before it can help: `declarations.json`, as tester/build/site.ts writes it. */
-import type { ReplicaClass } from "../../realm/entries";
+import type { ReplicaClass } from "../../engine/realm/entries";
 
 export interface Declarations {
   /** The language's declarations and the kit's, by path. */

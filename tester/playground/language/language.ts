@@ -1,12 +1,12 @@
 /** What TypeScript knows of a submission: how a name goes on, what type it has, and which errors there are. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import * as ts from "typescript";
-import { entriesOf, type ReplicaClass } from "../../realm/entries";
-import type { Role } from "../../realm/compile";
-import type { Problem } from "../../realm/problem";
-import { engineLint } from "../../realm/engine-lint";
-import { findTypeErrors, optionsFor } from "../../realm/type-errors";
-import { OWN_FOLDER, resolverFor } from "../../realm/type-host";
+import { entriesOf, type ReplicaClass } from "../../engine/realm/entries";
+import type { Role } from "../../submission/compiler/compile";
+import type { Problem } from "../../submission/compiler/problem";
+import { engineLint } from "../../submission/compiler/engine-lint";
+import { findTypeErrors, optionsFor } from "../../submission/type-check/type-errors";
+import { OWN_FOLDER, resolverFor } from "../../submission/type-check/type-host";
 import { MemoryTree } from "../../submission/memory-tree";
 import { Sources } from "../../submission/sources";
 import type { Declarations } from "./declarations";

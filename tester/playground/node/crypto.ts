@@ -1,7 +1,7 @@
 /** SHA-256, without waiting for it as for the browser's own. */
 import { sha256 } from "@noble/hashes/sha2";
 import { bytesToHex } from "@noble/hashes/utils";
-import { base64Of } from "../../text/base64";
+import { base64Of } from "../../base/text/base64";
 
 export function createHash() {
   const hash = sha256.create();

@@ -1,6 +1,6 @@
 /** The form that says what to run. The browser remembers it. */
 import { find } from "../../report/timeline/page/element";
-import { SEED_FORMS } from "../../run/tiers";
+import { SEED_FORMS } from "../../course/tiers";
 import type { Kit } from "../kit";
 import type { Asked } from "../messages";
 import { seedsIn } from "../seeds";

@@ -8,7 +8,7 @@ import {
 import { linter, type Diagnostic } from "@codemirror/lint";
 import type { EditorState, Extension } from "@codemirror/state";
 import { hoverTooltip } from "@codemirror/view";
-import type { Problem } from "../../realm/problem";
+import type { Problem } from "../../submission/compiler/problem";
 import type { Meaning } from "../language/language";
 import type { Answer, Arguments, Method } from "../language/messages";
 

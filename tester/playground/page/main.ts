@@ -1,6 +1,6 @@
 /** The playground: edit a submission, test it, and see the timeline of a failure. Nothing leaves the browser. */
-import type { Role } from "../../realm/compile";
-import { showProblem } from "../../realm/problem";
+import type { Role } from "../../submission/compiler/compile";
+import { showProblem } from "../../submission/compiler/problem";
 import { find } from "../../report/timeline/page/element";
 import type { Kit } from "../kit";
 import { linkedIn, type Linked } from "../link";

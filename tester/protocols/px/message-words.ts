@@ -1,5 +1,5 @@
 /** What the messages of Multi-Paxos say, as a story tells it. */
-import type { MessageWords } from "../../trace/teller";
+import type { MessageWords } from "../../engine/trace/teller";
 import { replyOf, requestOf, type SlotCommand } from "./message";
 import { numbers } from "./numbers";
 

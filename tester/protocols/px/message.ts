@@ -1,7 +1,7 @@
 /** The messages of Multi-Paxos, as the starter declares them. What has another shape isn't read. */
-import { canonicalOf } from "../../trace/canonical";
-import type { EventOf, JsonText } from "../../trace/event";
-import { fieldsOf } from "../../trace/json-text";
+import { canonicalOf } from "../../engine/trace/canonical";
+import type { EventOf, JsonText } from "../../engine/trace/event";
+import { fieldsOf } from "../../engine/trace/json-text";
 
 /** A command that somebody proposed or accepted for a slot. */
 export interface SlotCommand {

@@ -1,5 +1,5 @@
 /** What runs have to show, in the words of Multi-Paxos. */
-import { POINTS, type Point, type PointWords } from "../../checks/points";
+import { POINTS, type Point, type PointWords } from "../../laws/points";
 
 const SIMPLE = "Paxos Made Simple";
 

@@ -1,6 +1,6 @@
 /** Multi-Paxos, after Lamport, and van Renesse and Altinbuken. This folder has all that decides a verdict about it. */
-import { onlyStartedCommandsOr } from "../../checks/only-started-commands";
-import { showsPoints } from "../../checks/shows-its-point";
+import { onlyStartedCommandsOr } from "../../laws/only-started-commands";
+import { showsPoints } from "../../laws/shows-its-point";
 import type { Protocol } from "../protocol";
 import { electedByAMajority } from "../raft/laws/elected-by-a-majority";
 import { differences } from "./differences";

@@ -1,5 +1,5 @@
 /** What Multi-Paxos demands of a submission, and which of its fields a picture shows. */
-import type { ReplicaClass } from "../../realm/entries";
+import type { ReplicaClass } from "../../engine/realm/entries";
 
 export const replica: ReplicaClass = {
   file: "replica.ts",

@@ -7,7 +7,7 @@ import {
   tell,
   wordsOf,
   type TimedHappening,
-} from "../../checks/made-trace.fixture";
+} from "../../laws/made-trace.fixture";
 import { begunByAMajority } from "./begun-by-a-majority";
 
 const breach = (...told: TimedHappening[]): object | undefined => wordsOf(breachOf(told, [begunByAMajority]));

@@ -1,5 +1,5 @@
-import type { Law } from "../../checks/law";
-import { nameOf, type NodeId } from "../../trace/event";
+import type { Law } from "../../laws/law";
+import { nameOf, type NodeId } from "../../engine/trace/event";
 
 /** A replica's epoch in which it came to a view. */
 interface Joined {

@@ -1,5 +1,5 @@
 /** Where Viewstamped Replication doesn't owe what Raft does. */
-import type { Differences } from "../../cluster/differences";
+import type { Differences } from "../../engine/cluster/differences";
 
 export const differences: Differences = {
   forgets:

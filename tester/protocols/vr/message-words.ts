@@ -1,5 +1,5 @@
 /** What the messages of Viewstamped Replication say, as a story tells it. */
-import type { MessageWords } from "../../trace/teller";
+import type { MessageWords } from "../../engine/trace/teller";
 import { messageOf, replyOf } from "./message";
 import { numbers } from "./numbers";
 

@@ -1,6 +1,6 @@
 /** The messages of Viewstamped Replication, by the methods and fields of the starter. What has another shape isn't read. */
-import type { JsonText } from "../../trace/event";
-import { fieldsOf } from "../../trace/json-text";
+import type { JsonText } from "../../engine/trace/event";
+import { fieldsOf } from "../../engine/trace/json-text";
 
 /** A request between replicas, as far as its fields can be read. */
 export interface Message {

@@ -1,5 +1,5 @@
 /** What runs have to show, in the words of Viewstamped Replication. */
-import { POINTS, type Point, type PointWords } from "../../checks/points";
+import { POINTS, type Point, type PointWords } from "../../laws/points";
 
 export const points: Readonly<Record<Point, PointWords>> = {
   election: { ...POINTS.election, source: "VR §4", what: "Nobody was primary here.", expected: "a primary" },

@@ -1,6 +1,6 @@
 /** Viewstamped Replication, after Liskov and Cowling (2012). This folder has all that decides a verdict about it. */
 import { begunByAMajority } from "./begun-by-a-majority";
-import { showsPoints } from "../../checks/shows-its-point";
+import { showsPoints } from "../../laws/shows-its-point";
 import type { Protocol } from "../protocol";
 import { differences } from "./differences";
 import { lawWords } from "./law-words";

@@ -1,5 +1,5 @@
-import { folderName, typedPath, writeTexts } from "../../platform/files";
-import { sha256 } from "../../platform/sha256";
+import { folderName, typedPath, writeTexts } from "../../base/platform/files";
+import { sha256 } from "../../base/platform/sha256";
 import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import { accountFor, traceOf } from "../account";
@@ -8,7 +8,7 @@ import { failureText } from "../failure";
 import { keepToken } from "../kept-token";
 import { logText } from "../log";
 import type { PageParts } from "../markup";
-import { paintFor } from "../paint";
+import { paintFor } from "../terminal/paint";
 import { timelinePage } from "./html";
 import { timelineReport } from "./report";
 

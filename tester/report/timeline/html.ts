@@ -1,6 +1,6 @@
-import { deflated } from "../../platform/deflate";
-import { pictureOf } from "../../protocols/pictures";
-import { OF_THE_INTERFACE, withNumbers, type Numbers } from "../../trace/numbers";
+import { deflated } from "../../base/platform/deflate";
+import { pictureOf } from "../../explain/pictures";
+import { OF_THE_INTERFACE, withNumbers, type Numbers } from "../../engine/trace/numbers";
 import { documentOf, escape, type PageParts } from "../markup";
 import { packed } from "./packing";
 import type { TimelineReport } from "./timeline-report";

@@ -1,8 +1,8 @@
 /** For tests: a long run, as a cluster of some servers would leave it. */
-import { runEvent } from "../../trace/run-event.fixture";
-import type { TraceEvent } from "../../trace/event";
-import type { Inspected } from "../../trace/inspected";
-import { Trace } from "../../trace/trace";
+import { runEvent } from "../../engine/trace/run-event.fixture";
+import type { TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
+import { Trace } from "../../engine/trace/trace";
 
 /** A leader a hundred rounds long, which replicates a command in every tenth; faults between two of them. */
 const ROUNDS = 100;

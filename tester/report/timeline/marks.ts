@@ -1,7 +1,7 @@
 /** The events of a run that its page marks. */
-import type { TraceEvent } from "../../trace/event";
+import type { TraceEvent } from "../../engine/trace/event";
 import { protocolIn } from "../../protocols/protocols";
-import { Teller } from "../../trace/teller";
+import { Teller } from "../../engine/trace/teller";
 import type { Failure } from "../account";
 import type { Mark, MarkKind } from "./timeline-report";
 

@@ -1,5 +1,5 @@
-import type { Happening } from "../../trace/event";
-import { Trace } from "../../trace/trace";
+import type { Happening } from "../../engine/trace/event";
+import { Trace } from "../../engine/trace/trace";
 import { messagesOf, type Message } from "./messages";
 
 function found(happenings: Happening[]): Message[] {

@@ -1,4 +1,4 @@
-import type { EventOf, JsonText, LossReason, NodeId, Part, TraceEvent } from "../../trace/event";
+import type { EventOf, JsonText, LossReason, NodeId, Part, TraceEvent } from "../../engine/trace/event";
 
 /** One message, from its sender to where it ended. */
 export interface Message {

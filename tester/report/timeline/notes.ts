@@ -1,6 +1,6 @@
-import type { ServerState } from "../../protocols/server-state";
-import type { TraceEvent } from "../../trace/event";
-import type { Teller } from "../../trace/teller";
+import type { ServerState } from "../../explain/server-state";
+import type { TraceEvent } from "../../engine/trace/event";
+import type { Teller } from "../../engine/trace/teller";
 
 /** What is written beside a node's row, most important first. */
 export interface Note {

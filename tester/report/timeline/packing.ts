@@ -3,8 +3,8 @@
  * the next, so a long text is written as what differs from the one before of the same kind, and all of it is then
  * deflated.
  */
-import type { TraceEvent } from "../../trace/event";
-import type { Inspected } from "../../trace/inspected";
+import type { TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
 import type { TimelineData } from "./timeline-report";
 
 /** Shorter texts are written whole. */

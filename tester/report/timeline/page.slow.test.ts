@@ -1,19 +1,19 @@
 /** The page in a real browser. */
-import { runEvent } from "../../trace/run-event.fixture";
+import { runEvent } from "../../engine/trace/run-event.fixture";
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
-import { builtPath, type OutputName } from "../../build/outputs";
+import { builtPath, type OutputName } from "../../base/outputs";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { graveFaults } from "../accessibility.fixture";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../browser";
 import { accountOf } from "../account";
 import { timelinePage } from "./html";
 import { timelineReport } from "./report";
-import { NASTY, obeyed } from "../../text/nasty.fixture";
-import { Trace } from "../../trace/trace";
+import { NASTY, obeyed } from "../../base/text/nasty.fixture";
+import { Trace } from "../../engine/trace/trace";
 import { longRun } from "./long-run.fixture";
 
 const EVENTS = 50_000;

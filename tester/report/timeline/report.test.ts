@@ -1,6 +1,6 @@
 import { inflateRawSync } from "node:zlib";
-import type { Diagnosis } from "../../diagnosis/diagnosis";
-import { RULES } from "../../protocols/raft/rule";
+import type { Diagnosis } from "../../explain/diagnosis";
+import { RULES } from "../../explain/raft/rule";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { fileNameOf } from "./files";
 import { accountOf } from "../account";

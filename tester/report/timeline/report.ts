@@ -1,9 +1,9 @@
 /** What the page of a run says and draws. */
 import { protocolIn } from "../../protocols/protocols";
 import type { Contrast } from "../../run/result";
-import { line, shown, type Shown } from "../../text/shown";
-import type { TraceEvent } from "../../trace/event";
-import type { Inspected } from "../../trace/inspected";
+import { line, shown, type Shown } from "../../base/text/shown";
+import type { TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
 import type { Account, Failure } from "../account";
 import { replayCommand } from "../command";
 import { withParting } from "../contrast";

@@ -1,8 +1,8 @@
-import { runEvent } from "../../trace/run-event.fixture";
-import type { Happening } from "../../trace/event";
-import { Trace } from "../../trace/trace";
+import { runEvent } from "../../engine/trace/run-event.fixture";
+import type { Happening } from "../../engine/trace/event";
+import { Trace } from "../../engine/trace/trace";
 import { rowsOf } from "./rows";
-import { ALL, spansOf } from "../../trace/turns";
+import { ALL, spansOf } from "../../engine/trace/turns";
 
 const TRACE = new Trace();
 const at = (atUs: number, ...happenings: Happening[]) => happenings.forEach((each) => TRACE.record(atUs, each));

@@ -1,4 +1,4 @@
-import type { Span } from "../../trace/turns";
+import type { Span } from "../../engine/trace/turns";
 
 /** How far apart turns stand: each a row of its own, with quiet stretches squeezed; or as far as time says. */
 export type Axis = "rows" | "time";

@@ -1,7 +1,7 @@
 /** Where in the submission the events of a run come from. */
-import { placeIn, type TraceEvent } from "../../trace/event";
-import type { Inspected } from "../../trace/inspected";
-import { spansOf } from "../../trace/turns";
+import { placeIn, type TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
+import { spansOf } from "../../engine/trace/turns";
 
 /** `raft.ts:12:3` by the number of the event: for what was thrown, and for what was printed in a run that was inspected. */
 export function sourcesOf(events: readonly TraceEvent[], states: readonly Inspected[]): Record<number, string> {

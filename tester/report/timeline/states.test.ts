@@ -1,7 +1,7 @@
-import { raftServers, type RaftState } from "../../protocols/raft/servers";
-import type { Happening } from "../../trace/event";
-import type { Inspected } from "../../trace/inspected";
-import { Trace } from "../../trace/trace";
+import { raftServers, type RaftState } from "../../explain/raft/servers";
+import type { Happening } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
+import { Trace } from "../../engine/trace/trace";
 import { History } from "./states";
 
 /** The servers after each of these. `told` are fields after the happening of that position. */

@@ -1,8 +1,8 @@
 /** The states of servers over a run, at any event. */
-import type { ServerState } from "../../protocols/server-state";
-import type { Servers } from "../../protocols/servers";
-import type { NodeId, TraceEvent } from "../../trace/event";
-import type { Inspected } from "../../trace/inspected";
+import type { ServerState } from "../../explain/server-state";
+import type { Servers } from "../../explain/servers";
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
 
 /** A state, and the place of the event from which on it is so. */
 export interface Since {

@@ -1,5 +1,5 @@
-import type { Inspected } from "../../trace/inspected";
-import type { TraceEvent } from "../../trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
+import type { TraceEvent } from "../../engine/trace/event";
 
 /** Why an event is marked. */
 export type MarkKind =

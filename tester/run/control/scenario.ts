@@ -1,6 +1,6 @@
 /** The run with which the kit tests the machine. It belongs to no lab part and demands nothing, so no setting changes it. */
-import { reliable } from "../../net/profile";
-import type { Scenario } from "../../scenarios/scenario";
+import { reliable } from "../../engine/net/profile";
+import type { Scenario } from "../../course/scenario";
 import type { RunRequest } from "../message";
 
 const STEP_MS = 300;

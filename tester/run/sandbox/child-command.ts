@@ -1,5 +1,5 @@
-import { BUILT, builtPath, type OutputName } from "../../build/outputs";
-import { esbuildProgram } from "../../platform/system";
+import { BUILT, builtPath, type OutputName } from "../../base/outputs";
+import { esbuildProgram } from "../../base/platform/system";
 
 /** A program of the kit's own that handles student text, and all that it needs for that. */
 export interface ChildCommand {
@@ -60,7 +60,12 @@ const GATE_HEAP_MB = 1_024;
 
 /** The type check of a submission. */
 export function typecheckCommand(kit: string, args: readonly string[], folder: string): ChildCommand {
-  const declarations = ["api.ts", "realm/globals.d.ts", "realm/required-classes.ts", "realm/lib.ts"];
+  const declarations = [
+    "api.ts",
+    "realm/globals.d.ts",
+    "submission/type-check/required-classes.ts",
+    "submission/type-check/lib.ts",
+  ];
   const reads = [
     builtPath("typecheck-child.js"),
     "node_modules/typescript/",

@@ -1,7 +1,7 @@
 /** From an command and a sandbox to what is started, as data. */
 import { join } from "node:path";
-import { builtPath } from "../../build/outputs";
-import { neededVariables } from "../../platform/system";
+import { builtPath } from "../../base/outputs";
+import { neededVariables } from "../../base/platform/system";
 import type { ChildCommand } from "./child-command";
 import { lifeline } from "./lifeline";
 import { abilities, engineOptions, permissionOption } from "./node-abilities";

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { system } from "../../platform/system";
+import { system } from "../../base/platform/system";
 import { commandIn } from "./command-in";
 
 /** Far more than a command that does nothing takes, ms. */

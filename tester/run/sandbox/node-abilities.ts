@@ -1,8 +1,8 @@
 /** What the kit needs of Node beyond its documented interface, and whether this Node has it. It asks, and knows no versions. */
 import { spawnSync } from "node:child_process";
-import { EXPOSE_STACK_WRITER, STACK_WRITER_PROBE } from "../../platform/stack-writer";
-import { neededVariables } from "../../platform/system";
-import { MachineFault } from "../fault";
+import { EXPOSE_STACK_WRITER, STACK_WRITER_PROBE } from "../../base/platform/stack-writer";
+import { neededVariables } from "../../base/platform/system";
+import { MachineFault } from "../../base/fault";
 import type { ChildCommand } from "./child-command";
 
 /**
@@ -53,9 +53,9 @@ const TRIED = [
 export interface Abilities {
   /** The names of the options that it takes. */
   options: ReadonlySet<string>;
-  /** A realm can write its own stacks (platform/stack-writer.ts). */
+  /** A realm can write its own stacks (base/platform/stack-writer.ts). */
   choosesStackWriters: boolean;
-  /** It has `process._tickCallback` (platform/end-of-event.ts). */
+  /** It has `process._tickCallback` (base/platform/end-of-event.ts). */
   drainsMicrotasks: boolean;
 }
 

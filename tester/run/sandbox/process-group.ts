@@ -6,8 +6,8 @@ import {
   type StdioOptions,
 } from "node:child_process";
 import type { Duplex, Readable } from "node:stream";
-import { system } from "../../platform/system";
-import { childrenOf } from "../usage";
+import { system } from "../../base/platform/system";
+import { childrenOf } from "./usage";
 import type { Launch } from "./launch";
 import type { ProcessEnd } from "./process-end";
 

@@ -6,14 +6,14 @@ import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync }
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { BUILT, builtPath } from "../../build/outputs";
-import { compile } from "../compile";
+import { BUILT, builtPath } from "../../base/outputs";
+import { compile } from "../gate/compile";
 import { limitsOf } from "../limits";
 import { outcomeWith } from "../result.fixture";
-import { ChildRunner, type Ending } from "../child-runner";
-import { NAMED, PROGRAM, REQUEST } from "../stub.fixture";
+import { ChildRunner, type Ending } from "../child/child-runner";
+import { NAMED, PROGRAM, REQUEST } from "../child/stub.fixture";
 import { Folders, toyRaft } from "../toy.fixture";
-import { Typecheck } from "../typecheck";
+import { Typecheck } from "../gate/typecheck";
 import type { Sandbox } from "./sandbox";
 import { findStrict } from "./self-test";
 

@@ -1,5 +1,5 @@
-import { system } from "../../platform/system";
-import { kitRoot } from "../../realm/kit-root";
+import { system } from "../../base/platform/system";
+import { kitRoot } from "../../base/kit-root";
 import { limitsOf, MEMORY_LIMIT_MB } from "../limits";
 import { commandIn } from "./command-in";
 import { runCommand } from "./child-command";

@@ -1,6 +1,6 @@
 /** Terms grow by three: 3, 6, 9, … */
-import type { Law } from "../../../checks/law";
-import { nameOf } from "../../../trace/event";
+import type { Law } from "../../../laws/law";
+import { nameOf } from "../../../engine/trace/event";
 import { dialect } from "./dialect";
 
 const STEP = 3;

@@ -2,8 +2,8 @@
  * A dialect is Raft with one rule changed, for one course or one term: a solution of plain Raft fails there, and whoever
  * understands it adapts it in a few lines.
  */
-import type { Law } from "../../../checks/law";
-import type { Differences } from "../../../cluster/differences";
+import type { Law } from "../../../laws/law";
+import type { Differences } from "../../../engine/cluster/differences";
 import type { Protocol } from "../../protocol";
 import { raft } from "../raft";
 

@@ -9,7 +9,7 @@ import {
   state,
   wordsOf,
   type TimedHappening,
-} from "../../../checks/made-trace.fixture";
+} from "../../../laws/made-trace.fixture";
 import { dialects } from "../../protocols";
 import { byThrees } from "./by-threes";
 import type { Dialect } from "./dialect";

@@ -1,9 +1,9 @@
 /** A leader begins its term with an entry of its own, which is handed up as `null`. */
-import { onlyStartedCommandsOr } from "../../../checks/only-started-commands";
-import type { Law } from "../../../checks/law";
-import { brief } from "../../../trace/brief";
-import { canonical } from "../../../trace/canonical";
-import { nameOf, type EventOf, type JsonText, type NodeId } from "../../../trace/event";
+import { onlyStartedCommandsOr } from "../../../laws/only-started-commands";
+import type { Law } from "../../../laws/law";
+import { brief } from "../../../engine/trace/brief";
+import { canonical } from "../../../engine/trace/canonical";
+import { nameOf, type EventOf, type JsonText, type NodeId } from "../../../engine/trace/event";
 import { dialect } from "./dialect";
 
 const NO_OP = "null";

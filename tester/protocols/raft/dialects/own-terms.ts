@@ -1,6 +1,6 @@
 /** Every term belongs to one server, which alone may lead it. */
-import type { Law } from "../../../checks/law";
-import { nameOf } from "../../../trace/event";
+import type { Law } from "../../../laws/law";
+import { nameOf } from "../../../engine/trace/event";
 import { dialect } from "./dialect";
 
 /** Of n servers, server i leads only terms that leave the remainder i when they are divided by n. */

@@ -1,7 +1,7 @@
 /** Servers speak of epochs, and their calls have names of the course's own. */
-import type { Law } from "../../../checks/law";
-import { methodName, nameOf, type JsonText, type NodeId } from "../../../trace/event";
-import { parseJson } from "../../../trace/json-text";
+import type { Law } from "../../../laws/law";
+import { methodName, nameOf, type JsonText, type NodeId } from "../../../engine/trace/event";
+import { parseJson } from "../../../engine/trace/json-text";
 import { dialect } from "./dialect";
 
 /** The names of the paper, however they are written, and those of the course. */

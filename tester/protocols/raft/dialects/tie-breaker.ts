@@ -1,8 +1,8 @@
 /** In an even cluster, half of the servers are a majority if S0 is one of them. */
-import { answeredByTheService } from "../../../checks/answered-by-the-service";
-import { committedByAMajority } from "../../../checks/committed-by-a-majority";
-import type { Law } from "../../../checks/law";
-import { HALF } from "../../../cluster/differences";
+import { answeredByTheService } from "../../../laws/answered-by-the-service";
+import { committedByAMajority } from "../../../laws/committed-by-a-majority";
+import type { Law } from "../../../laws/law";
+import { HALF } from "../../../engine/cluster/differences";
 import { electedByAMajority } from "../laws/elected-by-a-majority";
 import { dialect } from "./dialect";
 

@@ -1,4 +1,4 @@
-import { boot, breach, crash, state, wordsOf } from "../../../checks/made-trace.fixture";
+import { boot, breach, crash, state, wordsOf } from "../../../laws/made-trace.fixture";
 import { beginsAsFollower } from "./begins-as-follower";
 
 test("a server that has restarted leads the term that it led before", () => {

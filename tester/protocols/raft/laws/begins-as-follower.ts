@@ -1,5 +1,5 @@
-import { nameOf, secondsOf, type NodeId } from "../../../trace/event";
-import type { Law } from "../../../checks/law";
+import { nameOf, secondsOf, type NodeId } from "../../../engine/trace/event";
+import type { Law } from "../../../laws/law";
 
 /** A server's leadership of a term. */
 interface Reign {

@@ -10,7 +10,7 @@ import {
   tell,
   wordsOf,
   type TimedHappening,
-} from "../../../checks/made-trace.fixture";
+} from "../../../laws/made-trace.fixture";
 
 const breach = (...told: TimedHappening[]): object | undefined => wordsOf(breachOf(told, [electedByAMajority]));
 

@@ -1,6 +1,6 @@
-import { nameOf, type EventOf, type NodeId } from "../../../trace/event";
-import type { HappenedBefore } from "../../../checks/happened-before";
-import type { Finding, Law } from "../../../checks/law";
+import { nameOf, type EventOf, type NodeId } from "../../../engine/trace/event";
+import type { HappenedBefore } from "../../../laws/happened-before";
+import type { Finding, Law } from "../../../laws/law";
 
 /** How one server came to the term that it shows. */
 interface Standing {

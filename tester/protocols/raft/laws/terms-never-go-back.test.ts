@@ -1,4 +1,4 @@
-import { boot, breach, crash, state, wordsOf, type TimedHappening } from "../../../checks/made-trace.fixture";
+import { boot, breach, crash, state, wordsOf, type TimedHappening } from "../../../laws/made-trace.fixture";
 import { termsNeverGoBack } from "./terms-never-go-back";
 
 const answer = (server: number, atMs: number): TimedHappening => ({

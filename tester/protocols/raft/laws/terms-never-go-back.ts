@@ -1,6 +1,6 @@
-import type { Law } from "../../../checks/law";
-import { stepBack } from "../../../checks/terms-never-go-back";
-import type { NodeId } from "../../../trace/event";
+import type { Law } from "../../../laws/law";
+import { stepBack } from "../../../laws/terms-never-go-back";
+import type { NodeId } from "../../../engine/trace/event";
 import { ToldTerms } from "./told-terms";
 
 /** What a server has shown for so long while it spoke was saved by then, however it batches its saves, µs. */

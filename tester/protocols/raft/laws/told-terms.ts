@@ -1,5 +1,5 @@
 /** Which terms a server has told other servers: read from answers that arrived, whatever these look like. */
-import type { EventOf, NodeId, TraceEvent } from "../../../trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 
 /** The terms that a field must have named before it counts as one: a constant is equal to the first term, too. */
 const TERMS_MIN = 2;

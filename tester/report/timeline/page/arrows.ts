@@ -1,4 +1,4 @@
-import { shownLine } from "../../../text/shown";
+import { shownLine } from "../../../base/text/shown";
 import type { Choice } from "./choice";
 import type { Palette } from "./palette";
 import type { Flight, Run } from "./run";

@@ -1,5 +1,5 @@
-import type { Entry, Known, Log, ServerState } from "../../../protocols/server-state";
-import { shown } from "../../../text/shown";
+import type { Entry, Known, Log, ServerState } from "../../../explain/server-state";
+import { shown } from "../../../base/text/shown";
 import { element } from "./element";
 import type { Run } from "./run";
 

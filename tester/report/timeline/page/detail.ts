@@ -1,7 +1,7 @@
-import { methodName, secondsOf, type TraceEvent } from "../../../trace/event";
-import { shown } from "../../../text/shown";
-import { brief } from "../../../trace/brief";
-import { ALL, nodeOf } from "../../../trace/turns";
+import { methodName, secondsOf, type TraceEvent } from "../../../engine/trace/event";
+import { shown } from "../../../base/text/shown";
+import { brief } from "../../../engine/trace/brief";
+import { ALL, nodeOf } from "../../../engine/trace/turns";
 import { element } from "./element";
 import type { Choice } from "./choice";
 import type { Flight, Run } from "./run";

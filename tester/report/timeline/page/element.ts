@@ -1,8 +1,8 @@
 /** Elements of a page whose data is the run as it was: what a submission wrote is shown, and not obeyed. */
-import { shownLines } from "../../../text/shown";
-import { element as plain } from "../../history/page/element";
+import { shownLines } from "../../../base/text/shown";
+import { element as plain } from "../../element";
 
-export { find } from "../../history/page/element";
+export { find } from "../../element";
 
 /** An element with a class and a text. */
 export function element(name: string, className = "", text = ""): HTMLElement {

@@ -1,4 +1,4 @@
-import { nodeOf } from "../../../trace/turns";
+import { nodeOf } from "../../../engine/trace/turns";
 import { find } from "./element";
 import type { Choice } from "./choice";
 import type { Mark } from "../timeline-report";

@@ -1,7 +1,7 @@
 /** What runs in the page: unpacks the run, draws it, and follows mouse and keys. */
-import { bytesOf } from "../../../text/base64";
-import { shownLine } from "../../../text/shown";
-import { ALL, nodeOf } from "../../../trace/turns";
+import { bytesOf } from "../../../base/text/base64";
+import { shownLine } from "../../../base/text/shown";
+import { ALL, nodeOf } from "../../../engine/trace/turns";
 import type { Mark } from "../timeline-report";
 import { unpacked } from "../packing";
 import { Cards } from "./cards";

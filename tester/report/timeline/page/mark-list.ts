@@ -1,4 +1,4 @@
-import { secondsOf } from "../../../trace/event";
+import { secondsOf } from "../../../engine/trace/event";
 import type { Mark } from "../timeline-report";
 import { element } from "./element";
 import { SIGNS } from "./remarks";

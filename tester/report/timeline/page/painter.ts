@@ -1,7 +1,7 @@
-import type { NodeId } from "../../../trace/event";
+import type { NodeId } from "../../../engine/trace/event";
 import { QUIET_US } from "../rows";
-import { shownLine } from "../../../text/shown";
-import type { ServerState } from "../../../protocols/server-state";
+import { shownLine } from "../../../base/text/shown";
+import type { ServerState } from "../../../explain/server-state";
 import { lastUpTo } from "../states";
 import { Arrows } from "./arrows";
 import { FONT, line, READABLE_PX } from "./canvas";

@@ -1,7 +1,7 @@
 import { notesOf, type Note } from "../notes";
 import { firstFrom } from "../rows";
 import type { Mark } from "../timeline-report";
-import { ALL } from "../../../trace/turns";
+import { ALL } from "../../../engine/trace/turns";
 import { fitting } from "./arrows";
 import { FONT, line, READABLE_PX } from "./canvas";
 import { colourOfTerm, type Palette } from "./palette";

@@ -1,9 +1,9 @@
-import type { Fact, Picture } from "../../../protocols/picture";
-import { pictureOf } from "../../../protocols/pictures";
-import type { ServerState } from "../../../protocols/server-state";
-import { methodName, nameOf, type EventOf, type NodeId, type TraceEvent } from "../../../trace/event";
-import { Teller } from "../../../trace/teller";
-import { spansOf, type Span } from "../../../trace/turns";
+import type { Fact, Picture } from "../../../explain/picture";
+import { pictureOf } from "../../../explain/pictures";
+import type { ServerState } from "../../../explain/server-state";
+import { methodName, nameOf, type EventOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
+import { Teller } from "../../../engine/trace/teller";
+import { spansOf, type Span } from "../../../engine/trace/turns";
 import { messagesOf, type Message } from "../messages";
 import { History } from "../states";
 import type { Mark, TimelineData } from "../timeline-report";

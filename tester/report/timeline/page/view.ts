@@ -1,6 +1,6 @@
-import type { NodeId } from "../../../trace/event";
+import type { NodeId } from "../../../engine/trace/event";
 import { firstFrom, rowsOf, type Axis, type Rows } from "../rows";
-import { ALL, type Span } from "../../../trace/turns";
+import { ALL, type Span } from "../../../engine/trace/turns";
 import type { Flight, Run } from "./run";
 
 /** Left of the lanes: the instants. */

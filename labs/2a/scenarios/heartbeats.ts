@@ -1,0 +1,27 @@
+import { SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherLeads } from "../../shared/change-of-leader";
+import { quietSeconds } from "../../shared/pace";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * While nothing happens, a leader's heartbeats are few, and go to everybody (Raft §5.2). Without them another leads.
+ */
+export default scenario(
+  "heartbeats at a reasonable rate",
+  { points: 4, shows: ["re-election"], servers: 3, network: reliable, promises: ["disconnect"] },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    const leader = await demands.calm(SETTLE_MS);
+    const seconds = 3;
+    const counts = cluster
+      .except(leader)
+      .map((to) => [to, cluster.count({ from: leader, to, part: "request" })] as const);
+    await quietSeconds(stage, seconds);
+    for (const [to, count] of counts) {
+      const what = `messages from ${cluster.name(leader)} to ${cluster.name(to)} in ${seconds} quiet seconds`;
+      demands.atLeast(seconds, count(), what, "a follower that hears nothing starts an election");
+    }
+    await anotherLeads(stage);
+  },
+);

@@ -1,0 +1,25 @@
+import { ELECTION_GRACE_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherLeads } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * A server that was alone for long comes back with a term far above all others: everybody adopts it, and there is
+ * a leader again (Raft §5.1).
+ */
+export default scenario(
+  "a server rejoins with a huge term",
+  { points: 4, shows: ["re-election"], servers: 3, network: reliable, promises: ["disconnect"] },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    const leader = await demands.leader();
+    const absent = cluster.dice.pick(cluster.except(leader));
+    cluster.disconnect(absent);
+    await cluster.sleep(cluster.dice.int(4_000, 12_000));
+    cluster.reconnect(absent);
+    await cluster.sleep(SETTLE_MS);
+    await demands.calm(ELECTION_GRACE_MS);
+    await anotherLeads(stage);
+    await demands.calm(SETTLE_MS);
+  },
+);

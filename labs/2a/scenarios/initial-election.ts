@@ -1,0 +1,12 @@
+import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+
+/** A cluster elects a leader and, while nothing happens, keeps it (Raft §5.2). */
+export default scenario(
+  "initial election",
+  { points: 2, shows: ["election"], servers: 3, network: reliable, classic: true },
+  async ({ demands }) => {
+    await demands.calm(ELECTION_GRACE_MS);
+  },
+);

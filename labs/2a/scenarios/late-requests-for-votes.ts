@@ -1,0 +1,71 @@
+import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import type { Cluster } from "../../../tester/engine/cluster/cluster";
+import { reliable } from "../../../tester/engine/net/profile";
+import type { NodeId } from "../../../tester/engine/trace/event";
+import { nextCandidate } from "../../shared/held-vote";
+import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { isUnasked, SAVED_MS } from "../../shared/steer";
+
+/** Long enough for a candidate that has found its votes to lead, ms. */
+const COUNTED_MS = 5;
+
+/**
+ * A candidate's requests for votes arrive when its term has a leader already, and another candidate's when its term is
+ * over: neither that leader nor those who follow it or have moved on may vote for it (Raft §5.2). The candidate stands
+ * still meanwhile and finds the answers together.
+ */
+export default scenario(
+  "late requests for votes",
+  {
+    points: 5,
+    shows: ["re-election"],
+    servers: 5,
+    network: reliable,
+    promises: ["disconnect", "cut", "hold", "pause"],
+  },
+  async (stage) => {
+    await askLate(stage, { isTermOver: false });
+    await askLate(stage, { isTermOver: true });
+    await stage.demands.calm(SETTLE_MS);
+  },
+);
+
+/** One candidate asks, and is heard once the others have a leader in its term, or in the one after it. */
+async function askLate({ cluster, demands }: ScenarioContext, { isTermOver }: { isTermOver: boolean }): Promise<void> {
+  const first = await demands.leader();
+  await isFollowed(cluster, first);
+  const candidate = await nextCandidate(cluster, first);
+  for (const other of cluster.except(candidate)) cluster.cut(other, candidate);
+  const hold = cluster.hold({ from: candidate, part: "request" });
+  await cluster.until(() => hold.caught.length >= cluster.size - 1, ELECTION_GRACE_MS);
+  cluster.pause(candidate);
+
+  // The others elect a leader in the candidate's term. The one before hasn't voted in it.
+  let leader = await demands.leader();
+  await isFollowed(cluster, leader, first, candidate);
+  if (isTermOver) {
+    cluster.disconnect(leader);
+    cluster.reconnect(first);
+    // The first still says that it leads.
+    const { term } = cluster.server(leader);
+    const next = (): NodeId | undefined =>
+      cluster.except(leader, candidate).find((id) => cluster.server(id).isLeader && cluster.server(id).term > term);
+    await cluster.until(() => next() !== undefined, LEADER_WITHIN_MS);
+    leader = next() ?? leader;
+  }
+
+  cluster.heal();
+  const silence = cluster.hold({ from: leader, to: candidate, where: isUnasked });
+  cluster.release(hold);
+  await cluster.sleep(SAVED_MS);
+  cluster.resume(candidate);
+  await cluster.sleep(COUNTED_MS);
+  cluster.release(silence);
+}
+
+/** Waits until a leader has sent a heartbeat to all but these. */
+async function isFollowed(cluster: Cluster, leader: NodeId, ...absent: NodeId[]): Promise<void> {
+  const others = cluster.except(leader, ...absent);
+  const sent = cluster.count({ from: leader, to: others, part: "request" });
+  await cluster.until(() => sent() >= others.length, SETTLE_MS);
+}

@@ -1,0 +1,14 @@
+import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * A cluster of one elects itself: its own vote is a majority (Raft §5.2).
+ */
+export default scenario(
+  "a cluster of one",
+  { points: 3, shows: ["election"], servers: 1, network: reliable },
+  async ({ demands }) => {
+    await demands.calm(ELECTION_GRACE_MS);
+  },
+);

@@ -1,0 +1,28 @@
+import { ELECTION_GRACE_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherLeads } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * Two candidates ask for votes in the same term, and one wins: the other one yields to it and holds no election of its
+ * own (Raft §5.2). The schedule is steered; a duel that doesn't come about demands nothing of a loser.
+ */
+export default scenario(
+  "the loser of an election yields",
+  { points: 6, shows: ["re-election"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    const hold = cluster.hold({ part: "request" });
+    const candidates = (): number[] => [...new Set(hold.caught.map(({ from }) => from))];
+    await cluster.until(() => candidates().length === 2, ELECTION_GRACE_MS);
+    cluster.release(hold);
+    await cluster.until(() => cluster.claimant() !== undefined, 20);
+    await cluster.sleep(10);
+    const leader = cluster.claimant();
+    const term = (id: number): number => cluster.server(id).term;
+    const isWon = leader !== undefined && cluster.servers.every((id) => term(id) === term(leader));
+    if (isWon) await demands.keeps(leader, ELECTION_GRACE_MS);
+    await anotherLeads(stage);
+    await demands.calm(SETTLE_MS);
+  },
+);

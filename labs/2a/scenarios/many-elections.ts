@@ -1,0 +1,31 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherLeads } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * Seven servers, of which three at a time are cut off, again and again: a leader each time (Raft §5.2).
+ */
+export default scenario(
+  "multiple elections",
+  {
+    points: 4,
+    shows: ["re-election"],
+    servers: 7,
+    network: reliable,
+    classic: true,
+    quick: 4,
+    promises: ["disconnect"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await demands.leader();
+    for (let round = 0; round < 9; round++) {
+      const absent = cluster.dice.sample(cluster.servers, 3);
+      cluster.disconnect(...absent);
+      await demands.leader();
+      cluster.reconnect(...absent);
+      await demands.leader();
+    }
+    await anotherLeads(stage);
+  },
+);

@@ -1,0 +1,36 @@
+import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { elect } from "../../shared/steer";
+
+/**
+ * A leader that stops for longer than an election, and then goes on where it was: it finds a new term (Raft §5.1). Its last
+ * heartbeats arrive in the middle of that election, and once more when it leads again.
+ */
+export default scenario(
+  "a paused leader comes back",
+  {
+    points: 4,
+    shows: ["re-election"],
+    servers: 3,
+    network: reliable,
+    promises: ["pause", "hold", "echo", "duplicate"],
+  },
+  async ({ cluster, demands }) => {
+    for (let round = 0; round < 2; round++) {
+      const leader = await demands.calm(SETTLE_MS);
+      const { term } = cluster.server(leader);
+      const others = cluster.except(leader);
+      const late = cluster.hold({ from: leader, part: "request" });
+      await cluster.until(() => late.caught.length >= others.length, SETTLE_MS);
+      const heartbeats = [...late.caught];
+      cluster.pause(leader);
+      const votes = cluster.until(() => others.every((id) => cluster.server(id).term > term), LEADER_WITHIN_MS);
+      await Promise.all([demands.leader(), votes.then(() => cluster.release(late))]);
+      await cluster.sleep(cluster.dice.int(0, 2_000));
+      cluster.resume(leader);
+      await demands.calm(ELECTION_GRACE_MS);
+      if (round === 0 && (await elect(cluster, leader))) await cluster.echo(heartbeats, 1, 1, () => false);
+    }
+  },
+);

@@ -1,0 +1,23 @@
+import { ELECTION_GRACE_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherLeads } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+import { swarm, SWARM_FAULTS } from "../../../tester/engine/faults/swarm";
+
+/**
+ * A random schedule: each run draws which kinds of fault it has, and how often; then a majority is healed and must
+ * elect a leader.
+ */
+export default scenario(
+  "random faults, then a leader",
+  { points: 6, shows: ["re-election"], servers: 5, network: reliable, promises: [...SWARM_FAULTS] },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await swarm(cluster, { steps: 20, commands: false });
+    await demands.leader();
+    cluster.heal();
+    await cluster.sleep(SETTLE_MS);
+    await anotherLeads(stage);
+    await demands.calm(ELECTION_GRACE_MS);
+  },
+);

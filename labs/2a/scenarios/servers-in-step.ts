@@ -1,0 +1,43 @@
+import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
+import { even } from "../../../tester/engine/net/profile";
+import type { ScenarioContext } from "../../../tester/course/scenario";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * Time for an election, ms. A program may look at its clock every 100 ms and so choose among a few timeouts only. Then two
+ * servers that look at the same instant collide in every third round, and in 30 rounds nearly never.
+ */
+const PATIENCE_MS = 30_000;
+
+/** Waits longer than the bound: this test is about elections that never end, and not about slow ones. */
+async function leaderAtLast({ cluster, demands }: ScenarioContext): Promise<void> {
+  await cluster.until(() => cluster.claimant(cluster.healthy()) !== undefined, PATIENCE_MS);
+  await demands.leader();
+}
+
+/**
+ * All servers boot at the same instant, every timer fires on time, and every message takes equally long. Only a random
+ * timeout keeps the votes from being split for ever (Raft §5.2).
+ */
+export default scenario(
+  "servers in step",
+  {
+    points: 2,
+    shows: ["re-election"],
+    servers: 3,
+    network: even,
+    promises: ["disconnect"],
+    bootWithinMs: 1,
+    isPunctual: true,
+    quick: 2,
+  },
+  async (context) => {
+    const { cluster, demands } = context;
+    await leaderAtLast(context);
+    const leader = await demands.leader();
+    cluster.disconnect(leader);
+    await leaderAtLast(context);
+    cluster.reconnect(leader);
+    await demands.calm(ELECTION_GRACE_MS);
+  },
+);

@@ -1,0 +1,25 @@
+import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+
+/** They begin apart for so long, ms: a server that has lost many elections tries again as soon as before. */
+const APART_MS = 60_000;
+
+/**
+ * A cluster of two needs both: either alone must not lead, and both together must.
+ */
+export default scenario(
+  "a cluster of two",
+  { points: 3, shows: ["election"], servers: 2, network: reliable, promises: ["disconnect"] },
+  async ({ cluster, demands }) => {
+    cluster.disconnect(0);
+    await demands.noLeader(cluster.servers, APART_MS);
+    cluster.reconnect(0);
+    const leader = await demands.calm(ELECTION_GRACE_MS);
+    const [follower] = cluster.except(leader);
+    cluster.disconnect(leader);
+    await demands.noLeader([follower], ELECTION_GRACE_MS);
+    cluster.reconnect(leader);
+    await demands.calm(ELECTION_GRACE_MS);
+  },
+);

@@ -1,0 +1,69 @@
+import { LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import type { NodeId } from "../../../tester/engine/trace/event";
+import { anotherLeads } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+import { SAVED_MS } from "../../shared/steer";
+
+/** Longer than a slow election timeout, ms. */
+const ALONE_MS = 1_100;
+
+/** So long the voter follows the winner first, ms: for one message, or for several heartbeats. */
+const FOLLOWING_MS = [5, 300] as const;
+
+/** A request and its answer over a healthy network, and slack, ms. */
+const EXCHANGE_MS = 6;
+
+/**
+ * The requests of the first candidate are held back, and another wins in the same term with the third server's vote. Then
+ * the voter and the winner are both alone. They would like an election, or step down. Now the held requests reach
+ * them: both have voted in that term (Raft §5.2). Some programs first ask whether they could win, and stay in their term
+ * while nobody answers. The schedule is steered.
+ */
+export default scenario(
+  "a vote is kept while its server is alone",
+  {
+    points: 4,
+    shows: ["re-election"],
+    servers: 3,
+    network: reliable,
+    quick: 3,
+    promises: ["disconnect", "cut", "hold", "pause", "lose"],
+  },
+  async (context) => {
+    const { cluster, demands } = context;
+    const term = (id: NodeId): number => cluster.server(id).term;
+    const before = Math.max(...cluster.servers.map(term));
+    const candidate = (): NodeId | undefined => cluster.servers.find((id) => term(id) > before);
+    await cluster.until(() => candidate() !== undefined, LEADER_WITHIN_MS);
+    const held = candidate() ?? cluster.dice.pick(cluster.servers);
+    const hold = cluster.hold({ from: held, part: "request" });
+    await cluster.until(() => hold.caught.length > 0, SAVED_MS);
+    cluster.pause(held);
+
+    const others = cluster.except(held);
+    for (const other of others) cluster.cut(other, held);
+    await cluster.until(() => cluster.claimant(others) !== undefined, LEADER_WITHIN_MS);
+    const winner = cluster.claimant(others) ?? others[0]!;
+    const voter = cluster.except(held, winner)[0]!;
+    await cluster.sleep(cluster.dice.pick(FOLLOWING_MS));
+    const heartbeats = cluster.hold({ from: winner, to: voter });
+    cluster.cut(voter, winner);
+    await cluster.sleep(ALONE_MS);
+    // One late heartbeat makes the voter a follower again, in the same term.
+    cluster.release(heartbeats, (caught) => caught.slice(0, 1));
+    await cluster.sleep(EXCHANGE_MS);
+    cluster.cut(winner, voter);
+    await cluster.sleep(ALONE_MS);
+
+    for (const asked of others) cluster.mend(asked, held);
+    cluster.release(hold);
+    await cluster.sleep(SAVED_MS);
+    cluster.resume(held);
+    await cluster.sleep(EXCHANGE_MS);
+
+    cluster.heal();
+    await anotherLeads(context);
+    await demands.calm(SETTLE_MS);
+  },
+);

@@ -1,0 +1,28 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherGoesOn } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * A command is any JSON: null, false, 0 and the empty string too (docs/students/interface.md#data).
+ */
+export default scenario(
+  "commands of every kind of JSON",
+  { points: 2, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
+  async (stage) => {
+    const { demands } = stage;
+    const commands = [
+      null,
+      false,
+      0,
+      "",
+      '\t\n\\"',
+      [],
+      {},
+      { term: 9, index: -1, b: [1, { a: null }] },
+      "\u2028 é 😀",
+      1e21,
+    ];
+    for (const command of commands) await demands.agree("any JSON", { command });
+    await anotherGoesOn(stage);
+  },
+);

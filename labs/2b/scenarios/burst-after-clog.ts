@@ -1,0 +1,27 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherGoesOn } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * All messages between two servers pile up for a while and arrive at once, oldest or newest first.
+ */
+export default scenario(
+  "a burst after a clog",
+  { points: 3, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await demands.agree("before");
+    for (let round = 0; round < 3; round++) {
+      const leader = await demands.leader();
+      const slow = cluster.dice.pick(cluster.except(leader));
+      const hold = cluster.hold({ from: [leader, slow], to: [leader, slow] });
+      for (let i = 0; i < 4; i++) {
+        await demands.tryAt(leader, cluster.command("clogged"));
+        await cluster.sleep(cluster.dice.int(1, 250));
+      }
+      cluster.release(hold, (caught) => (cluster.dice.chance(500_000) ? caught : caught.reverse()));
+      await demands.agree("after the burst");
+    }
+    await anotherGoesOn(stage);
+  },
+);

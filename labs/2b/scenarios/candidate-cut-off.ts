@@ -1,0 +1,61 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { nextCandidate } from "../../shared/held-vote";
+import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { elect } from "../../shared/steer";
+
+/** If a leader steps down when it hears nobody, it has done so by then, ms: two slow election timeouts, and slack. */
+const ALONE_MS = 2_200;
+
+/**
+ * A server raises its term to ask for votes, and is cut off at that instant. The others go on in their term, and get more
+ * entries. Then it comes back, and in some runs their leader is gone. One server has the higher term now, and another the
+ * longer log: all of them must get entries all the same, from this leader or the next (Raft §5.1, §5.4.1).
+ */
+export default scenario(
+  "a candidate is cut off at once",
+  { points: 2, shows: ["succession"], servers: 3, network: reliable, quick: 3, promises: ["disconnect", "pause"] },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    for (let round = 0; round < 3; round++) {
+      await demands.agree("before");
+      const leader = await demands.leader();
+      const early = await nextCandidate(cluster, leader);
+      cluster.disconnect(early);
+      cluster.reconnect(leader);
+      for (let i = cluster.dice.int(1, 3); i > 0; i--) await demands.agree("without the candidate");
+
+      if (cluster.dice.chance(500_000)) cluster.disconnect(await demands.leader());
+      cluster.reconnect(early);
+      await demands.agree("with the candidate");
+      cluster.heal();
+      await demands.agree("by all");
+    }
+    await longerLogInAnOlderTerm(stage);
+    await severalTermsBehind(stage);
+  },
+);
+
+/** The same the other way round: the server that was away has the longer log, and the one that stayed has the higher term. */
+async function longerLogInAnOlderTerm({ cluster, demands }: ScenarioContext): Promise<void> {
+  const old = await demands.leader();
+  cluster.disconnect(old);
+  await demands.tryAt(old, cluster.command("at one server"));
+  await cluster.until(() => !cluster.server(old).isLeader, ALONE_MS);
+  cluster.disconnect(await demands.leader());
+  cluster.reconnect(old);
+  await demands.agree("by the two");
+}
+
+/** A server misses several terms, and then its vote is needed. It must learn the present term from somebody (Raft §5.1). */
+async function severalTermsBehind({ cluster, demands }: ScenarioContext): Promise<void> {
+  cluster.heal();
+  await demands.agree("by all");
+  const leader = await demands.leader();
+  const [behind, other] = cluster.dice.shuffle(cluster.except(leader));
+  cluster.disconnect(behind);
+  for (const id of [other, leader]) await elect(cluster, id);
+  await demands.agree("terms later");
+  cluster.disconnect(await demands.leader());
+  cluster.reconnect(behind);
+  await demands.agree("with the one that was behind");
+}

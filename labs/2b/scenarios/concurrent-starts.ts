@@ -1,0 +1,31 @@
+import { SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherGoesOn } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * Several commands given to a leader at once are all committed (Raft §5.3).
+ */
+export default scenario(
+  "concurrent start()s",
+  {
+    points: 3,
+    shows: ["succession"],
+    servers: 3,
+    network: reliable,
+    classic: true,
+    promises: ["disconnect"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await demands.agree("before");
+    const leader = await demands.calm(SETTLE_MS);
+    const commands = Array.from({ length: 6 }, (_, i) => cluster.command(`together ${i}`));
+    const answers = await Promise.all(commands.map((command) => demands.tryAt(leader, command)));
+    await demands.applied(Math.max(...answers.map((answer) => answer?.index ?? 0)));
+    for (const [i, answer] of answers.entries()) {
+      if (answer !== undefined) demands.holds(answer.index, commands[i]);
+    }
+    await anotherGoesOn(stage);
+  },
+);

@@ -1,0 +1,40 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { elect } from "../../shared/steer";
+
+/**
+ * A leader collects entries that nobody else has. Another leader replaces them by fewer entries, and more are committed
+ * without it. Then it asks for votes: what counts is what its log holds now, not what it once held (Raft §5.3, §5.4.1).
+ */
+export default scenario(
+  "a log that was cut asks for votes",
+  {
+    points: 2,
+    shows: ["succession"],
+    servers: 3,
+    network: reliable,
+    quick: 3,
+    promises: ["disconnect", "pause"],
+  },
+  async ({ cluster, demands }) => {
+    await demands.agree("before");
+    const old = await demands.leader();
+    cluster.disconnect(old);
+    for (let i = cluster.dice.int(6, 12); i > 0; i--) await demands.tryAt(old, cluster.command("cut later"));
+    await demands.agree("in their place");
+    cluster.reconnect(old);
+    await demands.agree("by all");
+
+    cluster.disconnect(old);
+    const command = cluster.command("without it");
+    const index = await demands.agree("without it", { command });
+    const leader = await demands.leader();
+    cluster.disconnect(leader);
+    cluster.reconnect(old);
+    await elect(cluster, old);
+    await demands.agree("with it");
+    demands.holds(index, command);
+    cluster.heal();
+    await demands.agree("healed");
+  },
+);

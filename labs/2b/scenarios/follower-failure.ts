@@ -1,0 +1,40 @@
+import { ELECTION_GRACE_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherGoesOn } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * With one follower gone the majority goes on; with both gone nothing may be committed (Raft §5.3).
+ */
+export default scenario(
+  "progressive failure of followers",
+  {
+    points: 3,
+    shows: ["succession"],
+    servers: 3,
+    network: reliable,
+    classic: true,
+    promises: ["disconnect"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await demands.agree("all here");
+    const leader = await demands.leader();
+    const one = cluster.dice.pick(cluster.except(leader));
+    cluster.disconnect(one);
+    await demands.agree("one away");
+    await cluster.sleep(SETTLE_MS);
+    await demands.agree("still one away");
+
+    // It may be another one by now.
+    const remaining = await demands.leader();
+    cluster.disconnect(...cluster.except(one));
+    cluster.reconnect(remaining);
+    const started = await demands.tryAt(remaining, cluster.command("alone"));
+    if (started !== undefined) await demands.notCommitted(started.index, ELECTION_GRACE_MS);
+    // By now somebody is a candidate: it must not say that it leads.
+    for (const server of cluster.servers) await demands.tryAt(server, cluster.command("at a candidate"));
+    cluster.heal();
+    await anotherGoesOn(stage);
+  },
+);

@@ -1,0 +1,28 @@
+import { ELECTION_GRACE_MS, KILL_GRACE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherGoesOn } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * `kill()` ends a server: after a second it calls, saves and applies nothing more
+ * (docs/students/interface.md#crash-restart-pause-kill).
+ */
+export default scenario(
+  "killed servers are silent",
+  {
+    points: 2,
+    shows: ["succession"],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect", "kill"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await anotherGoesOn(stage);
+    await demands.agree("before");
+    const leader = await demands.leader();
+    await demands.tryAt(leader, cluster.command("in flight"));
+    cluster.kill(...cluster.servers);
+    await cluster.sleep(KILL_GRACE_MS + ELECTION_GRACE_MS);
+  },
+);

@@ -1,0 +1,162 @@
+import type { Cluster } from "../../../tester/engine/cluster/cluster";
+import type { Hold } from "../../../tester/engine/net/network";
+import { reliable } from "../../../tester/engine/net/profile";
+import type { NodeId } from "../../../tester/engine/trace/event";
+import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { committed } from "../../shared/steer";
+
+/** Two slow heartbeats, and slack. */
+const COMMIT_WITHIN_MS = 2_000;
+
+/** By then the leader has heard what its followers have, ms: one heartbeat. */
+const QUIET_MS = 250;
+
+/** A batch of commands is on its way by then, and has come over a healthy link, ms. */
+const ARRIVAL_MS = 5;
+
+/**
+ * An AppendEntries that was overtaken arrives long after its successors: what it doesn't contradict stays in the log
+ * (Raft §5.3, Figure 2: delete only what conflicts).
+ */
+export default scenario(
+  "a late AppendEntries",
+  {
+    points: 3,
+    shows: ["succession"],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect", "hold", "pause", "lose"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await toAnEmptyLog(stage);
+    await demands.agree("before");
+    await cluster.sleep(QUIET_MS);
+    const leader = await demands.leader();
+    const followers = cluster.except(leader);
+    // The first message to each follower that carries the entry is overtaken by all later ones.
+    const command = cluster.command("overtaken");
+    const isFirst = (caught: readonly { to: number }[], to: number): boolean =>
+      caught.every((other) => other.to !== to);
+    const hold = cluster.hold({
+      from: leader,
+      part: "request",
+      where: (message) => message.text.includes(command) && isFirst(hold.caught, message.to),
+    });
+    await demands.tryAt(leader, command);
+    await cluster.until(() => hold.caught.length === followers.length, COMMIT_WITHIN_MS);
+    const unheard = await commitUnheard(stage, leader);
+    // At once, or its next heartbeat tells them.
+    await arriveLast(cluster, hold, leader);
+    await demands.agree("by the followers");
+    if (unheard !== undefined) demands.holds(unheard.index, unheard.command);
+    cluster.heal();
+    await demands.agree("by all");
+    await ofTheTermBefore(stage);
+    await afterAGap(stage);
+  },
+);
+
+/** A server with an empty log refuses a new leader twice, and both answers arrive together: they mean one mismatch. */
+async function toAnEmptyLog({ cluster, demands }: ScenarioContext): Promise<void> {
+  const old = await demands.leader();
+  const empty = cluster.dice.pick(cluster.except(old));
+  cluster.disconnect(empty);
+  await demands.agree("the first");
+  cluster.disconnect(old);
+  cluster.reconnect(empty);
+  const leader = await demands.leader();
+  cluster.reconnect(old);
+  const refusals = cluster.hold({ from: empty, to: leader });
+  await cluster.until(() => refusals.caught.length > 1, COMMIT_WITHIN_MS);
+  cluster.release(refusals);
+  await cluster.sleep(ARRIVAL_MS);
+}
+
+/** What a leader has sent still arrives, then the late message, and then the leader is gone. */
+async function arriveLast(cluster: Cluster, late: Hold, leader: NodeId): Promise<void> {
+  cluster.pause(leader);
+  await cluster.sleep(ARRIVAL_MS);
+  cluster.release(late);
+  await cluster.sleep(ARRIVAL_MS);
+  cluster.disconnect(leader);
+  cluster.resume(leader);
+}
+
+/**
+ * A new leader brings another server an entry of the term before, and that message is overtaken by the commit of a new one.
+ * Then it arrives, and the leader is gone.
+ */
+async function ofTheTermBefore({ cluster, demands }: ScenarioContext): Promise<void> {
+  const old = await demands.leader();
+  const absent = cluster.dice.pick(cluster.except(old));
+  cluster.disconnect(absent);
+  const command = cluster.command("of the term before");
+  await demands.agree("of the term before", { command });
+  const hold = cluster.hold({
+    from: cluster.except(old, absent),
+    to: absent,
+    part: "request",
+    where: ({ text }) => hold.caught.length === 0 && text.includes(command),
+  });
+  cluster.disconnect(old);
+  cluster.reconnect(absent);
+  const leader = await demands.leader();
+  await cluster.until(() => hold.caught.length > 0, COMMIT_WITHIN_MS);
+  const next = cluster.command("of the new term");
+  const taken = await demands.tryAt(leader, next);
+  const agreed = await committed(cluster, leader, taken, COMMIT_WITHIN_MS);
+  await arriveLast(cluster, hold, leader);
+  cluster.reconnect(old);
+  await demands.agree("without the new leader");
+  if (agreed !== undefined) demands.holds(agreed.index, next);
+  cluster.heal();
+  await demands.agree("by all again");
+}
+
+/**
+ * More entries that the leader has just committed: its followers have them, and don't know yet that they are committed. They
+ * arrive together, so that no message with the last tells that the first is committed.
+ */
+async function commitUnheard(
+  { cluster, demands }: ScenarioContext,
+  leader: NodeId,
+): Promise<{ index: number; command: string } | undefined> {
+  let last: { index: number; command: string } | undefined;
+  const hold = cluster.hold({ from: leader, part: "request" });
+  for (let i = 0; i < 3; i++) {
+    const command = cluster.command("later");
+    const taken = await demands.tryAt(leader, command);
+    if (taken !== undefined) last = { index: taken.index, command };
+  }
+  await cluster.sleep(ARRIVAL_MS);
+  cluster.release(hold);
+  return committed(cluster, leader, last, COMMIT_WITHIN_MS);
+}
+
+/**
+ * A follower has an entry that was just committed with its help. It misses the next message, and refuses the one after that. The
+ * leader's second try arrives only when the others have gone on without it.
+ */
+async function afterAGap({ cluster, demands }: ScenarioContext): Promise<void> {
+  const leader = await demands.leader();
+  const [follower, absent] = cluster.dice.shuffle(cluster.except(leader));
+  cluster.disconnect(absent);
+  const taken = await demands.tryAt(leader, cluster.command("before the gap"));
+  await committed(cluster, leader, taken, COMMIT_WITHIN_MS);
+  const gap = cluster.hold({ from: leader, to: follower });
+  for (const label of ["in the gap", "after the gap"]) {
+    await demands.tryAt(leader, cluster.command(label));
+    await cluster.sleep(ARRIVAL_MS);
+  }
+  cluster.release(gap, (caught) => caught.slice(-1));
+  const { nowUs } = cluster.sim;
+  const retries = cluster.hold({ from: leader, to: follower, where: ({ sentAtUs }) => sentAtUs >= nowUs });
+  await cluster.until(() => retries.caught.length > 0, QUIET_MS);
+  cluster.disconnect(leader);
+  cluster.reconnect(absent);
+  await demands.agree("in place of the gap");
+  cluster.reconnect(leader);
+  cluster.release(retries);
+  await demands.agree("after the second try");
+}

@@ -1,0 +1,13 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * A cluster of one commits by itself (Raft §5.3).
+ */
+export default scenario(
+  "a cluster of one agrees with itself",
+  { points: 2, shows: ["agreement"], servers: 1, network: reliable },
+  async ({ demands }) => {
+    for (let index = 1; index <= 5; index++) demands.at(index, await demands.agree("alone"));
+  },
+);

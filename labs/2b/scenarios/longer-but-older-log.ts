@@ -1,0 +1,32 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+
+/** Committed first, in the term of the old entries: more than some programs put into one message. */
+const MANY = 20;
+
+/**
+ * A server with many entries of an old term comes back: a log is up to date by its last term first, by its length
+ * second (Raft §5.4.1).
+ */
+export default scenario(
+  "a longer but older log",
+  { points: 3, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
+  async ({ cluster, demands }) => {
+    const first = await demands.leader();
+    for (let i = 1; i < MANY; i++) await demands.tryAt(first, cluster.command("before"));
+    await demands.agree("before");
+    const old = await demands.leader();
+    cluster.disconnect(old);
+    for (let i = 0; i < 6; i++) await demands.tryAt(old, cluster.command("never committed"));
+    await demands.agree("newer");
+    await demands.agree("newer");
+    const leader = await demands.leader();
+    await cluster.sleep(cluster.dice.int(0, 500));
+
+    cluster.disconnect(leader);
+    cluster.reconnect(old);
+    await demands.agree("with the old one");
+    cluster.heal();
+    await demands.agree("by all");
+  },
+);

@@ -1,0 +1,36 @@
+import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherGoesOn } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * Without a majority nothing is committed; healed, the cluster agrees again, on the entry or on another in its
+ * place (Raft §5.3).
+ */
+export default scenario(
+  "no agreement without a majority",
+  {
+    points: 2,
+    shows: ["succession"],
+    servers: 5,
+    network: reliable,
+    classic: true,
+    promises: ["disconnect"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    const before = await demands.agree("before");
+    const leader = await demands.leader();
+    const absent = cluster.dice.sample(cluster.except(leader), 3);
+    cluster.disconnect(...absent);
+    const lonely = await demands.tryAt(leader, cluster.command("too few"));
+    if (lonely !== undefined) {
+      demands.at(before + 1, lonely.index);
+      await demands.notCommitted(lonely.index, ELECTION_GRACE_MS);
+    }
+    cluster.reconnect(...absent);
+    const after = await demands.agree("many again");
+    if (after > before + 2) demands.at(before + 2, after);
+    await anotherGoesOn(stage);
+  },
+);

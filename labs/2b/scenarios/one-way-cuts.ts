@@ -1,0 +1,33 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherGoesOn } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * Links that work in one direction only, with commands in flight: nothing may be committed twice or lost; healed, all
+ * agree.
+ */
+export default scenario(
+  "one-way cuts",
+  {
+    points: 3,
+    shows: ["succession"],
+    servers: 5,
+    network: reliable,
+    promises: ["disconnect", "cut"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await demands.agree("before");
+    for (let round = 0; round < 15; round++) {
+      const [from, to] = cluster.dice.sample(cluster.servers, 2);
+      cluster.cut(from, to);
+      const leader = cluster.claimant();
+      if (leader !== undefined) await demands.tryAt(leader, cluster.command("one way"));
+      await cluster.sleep(cluster.dice.int(20, 400));
+      if (cluster.dice.chance(400_000)) cluster.mend(from, to);
+    }
+    cluster.heal();
+    await demands.agree("healed");
+    await anotherGoesOn(stage);
+  },
+);

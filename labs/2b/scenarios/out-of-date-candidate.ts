@@ -1,0 +1,56 @@
+import { AGREE_WITHIN_MS, ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { ARRIVAL_MS, untilItAsks } from "../../shared/steer";
+
+/**
+ * A server with an older log asks for votes again and again: it must get none, and must not keep the others from
+ * electing a leader (Raft §5.4.1).
+ */
+export default scenario(
+  "a candidate with an older log",
+  {
+    points: 3,
+    shows: ["succession"],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect", "echo", "duplicate", "pause"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await demands.agree("before");
+    const leader = await demands.leader();
+    const [current, behind] = cluster.dice.shuffle(cluster.except(leader));
+    cluster.disconnect(behind);
+    await demands.agree("not by the one behind");
+    await demands.agree("not by the one behind");
+    await cluster.sleep(cluster.dice.int(0, 3_000));
+
+    cluster.disconnect(leader);
+    cluster.reconnect(behind);
+    const capture = cluster.capture({ from: behind, to: current, part: "request" });
+    const led = (): boolean => cluster.server(current).isLeader;
+    // The one with the older log asks first.
+    cluster.pause(current);
+    await untilItAsks(cluster, behind);
+    await cluster.sleep(ARRIVAL_MS);
+    cluster.resume(current);
+    const echoing = cluster.echo(capture.seen, 50, 2 * AGREE_WITHIN_MS, led);
+    await demands.leader();
+    await demands.agree("by the two");
+    cluster.heal();
+    await demands.agree("by all");
+    await echoing;
+    await onlyTheFormerLeader(stage);
+  },
+);
+
+/** A leader takes an entry while it is cut off, and then meets one follower. Only the former leader can win that election. */
+async function onlyTheFormerLeader({ cluster, demands }: ScenarioContext): Promise<void> {
+  const leader = await demands.leader();
+  cluster.disconnect(leader, cluster.dice.pick(cluster.except(leader)));
+  await demands.tryAt(leader, cluster.command("at the leader alone"));
+  await cluster.sleep(ELECTION_GRACE_MS);
+  cluster.reconnect(leader);
+  await demands.agree("by the former leader");
+}

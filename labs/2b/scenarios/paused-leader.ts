@@ -1,0 +1,51 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+
+/** Within so long a leader has sent what it has, ms: a slow heartbeat, and slack. */
+const SENT_WITHIN_MS = 300;
+
+/**
+ * A leader stops with entries in flight, another is elected meanwhile, and the first goes on where it was.
+ */
+export default scenario(
+  "a paused leader comes back with entries",
+  { points: 4, shows: ["succession"], servers: 5, network: reliable, promises: ["pause", "partition", "cut"] },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await demands.agree("before");
+    for (let round = 0; round < 2; round++) {
+      const leader = await demands.leader();
+      for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("in flight"));
+      await cluster.sleep(cluster.dice.int(0, 3));
+      cluster.pause(leader);
+      await demands.agree("without it");
+      cluster.resume(leader);
+      await cluster.sleep(cluster.dice.int(0, 30));
+      await demands.tryAt(leader, cluster.command("just back"));
+      await demands.agree("with it");
+    }
+    await twoLeadersAtOnce(stage);
+  },
+);
+
+/**
+ * A paused follower goes on, and hears two leaders at the same instant. What it has from the first one is no copy of the second
+ * one's entry, which only two of five servers get (Raft §5.3).
+ */
+async function twoLeadersAtOnce({ cluster, demands }: ScenarioContext): Promise<void> {
+  const old = await demands.leader();
+  const follower = cluster.dice.pick(cluster.except(old));
+  cluster.pause(follower);
+  cluster.partition([old, follower], cluster.except(old, follower));
+  for (let i = 0; i < 2; i++) await demands.tryAt(old, cluster.command("of the first leader"));
+  await cluster.sleep(SENT_WITHIN_MS);
+  cluster.partition([old], cluster.except(old));
+  const leader = await demands.leader();
+  await cluster.sleep(SENT_WITHIN_MS);
+  for (const id of [follower, cluster.dice.pick(cluster.except(old, follower, leader))]) cluster.cut(leader, id);
+  await demands.tryAt(leader, cluster.command("on two of five"));
+  cluster.resume(follower);
+  await cluster.sleep(SENT_WITHIN_MS);
+  cluster.heal();
+  await demands.agree("by all");
+}

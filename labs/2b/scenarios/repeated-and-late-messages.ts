@@ -1,0 +1,26 @@
+import { duplicating, reliable } from "../../../tester/engine/net/profile";
+import { anotherGoesOn } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+import { storm } from "../../shared/storm";
+
+/**
+ * Requests arrive twice, and late ones after newer ones, while leaders change.
+ */
+export default scenario(
+  "agreement under duplication and reordering",
+  {
+    points: 4,
+    shows: ["succession"],
+    servers: 5,
+    network: { ...duplicating, longPpm: 300_000, longUs: 400_000 },
+    quick: 4,
+    promises: ["disconnect", "duplicate", "delay"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await storm(cluster, demands, 6);
+    cluster.become(reliable);
+    await demands.agree("reliable again");
+    await anotherGoesOn(stage);
+  },
+);

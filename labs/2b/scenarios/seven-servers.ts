@@ -1,0 +1,32 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherGoesOn } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * Seven servers, three of them gone at a time, entries in flight at every change.
+ */
+export default scenario(
+  "seven servers, three away",
+  {
+    points: 3,
+    shows: ["succession"],
+    servers: 7,
+    network: reliable,
+    quick: 3,
+    promises: ["disconnect"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await demands.agree("before");
+    for (let round = 0; round < 3; round++) {
+      const leader = await demands.leader();
+      await demands.tryAt(leader, cluster.command("in flight"));
+      const absent = cluster.dice.sample(cluster.servers, 3);
+      cluster.disconnect(...absent);
+      await demands.agree("by four");
+      cluster.reconnect(...absent);
+      await demands.agree("by seven");
+    }
+    await anotherGoesOn(stage);
+  },
+);

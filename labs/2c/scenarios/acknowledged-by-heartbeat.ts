@@ -1,0 +1,150 @@
+import { afterSave, betweenSaves, firstOf } from "../../../tester/engine/faults/crash";
+import type { Hold } from "../../../tester/engine/net/network";
+import { reliable } from "../../../tester/engine/net/profile";
+import type { NodeId } from "../../../tester/engine/trace/event";
+import type { Cluster } from "../../../tester/engine/cluster/cluster";
+import { everyoneRestarts } from "../../shared/everyone-restarts";
+import {
+  HEARTBEAT_WITHIN_MS,
+  replacedOnDisk,
+  savedByTwo,
+  withAnOldTail,
+  type Cast,
+  type Entries,
+} from "../../shared/saved-by-two";
+import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { committed, SAVED_MS } from "../../shared/steer";
+
+/** How long before the next heartbeat commands come, ms. */
+const AHEAD_MS = [2, 4] as const;
+
+/** Entries of a follower that the leader replaces. */
+const REPLACED = [3, 12] as const;
+
+/** Commits that are looked at. If saves take a random time, a commit may be ahead of its save only one time in ten. */
+const COMMITS = 24;
+
+/** How the one follower gets the entry, and which of the two comes back from its disk. */
+interface Round extends Entries {
+  /** Old entries of the follower are replaced; else a heartbeat follows the entry at once. */
+  replaces?: true;
+  /** The last of them is being saved when it is replaced. */
+  isAtWork?: true;
+  /** The entry is delayed until the leader sends this, and both messages arrive together. */
+  arrivesWith?: "the entry again" | "the next message";
+}
+
+/** Each run has all of them. */
+const ROUNDS: readonly Round[] = [
+  { commands: 1, comesBack: "holder" },
+  { commands: 1, arrivesWith: "the entry again", comesBack: "holder" },
+  { commands: 1, arrivesWith: "the next message", comesBack: "holder" },
+  { commands: 3, comesBack: "leader" },
+  { commands: 3, replaces: true, comesBack: "holder" },
+  { commands: 2, replaces: true, isAtWork: true, comesBack: "holder" },
+];
+
+/**
+ * As soon as an entry is committed by two of three, one of the two crashes and the other is gone. The one that comes back
+ * must have the entry on disk: whatever it has acknowledged or counted, by whichever message, is saved (Raft §5.3,
+ * Figure 2). Some programs save in the background, so a heartbeat follows at once, several entries come together, or
+ * entries that were saved are replaced. The schedule is steered.
+ */
+export default scenario(
+  "an entry that a heartbeat acknowledges",
+  {
+    points: 4,
+    shows: ["recovery"],
+    servers: 3,
+    network: reliable,
+    quick: 3,
+    promises: ["disconnect", "hold", "pause", "crash", "crash within", "restart"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    for (const round of ROUNDS) {
+      await demands.agree("before");
+      const { replaces, isAtWork, arrivesWith } = round;
+      const cast = await (replaces ? withAnOldTail(stage, cluster.dice.int(...REPLACED)) : beforeAHeartbeat(stage));
+      await savedByTwo(stage, cast, round, async ([command]) => {
+        if (arrivesWith) await arriveTogether(cluster, cast, command, arrivesWith);
+        if (isAtWork) await growOldTail(stage, cast);
+        if (replaces) cluster.reconnect(cast.holder);
+      });
+    }
+    await replacedOnDisk(stage, (holder) => cluster.crashWithin(holder, firstOf(betweenSaves, afterSave)));
+    await untilOneIsUnsaved(stage);
+    await everyoneRestarts(stage);
+  },
+);
+
+/** Two servers commit one entry after the other. If the disk of one doesn't show the entry at that instant, it crashes. */
+async function untilOneIsUnsaved({ cluster, demands }: ScenarioContext): Promise<void> {
+  const leader = await demands.leader();
+  const [holder, absent] = cluster.dice.shuffle(cluster.except(leader));
+  cluster.disconnect(absent);
+  let unsaved: NodeId | undefined;
+  for (let i = 0; i < COMMITS && unsaved === undefined; i++) {
+    const command = cluster.command("on two disks");
+    if (!(await committed(cluster, leader, await demands.tryAt(leader, command), HEARTBEAT_WITHIN_MS))) break;
+    // Only steering: a correct program may encode what it saves.
+    unsaved = [leader, holder].find((id) => !cluster.server(id).disk.state?.includes(command));
+  }
+  if (unsaved !== undefined) {
+    cluster.crash(unsaved);
+    cluster.disconnect(...cluster.except(unsaved, absent));
+    await cluster.restart(unsaved);
+    cluster.reconnect(absent);
+    await demands.agree("by the two others");
+  }
+  cluster.heal();
+  await demands.agree("by all");
+}
+
+/** The holder stands still right after both messages, so no save in the background ends. It has answered what it would. */
+async function arriveTogether(
+  cluster: Cluster,
+  { leader, holder }: Cast,
+  command: string,
+  arrivesWith: Round["arrivesWith"],
+): Promise<void> {
+  const isNext = (): boolean => arrivesWith === "the next message" && entry.caught.length > 0;
+  const entry: Hold = cluster.hold({
+    from: leader,
+    to: holder,
+    where: ({ text }) => text.includes(command) || isNext(),
+  });
+  await cluster.until(() => entry.caught.length > 1, HEARTBEAT_WITHIN_MS);
+  const { applied } = cluster.server(leader);
+  cluster.release(entry);
+  await cluster.sleep(1);
+  cluster.pause(holder);
+  if (await cluster.until(() => cluster.server(leader).applied > applied, SAVED_MS)) cluster.crash(holder);
+  cluster.resume(holder);
+  await cluster.restart(holder);
+}
+
+/** The leader's next heartbeat is due at once. */
+async function beforeAHeartbeat({ cluster, demands }: ScenarioContext): Promise<Cast> {
+  const leader = await demands.leader();
+  const [holder, absent] = cluster.dice.shuffle(cluster.except(leader)) as [NodeId, NodeId];
+  cluster.disconnect(absent);
+  await untilNextHeartbeat(cluster, leader, holder);
+  return { leader, holder, absent };
+}
+
+/** The follower's old tail grows at that instant: its last entry is being saved when it is replaced. */
+async function growOldTail({ cluster, demands }: ScenarioContext, { leader, holder }: Cast): Promise<void> {
+  await untilNextHeartbeat(cluster, leader, holder);
+  await demands.tryAt(holder, cluster.command("replaced at once"));
+}
+
+/** Measures the time between two messages of a quiet leader, and waits until shortly before the next one is due. */
+async function untilNextHeartbeat(cluster: Cluster, leader: NodeId, follower: NodeId): Promise<void> {
+  const sent = cluster.count({ from: leader, to: follower, part: "request" });
+  await cluster.until(() => sent() > 0, HEARTBEAT_WITHIN_MS);
+  const firstAtMs = cluster.nowMs;
+  await cluster.until(() => sent() > 1, HEARTBEAT_WITHIN_MS);
+  const intervalMs = cluster.nowMs - firstAtMs;
+  await cluster.sleep(Math.max(0, intervalMs - cluster.dice.int(...AHEAD_MS)));
+}

@@ -1,0 +1,26 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * A cluster of one has nobody to learn its log from: what it committed, it must have saved (Raft §5, Figure 2).
+ */
+export default scenario(
+  "a cluster of one restarts",
+  { points: 4, shows: ["recovery"], servers: 1, network: reliable, promises: ["crash", "restart"] },
+  async ({ cluster, demands }) => {
+    const committed = new Map<number, string>();
+    for (let round = 0; round < 5; round++) {
+      for (let i = cluster.dice.int(1, 3); i > 0; i--) {
+        const command = cluster.command("alone");
+        const index = await demands.agree("alone", { command });
+        committed.set(index, command);
+        demands.at(committed.size, index);
+      }
+      cluster.crash(0);
+      await cluster.sleep(cluster.dice.int(0, 300));
+      await cluster.restart(0);
+    }
+    await demands.agree("at last");
+    for (const [index, command] of committed) demands.holds(index, command);
+  },
+);

@@ -1,0 +1,34 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * Leader and follower go on without the third and crash; one of the two comes back with only the third, which lags
+ * behind (Raft §5.3).
+ */
+export default scenario(
+  "a partitioned pair crashes",
+  {
+    points: 3,
+    shows: ["recovery"],
+    servers: 3,
+    network: reliable,
+    classic: true,
+    promises: ["disconnect", "crash", "restart"],
+  },
+  async ({ cluster, demands }) => {
+    await demands.agree("before");
+    const leader = await demands.leader();
+    const [mate, lagging] = cluster.dice.shuffle(cluster.except(leader));
+    cluster.disconnect(lagging);
+    const index = await demands.agree("by two");
+
+    for (const id of [leader, mate]) cluster.crash(id);
+    cluster.reconnect(lagging);
+    await cluster.restart(cluster.dice.pick([leader, mate]));
+    await demands.agree("by one of the two and the third");
+    await demands.applied(index);
+
+    await cluster.restart(leader, mate);
+    await demands.agree("by all");
+  },
+);

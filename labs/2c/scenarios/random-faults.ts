@@ -1,0 +1,25 @@
+import { SWARM_CRASHES, SWARM_FAULTS } from "../../../tester/engine/faults/swarm";
+import { reliable } from "../../../tester/engine/net/profile";
+import { everyoneRestarts } from "../../shared/everyone-restarts";
+import { scenario } from "../../../tester/course/scenario";
+import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
+
+/**
+ * A random schedule with crashes at drawn places, and commands all the while: each run draws which kinds of fault it
+ * has; then a majority is healed and must agree, and then everybody.
+ */
+export default scenario(
+  "random faults and crashes, then agreement",
+  {
+    points: 9,
+    shows: ["recovery"],
+    servers: 5,
+    network: reliable,
+    quick: 6,
+    promises: [...SWARM_FAULTS, ...SWARM_CRASHES],
+  },
+  async (stage) => {
+    await swarmThenAgreement(stage, { crashes: true });
+    await everyoneRestarts(stage);
+  },
+);

@@ -1,0 +1,47 @@
+import { ELECTION_GRACE_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+
+/**
+ * Of two servers both are needed: while one is down nothing is committed, and both have all that was (Raft §5.3).
+ */
+export default scenario(
+  "two servers crash in turn",
+  {
+    points: 3,
+    shows: ["recovery"],
+    servers: 2,
+    network: reliable,
+    promises: ["crash", "restart"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    for (let round = 0; round < 3; round++) {
+      const command = cluster.command("by both");
+      const index = await demands.agree("by both", { command });
+      const leader = await demands.leader();
+      const victim = cluster.dice.pick(cluster.servers);
+      cluster.crash(victim);
+      const lonely = victim === leader ? undefined : await demands.tryAt(leader, cluster.command("by one"));
+      if (lonely !== undefined) await demands.notCommitted(lonely.index, ELECTION_GRACE_MS);
+      await cluster.restart(victim);
+      await demands.agree("by both again");
+      demands.holds(index, command);
+    }
+    await restartWhileIdle(stage);
+    for (const id of cluster.servers) cluster.crash(id);
+    await cluster.restart(...cluster.servers);
+    await demands.agree("at last");
+  },
+);
+
+/** A follower restarts, and no command follows. Heartbeats alone tell it again what is committed (Figure 2: leaderCommit). */
+async function restartWhileIdle({ cluster, demands }: ScenarioContext): Promise<void> {
+  const leader = await demands.leader();
+  const taken = await demands.tryAt(leader, cluster.command("the last one for a while"));
+  await cluster.sleep(SETTLE_MS);
+  const [follower] = cluster.except(leader);
+  cluster.crash(follower);
+  await cluster.restart(follower);
+  await demands.appliedWhileLeading(leader, taken);
+}

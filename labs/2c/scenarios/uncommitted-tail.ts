@@ -1,0 +1,61 @@
+import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
+import { afterSave, betweenSaves, firstOf } from "../../../tester/engine/faults/crash";
+import { reliable } from "../../../tester/engine/net/profile";
+import { everyoneRestarts } from "../../shared/everyone-restarts";
+import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { shareTail } from "../../shared/shared-tail";
+
+/** A new entry reaches a follower and is saved, ms: two slow heartbeats, and slack. */
+const SAVED_WITHIN_MS = 700;
+
+/**
+ * A leader restarts with entries that nobody else has: they are in its log, and not committed (Raft §5.3). Others are
+ * committed in their place.
+ */
+export default scenario(
+  "a leader restarts with an uncommitted tail",
+  {
+    points: 3,
+    shows: ["recovery"],
+    servers: 5,
+    network: reliable,
+    promises: ["disconnect", "partition", "crash", "crash within", "restart"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    const before = await demands.agree("before");
+    const leader = await demands.leader();
+    cluster.disconnect(leader);
+    for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("by one"));
+    await cluster.sleep(cluster.dice.int(0, 200));
+    cluster.crash(leader);
+    await cluster.restart(leader);
+    await demands.notCommitted(before + 1, ELECTION_GRACE_MS);
+    for (let i = cluster.dice.int(1, 4); i > 0; i--) await demands.agree("by the others");
+    cluster.reconnect(leader);
+    await demands.agree("by all");
+    await halfReplaced(stage);
+    await everyoneRestarts(stage);
+  },
+);
+
+/**
+ * Two servers share such a tail. One of them crashes while it replaces the tail, and the new entry reaches nobody else. Then
+ * the old tail is committed after all, and must be the same on both.
+ */
+async function halfReplaced(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const { former, companion, leader, others } = await shareTail(stage, 3);
+  cluster.partition([leader, companion], [former], others);
+  // The new term is saved, and what comes next is the tail's end.
+  await cluster.until(() => cluster.server(companion).term === cluster.server(leader).term, SAVED_WITHIN_MS);
+  cluster.crashWithin(companion, firstOf(betweenSaves, afterSave));
+  await demands.tryAt(leader, cluster.command("in its place"));
+  await cluster.until(() => !cluster.server(companion).isUp, SAVED_WITHIN_MS);
+  cluster.callOffCrashes();
+  await cluster.restart(companion);
+  cluster.partition([leader], [former, companion, ...others]);
+  await demands.agree("without the new leader");
+  cluster.heal();
+  await demands.agree("by all again");
+}

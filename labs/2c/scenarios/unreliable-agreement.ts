@@ -1,0 +1,30 @@
+import { reliable, unreliable } from "../../../tester/engine/net/profile";
+import { anotherGoesOn } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * A tenth of all messages is lost and all are slow: commands that are started at once are all agreed on (Raft §5.3).
+ */
+export default scenario(
+  "agreement on an unreliable network",
+  {
+    points: 2,
+    shows: ["succession"],
+    servers: 5,
+    network: unreliable,
+    classic: true,
+    quick: 3,
+    promises: ["disconnect", "lose", "delay"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    for (let round = 0; round < 10; round++) {
+      const leader = await demands.leader();
+      for (let i = 0; i < 4; i++) await demands.tryAt(leader, cluster.command("at once"));
+      await demands.agree("one more", { by: "majority" });
+    }
+    cluster.become(reliable);
+    await demands.agree("by all");
+    await anotherGoesOn(stage);
+  },
+);

@@ -1,0 +1,18 @@
+import { unreliable } from "../../../tester/engine/net/profile";
+import { churn } from "../../shared/churn";
+import { scenario } from "../../../tester/course/scenario";
+
+/** The same, with messages that are slow or get lost. */
+export default scenario(
+  "churn on an unreliable network",
+  {
+    points: 3,
+    shows: ["recovery"],
+    servers: 5,
+    network: unreliable,
+    classic: true,
+    quick: 3,
+    promises: ["disconnect", "lose", "delay", "crash", "restart"],
+  },
+  (stage) => churn(stage),
+);

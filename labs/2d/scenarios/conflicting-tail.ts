@@ -1,0 +1,97 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import type { NodeId } from "../../../tester/engine/trace/event";
+import { burst, fill, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
+import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { shareTail } from "../../shared/shared-tail";
+import { elect } from "../../shared/steer";
+
+/**
+ * A former leader holds entries of its own where others committed theirs and made a snapshot of them: it takes the
+ * snapshot, and its own entries go, those after the snapshot too (Raft §7: discard the entire log).
+ */
+export default scenario(
+  "a snapshot over conflicting entries",
+  {
+    points: 5,
+    shows: ["compaction"],
+    servers: 5,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
+    promises: ["disconnect", "partition", "pause", "crash", "restart", "snapshot"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await passedOn(stage);
+    const before = (await demands.agree("before")) % SNAPSHOT_EVERY;
+    const former = await demands.leader();
+    const laggard = cluster.dice.pick(cluster.except(former));
+    cluster.disconnect(former);
+    // It comes back in its old term, and so deposes nobody.
+    cluster.crash(laggard);
+    // Up to the snapshot's last entry, or beyond it.
+    const tail = cluster.dice.pick([SNAPSHOT_EVERY - 1, SNAPSHOT_EVERY + 5]);
+    for (let i = 0; i < tail; i++) await demands.tryAt(former, cluster.command("replaced later"));
+    // In half of the runs the snapshot is all that the others have.
+    const more = cluster.dice.chance(500_000) ? 0 : cluster.dice.int(1, 6);
+    await burst(stage, SNAPSHOT_EVERY - before - 1 + more);
+    await cluster.sleep(SNAPSHOT_TAKEN_MS);
+    cluster.reconnect(former);
+    const index = await demands.agree("by all");
+
+    if (cluster.dice.chance(500_000)) {
+      cluster.crash(former);
+      await cluster.restart(former);
+    }
+    // What it sends another server now comes after the snapshot, or is the snapshot.
+    await elect(cluster, former);
+    await cluster.restart(laggard);
+    await demands.agree("with the one that was away");
+    cluster.disconnect(await demands.leader());
+    await demands.agree("without the leader");
+    cluster.heal();
+    await demands.applied(index);
+    await replacedUpToSnapshot(stage);
+    await twoSnapshots(stage);
+    await smallAtRest(stage);
+  },
+);
+
+/** Two servers miss the log from its beginning. One gets the snapshot, leads, and passes it on. Ends with the next snapshot. */
+async function passedOn(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const [first, second] = cluster.dice.sample(cluster.except(await demands.leader()), 2);
+  for (const id of [first, second]) cluster.crash(id);
+  await burst(stage, SNAPSHOT_EVERY);
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  await cluster.restart(first);
+  await demands.agree("with the first");
+  await elect(cluster, first);
+  await cluster.restart(second);
+  await fill(stage, 2 * SNAPSHOT_EVERY);
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+}
+
+/**
+ * Two servers share entries that nobody else has. One of them replaces the first of these with the others' help, up to a
+ * snapshot, and restarts: the rest of the old entries is gone, too, and the other one can't win with them.
+ */
+async function replacedUpToSnapshot(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const { former, companion, leader, others } = await shareTail(stage, 2 * SNAPSHOT_EVERY);
+  const [late, helper] = others as [NodeId, NodeId];
+  cluster.crash(late);
+  cluster.partition([former, late], [companion, leader, helper]);
+  let last: number;
+  let command: string;
+  do {
+    command = cluster.command("in its place");
+    last = await demands.agree("in its place", { command });
+  } while (last % SNAPSHOT_EVERY > 0);
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  cluster.crash(companion);
+  await cluster.restart(companion, late);
+  cluster.partition([former, companion, late], [leader, helper]);
+  await demands.agree("by the one that was late, too");
+  demands.holds(last, command);
+  cluster.heal();
+}

@@ -1,0 +1,19 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { catchingUp } from "../../shared/catching-up";
+import { SNAPSHOT_EVERY } from "../../shared/compaction";
+import { scenario } from "../../../tester/course/scenario";
+
+/** A server that was down comes back with an old snapshot and gets a newer one (Raft §7). */
+export default scenario(
+  "a snapshot for a server that was down",
+  {
+    points: 4,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
+    classic: true,
+    promises: ["crash", "restart", "snapshot"],
+  },
+  (stage) => catchingUp(stage, "crash", 4),
+);

@@ -1,0 +1,19 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { catchingUp } from "../../shared/catching-up";
+import { SNAPSHOT_EVERY } from "../../shared/compaction";
+import { scenario } from "../../../tester/course/scenario";
+
+/** A server that was cut off needs entries that the leader has dropped: it gets the snapshot (Raft §7). */
+export default scenario(
+  "a snapshot for a server that was cut off",
+  {
+    points: 4,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
+    classic: true,
+    promises: ["disconnect", "snapshot"],
+  },
+  (stage) => catchingUp(stage, "disconnect", 4),
+);

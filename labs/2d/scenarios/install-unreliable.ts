@@ -1,0 +1,20 @@
+import { unreliable } from "../../../tester/engine/net/profile";
+import { catchingUp } from "../../shared/catching-up";
+import { SNAPSHOT_EVERY } from "../../shared/compaction";
+import { scenario } from "../../../tester/course/scenario";
+
+/** The same on a network that loses and delays (Raft §7). */
+export default scenario(
+  "snapshots on an unreliable network",
+  {
+    points: 4,
+    shows: ["compaction"],
+    servers: 5,
+    network: unreliable,
+    snapshotEvery: SNAPSHOT_EVERY,
+    classic: true,
+    quick: 4,
+    promises: ["disconnect", "lose", "delay", "snapshot"],
+  },
+  (stage) => catchingUp(stage, "disconnect", 4),
+);

@@ -1,0 +1,45 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * AppendEntries arrive, late and twice, when a snapshot covers their entries, or some of them: what it covers is
+ * committed and stays, what comes after it too (Raft §5.3, §7).
+ */
+export default scenario(
+  "late AppendEntries around a snapshot",
+  {
+    points: 5,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
+    promises: ["disconnect", "echo", "duplicate", "crash", "restart"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await burst(stage, cluster.dice.int(SNAPSHOT_EVERY - 7, SNAPSHOT_EVERY - 3));
+    const leader = await demands.leader();
+    const labels = Array.from({ length: cluster.dice.int(2, 8) }, () => cluster.command("around it"));
+    const sent = cluster.capture({
+      from: leader,
+      part: "request",
+      where: ({ text }) => labels.some((label) => text.includes(label)),
+    });
+    for (const command of labels) await demands.tryAt(leader, command);
+    await burst(stage, SNAPSHOT_EVERY / 2);
+    await cluster.sleep(SNAPSHOT_TAKEN_MS);
+    await cluster.echo(cluster.dice.shuffle(sent.seen), 20, 40, () => false);
+    // A log may keep entries before its snapshot: then they are gone only now.
+    await twoSnapshots(stage);
+    await cluster.echo(cluster.dice.shuffle(sent.seen), 20, 40, () => false);
+    await demands.agree("after them");
+
+    cluster.disconnect(leader);
+    await demands.agree("by the followers");
+    cluster.heal();
+    for (const id of cluster.servers) cluster.crash(id);
+    await cluster.restart(...cluster.servers);
+    await demands.agree("by all");
+  },
+);

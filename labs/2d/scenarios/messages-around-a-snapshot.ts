@@ -1,0 +1,267 @@
+import type { Message } from "../../../tester/engine/net/message";
+import { reliable, reordering } from "../../../tester/engine/net/profile";
+import type { NodeId } from "../../../tester/engine/trace/event";
+import {
+  AFTER_A_BURST,
+  burst,
+  fill,
+  pieces,
+  smallAtRest,
+  SNAPSHOT_EVERY,
+  SNAPSHOT_TAKEN_MS,
+  snapshots,
+  twoSnapshots,
+} from "../../shared/compaction";
+import { lateAnswer } from "../../shared/late-snapshot";
+import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { untilInstalled } from "../../shared/steer";
+
+/** Several pieces, however large a program makes them: the usual sizes are 1 to 4 KB. */
+const SNAPSHOT_BYTES = 12_000;
+
+/** Between two repetitions, and how long they go on, ms. */
+const EVERY_MS = 4;
+const FOR_MS = 200;
+
+/** So long answers are lost, ms: a heartbeat or several. */
+const SILENT_MS = [120, 400] as const;
+
+/** What happens while a snapshot is on its way. */
+type Trouble = (stage: ScenarioContext, leader: NodeId, receiver: NodeId) => Promise<void>;
+
+/**
+ * While a server catches up by a snapshot, what it was sent arrives again and in another order, or the server is cut off
+ * or crashes. A snapshot may come in several messages: each piece counts once, in its place, and with the others of the
+ * same snapshot (Raft §7, Figure 13).
+ */
+export default scenario(
+  "old messages while a snapshot arrives",
+  {
+    points: 10,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    quick: 3,
+    snapshotEvery: SNAPSHOT_EVERY,
+    snapshotBytes: SNAPSHOT_BYTES,
+    promises: ["disconnect", "cut", "hold", "delay", "echo", "duplicate", "crash", "restart", "snapshot", "lose"],
+  },
+  async (context) => {
+    const { cluster, demands } = context;
+    await firstEntryAgain(context);
+    for (const trouble of cluster.dice.shuffle([
+      repetitions,
+      pieceOfAnOlder,
+      beginningOfAnOlder,
+      anotherSnapshot,
+      ofAnotherLeader,
+      restart,
+      withoutSender,
+      lostAnswers,
+      lost(pieces, 3),
+      lost(snapshots, 1),
+      lateAnswer,
+      restartAfter,
+    ])) {
+      await demands.agree("before");
+      const leader = await demands.leader();
+      const absent = cluster.dice.pick(cluster.except(leader));
+      await misses(context, absent, cluster.dice.int(SNAPSHOT_EVERY, 2 * SNAPSHOT_EVERY));
+      await trouble(context, leader, absent);
+      await demands.agree("caught up");
+    }
+    await entriesBetweenPieces(context);
+    await entryAfterTheLastPiece(context);
+    await entriesInstead(context);
+    await twoSnapshots(context);
+    await smallAtRest(context);
+  },
+);
+
+/** The very first entry arrives again when the logs end with a snapshot: index 0 is no longer where they begin. */
+async function firstEntryAgain(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const first = cluster.capture({ part: "request" });
+  await demands.agree("the first");
+  cluster.network.endCapture(first);
+  await burst(stage, SNAPSHOT_EVERY - 2);
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  await cluster.echo(first.seen, EVERY_MS, EVERY_MS, () => false);
+}
+
+const repetitions: Trouble = async (stage, leader, absent) => {
+  const { cluster } = stage;
+  cluster.become({ ...reordering, longPpm: 300_000, longUs: 20_000 });
+  const sent = cluster.capture({ from: leader, to: absent, part: "request" });
+  cluster.reconnect(absent);
+  await cluster.until(() => sent.seen.length > cluster.dice.int(1, 3), FOR_MS);
+  const again = cluster.echo([...sent.seen], EVERY_MS, FOR_MS, () => false);
+  await Promise.all([again, burst(stage, SNAPSHOT_EVERY)]);
+  cluster.become(reliable);
+};
+
+/** The receiver is cut off in the middle, and when it is back there is a newer snapshot. */
+const anotherSnapshot: Trouble = async (stage, leader, absent) => {
+  const { cluster } = stage;
+  await secondPiece(stage, leader, absent);
+  await misses(stage, absent, SNAPSHOT_EVERY);
+  cluster.reconnect(absent);
+};
+
+/** The same, and another leader sends the newer one: some leaders go on with the snapshot that they began with. */
+const ofAnotherLeader: Trouble = async (stage, leader, absent) => {
+  await anotherSnapshot(stage, leader, absent);
+  stage.cluster.disconnect(leader);
+  await stage.demands.agree("with another sender");
+  stage.cluster.reconnect(leader);
+};
+
+/** The second piece of a snapshot is delayed, and arrives when the second piece of a newer one is due. */
+const pieceOfAnOlder: Trouble = async (stage, leader, absent) => {
+  const { cluster } = stage;
+  const older = await secondPiece(stage, leader, absent);
+  if (older === undefined) return;
+  await misses(stage, absent, SNAPSHOT_EVERY);
+  await secondPiece(stage, leader, absent);
+  await cluster.echo([older], EVERY_MS, EVERY_MS, () => false);
+};
+
+/** The first piece of a snapshot is delayed, and arrives right after the first piece of a newer one. */
+const beginningOfAnOlder: Trouble = async (stage, leader, absent) => {
+  const { cluster } = stage;
+  const delayed = cluster.hold(pieces(stage, leader, absent));
+  cluster.reconnect(absent);
+  await cluster.until(() => delayed.caught.length > 0, FOR_MS);
+  const older = delayed.caught.slice(0, 1);
+  cluster.release(delayed, () => []);
+  await misses(stage, absent, SNAPSHOT_EVERY);
+  await secondPiece(stage, leader, absent);
+  await cluster.echo(older, EVERY_MS, EVERY_MS, () => false);
+};
+
+/** The receiver has nothing of the snapshot any more, and nobody starts a command that would bring a newer one. */
+const restart: Trouble = async (stage, leader, absent) => {
+  const { cluster, demands } = stage;
+  await secondPiece(stage, leader, absent);
+  cluster.crash(absent);
+  await cluster.restart(absent);
+  await demands.applied(cluster.server(leader).applied);
+};
+
+/** The sender is gone in the middle: the others must elect, with the one that has a part of the snapshot. */
+const withoutSender: Trouble = async (stage, leader, absent) => {
+  const { cluster, demands } = stage;
+  await secondPiece(stage, leader, absent);
+  cluster.disconnect(leader);
+  await demands.agree("without the sender");
+  cluster.reconnect(leader);
+};
+
+/**
+ * The answers of the one that catches up are lost for a moment, and again while it takes a snapshot of its own. What it is sent
+ * after that begins with what it has; it must go on from there, as the others need it now.
+ */
+const lostAnswers: Trouble = async ({ cluster, demands }, leader, absent) => {
+  const third = cluster.except(leader, absent);
+  for (const meanwhile of [0, 3, 1]) {
+    cluster.cut(absent, leader);
+    cluster.reconnect(absent);
+    for (let i = 0; i < meanwhile; i++) await demands.tryAt(leader, cluster.command("its answer is lost"));
+    await cluster.sleep(cluster.dice.int(...SILENT_MS));
+    if (meanwhile > 0) await cluster.snapshot(absent);
+    cluster.mend(absent, leader);
+    cluster.disconnect(...third);
+    await demands.agree("with its help");
+    cluster.reconnect(...third);
+    await demands.agree("by all");
+  }
+};
+
+/** So many tries to send the first piece, or the last one, are lost. Other messages get through. */
+function lost(which: typeof pieces, tries: number): Trouble {
+  return async (stage, leader, absent) => {
+    const { cluster } = stage;
+    const hold = cluster.hold(which(stage, leader, absent));
+    cluster.reconnect(absent);
+    await cluster.until(() => hold.caught.length >= tries, SILENT_MS[1]);
+    cluster.release(hold, () => []);
+  };
+}
+
+/** The receiver restarts from what it has put together, before it makes a snapshot of its own. */
+const restartAfter: Trouble = async ({ cluster }, _, absent) => {
+  cluster.reconnect(absent);
+  await untilInstalled(cluster, absent);
+  cluster.crash(absent);
+  await cluster.restart(absent);
+};
+
+/** Only the sender has made the snapshot, and it is gone in the middle. The next leader sends entries instead. */
+async function entriesInstead(stage: ScenarioContext): Promise<void> {
+  const { leader, absent } = await afterASnapshot(stage);
+  await misses(stage, absent, SNAPSHOT_EVERY - 3);
+  await stage.cluster.snapshot(leader);
+  await withoutSender(stage, leader, absent);
+}
+
+/** Delayed entries arrive between two pieces. The receiver applies more than the snapshot covers, and needs it no longer. */
+async function entriesBetweenPieces(stage: ScenarioContext): Promise<void> {
+  const { missed } = await snapshotAheadOfEntries(stage);
+  await stage.cluster.echo(missed, EVERY_MS, EVERY_MS, () => false);
+}
+
+/** The delayed entry that follows the snapshot arrives right after the last piece, while that may still be saved. */
+async function entryAfterTheLastPiece(stage: ScenarioContext): Promise<void> {
+  const { cluster } = stage;
+  const { absent, missed, covered } = await snapshotAheadOfEntries(stage);
+  const last = missed.filter(({ text }) => text.includes(AFTER_A_BURST)).slice(0, 1);
+  await cluster.echo(last, 1, FOR_MS, () => cluster.server(absent).applied >= covered);
+}
+
+/** A server misses a few entries. A snapshot covers all but the last of them, and its second piece is on its way now. */
+async function snapshotAheadOfEntries(
+  stage: ScenarioContext,
+): Promise<{ absent: NodeId; missed: Message[]; covered: number }> {
+  const { cluster } = stage;
+  const { leader, absent } = await afterASnapshot(stage);
+  const entries = cluster.capture({ from: leader, to: absent, part: "request" });
+  const covered = (await misses(stage, absent, SNAPSHOT_EVERY - 3)) - 1;
+  cluster.network.endCapture(entries);
+  await cluster.snapshot(leader, covered);
+  await secondPiece(stage, leader, absent);
+  return { absent, missed: entries.seen, covered };
+}
+
+/**
+ * Cuts a server off, and commits so many commands and one more. Calls to it fail at the end of that: a leader with one call at
+ * a time would else wait for seconds, and send its snapshot when the trouble is over.
+ * @returns the index of the last command
+ */
+async function misses(stage: ScenarioContext, absent: NodeId, count: number): Promise<number> {
+  const { cluster } = stage;
+  const calls = cluster.hold({ to: absent, part: "request" });
+  cluster.disconnect(absent);
+  const last = await burst(stage, count);
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  cluster.release(calls, () => []);
+  return last;
+}
+
+/** Picks a follower right after a snapshot that all have made: then the next one is furthest away. */
+async function afterASnapshot(stage: ScenarioContext): Promise<{ leader: NodeId; absent: NodeId }> {
+  const { cluster, demands } = stage;
+  await fill(stage, SNAPSHOT_EVERY * Math.ceil((await demands.agree("before")) / SNAPSHOT_EVERY));
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  const leader = await demands.leader();
+  return { leader, absent: cluster.dice.pick(cluster.except(leader)) };
+}
+
+/** Reconnects a server, and waits for the instant at which it is sent a second piece; `undefined` if there is none. */
+async function secondPiece(stage: ScenarioContext, leader: NodeId, absent: NodeId): Promise<Message | undefined> {
+  const { cluster } = stage;
+  const sent = cluster.capture(pieces(stage, leader, absent));
+  cluster.reconnect(absent);
+  await cluster.until(() => sent.seen.length > 1, FOR_MS);
+  cluster.network.endCapture(sent);
+  return sent.seen.at(1);
+}

@@ -1,0 +1,26 @@
+import { SWARM_CRASHES, SWARM_FAULTS } from "../../../tester/engine/faults/swarm";
+import { reliable } from "../../../tester/engine/net/profile";
+import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
+import { scenario } from "../../../tester/course/scenario";
+import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
+
+/**
+ * A random schedule with crashes and commands all the while, and a snapshot every ten entries; then a majority is
+ * healed and must agree, and then everybody.
+ */
+export default scenario(
+  "random faults, crashes and snapshots",
+  {
+    points: 5,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
+    quick: 6,
+    promises: [...SWARM_FAULTS, ...SWARM_CRASHES, "snapshot"],
+  },
+  async (stage) => {
+    await swarmThenAgreement(stage, { crashes: true });
+    await twoSnapshots(stage);
+  },
+);

@@ -1,0 +1,25 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * Each server makes a snapshot every ten entries, and its log stays short (Raft §7). Nobody lags behind: no snapshot has
+ * to be sent.
+ */
+export default scenario(
+  "snapshots, and a short log",
+  {
+    points: 3,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: SNAPSHOT_EVERY,
+    classic: true,
+  },
+  async (stage) => {
+    await stage.demands.agree("before");
+    for (let round = 0; round < 4; round++) await burst(stage, stage.cluster.dice.int(5, 14));
+    await twoSnapshots(stage);
+    await smallAtRest(stage);
+  },
+);

@@ -1,0 +1,23 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { workload } from "../../shared/workload";
+
+/**
+ * One client, five servers, and nothing goes wrong: what it writes, it reads.
+ */
+export default scenario(
+  "one client",
+  {
+    points: 3,
+    shows: ["failover"],
+    servers: 5,
+    network: reliable,
+    classic: true,
+    quick: 2,
+    promises: ["disconnect"],
+  },
+  async (stage) => {
+    await workload(stage, { clerks: 1, operations: 50, keys: "own" });
+    stage.demands.noSnapshot();
+  },
+);

@@ -1,0 +1,32 @@
+import { ELECTION_GRACE_MS, KILL_GRACE_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * `kill()` ends a k/v server and the Raft beneath it, whoever waits there: after a second it calls, saves and applies
+ * nothing more (docs/students/interface.md#crash-restart-pause-kill).
+ */
+export default scenario(
+  "killed servers are silent",
+  {
+    points: 3,
+    shows: ["service"],
+    servers: 3,
+    network: reliable,
+    quick: 2,
+    promises: ["disconnect", "partition", "kill"],
+  },
+  async ({ cluster, demands, clients }) => {
+    const clerk = await clients.clerk();
+    await clients.put(clerk, "x", "before");
+    // The followers hear of the commit with the next heartbeat.
+    await cluster.sleep(SETTLE_MS);
+    const leader = await demands.leader();
+    cluster.partition([leader, clerk.id], cluster.except(leader));
+    void clerk.append("x", "in flight");
+    await cluster.sleep(cluster.dice.int(5, 300));
+    cluster.disconnect(clerk.id);
+    cluster.kill(...cluster.servers);
+    await cluster.sleep(KILL_GRACE_MS + ELECTION_GRACE_MS);
+  },
+);

@@ -1,0 +1,54 @@
+import { duplicating, reliable, reordering } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import type { Message } from "../../../tester/engine/net/message";
+import type { NodeId } from "../../../tester/engine/trace/event";
+import { elect } from "../../shared/steer";
+import { workload } from "../../shared/workload";
+
+/** Within so long a server that was away has what it missed, ms: some slow heartbeats. */
+const CAUGHT_UP_WITHIN_MS = 1_000;
+
+/** Old requests arrive, and what becomes of them is committed, within this, ms. */
+const LATE_MS = 100;
+
+/**
+ * The network repeats what clients asked, and overtakes it, while they work. Then one server leads, and all that they ever
+ * asked that server arrives once more, long after it was done. None of it is done again.
+ */
+export default scenario(
+  "requests that arrive twice or late",
+  {
+    points: 4,
+    shows: ["failover"],
+    servers: 3,
+    network: reliable,
+    quick: 2,
+    promises: ["disconnect", "echo", "duplicate", "delay", "pause"],
+  },
+  async (stage) => {
+    const { cluster, demands, clients } = stage;
+    await demands.leader();
+    cluster.become(cluster.dice.pick([duplicating, reordering, { ...duplicating, longPpm: 100_000, longUs: 200_000 }]));
+    const asked = cluster.capture({ from: [3, 4, 5], part: "request" });
+    await workload(stage, { clerks: 3, operations: 4, keys: 1, getPpm: 300_000 });
+
+    const reader = await clients.clerk();
+    cluster.become(reliable);
+    await clients.get(reader, "key 0");
+    // They arrive at whom they were sent to, and only a leader takes them.
+    const receiver = mostAsked(asked.seen);
+    const applied = Math.max(...cluster.servers.map((id) => cluster.server(id).applied));
+    await cluster.until(() => cluster.server(receiver).applied >= applied, CAUGHT_UP_WITHIN_MS);
+    await elect(cluster, receiver);
+    await clients.get(reader, "key 0");
+    const late = cluster.dice.shuffle(asked.seen.filter(({ to }) => to === receiver));
+    await cluster.echo(late, LATE_MS, LATE_MS, () => false);
+    await clients.get(reader, "key 0");
+  },
+);
+
+/** The server that got the most of these requests; the lowest of several. */
+function mostAsked(requests: readonly Message[]): NodeId {
+  const counts = [0, 1, 2].map((id) => requests.filter(({ to }) => to === id).length);
+  return counts.indexOf(Math.max(...counts));
+}

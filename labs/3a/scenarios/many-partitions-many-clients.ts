@@ -1,0 +1,26 @@
+import { repartition } from "../../../tester/engine/faults/partitioner";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { workload } from "../../shared/workload";
+
+/**
+ * Every second or so the servers are split anew, while five clients share two keys.
+ */
+export default scenario(
+  "many partitions, many clients",
+  {
+    points: 3,
+    shows: ["failover"],
+    servers: 5,
+    network: reliable,
+    classic: true,
+    quick: 3,
+    promises: ["disconnect", "partition"],
+  },
+  async (stage) => {
+    await workload(stage, { clerks: 5, operations: 14, keys: 2, thinkMs: 400 }, () =>
+      repartition(stage.cluster, { rounds: 4, lastMs: [400, 1_200] }),
+    );
+    stage.demands.noSnapshot();
+  },
+);

@@ -1,0 +1,26 @@
+import { repartition } from "../../../tester/engine/faults/partitioner";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { workload } from "../../shared/workload";
+
+/**
+ * Every second or so the servers are split anew, into halves of any size; one client reaches them all.
+ */
+export default scenario(
+  "many partitions, one client",
+  {
+    points: 3,
+    shows: ["failover"],
+    servers: 5,
+    network: reliable,
+    classic: true,
+    quick: 2,
+    promises: ["disconnect", "partition"],
+  },
+  async (stage) => {
+    await workload(stage, { clerks: 1, operations: 40, keys: "own", thinkMs: 150 }, () =>
+      repartition(stage.cluster, { rounds: 4, lastMs: [400, 1_200] }),
+    );
+    stage.demands.noSnapshot();
+  },
+);

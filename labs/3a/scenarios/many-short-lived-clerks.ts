@@ -1,0 +1,45 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherServes } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/** A request is at its server by then, ms. */
+const ARRIVAL_MS = 5;
+
+/**
+ * Clients that come, append once or twice to the same key, and are never seen again: each is somebody else, and none of
+ * their words is lost. (Servers may remember each of them for ever: nobody tells them that a client has gone.) One client
+ * misses its answer, and asks again after all the others.
+ */
+export default scenario(
+  "many short-lived clients",
+  {
+    points: 3,
+    shows: ["failover"],
+    servers: 3,
+    network: reliable,
+    quick: 1,
+    promises: ["disconnect", "cut"],
+  },
+  async (stage) => {
+    const { cluster, clients } = stage;
+    const patient = await clients.clerk();
+    await clients.append(patient, "shared", "(first)");
+    for (const server of cluster.servers) cluster.cut(server, patient.id);
+    void patient.append("shared", "(once)");
+    await cluster.sleep(ARRIVAL_MS);
+    cluster.disconnect(patient.id);
+
+    for (let round = 0; round < 8; round++) {
+      const crowd = await clients.several(4);
+      for (const clerk of crowd) void clerk.append("shared", `(${clerk.id}.1)`);
+      await clients.answered(...crowd);
+      const [again] = crowd;
+      await clients.append(again, "shared", `(${again.id}.2)`);
+    }
+    cluster.heal();
+    await clients.answered(patient);
+    const last = await clients.clerk();
+    await anotherServes(stage, last);
+    await clients.get(last, "shared");
+  },
+);

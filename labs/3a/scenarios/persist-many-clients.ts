@@ -1,0 +1,24 @@
+import { blackouts } from "../../../tester/engine/faults/blackout";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { workload } from "../../shared/workload";
+
+/**
+ * Every server crashes at once, and again, while five clients have operations in flight.
+ */
+export default scenario(
+  "restarts, many clients",
+  {
+    points: 4,
+    shows: ["failover"],
+    servers: 5,
+    network: reliable,
+    classic: true,
+    quick: 2,
+    promises: ["disconnect", "crash", "restart"],
+  },
+  async (stage) => {
+    await workload(stage, { clerks: 5, operations: 12, keys: 2, thinkMs: 200 }, () => blackouts(stage.cluster, 2));
+    stage.demands.noSnapshot();
+  },
+);

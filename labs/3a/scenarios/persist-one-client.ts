@@ -1,0 +1,24 @@
+import { blackouts } from "../../../tester/engine/faults/blackout";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { workload } from "../../shared/workload";
+
+/**
+ * Every server crashes at once, and again: what was answered is still there, and only once.
+ */
+export default scenario(
+  "restarts, one client",
+  {
+    points: 3,
+    shows: ["failover"],
+    servers: 5,
+    network: reliable,
+    classic: true,
+    quick: 2,
+    promises: ["disconnect", "crash", "restart"],
+  },
+  async (stage) => {
+    await workload(stage, { clerks: 1, operations: 30, keys: "own", thinkMs: 100 }, () => blackouts(stage.cluster, 2));
+    stage.demands.noSnapshot();
+  },
+);

@@ -1,0 +1,23 @@
+import { unreliable } from "../../../tester/engine/net/profile";
+import { clientsDespiteAll } from "../../shared/partitions-and-blackouts";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * Partitions, crashes of all servers at once, and lost messages.
+ */
+export default scenario(
+  "unreliable net, restarts, partitions, many clients",
+  {
+    points: 4,
+    shows: ["failover"],
+    servers: 5,
+    network: unreliable,
+    classic: true,
+    quick: 2,
+    promises: ["disconnect", "partition", "lose", "delay", "crash", "restart"],
+  },
+  async (stage) => {
+    await clientsDespiteAll(stage);
+    stage.demands.noSnapshot();
+  },
+);

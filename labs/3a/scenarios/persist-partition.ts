@@ -1,0 +1,23 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { clientsDespiteAll } from "../../shared/partitions-and-blackouts";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * Partitions come and go, and in between every server crashes at once.
+ */
+export default scenario(
+  "restarts, partitions, many clients",
+  {
+    points: 3,
+    shows: ["failover"],
+    servers: 5,
+    network: reliable,
+    classic: true,
+    quick: 2,
+    promises: ["disconnect", "partition", "crash", "restart"],
+  },
+  async (stage) => {
+    await clientsDespiteAll(stage);
+    stage.demands.noSnapshot();
+  },
+);

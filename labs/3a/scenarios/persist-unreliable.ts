@@ -1,0 +1,24 @@
+import { blackouts } from "../../../tester/engine/faults/blackout";
+import { unreliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { workload } from "../../shared/workload";
+
+/**
+ * Every server crashes at once, and again, while a tenth of all messages is lost.
+ */
+export default scenario(
+  "unreliable net, restarts, many clients",
+  {
+    points: 4,
+    shows: ["failover"],
+    servers: 5,
+    network: unreliable,
+    classic: true,
+    quick: 2,
+    promises: ["disconnect", "lose", "delay", "crash", "restart"],
+  },
+  async (stage) => {
+    await workload(stage, { clerks: 5, operations: 12, keys: 2, thinkMs: 200 }, () => blackouts(stage.cluster, 2));
+    stage.demands.noSnapshot();
+  },
+);

@@ -1,0 +1,38 @@
+import { swarm } from "../../../tester/engine/faults/swarm";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { workload } from "../../shared/workload";
+
+/**
+ * A random schedule while clients read and write one key: each run draws which kinds of fault it has, and how often. Every
+ * answer fits in one order of all operations, whichever server gave it, and from its log or not (Raft §8).
+ */
+export default scenario(
+  "random faults while clients work",
+  {
+    points: 5,
+    shows: ["failover"],
+    servers: 3,
+    network: reliable,
+    quick: 3,
+    promises: [
+      "disconnect",
+      "partition",
+      "hold",
+      "echo",
+      "lose",
+      "duplicate",
+      "delay",
+      "crash",
+      "crash within",
+      "restart",
+    ],
+  },
+  async (stage) => {
+    const work = { clerks: 5, operations: 24, keys: 1, thinkMs: 300, getPpm: 650_000, putPpm: 250_000 };
+    await workload(stage, work, async () => {
+      await swarm(stage.cluster, { steps: 16, commands: false, crashes: true });
+      stage.cluster.heal();
+    });
+  },
+);

@@ -1,0 +1,109 @@
+import { LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import type { Clerk } from "../../../tester/engine/cluster/clerk";
+import type { Cluster } from "../../../tester/engine/cluster/cluster";
+import type { Message } from "../../../tester/engine/net/message";
+import { reliable } from "../../../tester/engine/net/profile";
+import type { NodeId } from "../../../tester/engine/trace/event";
+import { holdVote } from "../../shared/held-vote";
+import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { readAt, SAVED_MS } from "../../shared/steer";
+
+/** How long a leader is read from, ms. A client may ask the other servers first. */
+const READING_MS = 300;
+
+/** A request that is so much longer than the shortest one carries an entry. */
+const ENTRY_CHARS = 15;
+
+/** One leader answers more reads than the next one will: a counter from its term must confirm nothing in the next. */
+const MANY_READS = 40;
+
+/**
+ * A leader is cut off with a few clients, and as soon as another leader has taken a write, they read. A leader may answer
+ * reads by itself for a while, but only while nobody else can lead: no later than that write (Raft §8). The votes for
+ * the other leader arrive just after the voter has heard the old one, or has restarted. The schedule is steered.
+ */
+export default scenario(
+  "a read as soon as another leads",
+  {
+    points: 6,
+    shows: ["failover"],
+    servers: 3,
+    network: reliable,
+    quick: 4,
+    promises: ["disconnect", "partition", "cut", "hold", "crash", "restart"],
+  },
+  async (stage) => {
+    const { cluster, demands, clients } = stage;
+    const [reader, second, writer] = await clients.several(3);
+    await beforeItsFirstCommit(stage, writer, [reader, second]);
+    for (let i = 0; i < MANY_READS; i++) await clients.get(reader, "x");
+    for (const [round, aboutToVote] of cluster.dice.shuffle([afterHearing, afterRestart]).entries()) {
+      await clients.put(writer, "x", `old ${round}`);
+      for (const clerk of [reader, second, writer]) await clients.get(clerk, "x");
+      const old = await demands.leader();
+      const release = await aboutToVote(cluster, old);
+
+      cluster.partition([old, reader.id, second.id], [...cluster.except(old), writer.id]);
+      release();
+      void reader.get("x");
+      void writer.put("x", `new ${round}`);
+      await cluster.until(() => writer.open === undefined, 2 * LEADER_WITHIN_MS);
+      for (const clerk of [reader, second]) if (clerk.open === undefined) void clerk.get("x");
+      await cluster.sleep(READING_MS);
+
+      cluster.heal();
+      await clients.answered();
+      await clients.get(reader, "x");
+    }
+  },
+);
+
+/**
+ * A new leader has a write that was answered, and doesn't know yet that it is committed. Its heartbeats get through, and its
+ * entries don't. Clients read there (Raft §8: it must first commit an entry of its own).
+ */
+async function beforeItsFirstCommit(
+  { cluster, demands, clients }: ScenarioContext,
+  writer: Clerk,
+  readers: readonly Clerk[],
+): Promise<void> {
+  await clients.put(writer, "x", "known to all");
+  const old = await demands.leader();
+  const others = cluster.except(old);
+  const { applied } = cluster.server(old);
+  void writer.put("x", "known to the old leader");
+  await cluster.until(() => cluster.server(old).applied > applied, SETTLE_MS);
+  cluster.partition([old], others);
+  const leader = await demands.leader();
+  let shortest = Infinity;
+  const hasEntries = ({ text }: Message): boolean =>
+    text.length > (shortest = Math.min(shortest, text.length)) + ENTRY_CHARS;
+  const entries = cluster.hold({ from: leader, to: others, part: "request", where: hasEntries });
+  await cluster.sleep(SAVED_MS);
+  await Promise.all(readers.map((clerk) => readAt(cluster, leader, clerk, READING_MS)));
+  cluster.release(entries);
+  cluster.heal();
+  await clients.answered();
+}
+
+/** Lets votes arrive that were on their way. */
+type Release = () => void;
+
+/** Another server's requests for votes are on their way when the voter hears the leader once more. */
+async function afterHearing(cluster: Cluster, old: NodeId): Promise<Release> {
+  const { release } = await holdVote(cluster, old);
+  await cluster.sleep(3);
+  return release;
+}
+
+/** The voter hears the leader all the while, and restarts when another server, which doesn't, asks for its vote. */
+async function afterRestart(cluster: Cluster, old: NodeId): Promise<Release> {
+  const [candidate, voter] = cluster.dice.shuffle(cluster.except(old));
+  const requests = cluster.hold({ from: candidate, to: voter });
+  cluster.cut(old, candidate);
+  cluster.cut(candidate, old);
+  await cluster.until(() => requests.caught.length > 0, LEADER_WITHIN_MS);
+  cluster.crash(voter);
+  await cluster.restart(voter);
+  return () => cluster.release(requests);
+}

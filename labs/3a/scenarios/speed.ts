@@ -1,0 +1,24 @@
+/** Operations one after the other come back quickly. */
+import { reliable } from "../../../tester/engine/net/profile";
+import { oneAfterTheOther } from "../../shared/one-after-the-other";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * One client appends as fast as it is answered.
+ */
+export default scenario(
+  "operations are fast",
+  {
+    points: 2,
+    shows: ["failover"],
+    servers: 3,
+    network: reliable,
+    classic: true,
+    quick: 1,
+    promises: ["disconnect"],
+    measuresSpeed: true,
+  },
+  async (stage) => {
+    await oneAfterTheOther(stage, 150);
+  },
+);

@@ -1,0 +1,22 @@
+import { unreliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { workload } from "../../shared/workload";
+
+/**
+ * Five clients append to one key while messages are lost: each word is there once, and every client's in its order.
+ */
+export default scenario(
+  "unreliable net, concurrent appends to the same key",
+  {
+    points: 3,
+    shows: ["failover"],
+    servers: 3,
+    network: unreliable,
+    classic: true,
+    quick: 3,
+    promises: ["disconnect", "lose", "delay"],
+  },
+  async (stage) => {
+    await workload(stage, { clerks: 5, operations: 10, keys: 1, getPpm: 0, putPpm: 0 });
+  },
+);

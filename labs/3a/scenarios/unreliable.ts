@@ -1,0 +1,23 @@
+import { unreliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { workload } from "../../shared/workload";
+
+/**
+ * A tenth of all requests and of all replies is lost: clients ask again, and what they ask for happens once.
+ */
+export default scenario(
+  "unreliable net, many clients",
+  {
+    points: 4,
+    shows: ["failover"],
+    servers: 5,
+    network: unreliable,
+    classic: true,
+    quick: 2,
+    promises: ["disconnect", "lose", "delay"],
+  },
+  async (stage) => {
+    await workload(stage, { clerks: 5, operations: 14, keys: "own" });
+    stage.demands.noSnapshot();
+  },
+);

@@ -1,0 +1,27 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { readAnyText, writeAnyText } from "../../shared/any-text";
+import { scenario } from "../../../tester/course/scenario";
+import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+
+/** All keys and values come back from a snapshot as they were, whatever texts they are. */
+export default scenario(
+  "any text outlives a restart from a snapshot",
+  {
+    points: 9,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    quick: 2,
+    promises: ["crash", "restart"],
+  },
+  async (stage) => {
+    const { cluster, clients } = stage;
+    const clerk = await clients.clerk();
+    await writeAnyText(stage, clerk);
+    await smallStateAtRest(stage);
+    for (const id of cluster.servers) cluster.crash(id);
+    await cluster.restart(...cluster.servers);
+    await readAnyText(stage, clerk);
+  },
+);

@@ -1,0 +1,31 @@
+import { ELECTION_GRACE_MS, KILL_GRACE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+
+/**
+ * `kill()` ends a k/v server, what it does for its snapshots too (docs/students/interface.md#crash-restart-pause-kill).
+ */
+export default scenario(
+  "killed servers are silent, with snapshots",
+  {
+    points: 4,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    quick: 2,
+    promises: ["disconnect", "kill"],
+  },
+  async (stage) => {
+    const { cluster, clients } = stage;
+    const clerk = await clients.clerk();
+    for (let i = cluster.dice.int(30, 50); i > 0; i--) await clients.append(clerk, "x", `(${i})`);
+    await smallStateAtRest(stage);
+    void clerk.append("x", "(in flight)");
+    await cluster.sleep(cluster.dice.int(0, 5));
+    cluster.disconnect(clerk.id);
+    cluster.kill(...cluster.servers);
+    await cluster.sleep(KILL_GRACE_MS + ELECTION_GRACE_MS);
+  },
+);

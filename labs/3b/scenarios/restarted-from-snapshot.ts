@@ -1,0 +1,92 @@
+import { SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import type { Clerk } from "../../../tester/engine/cluster/clerk";
+import { afterSnapshot } from "../../../tester/engine/faults/crash";
+import { reliable } from "../../../tester/engine/net/profile";
+import { pieces } from "../../shared/compaction";
+import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { APPENDS_AT_MOST, appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+import { elect, getAt, readAt } from "../../shared/steer";
+
+/** A value that makes a snapshot several pieces long, for programs that send it in pieces. */
+const LARGE_BYTES = 3_000;
+
+/** A link on which these pieces take as long as many operations. */
+const SLOW = { ...reliable, minUs: 20_000, maxUs: 25_000 };
+
+/**
+ * One server restarts from its snapshot, leads, and answers: with everything that was written before, what the snapshot
+ * covers and what came after it. Then the next one.
+ */
+export default scenario(
+  "a server that restarted from a snapshot becomes leader",
+  {
+    points: 6,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    quick: 4,
+    promises: ["disconnect", "cut", "pause", "crash", "crash within", "restart", "snapshot", "delay"],
+  },
+  async (stage) => {
+    const { cluster, clients } = stage;
+    const [reader, writer] = await clients.several(2);
+    for (const restarted of cluster.dice.shuffle(cluster.servers)) {
+      for (let i = cluster.dice.int(8, 15); i > 0; i--) {
+        await clients.append(writer, cluster.dice.pick(["x", "y"]), `(${restarted}.${i})`);
+      }
+      await cluster.sleep(cluster.dice.int(0, 300));
+      cluster.crash(restarted);
+      if (cluster.dice.chance(500_000)) await clients.append(writer, "x", `(without S${restarted})`);
+      await cluster.restart(restarted);
+      await elect(cluster, restarted);
+      await getAt(stage, restarted, reader, ["x", "y"]);
+    }
+    await crashWhileSaving(stage, writer);
+    await saveWhileSending(stage, writer);
+    await smallStateAtRest(stage);
+  },
+);
+
+/** The leader crashes right after it has saved a snapshot: that one save holds all of the state, of one instant. */
+async function crashWhileSaving({ cluster, demands, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
+  const leader = await demands.leader();
+  const server = cluster.server(leader);
+  cluster.crashWithin(leader, afterSnapshot(server.disk.snapshot));
+  const clerks = [clerk, ...(await clients.several(3))];
+  const areDone = (): boolean => clerks.every(({ open }) => open === undefined);
+  for (let i = 0; i < APPENDS_AT_MOST && server.isUp && areDone(); i++) {
+    for (const each of clerks) void each.append("x", `(${each.id} until the crash ${i})`);
+    await cluster.until(() => !server.isUp || areDone(), SETTLE_MS);
+  }
+  cluster.callOffCrashes();
+  await cluster.restart(leader);
+  await elect(cluster, leader);
+  await clients.answered();
+  await readAt(cluster, leader, clerk, SETTLE_MS);
+  cluster.heal();
+  await clients.answered(clerk);
+}
+
+/** The leader saves new snapshots while an older one is on its way to a laggard. Keys that are written only then must stay. */
+async function saveWhileSending(stage: ScenarioContext, clerk: Clerk): Promise<void> {
+  const { cluster, demands, clients } = stage;
+  const leader = await demands.leader();
+  const laggard = cluster.dice.pick(cluster.except(leader));
+  cluster.disconnect(laggard);
+  await clients.put(clerk, "large", cluster.command("large", LARGE_BYTES));
+  for (let i = 0; i < 2; i++) await appendUntilSnapshot(stage, clerk, [leader]);
+  cluster.become({ ...reliable, name: "slow for one server", links: { [`${leader}>${laggard}`]: SLOW } });
+  const sent = cluster.count(pieces(stage, leader, laggard));
+  cluster.reconnect(laggard);
+  await cluster.until(() => sent() > 1, SETTLE_MS);
+  await clients.put(clerk, "meanwhile", "written once");
+  await appendUntilSnapshot(stage, clerk, [leader]);
+  cluster.become(reliable);
+  await cluster.sleep(SETTLE_MS);
+  await appendUntilSnapshot(stage, clerk, [leader]);
+  cluster.crash(leader);
+  await cluster.restart(leader);
+  await elect(cluster, leader);
+  await getAt(stage, leader, clerk, ["meanwhile", "large"]);
+}

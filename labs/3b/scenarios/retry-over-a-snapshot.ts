@@ -1,0 +1,67 @@
+import { SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import type { Clerk } from "../../../tester/engine/cluster/clerk";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { appendUntilSnapshot, MAX_RAFT_STATE } from "../../shared/small-state";
+import { elect, getAt } from "../../shared/steer";
+
+/** Within so long a server that is back has its leader's snapshot, ms: two slow heartbeats. */
+const TOGETHER_MS = 400;
+
+/**
+ * Appends and a read are done, their answers are lost, and then a snapshot covers them. When the clients ask again, a
+ * server leads that has that snapshot from another server, and later the same one has it from its disk. It must still know
+ * that the appends are done, and answer the read.
+ */
+export default scenario(
+  "a retry after a snapshot",
+  {
+    points: 18,
+    shows: ["compaction"],
+    servers: 3,
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    quick: 6,
+    promises: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
+  },
+  async (stage) => {
+    const { cluster, demands, clients } = stage;
+    const [first, second, reader, other] = await clients.several(4);
+    const asking = [first, second, reader];
+    for (const each of [...asking, other]) await clients.append(each, "x", `(${each.id})`);
+    const leader = await demands.leader();
+    const laggard = cluster.dice.pick(cluster.except(leader));
+    cluster.disconnect(laggard);
+
+    for (const { id } of asking) for (const server of cluster.servers) cluster.cut(server, id);
+    void first.append("x", "(once)");
+    void second.append("x", "(also once)");
+    void reader.get("x");
+    await cluster.sleep(cluster.dice.int(20, 60));
+    // Some ask all the while, others aren't heard again until all is in a snapshot.
+    for (const { id } of asking) if (cluster.dice.chance(500_000)) cluster.disconnect(id);
+    await appendUntilSnapshot(stage, other, cluster.except(laggard));
+
+    cluster.reconnect(laggard);
+    await clients.append(other, "y", "(together)");
+    await cluster.sleep(TOGETHER_MS);
+    await elect(cluster, laggard);
+    await answeredNow(first);
+    await getAt(stage, laggard, first, ["x"]);
+
+    cluster.crash(laggard);
+    await cluster.restart(laggard);
+    await elect(cluster, laggard);
+    for (const clerk of [second, reader]) await answeredNow(clerk);
+    await getAt(stage, laggard, second, ["x", "y"]);
+
+    async function answeredNow(clerk: Clerk): Promise<void> {
+      // Any server may answer a retry from what it remembers. So the client hears the laggard first.
+      cluster.mend(laggard, clerk.id);
+      cluster.reconnect(clerk.id);
+      await cluster.until(() => clerk.open === undefined, SETTLE_MS);
+      for (const server of cluster.except(laggard)) cluster.mend(server, clerk.id);
+      await clients.answered(clerk);
+    }
+  },
+);

@@ -1,0 +1,26 @@
+import { blackouts } from "../../../tester/engine/faults/blackout";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+import { workload } from "../../shared/workload";
+
+/**
+ * Every server crashes at once, and again, while twenty clients have operations in flight.
+ */
+export default scenario(
+  "restarts, snapshots, many clients",
+  {
+    points: 5,
+    shows: ["compaction"],
+    servers: 5,
+    network: reliable,
+    maxRaftState: MAX_RAFT_STATE,
+    classic: true,
+    quick: 2,
+    promises: ["disconnect", "crash", "restart"],
+  },
+  async (stage) => {
+    await workload(stage, { clerks: 20, operations: 4, keys: 4, thinkMs: 500 }, () => blackouts(stage.cluster, 2));
+    await smallStateAtRest(stage);
+  },
+);

@@ -1,0 +1,25 @@
+import { unreliable } from "../../../tester/engine/net/profile";
+import { clientsDespiteAll } from "../../shared/partitions-and-blackouts";
+import { scenario } from "../../../tester/course/scenario";
+import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+
+/**
+ * Lost messages, snapshots, partitions, and crashes of all servers at once.
+ */
+export default scenario(
+  "unreliable net, restarts, partitions, snapshots, many clients",
+  {
+    points: 6,
+    shows: ["compaction"],
+    servers: 5,
+    network: unreliable,
+    maxRaftState: MAX_RAFT_STATE,
+    classic: true,
+    quick: 2,
+    promises: ["disconnect", "partition", "lose", "delay", "crash", "restart", "snapshot"],
+  },
+  async (stage) => {
+    await clientsDespiteAll(stage);
+    await smallStateAtRest(stage);
+  },
+);

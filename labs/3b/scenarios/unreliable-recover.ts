@@ -1,0 +1,26 @@
+import { blackouts } from "../../../tester/engine/faults/blackout";
+import { unreliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+import { workload } from "../../shared/workload";
+
+/**
+ * Lost messages, snapshots, and crashes of all servers at once.
+ */
+export default scenario(
+  "unreliable net, restarts, snapshots, many clients",
+  {
+    points: 12,
+    shows: ["compaction"],
+    servers: 5,
+    network: unreliable,
+    maxRaftState: MAX_RAFT_STATE,
+    classic: true,
+    quick: 2,
+    promises: ["disconnect", "lose", "delay", "crash", "restart", "snapshot"],
+  },
+  async (stage) => {
+    await workload(stage, { clerks: 5, operations: 12, keys: 2, thinkMs: 200 }, () => blackouts(stage.cluster, 2));
+    await smallStateAtRest(stage);
+  },
+);

@@ -1,0 +1,25 @@
+import { unreliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+import { workload } from "../../shared/workload";
+
+/**
+ * A tenth of all messages is lost, snapshots among them.
+ */
+export default scenario(
+  "unreliable net, snapshots, many clients",
+  {
+    points: 6,
+    shows: ["compaction"],
+    servers: 5,
+    network: unreliable,
+    maxRaftState: MAX_RAFT_STATE,
+    classic: true,
+    quick: 2,
+    promises: ["disconnect", "lose", "delay", "snapshot"],
+  },
+  async (stage) => {
+    await workload(stage, { clerks: 5, operations: 14, keys: 2 });
+    await smallStateAtRest(stage);
+  },
+);

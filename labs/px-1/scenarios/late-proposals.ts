@@ -1,0 +1,30 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * A leader's proposals are on their way when another takes over and decides the same slots. They arrive afterwards: every
+ * acceptor has promised a higher ballot by then, and must refuse them (Paxos Made Simple §2.2, P1a).
+ */
+export default scenario(
+  "late proposals of a former leader",
+  { points: 4, shows: ["succession"], servers: 3, network: reliable, promises: ["hold", "disconnect"] },
+  async ({ cluster, demands }) => {
+    await demands.agree("before");
+    const former = await demands.leader();
+    const proposals = cluster.hold({ from: former, part: "request" });
+    for (let i = 0; i < 3; i++) await demands.tryAt(former, cluster.command("late"));
+    await cluster.sleep(cluster.dice.int(0, 200));
+    cluster.close(proposals);
+    cluster.disconnect(former);
+    await demands.agree("meanwhile");
+    const leader = await demands.leader();
+    cluster.release(proposals, (caught) => cluster.dice.shuffle(caught));
+    await cluster.sleep(cluster.dice.int(2, 50));
+
+    cluster.disconnect(leader);
+    cluster.reconnect(former);
+    await demands.agree("by the former leader and the other one");
+    cluster.heal();
+    await demands.agree("by all");
+  },
+);

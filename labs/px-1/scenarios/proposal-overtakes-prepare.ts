@@ -1,0 +1,49 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { committed } from "../../shared/steer";
+
+/** How long a new leader and its command may take to show, ms: two elections of a slow program. */
+const DECIDED_WITHIN_MS = 2_000;
+
+/**
+ * An acceptor gets a new leader's proposal before it has heard of that ballot at all. To accept is to promise as well. So
+ * when the former leader's proposal for the same slot arrives at last, it must not replace what was accepted (Paxos Made
+ * Simple §2.2, P1a).
+ */
+export default scenario(
+  "a proposal that overtakes its ballot",
+  { points: 4, shows: ["succession"], servers: 5, network: reliable, promises: ["hold", "partition", "disconnect"] },
+  async ({ cluster, demands }) => {
+    await demands.agree("before");
+    const former = await demands.leader();
+    const [acceptor, ...others] = cluster.dice.shuffle(cluster.except(former));
+    const late = cluster.hold({ from: former, to: acceptor, part: "request" });
+    await demands.tryAt(former, cluster.command("of the former leader"));
+    await cluster.sleep(cluster.dice.int(2, 150));
+    cluster.close(late);
+
+    // Others elect a leader, and the acceptor doesn't hear of it until that leader proposes something.
+    cluster.disconnect(former);
+    const before = cluster.server(former).term;
+    const unheard = cluster.hold({ to: acceptor, part: "request" });
+    const leads = (): number | undefined =>
+      others.find((id) => cluster.server(id).isLeader && cluster.server(id).term > before);
+    await cluster.until(() => leads() !== undefined, DECIDED_WITHIN_MS);
+    cluster.close(unheard);
+    const leader = leads();
+    if (leader !== undefined) {
+      const [mate, away] = cluster.dice.shuffle(others.filter((id) => id !== leader));
+      cluster.partition([leader, acceptor, mate], [away], [former]);
+      const taken = await demands.tryAt(leader, cluster.command("of the new leader"));
+      await committed(cluster, leader, taken, DECIDED_WITHIN_MS);
+      cluster.heal();
+      cluster.disconnect(leader, mate);
+      cluster.release(late);
+      await cluster.sleep(2);
+    }
+    cluster.release(unheard);
+    await demands.agree("by those who are left");
+    cluster.heal();
+    await demands.agree("by all");
+  },
+);

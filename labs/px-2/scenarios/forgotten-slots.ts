@@ -1,0 +1,38 @@
+import { SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { elect } from "../../shared/steer";
+
+/**
+ * A server is away while the others decide many slots and forget them. When it comes back, it is made to run for leader
+ * before anybody has told it what it missed: it must learn that first, and must not propose anything for slots that are
+ * decided (Paxos Made Moderately Complex §4.2).
+ */
+export default scenario(
+  "a candidate that has missed forgotten slots",
+  {
+    points: 6,
+    shows: ["succession"],
+    servers: 3,
+    network: reliable,
+    snapshotEvery: 10,
+    promises: ["disconnect", "pause", "snapshot"],
+  },
+  async ({ cluster, demands }) => {
+    await demands.agree("before");
+    const leader = await demands.leader();
+    const [away] = cluster.dice.shuffle(cluster.except(leader));
+    cluster.disconnect(away);
+    const entries = cluster.dice.int(11, 25);
+    for (let i = 0; i < entries; i++) await demands.agree("while one is away");
+    await cluster.sleep(SETTLE_MS);
+
+    const [gone] = cluster.except(away, leader);
+    cluster.disconnect(cluster.dice.chance(500_000) ? gone : leader);
+    cluster.reconnect(away);
+    await elect(cluster, away);
+    await demands.agree("with the one that was away");
+    cluster.heal();
+    await demands.agree("by all");
+  },
+);

@@ -1,0 +1,48 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+import { committed } from "../../shared/steer";
+
+/** From a command to its decision over healthy links, ms: well below an acceptor's patience. */
+const DECIDED_WITHIN_MS = 50;
+
+/**
+ * An acceptor promises a new leader's ballot, crashes, and comes back. Then it gets a proposal of the former leader, which was
+ * on its way all the time. The promise still binds it: the new leader is about to decide the same slot (Paxos Made Simple
+ * §2.5). The schedule is steered.
+ */
+export default scenario(
+  "a promise survives a crash",
+  {
+    points: 4,
+    shows: ["recovery", "succession"],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect", "hold", "crash", "restart"],
+  },
+  async ({ cluster, demands }) => {
+    await demands.agree("before");
+    const former = await demands.leader();
+    const late = cluster.hold({ from: former, part: "request" });
+    const proposed = await demands.tryAt(former, cluster.command("of the former leader"));
+    await cluster.sleep(cluster.dice.int(2, 100));
+    cluster.close(late);
+    cluster.disconnect(former);
+
+    // At the instant at which another leads, its acceptor has promised that ballot, and accepted nothing with it.
+    const leader = await demands.leader();
+    const [acceptor] = cluster.except(former, leader);
+    cluster.disconnect(leader);
+    cluster.crash(acceptor);
+    await cluster.restart(acceptor);
+
+    cluster.reconnect(former);
+    cluster.release(late);
+    await committed(cluster, former, proposed, DECIDED_WITHIN_MS);
+    cluster.disconnect(former);
+    cluster.reconnect(leader);
+    await demands.tryAt(leader, cluster.command("of the new leader"));
+    await demands.agree("by the new leader");
+    cluster.heal();
+    await demands.agree("by all");
+  },
+);

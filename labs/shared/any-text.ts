@@ -1,0 +1,27 @@
+import type { Clerk } from "../../tester/engine/cluster/clerk";
+import type { ScenarioContext } from "../../tester/course/scenario";
+
+/** Texts that are easily taken for something else. */
+const KEYS = ["", " ", "x", "X", "é", "日本", "a\nb", '"', "0", "-1", "null", "constructor", "__proto__", "toString"];
+const VALUES = ["", " ", "0", "null", "undefined", '{"op":"put"}', "a\tb\nc", "ü", "🙂", "a=b", "x,y;z|:"];
+
+/** Each later message may carry it, and each later save: once is enough. */
+const LONG_VALUE = "x".repeat(2_000);
+
+/** Any text is a key and any text a value, the empty one too: all keys are written, some of them more than once. */
+export async function writeAnyText({ cluster, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
+  // Some are read before they are written, the others are written at once.
+  for (const key of cluster.dice.sample(KEYS, KEYS.length / 2)) await clients.get(clerk, key);
+  const values = cluster.dice.shuffle(VALUES);
+  for (const [i, key] of cluster.dice.shuffle(KEYS).entries()) {
+    await clients.append(clerk, key, values[i % values.length]);
+  }
+  const [long, replaced, ...extended] = cluster.dice.sample(KEYS, 5);
+  await clients.put(clerk, replaced, cluster.dice.pick(VALUES));
+  for (const key of extended) await clients.append(clerk, key, `${cluster.dice.pick(VALUES)}.`);
+  await clients.put(clerk, long, LONG_VALUE);
+}
+
+export async function readAnyText({ clients }: ScenarioContext, clerk: Clerk): Promise<void> {
+  for (const key of KEYS) await clients.get(clerk, key);
+}

@@ -1,0 +1,167 @@
+import type { Cluster } from "../../tester/engine/cluster/cluster";
+import type { Message } from "../../tester/engine/net/message";
+import type { Hold } from "../../tester/engine/net/network";
+import type { NodeId } from "../../tester/engine/trace/event";
+import { ARRIVAL_MS, isUnasked, latestOfEachLink, SAVED_MS, untilItAsks } from "./steer";
+
+/** How long a candidate may take to raise its term, ms: a few elections. */
+const STANDS_WITHIN_MS = 3_000;
+
+/**
+ * Two candidates of one term in a cluster of three that stand still, their requests for votes caught on the way, and a
+ * voter that has just restarted: the stage on which a server might vote twice in a term (Raft §5.2). Steering only.
+ */
+export class Duel {
+  /** The candidate that wins, and the other. */
+  readonly first: NodeId;
+  readonly second: NodeId;
+  /** What each of them asks. */
+  private readonly holds: Map<NodeId, Hold>;
+  /** The same, with what they asked before they raised their term. */
+  private readonly asked: readonly Message[];
+  private readonly stoodAtUs = new Map<NodeId, number>();
+  /** Those that have asked for votes, in this order. */
+  private readonly standing: NodeId[] = [];
+  /** From then on, candidates may answer. Some programs answer by requests. */
+  private answersFromUs = Infinity;
+  /** Whether a candidate asked the others before it raised its term. */
+  private hasPreVotes = false;
+
+  private constructor(
+    private readonly cluster: Cluster,
+    readonly voter: NodeId,
+    private readonly termBefore: number,
+    loser?: NodeId,
+  ) {
+    const candidates = cluster.dice.shuffle(cluster.except(voter));
+    if (candidates[0] === loser) candidates.reverse();
+    [this.first, this.second] = candidates as [NodeId, NodeId];
+    // What was sent before may still arrive.
+    const where = ({ from, sentAtUs, isAnswer }: Message): boolean =>
+      sentAtUs >= this.standsSinceUs(from) && !(isAnswer && sentAtUs >= this.answersFromUs);
+    this.holds = new Map(candidates.map((from) => [from, cluster.hold({ from, part: "request", where })]));
+    this.asked = cluster.capture({ from: candidates, where: isUnasked }).seen;
+  }
+
+  /** When a candidate raised its term; infinite if it hasn't. {@link oneStands} looks after every event. */
+  private standsSinceUs(id: NodeId): number {
+    const { cluster, stoodAtUs } = this;
+    if (!stoodAtUs.has(id) && cluster.server(id).term > this.termBefore) stoodAtUs.set(id, cluster.sim.nowUs);
+    return stoodAtUs.get(id) ?? Infinity;
+  }
+
+  /** Waits until a further candidate has asked for votes, and lets it stand still; whether there was one. */
+  private async oneStands(): Promise<boolean> {
+    const { cluster, first, second, standing } = this;
+    // A program that saves in the background asks a little later than it raises its term.
+    const hasAsked = (id: NodeId): boolean =>
+      this.standsSinceUs(id) < Infinity && this.holds.get(id)!.caught.length > 0;
+    const next = (): NodeId | undefined => [first, second].find((id) => hasAsked(id) && !standing.includes(id));
+    if (!(await cluster.until(() => next() !== undefined, STANDS_WITHIN_MS))) return false;
+    const candidate = next()!;
+    const sinceUs = this.standsSinceUs(candidate);
+    this.hasPreVotes ||= this.asked.some(({ from, sentAtUs }) => from === candidate && sentAtUs < sinceUs);
+    standing.push(candidate);
+    cluster.pause(candidate);
+    return true;
+  }
+
+  /**
+   * Sets the stage: the voter crashes, and the two others campaign without being heard. Whoever has raised its term stands
+   * still. A server that asks before that whether it could win (Ongaro's thesis §9.6) hears the other one; and the second
+   * to stand hears the voter, who is back for that alone.
+   * @param loser the candidate that shall come second; drawn if absent
+   */
+  static async begin(cluster: Cluster, voter: NodeId, loser?: NodeId): Promise<Duel> {
+    const before = cluster.server(voter).term;
+    cluster.crash(voter);
+    const duel = new Duel(cluster, voter, before, loser);
+    await duel.oneStands();
+    if (duel.hasPreVotes || !(await duel.oneStands())) {
+      const unheard = cluster.hold({ from: voter, where: isUnasked });
+      await cluster.restart(voter);
+      await duel.oneStands();
+      cluster.crash(voter);
+      cluster.release(unheard, () => []);
+    }
+    await cluster.sleep(ARRIVAL_MS);
+    await cluster.restart(voter);
+    await duel.untilReadyToVote(voter);
+    return duel;
+  }
+
+  /**
+   * A program with pre-votes may refuse all votes for one timeout after it has started or heard a leader (Ongaro's thesis
+   * §4.2.3). Waiting does no harm there: a server can't raise its term alone.
+   */
+  private async untilReadyToVote(id: NodeId): Promise<void> {
+    const { cluster } = this;
+    if (!this.hasPreVotes) return;
+    const unheard = cluster.hold({ from: id, where: isUnasked });
+    await untilItAsks(cluster, id);
+    await cluster.sleep(ARRIVAL_MS);
+    cluster.release(unheard, () => []);
+  }
+
+  /**
+   * The same with a leader as the voter, which doesn't crash: it learns of the new term from what a candidate answers it, and
+   * has saved that before anybody asks for its vote.
+   */
+  static async beginWithLeader(cluster: Cluster, voter: NodeId): Promise<Duel> {
+    const unheard = cluster.hold({ from: voter, part: "request" });
+    const duel = new Duel(cluster, voter, cluster.server(voter).term);
+    await duel.oneStands();
+    await duel.oneStands();
+    const [, last] = duel.standing;
+    if (last !== undefined) cluster.resume(last);
+    duel.answersFromUs = cluster.sim.nowUs;
+    cluster.release(unheard, (caught) => latestOfEachLink(caught).filter(({ to }) => to === last));
+    await cluster.sleep(ARRIVAL_MS);
+    if (last !== undefined) cluster.pause(last);
+    return duel;
+  }
+
+  /** What a candidate asked last reaches `to`; its answer waits for the candidate. */
+  async ask(candidate: NodeId, to: NodeId): Promise<void> {
+    const { cluster } = this;
+    const latest = (caught: Message[]): Message[] => latestOfEachLink(caught.filter((message) => message.to === to));
+    const hold = this.holds.get(candidate);
+    this.holds.delete(candidate);
+    const answers = cluster.count({ from: to, to: candidate });
+    if (hold !== undefined) cluster.release(hold, latest);
+    await cluster.until(() => answers() > 0 || !cluster.server(to).isUp, SAVED_MS);
+    await cluster.sleep(ARRIVAL_MS);
+  }
+
+  /** The same, and a copy arrives with it: the vote may not be saved yet when the copy is answered. */
+  async askTwice(candidate: NodeId, to: NodeId): Promise<void> {
+    const requests = this.holds.get(candidate)?.caught.filter((message) => message.to === to) ?? [];
+    await Promise.all([this.ask(candidate, to), this.cluster.echo(latestOfEachLink(requests), 1, 1, () => false)]);
+  }
+
+  /** The first candidate gets the voter's answer, and nobody hears of it; whether it leads now. */
+  async win(): Promise<boolean> {
+    const { cluster, first } = this;
+    cluster.disconnect(first);
+    cluster.resume(first);
+    return cluster.until(() => cluster.server(first).isLeader, SAVED_MS);
+  }
+
+  /** The second candidate asks a server that has voted for the first: it must not win. */
+  async tryAgain(server: NodeId): Promise<void> {
+    await this.untilReadyToVote(server);
+    await this.ask(this.second, server);
+    this.cluster.resume(this.second);
+    await this.cluster.sleep(ARRIVAL_MS);
+  }
+
+  /** Everything is let go. */
+  async end(): Promise<void> {
+    const { cluster, holds, first, second } = this;
+    cluster.callOffCrashes();
+    for (const hold of holds.values()) cluster.release(hold);
+    for (const id of [first, second]) cluster.resume(id);
+    cluster.heal();
+    await cluster.restart(...cluster.servers);
+  }
+}

@@ -1,0 +1,44 @@
+/** Holds back what a candidate asks, while its voter still hears the leader of the term before. */
+import { LEADER_WITHIN_MS } from "../../tester/engine/cluster/bounds";
+import type { Cluster } from "../../tester/engine/cluster/cluster";
+import type { Message } from "../../tester/engine/net/message";
+import type { NodeId } from "../../tester/engine/trace/event";
+
+/** Within so long a server that is reachable again hears its leader, ms: a heartbeat of 200 ms, and slack. */
+const HEARD_WITHIN_MS = 250;
+
+/** A candidate whose requests for votes are on their way, and the one server that they may reach. */
+export interface HeldVote {
+  candidate: NodeId;
+  voter: NodeId;
+  /** The requests, until they are released. */
+  requests: readonly Message[];
+  /** Lets the requests arrive. */
+  release: () => void;
+}
+
+/** Cuts the leader off, and waits for the instant at which another server raises its term. If none does, any other. */
+export async function nextCandidate(cluster: Cluster, leader: NodeId): Promise<NodeId> {
+  const others = cluster.except(leader);
+  const before = Math.max(...cluster.servers.map((id) => cluster.server(id).term));
+  const asking = (): NodeId | undefined => others.find((id) => cluster.server(id).term > before);
+  cluster.disconnect(leader);
+  await cluster.until(() => asking() !== undefined, LEADER_WITHIN_MS);
+  return asking() ?? cluster.dice.pick(others);
+}
+
+/**
+ * Nobody hears the leader until another of three servers asks for votes. Then only the voter hears the leader again, and
+ * not yet the candidate. Steering only: some programs ask first whether they could win, which isn't held back.
+ */
+export async function holdVote(cluster: Cluster, leader: NodeId): Promise<HeldVote> {
+  const candidate = await nextCandidate(cluster, leader);
+  const voter = cluster.except(leader, candidate)[0]!;
+  const requests = cluster.hold({ from: candidate, to: voter });
+  cluster.cut(leader, candidate);
+  cluster.cut(candidate, leader);
+  cluster.reconnect(leader);
+  const answers = cluster.count({ from: voter, to: leader });
+  await cluster.until(() => answers() > 0, HEARD_WITHIN_MS);
+  return { candidate, voter, requests: requests.caught, release: () => cluster.release(requests) };
+}

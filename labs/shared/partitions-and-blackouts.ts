@@ -1,0 +1,24 @@
+/** What the hardest tests of the k/v service have in common. */
+import type { Cluster } from "../../tester/engine/cluster/cluster";
+import { blackouts } from "../../tester/engine/faults/blackout";
+import { repartition } from "../../tester/engine/faults/partitioner";
+import type { ScenarioContext } from "../../tester/course/scenario";
+import { workload } from "./workload";
+
+/** Partitions come and go, and meanwhile every server crashes at once, again and again. `clerks` are divided, too. */
+async function partitionsAndBlackouts(cluster: Cluster, times: number, clerks: readonly number[] = []): Promise<void> {
+  await Promise.all([repartition(cluster, { rounds: 3, lastMs: [400, 1_200], clerks }), blackouts(cluster, times)]);
+}
+
+/** Five clients work on two keys meanwhile. */
+export async function clientsDespiteAll(stage: ScenarioContext): Promise<void> {
+  const work = { clerks: 5, operations: 12, keys: 2, thinkMs: 400 };
+  await workload(stage, work, () => partitionsAndBlackouts(stage.cluster, 2));
+}
+
+/** Fifteen clients work on random keys meanwhile, and the partitions divide them. */
+export async function dividedClientsDespiteAll(stage: ScenarioContext): Promise<void> {
+  const work = { clerks: 15, operations: 6, keys: 4, thinkMs: 700, putPpm: 150_000 };
+  const idsOf = (clerks: readonly { id: number }[]): number[] => clerks.map(({ id }) => id);
+  await workload(stage, work, (clerks) => partitionsAndBlackouts(stage.cluster, 1, idsOf(clerks)));
+}

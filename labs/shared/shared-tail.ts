@@ -1,0 +1,37 @@
+import { LEADER_WITHIN_MS } from "../../tester/engine/cluster/bounds";
+import type { NodeId } from "../../tester/engine/trace/event";
+import type { ScenarioContext } from "../../tester/course/scenario";
+
+/** Two of five servers that share entries which nobody else has, and three that have a leader of a later term. */
+export interface SharedTail {
+  /** It took the entries as a leader. */
+  former: NodeId;
+  companion: NodeId;
+  leader: NodeId;
+  others: readonly NodeId[];
+}
+
+/** Time for a slow leader's next heartbeat, ms. */
+const HEARTBEAT_MS = 250;
+
+/**
+ * A leader and a companion share `count` entries that can't be committed, and the others elect. The companion restarts a few
+ * times and still has the entries: that makes no further copies. Steering only.
+ */
+export async function shareTail({ cluster, demands }: ScenarioContext, count: number): Promise<SharedTail> {
+  const former = await demands.leader();
+  const [companion, ...others] = cluster.dice.shuffle(cluster.except(former)) as [NodeId, ...NodeId[]];
+  cluster.partition([former, companion], others);
+  for (let i = 0; i < count; i++) await demands.tryAt(former, cluster.command("replaced later"));
+  const { term } = cluster.server(former);
+  for (let restarts = 0; restarts < 3; restarts++) {
+    await cluster.sleep(HEARTBEAT_MS);
+    cluster.crash(companion);
+    await cluster.restart(companion);
+  }
+  await cluster.sleep(HEARTBEAT_MS);
+  const leads = (id: NodeId): boolean => cluster.server(id).isLeader && cluster.server(id).term > term;
+  await cluster.until(() => others.some(leads), LEADER_WITHIN_MS);
+  const leader = others.find(leads) ?? others[0]!;
+  return { former, companion, leader, others: others.filter((id) => id !== leader) };
+}

@@ -1,0 +1,42 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario } from "../../../tester/course/scenario";
+
+/** How many operations the next primary misses, at most. */
+const MISSED_MAX = 12;
+
+/**
+ * The next primary was away while the others went on, and its turn comes (VR §4.2 step 3): the log of the new view is the
+ * best of all that are sent to it, not its own. Afterwards the primary before it comes back with more operations, which
+ * nobody else has: the longest log isn't the best one.
+ */
+export default scenario(
+  "a laggard becomes primary",
+  { points: 6, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
+  async ({ cluster, demands }) => {
+    for (let round = 0; round < 3; round++) {
+      await demands.agree("before");
+      const primary = await demands.leader();
+      const next = (primary + 1) % cluster.size;
+      const [third] = cluster.except(primary, next);
+
+      cluster.disconnect(next);
+      let last = 0;
+      const command = cluster.command("without the next primary");
+      for (let i = cluster.dice.int(0, MISSED_MAX); i > 0; i--) await demands.agree("missed", { by: "majority" });
+      last = await demands.agree("missed", { command });
+
+      cluster.disconnect(primary);
+      cluster.reconnect(next);
+      for (let i = 0; i < MISSED_MAX; i++) await demands.tryAt(primary, cluster.command("never committed"));
+      await demands.agree("by the laggard and the third");
+      demands.holds(last, command);
+
+      cluster.disconnect(next);
+      cluster.reconnect(primary);
+      await demands.agree(`by ${cluster.name(primary, third)}`);
+      demands.holds(last, command);
+      cluster.heal();
+      await demands.agree("by all");
+    }
+  },
+);

@@ -1,0 +1,26 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherGoesOn } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/**
+ * The primary of view v is replica v mod n (VR §4). It goes away together with the next one, or the next two: the others
+ * get past them by one view change after another.
+ */
+export default scenario(
+  "the next primaries are down, too",
+  { points: 6, shows: ["succession"], servers: 7, network: reliable, quick: 4, promises: ["disconnect"] },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await demands.agree("before");
+    for (const others of [1, 2, 2]) {
+      const primary = await demands.leader();
+      await demands.tryAt(primary, cluster.command("in flight"));
+      const away = Array.from({ length: others + 1 }, (_, i) => (primary + i) % cluster.size);
+      cluster.disconnect(...away);
+      await demands.agree("after several view changes");
+      cluster.reconnect(...away);
+      await demands.agree("by all");
+    }
+    await anotherGoesOn(stage);
+  },
+);

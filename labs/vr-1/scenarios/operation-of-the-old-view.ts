@@ -1,0 +1,41 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherGoesOn } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/** Long enough for a backup that hears nothing to ask for a view, ms. */
+const ASKED_WITHIN_MS = 5_000;
+
+/** An answer has come back after this, ms. */
+const ANSWERED_MS = 5;
+
+/** A view change over healthy links takes about so long, ms. */
+const CHANGE_MS = 6;
+
+/**
+ * The primary's operations reach the backups only when these are changing the view (VR §8.1). Who has sent its log for the new
+ * view must not answer for them any more: the old primary would take them for committed.
+ */
+export default scenario(
+  "an operation arrives in the middle of a view change",
+  { points: 4, shows: ["succession"], servers: 3, network: reliable, promises: ["hold", "disconnect"] },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    for (let round = 0; round < 4; round++) {
+      await demands.agree("before");
+      const primary = await demands.leader();
+      const backups = cluster.except(primary);
+      const late = cluster.hold({ from: primary, to: backups, part: "request" });
+      await demands.tryAt(primary, cluster.command("late"));
+      // It doesn't hear that its view is over.
+      const unheard = cluster.hold({ from: backups, to: primary, part: "request" });
+      const asked = cluster.count({ from: backups, part: "request" });
+      await cluster.until(() => asked() > 0, ASKED_WITHIN_MS);
+      await cluster.sleep(cluster.dice.int(0, CHANGE_MS));
+      cluster.release(late);
+      await cluster.sleep(ANSWERED_MS);
+      cluster.release(unheard);
+      await demands.agree("in the new view");
+    }
+    await anotherGoesOn(stage);
+  },
+);

@@ -1,0 +1,47 @@
+import { reliable } from "../../../tester/engine/net/profile";
+import { anotherGoesOn } from "../../shared/change-of-leader";
+import { scenario } from "../../../tester/course/scenario";
+
+/** The view changes at some instant of a recovery, or after it, ms. */
+const WITHIN_MS = 20;
+
+/**
+ * A replica recovers while the others change the view, with operations in flight (VR §4.3 step 3): it goes by the answer
+ * of the latest view's primary. What was committed before the crash, and since, is there afterwards.
+ */
+export default scenario(
+  "a view change during a recovery",
+  {
+    points: 8,
+    shows: ["recovery", "succession"],
+    servers: 5,
+    network: reliable,
+    quick: 6,
+    promises: ["disconnect", "crash", "restart"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
+    const { dice } = cluster;
+    for (let round = 0; round < 4; round++) {
+      const command = cluster.command("committed");
+      const index = await demands.agree("committed", { command });
+      const primary = await demands.leader();
+      const next = (primary + 1) % cluster.size;
+      const victim = dice.chance(500_000) ? next : dice.pick(cluster.except(primary));
+      await demands.tryAt(primary, cluster.command("in flight"));
+      cluster.crash(victim);
+      await cluster.sleep(dice.int(0, WITHIN_MS));
+
+      const back = cluster.restart(victim);
+      await cluster.sleep(dice.int(0, WITHIN_MS) / 4);
+      await demands.tryAt(primary, cluster.command("in flight"));
+      cluster.disconnect(primary);
+      await back;
+      await demands.agree("in a later view");
+      demands.holds(index, command);
+      cluster.reconnect(primary);
+      await demands.agree("by all");
+    }
+    await anotherGoesOn(stage);
+  },
+);

@@ -1,0 +1,43 @@
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { kitRoot } from "./kit-root";
+import { withLabScripts } from "../build/lab-scripts";
+import { EXTERNALS, OUTPUTS, outputsOf } from "./outputs";
+import { closureOf, packagesIn } from "../build/sources";
+
+const textOf = (file: string) => readFileSync(join(kitRoot(), file), "utf8");
+const manifest = JSON.parse(textOf("package.json")) as Record<string, Record<string, string>>;
+
+test("settings that can't read the table name only files that are in it", () => {
+  const settings = [
+    "package.json",
+    "Makefile",
+    "tester/kit.mk",
+    "labs/jest.config.json",
+    ".vscode/launch.json",
+    "tester/build/gradescope/setup.sh",
+    "tester/build/gradescope/run_autograder",
+  ];
+  const named = settings.flatMap((file) =>
+    [...textOf(file).matchAll(/\.raftlab\/([\w-]+\.(?:js|css))\b(?!on)/g)].map(([, name]) => name),
+  );
+  expect(named).toContain("cli.js");
+  expect(named.filter((name) => !(name in OUTPUTS))).toEqual([]);
+});
+
+test("what the kit builds when it is installed needs no development package", () => {
+  const entries = outputsOf("kit").map((name) => OUTPUTS[name].entry);
+  const packages = packagesIn(kitRoot(), closureOf(kitRoot(), ["tester/build/build.ts", ...entries]));
+  const isBundled = (name: string) => !(name in EXTERNALS) && !name.startsWith("@jest/");
+  expect([...packages].filter((name) => isBundled(name) && !(name in manifest.dependencies))).toEqual([]);
+});
+
+test("every entry is there, but for private ones where solutions-private was deleted", () => {
+  const entries = Object.values(OUTPUTS).map(({ entry }) => entry);
+  const isMissing = (entry: string) => !existsSync(join(kitRoot(), entry));
+  expect(entries.filter((entry) => !entry.startsWith("solutions-private/") && isMissing(entry))).toEqual([]);
+});
+
+test("package.json has the scripts of all labs: `npm run lab-scripts` writes them", () => {
+  expect(manifest.scripts).toEqual(withLabScripts(kitRoot(), manifest.scripts));
+});

@@ -1,0 +1,128 @@
+/** The table of built files: what each is made from, how, and who ships it. */
+
+/** The folder of built files, in the kit's own folder. */
+export const BUILT = ".raftlab";
+
+/** The folder of the students' site. */
+export const SITE = `${BUILT}/site`;
+
+/** What runs a built file: Node, the realm of one server, or a browser. `bundling.ts` has esbuild's options for each. */
+export type Runner = "node" | "realm" | "page";
+
+/**
+ * A set of files that is built or shipped together: the instructor's repository, the handout, the package that a packed
+ * handout installs, Gradescope's bundle.
+ */
+export type Place = "kit" | "handout" | "package" | "gradescope";
+
+/** One built file. One that no place ships is built by its name when a command needs it. */
+export interface Output {
+  entry: string;
+  runner: Runner;
+  shippedIn: readonly Place[];
+}
+
+const EVERYWHERE = ["kit", "handout", "package", "gradescope"] as const;
+const FOR_STUDENTS = ["kit", "handout", "package"] as const;
+const FOR_JEST = ["kit", "handout"] as const;
+const FOR_GRADERS = ["kit", "gradescope"] as const;
+
+const TABLE = {
+  // A run, and the checks before it.
+  "cli.js": { entry: "tester/cli.ts", runner: "node", shippedIn: EVERYWHERE },
+  "child.js": { entry: "tester/run/child/child.ts", runner: "node", shippedIn: EVERYWHERE },
+  "watcher.js": { entry: "tester/run/child/watcher.ts", runner: "node", shippedIn: EVERYWHERE },
+  "typecheck-child.js": {
+    entry: "tester/submission/type-check/typecheck-child.ts",
+    runner: "node",
+    shippedIn: EVERYWHERE,
+  },
+  "compile-child.js": { entry: "tester/submission/compiler/compile-child.ts", runner: "node", shippedIn: EVERYWHERE },
+  "live-child.js": { entry: "tester/live/node/child.ts", runner: "node", shippedIn: FOR_STUDENTS },
+  "inside.js": { entry: "tester/engine/realm/inside/main.ts", runner: "realm", shippedIn: EVERYWHERE },
+  // The labs' jest suites.
+  "lab.js": { entry: "tester/cli/jest/lab.ts", runner: "node", shippedIn: FOR_JEST },
+  "environment.js": { entry: "tester/cli/jest/environment.ts", runner: "node", shippedIn: FOR_JEST },
+  "reporter.js": { entry: "tester/cli/jest/reporter.ts", runner: "node", shippedIn: FOR_JEST },
+  "sequencer.js": { entry: "tester/cli/jest/sequencer.ts", runner: "node", shippedIn: FOR_JEST },
+  "api.js": { entry: "tester/api.ts", runner: "node", shippedIn: FOR_STUDENTS },
+  // Pages.
+  "history-page.js": { entry: "tester/history/report/page/main.ts", runner: "page", shippedIn: FOR_STUDENTS },
+  "history-page.css": { entry: "tester/history/report/page/page.css", runner: "page", shippedIn: FOR_STUDENTS },
+  "timeline-page.js": { entry: "tester/report/timeline/page/main.ts", runner: "page", shippedIn: FOR_STUDENTS },
+  "timeline-page.css": { entry: "tester/report/timeline/page/page.css", runner: "page", shippedIn: FOR_STUDENTS },
+  "live-page.js": { entry: "tester/live/page/main.ts", runner: "page", shippedIn: FOR_STUDENTS },
+  "live-page.css": { entry: "tester/live/page/page.css", runner: "page", shippedIn: FOR_STUDENTS },
+  "class-page.js": { entry: "tester/grade/pages/page/main.ts", runner: "page", shippedIn: ["kit"] },
+  "class-page.css": { entry: "tester/grade/pages/page/class.css", runner: "page", shippedIn: ["kit"] },
+  "student-page.css": { entry: "tester/grade/pages/page/student.css", runner: "page", shippedIn: ["kit"] },
+  "playground.js": { entry: "tester/playground/page/main.ts", runner: "page", shippedIn: [] },
+  "playground.css": { entry: "tester/playground/page/page.css", runner: "page", shippedIn: [] },
+  "handbook.js": { entry: "tester/playground/handbook/main.ts", runner: "page", shippedIn: [] },
+  "handbook.css": { entry: "tester/playground/handbook/page.css", runner: "page", shippedIn: [] },
+  "playground-worker.js": { entry: "tester/playground/worker.ts", runner: "page", shippedIn: [] },
+  "playground-unpack.js": { entry: "tester/playground/unpack-worker.ts", runner: "page", shippedIn: [] },
+  "playground-language.js": { entry: "tester/playground/language/worker.ts", runner: "page", shippedIn: [] },
+  // Commands for instructors, and for those who change the kit.
+  "settings.js": { entry: "raftlab.config.ts", runner: "node", shippedIn: FOR_GRADERS },
+  "instructors.js": { entry: "tester/cli/instructor/instructors.ts", runner: "node", shippedIn: FOR_GRADERS },
+  "failure-worker.js": { entry: "tester/grade/execute/failure-worker.ts", runner: "node", shippedIn: FOR_GRADERS },
+  "transformer.js": { entry: "tester/build/transformer.ts", runner: "node", shippedIn: FOR_STUDENTS },
+  "slow-first.js": { entry: "tester/dev/slow-first.ts", runner: "node", shippedIn: ["kit"] },
+  "bench.js": { entry: "tester/dev/bench/bench.ts", runner: "node", shippedIn: [] },
+  "fuzz.js": { entry: "tester/dev/fuzz/main.ts", runner: "node", shippedIn: [] },
+  "bank.js": { entry: "solutions-private/bank/main.ts", runner: "node", shippedIn: [] },
+  "hunt.js": { entry: "solutions-private/hunt/main.ts", runner: "node", shippedIn: [] },
+  "trust.js": { entry: "solutions-private/bank/trust.ts", runner: "node", shippedIn: [] },
+  "search-bank.js": { entry: "solutions-private/bank/search-bank.ts", runner: "node", shippedIn: [] },
+  "seeds.js": { entry: "solutions-private/bank/seeds.ts", runner: "node", shippedIn: [] },
+  "shrink-bank.js": { entry: "solutions-private/bank/shrink-bank.ts", runner: "node", shippedIn: [] },
+  "live-bank.js": { entry: "solutions-private/bank/live-bank.ts", runner: "node", shippedIn: [] },
+  "fixed-bank.js": { entry: "solutions-private/bank/fixed-bank.ts", runner: "node", shippedIn: [] },
+  "oracle.js": { entry: "solutions-private/oracle/main.ts", runner: "node", shippedIn: [] },
+  "bases.js": { entry: "solutions-private/bank/bases.ts", runner: "node", shippedIn: [] },
+  "search-gain.js": { entry: "solutions-private/bank/search-gain.ts", runner: "node", shippedIn: [] },
+  "engines.js": { entry: "solutions-private/engines/main.ts", runner: "node", shippedIn: [] },
+  "systems.js": { entry: "solutions-private/systems/main.ts", runner: "node", shippedIn: [] },
+  "bench-site.js": { entry: "solutions-private/engines/speed.ts", runner: "node", shippedIn: [] },
+  "demo.js": { entry: "solutions-private/demo/main.ts", runner: "node", shippedIn: [] },
+  "classroom.js": { entry: "solutions-private/classroom/main.ts", runner: "node", shippedIn: [] },
+  "pictures.js": { entry: "solutions-private/pictures/main.ts", runner: "node", shippedIn: [] },
+  "reading.js": { entry: "solutions-private/reading/main.ts", runner: "node", shippedIn: [] },
+} as const satisfies Readonly<Record<string, Output>>;
+
+/** The name of a built file. */
+export type OutputName = keyof typeof TABLE;
+
+export const OUTPUTS: Readonly<Record<OutputName, Output>> = TABLE;
+
+/** Packages that programs for Node load from node_modules, and who needs them installed besides the kit. */
+export const EXTERNALS: Readonly<Record<string, readonly Place[]>> = {
+  "cli-progress": ["handout", "package", "gradescope"],
+  esbuild: ["handout", "package", "gradescope"],
+  typescript: ["handout", "package", "gradescope"],
+  "jest-environment-node": ["handout"],
+  "@jest/test-sequencer": ["handout"],
+  bullmq: [],
+  "fs-native-extensions": [],
+  ioredis: [],
+  "node-xlsx": [],
+  "playwright-core": [],
+  prettier: [],
+  "quickjs-wasi/quickjs.wasm": [],
+};
+
+/** What a place ships, by name. */
+export function outputsOf(place: Place): OutputName[] {
+  return (Object.keys(OUTPUTS) as OutputName[]).filter((name) => OUTPUTS[name].shippedIn.includes(place));
+}
+
+/** The packages that built files of a place load when they run. */
+export function packagesFor(place: Place): string[] {
+  return Object.keys(EXTERNALS).filter((name) => EXTERNALS[name].includes(place));
+}
+
+/** Where a built file lies, from the kit's folder. */
+export function builtPath(name: OutputName): string {
+  return `${BUILT}/${name}`;
+}

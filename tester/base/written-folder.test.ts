@@ -1,0 +1,117 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { onUnix } from "./platform/systems.fixture";
+import { sumsOf, updateFolder, writeFolder, type Contents } from "./written-folder";
+
+const scratch = mkdtempSync(join(tmpdir(), "written-"));
+afterAll(() => rmSync(scratch, { recursive: true }));
+
+function contentsOf(texts: Record<string, string>): Contents {
+  return new Map(Object.entries(texts).map(([path, text]) => [path, Buffer.from(text)]));
+}
+
+test("the same contents have the same sums, in whatever order they come", () => {
+  const sums = sumsOf(contentsOf({ "b/c.ts": "two", "a.ts": "one" }));
+  expect(sums).toBe(sumsOf(contentsOf({ "a.ts": "one", "b/c.ts": "two" })));
+  expect(sums).toMatch(/^[0-9a-f]{64} {2}a\.ts\n[0-9a-f]{64} {2}b\/c\.ts\n$/);
+});
+
+test("a folder that holds something is left alone, unless forced; then what isn't ours stays", () => {
+  const folder = join(scratch, "out");
+  const first = updateFolder(folder, contentsOf({ "a.ts": "one", "old/b.ts": "two" }), {}).hash;
+  expect(first).toMatch(/^[0-9a-f]{64}$/);
+  writeFileSync(join(folder, "mine.txt"), "mine");
+  const next = contentsOf({ "a.ts": "three" });
+  expect(() => writeFolder(folder, next, {})).toThrow(/ is not empty\. Name another folder, or use --force /);
+  expect(readFileSync(join(folder, "a.ts"), "utf8")).toBe("one");
+
+  expect(updateFolder(folder, next, { force: true }).hash).not.toBe(first);
+  expect(readFileSync(join(folder, "a.ts"), "utf8")).toBe("three");
+  expect(existsSync(join(folder, "old/b.ts"))).toBe(false);
+  expect(readFileSync(join(folder, "mine.txt"), "utf8")).toBe("mine");
+});
+
+test("nothing outside of the folder is taken away, whatever its sums say", () => {
+  const folder = join(scratch, "forged");
+  const outside = join(scratch, "outside.txt");
+  writeFolder(folder, contentsOf({ "a.ts": "" }), {});
+  writeFileSync(outside, "mine");
+  writeFileSync(
+    join(folder, "SHA256SUMS"),
+    sumsOf(contentsOf({ "a.ts": "", "../outside.txt": "mine", [outside]: "mine" })),
+  );
+  writeFolder(folder, contentsOf({ "a.ts": "" }), { force: true });
+  expect(existsSync(outside)).toBe(true);
+});
+
+test("a file is no folder", () => {
+  const file = join(scratch, "file");
+  writeFileSync(file, "");
+  expect(() => writeFolder(file, contentsOf({}), { force: true })).toThrow(/ is a file\. Name a folder /);
+});
+
+describe("a file that somebody changed", () => {
+  const force = { force: true };
+  const FIRST = { Makefile: "make 1", "starter/raft.ts": "gaps 1", "old.md": "old" };
+  let folder: string;
+  const read = (path: string): string => readFileSync(join(folder, path), "utf8");
+  const write = (path: string, text: string): void => writeFileSync(join(folder, path), text);
+  const update = (texts: Record<string, string>) => updateFolder(folder, contentsOf(texts), force).kept;
+
+  beforeEach(() => {
+    folder = mkdtempSync(join(scratch, "handout-"));
+    update(FIRST);
+    write("starter/raft.ts", "a week of work");
+  });
+
+  test("stays, however often the folder is written, and the other files are replaced", () => {
+    for (const Makefile of ["make 2", "make 3"]) {
+      expect(update({ ...FIRST, Makefile })).toEqual([{ path: "starter/raft.ts" }]);
+      expect([read("starter/raft.ts"), read("Makefile")]).toEqual(["a week of work", Makefile]);
+    }
+  });
+
+  test("gets a new version beside it, which is kept too once somebody changes it", () => {
+    for (const text of ["gaps 2", "gaps 3"]) {
+      const kept = update({ ...FIRST, "starter/raft.ts": text });
+      expect(kept).toEqual([{ path: "starter/raft.ts", beside: "starter/raft.ts.new" }]);
+      expect(read("starter/raft.ts.new")).toBe(text);
+    }
+    write("starter/raft.ts.new", "half merged");
+    update({ ...FIRST, "starter/raft.ts": "gaps 4" });
+    const texts = ["", ".new", ".new.new"].map((ending) => read(`starter/raft.ts${ending}`));
+    expect(texts).toEqual(["a week of work", "half merged", "gaps 4"]);
+  });
+
+  test("stays if the kit has dropped it, if no run wrote it, and if the sums are gone", () => {
+    write("old.md", "my notes");
+    write("README.md", "my course");
+    const next = { Makefile: "make 1", "starter/raft.ts": "gaps 1", "README.md": "the kit's" };
+    expect(update(next).map(({ path }) => path)).toEqual(["README.md", "old.md", "starter/raft.ts"]);
+    rmSync(join(folder, "SHA256SUMS"));
+    update(next);
+    expect(["README.md", "old.md", "starter/raft.ts"].map(read)).toEqual(["my course", "my notes", "a week of work"]);
+  });
+
+  onUnix("may be a link: nothing is written through it", () => {
+    write("mine", "make 1");
+    rmSync(join(folder, "Makefile"));
+    symlinkSync("mine", join(folder, "Makefile"));
+    update({ ...FIRST, Makefile: "make 2" });
+    expect([read("mine"), read("Makefile.new")]).toEqual(["make 1", "make 2"]);
+  });
+
+  test("stops a command whose files belong together, before it writes anything", () => {
+    expect(() => writeFolder(folder, contentsOf({ ...FIRST, Makefile: "make 2" }), force)).toThrow(
+      /^Nothing was written, because somebody changed files in .*: starter\/raft\.ts\. Move them away/,
+    );
+    expect([read("starter/raft.ts"), read("Makefile")]).toEqual(["a week of work", "make 1"]);
+  });
+
+  test("isn't deleted because another program's sums list it", () => {
+    write("SHA256SUMS", sumsOf(contentsOf({ "starter/raft.ts": "a week of work" })));
+    expect(() => update({ "key.json": "{}" })).toThrow(/SHA256SUMS lists files that this command doesn't write/);
+    expect(read("starter/raft.ts")).toBe("a week of work");
+  });
+});

@@ -1,0 +1,31 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { sourcesUnder } from "../dev/arrows";
+import { kitRoot } from "../base/kit-root";
+import { citationsIn, deadEnds, linksOf, pagesOf } from "./doc-page";
+
+const root = kitRoot();
+const read = (file: string): string => readFileSync(join(root, file), "utf8");
+
+test.each(pagesOf(root))("%s links to pages and sections that exist", (page) => {
+  expect(deadEnds(root, linksOf(page, read(page)))).toEqual([]);
+});
+
+test("sources cite pages and sections that exist", () => {
+  const own = ["tester", "labs", "starter", "solutions-private/bank", "solutions-private/mutants"];
+  const files = own.flatMap((folder) => sourcesUnder(root, folder));
+  // This test names pages that don't exist.
+  const dead = files
+    .filter((file) => file !== "tester/build/doc-page.test.ts")
+    .flatMap((file) => deadEnds(root, citationsIn(read(file))).map((end) => `${file}: ${end}`));
+  expect(dead).toEqual([]);
+});
+
+test("a page or a section that isn't there is found", () => {
+  const text = "See DESIGN.md, docs/determinism.md#time and docs/determinism.md#clocks; not notes.md.";
+  expect(deadEnds(root, citationsIn(text))).toEqual(["DESIGN.md", "docs/determinism.md#clocks"]);
+  expect(deadEnds(root, linksOf("docs/json.md", "[a](trust.md) [b](truth.md) [c](#nowhere)"))).toEqual([
+    "docs/truth.md",
+    "docs/json.md#nowhere",
+  ]);
+});

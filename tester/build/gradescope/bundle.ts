@@ -1,0 +1,63 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { zipSync, type Zippable, type ZippableFile } from "fflate";
+import { builtPath, outputsOf, packagesFor } from "../../base/outputs";
+import { kitVersion } from "../../run/kit";
+import { BUNDLED_NODE, withNode } from "./node";
+import { runtimeManifests, type LockFile } from "../runtime-lock";
+import { jsonFile } from "../../base/text/json";
+
+/** The declarations that submissions are checked against. */
+export const DECLARATIONS = [
+  "tester/api.ts",
+  "tester/submission/type-check/required-classes.ts",
+  "tester/realm/globals.d.ts",
+  "tester/submission/type-check/lib.ts",
+];
+
+/** Of the kit, what grading a submission needs. */
+const KIT_FILES = [...outputsOf("gradescope").map(builtPath), ...DECLARATIONS];
+
+const SCRIPTS = ["setup.sh", "run_autograder"];
+
+/** What the bundle's grader is told. */
+export interface BundleOptions {
+  /** Arguments of `raftlab grade-one`, without folder and files. */
+  args: readonly string[];
+  salt?: string | undefined;
+}
+
+/** Gradescope's autograder: a zip whose bytes depend on nothing but the kit and the options. `kit` is its top folder. */
+export function gradescopeBundle(kit: string, options: BundleOptions): Uint8Array {
+  const files = filesOf(kit, options);
+  const entries = [...files].sort(([a], [b]) => (a < b ? -1 : 1));
+  return zipSync(Object.fromEntries(entries.map(([name, text]) => [name, entry(name, text)])) as Zippable);
+}
+
+function filesOf(kit: string, { args, salt }: BundleOptions): Map<string, Buffer> {
+  const files = new Map<string, Buffer>(KIT_FILES.map((name) => [name, readFileSync(join(kit, name))]));
+  for (const name of SCRIPTS) files.set(name, scriptOf(kit, name));
+  const whole = JSON.parse(readFileSync(join(kit, "package-lock.json"), "utf8")) as LockFile;
+  const { manifest, lock } = withNode(runtimeManifests("raftlab", kitVersion(), packagesFor("gradescope"), whole));
+  const texts: Record<string, string> = {
+    "package.json": jsonFile(manifest),
+    "package-lock.json": jsonFile({ name: "raftlab", version: kitVersion(), requires: true, ...lock }),
+    "node-version": `${BUNDLED_NODE}\n`,
+    options: args.map((word) => `${word}\n`).join(""),
+    ...(salt === undefined ? {} : { salt }),
+  };
+  for (const [name, text] of Object.entries(texts)) files.set(name, Buffer.from(text));
+  return files;
+}
+
+/** A checkout on Windows may have other line ends, which bash refuses. */
+function scriptOf(kit: string, name: string): Buffer {
+  return Buffer.from(readFileSync(join(kit, "tester", "build", "gradescope", name), "utf8").replaceAll("\r\n", "\n"));
+}
+
+/** Always of the same date: what goes into a zip is the local time, so that is what is fixed. */
+function entry(name: string, content: Buffer): ZippableFile {
+  const mode = SCRIPTS.includes(name) ? 0o100755 : name === "salt" ? 0o100600 : 0o100644;
+  // The upper half is Unix's mode, in a number that JavaScript takes for a signed one.
+  return [content, { mtime: new Date(1980, 0, 1), os: 3, attrs: (mode << 16) >>> 0, level: 9 }];
+}

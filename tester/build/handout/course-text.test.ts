@@ -1,0 +1,31 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { bounds } from "../../../raftlab.config";
+import { dialects } from "../../protocols/protocols";
+import { kitRoot } from "../../base/kit-root";
+import { forCourse, withRules } from "./course-text";
+
+const bytesOf = (file: string): Buffer => readFileSync(join(kitRoot(), file));
+
+test.each(dialects.flatMap(({ name, handout }) => handout.map((change) => ({ name, ...change }))))(
+  "$name changes what $file says",
+  ({ name, file, replace }) => {
+    const before = bytesOf(file);
+    const after = forCourse(file, before, { bounds, raft: name as "raft" }).toString("utf8");
+    expect(after).toContain(replace);
+    expect(after.length).not.toBe(before.toString("utf8").length);
+  },
+);
+
+test("plain Raft changes nothing, and neither does any course in what isn't a text for people", () => {
+  const page = bytesOf("labs/2a/README.md");
+  expect(forCourse("labs/2a/README.md", page, { bounds, raft: "raft" })).toEqual(page);
+  const starter = bytesOf("starter/raft.ts");
+  expect(forCourse("starter/raft.ts", starter, { bounds, raft: "raft-by-threes" })).toBe(starter);
+});
+
+test("a handout that no longer says what a dialect changes is an error of the kit", () => {
+  expect(() => withRules("labs/2a/README.md", "Terms are terms.", "raft-by-threes")).toThrow(
+    "labs/2a/README.md must say this once, so that raft-by-threes can change it: - **A server's term never goes back.**",
+  );
+});

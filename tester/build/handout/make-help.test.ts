@@ -1,0 +1,17 @@
+/** What `make` lists for students: it runs nothing, so the list can be read from the Makefiles. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { kitRoot } from "../../base/kit-root";
+import { WIDTH } from "../../report/terminal/width";
+import { OWN_TARGETS } from "./selection";
+
+/** What stands before a target's description: `  make submit-check   `. */
+const INDENT = 22;
+
+test.each(["Makefile", "tester/build/handout/packed/Makefile"])("the list of %s fits a terminal", (path) => {
+  const text = readFileSync(join(kitRoot(), path), "utf8") + OWN_TARGETS;
+  const targets = [...text.matchAll(/^[\w-]+:.*## (.*)$/gm)].map(([, what]) => " ".repeat(INDENT) + what);
+  const variables = [...text.matchAll(/^# ( {2}[A-Z]+=.*)$/gm)].map(([, line]) => line);
+  expect(targets.length * variables.length).toBeGreaterThan(0);
+  expect([...targets, ...variables].filter((line) => line.length > WIDTH)).toEqual([]);
+});

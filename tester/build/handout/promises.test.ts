@@ -1,0 +1,31 @@
+/** `make docs` runs this test with GOLDEN=write, which writes the limits into the handouts. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { bounds } from "../../../raftlab.config";
+import { kitRoot } from "../../base/kit-root";
+import type { Bounds } from "../../settings";
+import { PROMISES, withBounds } from "./promises";
+
+const FILES = [...new Set(PROMISES.map(({ file }) => file))];
+const textOf = (file: string): string => readFileSync(join(kitRoot(), file), "utf8");
+
+test.each(FILES)("%s says the limits that the tests have", (file) => {
+  const text = withBounds(file, textOf(file), bounds);
+  if (process.env.GOLDEN === "write") writeFileSync(join(kitRoot(), file), text);
+  expect(textOf(file)).toBe(text);
+});
+
+test("another limit changes its numbers and nothing else", () => {
+  const other: Bounds = { ...bounds, leaderWithinMs: { is: 1_500, because: "A course wants it." } };
+  const before = textOf("labs/2a/README.md");
+  const after = withBounds("labs/2a/README.md", before, other);
+  expect(after).toContain("**There is a leader within 1.5 s**");
+  expect(after).toMatch(/should fit into\s+1\.5 s|should\s+fit into 1\.5 s/);
+  expect(after.replaceAll("1.5 s", "5 s")).toBe(before);
+});
+
+test("a text that lost its number is told", () => {
+  expect(() => withBounds("labs/2b/README.md", "There is a limit.", bounds)).toThrow(
+    /has no number after \/The limit is\//,
+  );
+});

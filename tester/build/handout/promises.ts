@@ -1,0 +1,46 @@
+/** Limits that the handouts name, as raftlab.config.ts has them. */
+import type { Bounds } from "../../settings";
+
+/** One number in a text. */
+interface Limit {
+  file: string;
+  /** What stands right before it; a blank is any white space. */
+  after: RegExp;
+  bound: keyof Bounds;
+}
+
+export const PROMISES: readonly Limit[] = [
+  { file: "labs/2a/README.md", after: /\*\*There is a leader within/, bound: "leaderWithinMs" },
+  { file: "labs/2a/README.md", after: /If messages are lost, you have/, bound: "leaderUnderLossWithinMs" },
+  { file: "labs/2a/README.md", after: /at most/, bound: "quietMessagesASecond" },
+  { file: "labs/2a/README.md", after: /Several rounds of an election should fit into/, bound: "leaderWithinMs" },
+  { file: "labs/2b/README.md", after: /The limit is/, bound: "agreeWithinMs" },
+  { file: "labs/px-1/README.md", after: /\*\*There is a leader within/, bound: "leaderWithinMs" },
+  { file: "labs/px-1/README.md", after: /and a command is applied within/, bound: "agreeWithinMs" },
+  { file: "labs/px-1/README.md", after: /If messages are lost, you have/, bound: "leaderUnderLossWithinMs" },
+  { file: "labs/vr-1/README.md", after: /Where Raft has/, bound: "leaderWithinMs" },
+  { file: "labs/vr-1/README.md", after: /you have/, bound: "leaderWithinMs" },
+  { file: "labs/vr-1/README.md", after: /for each replica that may be away, and/, bound: "agreeWithinMs" },
+  { file: "labs/vr-1/README.md", after: /at most/, bound: "quietMessagesASecond" },
+  { file: "docs/students/index.md", after: /\| there is a leader \|/, bound: "leaderWithinMs" },
+  { file: "docs/students/index.md", after: /\| there is a leader \| [^|]+\|/, bound: "leaderUnderLossWithinMs" },
+  { file: "docs/students/index.md", after: /\| agreement, once there is a leader \|/, bound: "agreeWithinMs" },
+  {
+    file: "docs/students/index.md",
+    after: /\| agreement, once there is a leader \| [^|]+\|/,
+    bound: "agreeUnderLossWithinMs",
+  },
+];
+
+/** A text of a handout with these limits. @throws Error where it no longer says one that it should */
+export function withBounds(file: string, text: string, bounds: Bounds): string {
+  return PROMISES.filter((promise) => promise.file === file).reduce((now, { after, bound }) => {
+    const place = new RegExp(`(${after.source.replaceAll(" ", "\\s+")}\\s+)[\\d.,]+(\\s+)(s|ms|a|messages)\\b`);
+    if (!place.test(now))
+      throw new Error(`${file} has no number after ${after}: tester/build/handout/promises.ts looks for it`);
+    return now.replace(place, (_, before: string, blank: string, unit: string) => {
+      const number = unit === "s" ? bounds[bound].is / 1_000 : bounds[bound].is;
+      return `${before}${number.toLocaleString("en-US")}${blank}${unit}`;
+    });
+  }, text);
+}

@@ -1,0 +1,71 @@
+/** What of the kit goes into a handout. Data for contents.ts; docs/decisions/0013-what-a-handout-contains.md says why. */
+
+/** Files and folders that are taken as they are, with all that is in them. */
+export const TAKEN = [
+  "starter/raft.ts",
+  "starter/server.ts",
+  "starter/client.ts",
+  "starter/tsconfig.json",
+  "starter/vr",
+  "starter/px",
+  "labs",
+  "docs/students",
+  "LICENSE",
+  ".gitattributes",
+  ".gitignore",
+  ".npmrc",
+  ".nvmrc",
+  ".prettierrc",
+  ".vscode",
+] as const;
+
+/**
+ * Of tester/, a handout has what its built files are made from, as the table in tester/build says, and all that these
+ * import. And besides: what builds them, what is read when a submission is checked, and the handout's own test.
+ */
+export const READ_LATER = [
+  "tester/build/build.ts",
+  "tester/report/page.css",
+  "tester/report/paper.css",
+  "tester/realm/globals.d.ts",
+  "tester/submission/type-check/required-classes.ts",
+  "tester/jest.config.json",
+  "tester/smoke.test.ts",
+] as const;
+
+/** What package.json says of itself. */
+export const DESCRIPTION = "The labs in which you build Raft, with a tester that runs it in virtual time";
+
+/** Fields of package.json that are for those who change the kit. */
+export const FIELDS_LEFT_OUT: readonly string[] = ["devDependencies", "optionalDependencies", "jest-junit"];
+
+/** Packages that no source of a handout imports: what runs its scripts, and the types that an editor needs. */
+export const TOOLS = ["jest", "ts-jest", "ts-node", "typescript", "p-limit", "@types/jest", "@types/node"] as const;
+
+/**
+ * Dependencies of jest and ts-jest that the labs never load, a third of all packages: Babel, as ts-jest compiles the tests,
+ * the measuring of coverage, as submissions run in processes of their own, and ts-jest's writer of settings.
+ */
+export const NEVER_LOADED =
+  /^(@babel\/(core|generator|types|plugin-.*)|babel-.*|istanbul-.*|v8-to-istanbul|handlebars)$/;
+
+/** Scripts of package.json that stay; all others are for those who change the kit. */
+export const SCRIPTS =
+  /^(prepare|(pre)?lab|(pre)?explorer|watch|build:.*|jest:.*|(pretest|test|watch)-.*|replay|hint|live|submit-check)$/;
+
+/** And those that a handout has in place of the kit's own. */
+export const OWN_SCRIPTS = {
+  build: "ts-node --transpile-only tester/build/build.ts handout",
+  types: "tsc --noEmit -p starter",
+  precheck: "npm run --silent build",
+  check: "npm run --silent types && npm run --silent jest:kit -- tester/smoke",
+} as const;
+
+/** The line of the Makefile that stands for the kit's own targets, and what a handout has in its place. */
+export const KIT_TARGETS = "include tester/kit.mk\n";
+export const OWN_TARGETS = `.PHONY: check
+
+check: build ## check the types of starter, and run the tester once
+	@node $(BIN)/typescript/bin/tsc --noEmit -p starter
+	@$(JEST) --config tester/jest.config.json --watchman=false tester/smoke
+`;

@@ -1,0 +1,52 @@
+import { kitRoot } from "../../base/kit-root";
+import { gradescopeBundle } from "../../build/gradescope/bundle";
+import { BUNDLED_NODE } from "../../build/gradescope/node";
+import { EXIT } from "../../run/outcome";
+import { joined, line, shown, shownLine } from "../../base/text/shown";
+import { visibilityFrom, writeWhole, type HiddenAsked } from "./grade/formats";
+import { secondsFrom } from "./grade/executor";
+import { planFrom, type PlanOptions } from "./grade/grade-plan";
+import { say } from "../say";
+import { UsageError } from "../../base/usage-error";
+
+/** Options of `raftlab bundle`, as typed. */
+export interface BundleOptions extends PlanOptions, HiddenAsked {
+  timeout: string;
+}
+
+/** `raftlab bundle gradescope OUT.zip`. @returns the exit code */
+export function bundle(platform: string, zip: string, options: BundleOptions): number {
+  if (platform !== "gradescope") throw new UsageError(`There is no bundle for "${platform}". Use gradescope.`);
+  const salt = options.salt ?? process.env.RAFTLAB_SALT;
+  const labs = planFrom(options).labs.map(({ lab }) => lab);
+  const args = argsFrom(options, salt);
+  const bytes = gradescopeBundle(kitRoot(), { args, salt });
+  writeWhole(zip, bytes);
+  const hidden = salt === undefined ? "" : ", with hidden seeds";
+  const size = Math.round(bytes.length / 1_024);
+  say(
+    line`${shownLine(zip)}: ${size} kB, labs ${joined(labs.map(shown), ", ")}${hidden}, Node ${shown(BUNDLED_NODE)}.`,
+  );
+  return EXIT.pass;
+}
+
+/** What the bundle's `raftlab grade-one` is told; what makes no sense is said here, and not on the platform. */
+function argsFrom(options: BundleOptions, salt: string | undefined): string[] {
+  const { labs, seeds, credit, hiddenTests, showHiddenRuns, timeout } = options;
+  const visibility = visibilityFrom(hiddenTests);
+  const plan = [
+    "--credit",
+    credit,
+    ...(labs === undefined ? [] : ["--labs", labs]),
+    ...(seeds === undefined ? [] : ["--seeds", seeds]),
+  ];
+  // Half a core is there, and 768 MB for parent and child together.
+  const means = ["--jobs", "1", "--memory", "512", "--timeout", String(secondsFrom(timeout))];
+  if (salt === undefined) return [...plan, ...means];
+  // A lab that isn't run would tell how hidden seeds of another went.
+  const hidden = [
+    ...(visibility === "visible" ? [] : ["--run-all"]),
+    ...(showHiddenRuns ? ["--show-hidden-runs"] : []),
+  ];
+  return [...plan, ...means, "--salt-file", "-", "--hidden-tests", visibility, ...hidden];
+}

@@ -1,0 +1,20 @@
+import { labWith, LOST_TEST, testWith } from "../../grade/grade.fixture";
+import type { LabGrade, Unit } from "../../grade/result";
+import { costsOf } from "./costs";
+
+const unit = (cpuMs: number, result: LabGrade): Unit => ({
+  submission: "ada",
+  submissionHash: "c0ffee",
+  groundHash: "ab12",
+  result,
+  cost: { cpuMs, wallMs: cpuMs, attempts: 1 },
+});
+
+test("the median of those with all points counts, as others end early", () => {
+  const full = labWith([testWith({ seedsRun: 60 }), testWith({ seedsRun: 24 })]);
+  const failed = labWith([testWith(), LOST_TEST]);
+  expect(costsOf([unit(9_000, full), unit(1, failed), unit(3_000, full), unit(2_000, full)])).toEqual([
+    { lab: "2a", runs: 84, cpuS: 3 },
+  ]);
+  expect(costsOf([unit(1, failed)])).toEqual([]);
+});

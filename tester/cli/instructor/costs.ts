@@ -1,0 +1,65 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { Journal } from "../../grade/execute/journal";
+import type { Unit } from "../../grade/result";
+import { EXIT } from "../../run/outcome";
+import { labs } from "../../course/registry";
+import { aligned, joined, line, padded, shown, shownLine, type Shown } from "../../base/text/shown";
+import { say } from "../say";
+import { UsageError } from "../../base/usage-error";
+
+/** What a correct program costs in one lab part. */
+export interface Cost {
+  lab: string;
+  runs: number;
+  cpuS: number;
+}
+
+/** Of submissions with all points of a lab part: others end early. The median one, as machines are busy at times. */
+export function costsOf(units: readonly Unit[]): Cost[] {
+  return labs.flatMap((lab) => {
+    const full = units.filter(
+      ({ result }) => result.lab === lab && result.earned === result.points && result.points > 0,
+    );
+    const inOrder = [...full].sort((a, b) => a.cost.cpuMs - b.cost.cpuMs);
+    const median = inOrder.at(Math.floor((inOrder.length - 1) / 2));
+    if (median === undefined) return [];
+    const runs = median.result.tests.reduce((sum, { seedsRun }) => sum + seedsRun, 0);
+    return [{ lab, runs, cpuS: median.cost.cpuMs / 1_000 }];
+  });
+}
+
+/** `raftlab costs GRADES`: a table in Markdown, as docs/for-instructors.md has it. @returns the exit code */
+export function costs(folder: string): number {
+  const file = join(folder, "journal.jsonl");
+  if (!existsSync(file)) throw new UsageError(`There is no ${file}. Name a folder that raftlab grade has written.`);
+  const found = costsOf(new Journal(file).all());
+  if (found.length === 0)
+    throw new UsageError(`Nobody in ${folder} has all points of a lab part, so nothing tells what one costs.`);
+  const rows: [string, (cost: Cost) => string][] = [
+    ["lab", ({ lab }) => lab.toUpperCase()],
+    ["runs", ({ runs }) => runs.toLocaleString("en-US")],
+    ["CPU, s", ({ cpuS }) => cpuS.toFixed(0)],
+    ["runs per minute of CPU", ({ runs, cpuS }) => (Math.round((runs * 0.6) / cpuS) * 100).toLocaleString("en-US")],
+  ];
+  for (const [i, [title, cellOf]] of rows.entries()) {
+    say(
+      rowOf(
+        shown(title),
+        found.map((cost) => shownLine(cellOf(cost))),
+      ),
+    );
+    if (i === 0)
+      say(
+        rowOf(
+          line`---`,
+          found.map(() => line`---`),
+        ),
+      );
+  }
+  return EXIT.pass;
+}
+
+function rowOf(title: Shown, cells: readonly Shown[]): Shown {
+  return line`| ${joined([padded(title, 22), ...cells.map((cell) => aligned(cell, 5))], " | ")} |`;
+}

@@ -1,0 +1,29 @@
+import { Roster } from "../../grade/roster/roster";
+import { withDialects } from "./dialects";
+
+const candidate = (name: string) => ({ name, hash: "c0ffee", impl: name, notes: [] });
+const rosterOf = (...dialects: string[]): Roster =>
+  new Roster(["login,dialect", ...dialects.map((dialect, i) => `s${i},${dialect}`)].join("\n"));
+
+test("each submission has the dialect that the roster gives its student, and strangers have the course's own", () => {
+  const roster = rosterOf("raft-by-threes", "", "raft");
+  const found = withDialects(["s0", "s1", "s2", "eve", "s1 + s0"].map(candidate), roster);
+  expect(found.map(({ dialect }) => dialect)).toEqual([
+    "raft-by-threes",
+    undefined,
+    undefined,
+    undefined,
+    "raft-by-threes",
+  ]);
+});
+
+test("a dialect that doesn't exist is refused by name", () => {
+  expect(() => withDialects([candidate("s0")], rosterOf("raft-by-three"))).toThrow(
+    'There is no dialect "raft-by-three". Did you mean raft-by-threes?',
+  );
+});
+
+test("a student whom only the e-mail address finds has the roster's dialect, too", () => {
+  const held = [{ name: "A. King_901", path: "", isLate: false, emails: ["s0"] }];
+  expect(withDialects([candidate("A. King_901")], rosterOf("raft-by-threes"), held)[0].dialect).toBe("raft-by-threes");
+});

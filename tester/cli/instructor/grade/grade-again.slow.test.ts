@@ -1,0 +1,84 @@
+/** `raftlab grade` into a folder that was graded before. */
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { builtPath } from "../../../base/outputs";
+import { filesIn, folderWith, put } from "../../../grade/folder/files.fixture";
+import { newSalt } from "../../../grade/salt";
+import { kitRoot } from "../../../base/kit-root";
+import { toyRaft } from "../../../run/toy.fixture";
+import { runNode, type Printed } from "../../command.fixture";
+
+jest.setTimeout(120_000);
+
+/** It passes the test with one server, which has 3 points. */
+const LEADER = toyRaft("").replace("{ term: 0, isLeader: false }", "{ term: 1, isLeader: true }");
+const course = folderWith({
+  "class/ada/raft.ts": LEADER,
+  "class/bob/raft.ts": LEADER,
+  "class/cyd/raft.ts": toyRaft(`throw new Error("no");`),
+  "roster.csv": "name,login,submitted\nAda Quill,ada,2026-12-07 23:00\nBob Marsh,bob,2026-12-09 10:00\nCyd Fenn,cyd,\n",
+  "canvas.csv": "Student,ID,SIS Login ID,Raft (17)\nAda Quill,1,ada,\nBob Marsh,2,bob,\n",
+});
+const out = join(course, "grades");
+const SALT = newSalt();
+const read = (path: string): string => readFileSync(join(out, path), "utf8");
+
+function gradeFrom(cwd: string, env: NodeJS.ProcessEnv, ...more: string[]): Promise<Printed> {
+  const args = ["grade", join(course, "class"), "--out", out, "--sandbox", "none", "--jobs", "1", ...more];
+  return runNode([join(kitRoot(), builtPath("cli.js")), ...args], { cwd, env: { RAFTLAB_SALT: undefined, ...env } });
+}
+
+/** In a new terminal: another working directory, and a time zone in which Ada's time would be late. */
+function gradeAgain(salt: string | undefined, ...more: string[]): Promise<Printed> {
+  return gradeFrom(kitRoot(), { RAFTLAB_SALT: salt, TZ: "America/Los_Angeles" }, ...more);
+}
+
+let first: Record<string, string>;
+
+beforeAll(async () => {
+  const tests = ["--labs", "2a/lone-server", "--seeds", "2"];
+  const students = ["--roster", "roster.csv", "--due", "2026-12-07 23:59", "--late-penalty", "10"];
+  const outputs = ["--gradebook", "canvas.csv", "--format", "autolab", "--anonymous"];
+  await gradeFrom(course, { RAFTLAB_SALT: SALT, TZ: "Europe/Berlin" }, ...tests, ...students, ...outputs);
+  first = filesIn(out);
+});
+
+test("the folder has the late penalty, and not the salt", () => {
+  expect(first["gradebook.csv"]).toContain("ada,3\nBob Marsh,2,bob,2.4\n");
+  expect(Object.values(first).join("")).not.toContain(SALT);
+});
+
+test("a regrade in a new terminal stops without the salt, and changes nothing", async () => {
+  const { code, stderr } = await gradeAgain(undefined, "--only", "cyd", "--force");
+  expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining("and the salt is missing") });
+  expect(filesIn(out)).toEqual(first);
+});
+
+test("with the salt it tests one student again, and keeps the roster, the penalties and every output", async () => {
+  const { code, stderr } = await gradeAgain(SALT, "--only", "Cyd Fenn");
+  expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringContaining("--due 2026-12-07T23:59:00+01:00") });
+  expect(stderr.match(/(?<=^\d\/3 )\w+/gm)).toEqual(["cyd"]);
+  expect(filesIn(out)).toEqual({ ...first, "journal.jsonl": expect.any(String) });
+});
+
+test("an adjustment reaches the outputs, a student who left leaves them, and the old grades are kept", async () => {
+  put(out, { "adjustments.csv": "student,add,reason\nBob Marsh,0.5,was ill\n", "students/cyd/mail.txt": "mine" });
+  rmSync(join(course, "class", "cyd"), { recursive: true });
+  const { code, stdout, stderr } = await gradeAgain(SALT, "--compare", out, "--forget", "anonymous");
+  expect({ code, stdout }).toEqual({ code: 0, stdout: expect.stringContaining("2 of 3 grades changed.") });
+  expect(stderr).toContain("Gone from the class: cyd.");
+  expect(stderr).toContain("bob: 2.4 → 2.9. The instructor added 0.5 points: was ill.");
+  for (const path of ["grades.csv", "gradebook.csv", "autolab/bob.txt", "students/bob/index.html"])
+    expect(read(path)).toContain("2.9");
+  expect(read("report.html")).toContain("Cyd Fenn");
+  expect(existsSync(join(out, "anonymous"))).toBe(false);
+  const left = Object.keys(filesIn(out)).filter((path) => path.includes("cyd"));
+  expect(left.sort()).toEqual(["earlier/1/submissions/cyd/raft.ts", "students/cyd/mail.txt"]);
+  expect(read("earlier/1/grades.csv")).toBe(first["grades.csv"]);
+});
+
+test("a folder without a record asks for its roster", async () => {
+  for (const name of ["grading.json", "outputs.json"]) rmSync(join(out, name));
+  const { code, stderr } = await gradeAgain(SALT);
+  expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining("was graded with --roster, and") });
+});

@@ -1,0 +1,57 @@
+/** Whatever ends a grading and whenever, it ends at once, and no process is left. The long test does so more often. */
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { raftlab } from "../../command.fixture";
+import { EndedGradings } from "./leftovers.fixture";
+import { onLinux } from "../../../base/platform/systems.fixture";
+
+jest.setTimeout(120_000);
+
+const bombs = new EndedGradings(true);
+const gradings = new EndedGradings(false);
+afterAll(() => [bombs, gradings].forEach((each) => each.remove()));
+
+/** Instants at which it is ended, ms: while it starts, while sandboxes set themselves up, and in the middle. */
+const INSTANTS_MS = [350, 900, 1_900];
+/** Far less than the bombs would run by themselves, and enough for the slowest machine: it tells an end from a wait. */
+const END_MS = 20_000;
+
+onLinux.each(["SIGTERM", "SIGKILL"] as const)("%s", async (signal) => {
+  for (const afterMs of INSTANTS_MS) {
+    const ended = await bombs.end(signal, afterMs, bombs.args("killed"));
+    expect({ signal, afterMs, left: await bombs.leftovers() }).toEqual({ signal, afterMs, left: [] });
+    expect(ended.tookMs).toBeLessThan(END_MS);
+  }
+});
+
+onLinux(
+  "SIGTERM after the staged files have vanished, and none at all: it ends by itself, says that, and is repaired",
+  async () => {
+    const submissions = join(gradings.folder, "gone", "submissions");
+    const vanish = (): void => {
+      try {
+        rmSync(submissions, { recursive: true, force: true });
+      } catch {
+        // The grader has written another file into it meanwhile: part of it is gone all the same.
+      }
+    };
+    const ended = await gradings.end("SIGTERM", 700, gradings.args("gone"), { happen: vanish });
+    expect(ended.tookMs).toBeLessThan(END_MS);
+    expect(await gradings.leftovers()).toEqual([]);
+
+    const timer = setInterval(vanish, 5);
+    const alone = await raftlab(gradings.args("gone"));
+    clearInterval(timer);
+    expect(await gradings.leftovers()).toEqual([]);
+    expect(alone.code).toBe(3);
+    // The control is staged in the same folder, so it vanishes first: while it is written, or while it is compiled.
+    expect(alone.stderr).toMatch(/^raftlab: .*(control program|submissions)/m);
+    expect(existsSync(join(gradings.folder, "gone", "grades.csv"))).toBe(false);
+
+    const again = await raftlab(gradings.args("gone"));
+    const calm = await raftlab(gradings.args("calm"));
+    expect([again.code, calm.code]).toEqual([0, 0]);
+    const csvOf = (out: string): string => readFileSync(join(gradings.folder, out, "grades.csv"), "utf8");
+    expect(csvOf("gone")).toBe(csvOf("calm"));
+  },
+);

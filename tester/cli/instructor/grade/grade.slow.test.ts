@@ -1,0 +1,159 @@
+/** `raftlab grade` as a command, on a class of bad submissions and short tests. */
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { hostname, tmpdir } from "node:os";
+import { join } from "node:path";
+import { Lock } from "../../../grade/folder/lock";
+import { newSalt } from "../../../grade/salt";
+import { kitRoot } from "../../../base/kit-root";
+import { killedAfter, raftlab, type Printed } from "../../command.fixture";
+
+jest.setTimeout(240_000);
+
+const BAD = join(kitRoot(), "tester", "run", "bad-submissions");
+const CLASS = ["throw-in-timer", "type-error", "missing-file", "todo-in-2b"];
+const SALT = newSalt();
+/** Without a sandbox the answers of type checks are kept. The first grading has one, and the others must come to the same. */
+const OPEN = ["--sandbox", "none"];
+
+let folder: string;
+let submissions: string;
+
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), "grade-"));
+  submissions = join(folder, "class");
+  for (const name of CLASS) cpSync(join(BAD, name), join(submissions, name), { recursive: true });
+  mkdirSync(join(submissions, `=cmd|' &C calc'!A0, "x"`));
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+const sandboxed = (out: string, ...more: string[]): string[] => {
+  const few = ["--labs", "2a/lone-server,2b/basic-agreement", "--seeds", "2", "--salt", SALT];
+  return ["grade", submissions, "--out", join(folder, out), ...few, ...more];
+};
+const argsFor = (out: string, ...more: string[]): string[] => sandboxed(out, ...OPEN, ...more);
+const csvOf = (out: string): string => readFileSync(join(folder, out, "grades.csv"), "utf8");
+const jsonOf = (out: string): string => readFileSync(join(folder, out, "grades.json"), "utf8");
+
+const timelinesIn = (out: string): string[] =>
+  readdirSync(join(folder, out, "students"), { recursive: true, encoding: "utf8" })
+    .filter((file) => /timelines.*\.html$/.test(file))
+    .sort();
+
+test("a class is graded: a line a submission, whatever it is", async () => {
+  const { code, stdout } = await raftlab(sandboxed("calm"));
+  expect({ code, stdout }).toEqual({
+    code: 0,
+    stdout: expect.stringContaining(`${CLASS.length + 1} submissions graded, 0 with all points`),
+  });
+  expect(csvOf("calm").split("\n")).toHaveLength(CLASS.length + 3);
+  expect(csvOf("calm")).toContain(`"'=cmd|' &C calc'!A0, ""x""",rejected,0`);
+  const messages = jsonOf("calm");
+  expect(messages).not.toContain(SALT);
+  expect(messages).not.toContain(folder);
+});
+
+test("the same with other jobs and no sandbox, and a sample graded once more is the same", async () => {
+  const { code, stdout } = await raftlab(argsFor("jobs", "--jobs", "1", "--verify", "3"));
+  expect({ code, stdout }).toEqual({
+    code: 0,
+    stdout: expect.stringContaining("3 submissions graded again: 0 results differ."),
+  });
+  expect([csvOf("jobs"), jsonOf("jobs")]).toEqual([csvOf("calm"), jsonOf("calm")]);
+});
+
+test("a sample that differs when it is graded once more is told, and the grades are there all the same", async () => {
+  const forged = join(folder, "forged");
+  cpSync(join(folder, "calm"), forged, { recursive: true });
+  const journal = join(forged, "journal.jsonl");
+  const hash = /("scenario":"lone-server".*?"hash":")[0-9a-f]{12}/;
+  writeFileSync(journal, readFileSync(journal, "utf8").replace(hash, "$1000000000000"));
+  rmSync(join(forged, "grades.csv"));
+  const { code, stdout } = await raftlab(argsFor("forged", "--verify", String(CLASS.length + 1)));
+  expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining(": 1 result differs.") });
+  expect(stdout).toMatch(/^\S+ 2a: lone-server was (pass|fail) \(000000000000\), and is \1 \([0-9a-f]{12}\)$/m);
+  expect(csvOf("forged")).toBe(csvOf("calm"));
+});
+
+/** grade-ends.long.test.ts does so at fifty instants. */
+test("killed twice and resumed, it comes to the same bytes, and repeats nothing that was done", async () => {
+  const killed = await raftlab(argsFor("killed"), { whenError: "throw-in-timer 2a: ", signal: "SIGKILL" });
+  expect(killed.code).toBeNull();
+  await killedAfter(1_000, argsFor("killed"));
+  expect((await raftlab(argsFor("killed"))).code).toBe(0);
+  expect([csvOf("killed"), jsonOf("killed")]).toEqual([csvOf("calm"), jsonOf("calm")]);
+  const lines = readFileSync(join(folder, "killed", "journal.jsonl"), "utf8")
+    .split("\n")
+    .slice(0, -1);
+  const parts = lines.map((line) => JSON.parse(line) as { submission: string; result: { lab: string } });
+  const names = parts.map(({ submission, result }) => `${submission} ${result.lab}`);
+  expect(new Set(names).size).toBe(names.length);
+});
+
+test("two machines with a shard each, merged, are one", async () => {
+  await raftlab(argsFor("shard-1", "--shard", "1/2"));
+  await raftlab(argsFor("shard-2", "--shard", "2/2"));
+  const merge = (out: string, ...shards: string[]): Promise<Printed> =>
+    raftlab(["merge", ...shards.map((shard) => join(folder, shard)), "--out", join(folder, out)]);
+
+  const alone = await merge("alone", "shard-2");
+  expect(alone).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/^raftlab: No grades of .*throw-in-timer.*: merge all/),
+  });
+  await raftlab(argsFor("other", "--shard", "1/2", "--salt", newSalt()));
+  const mixed = await merge("mixed", "shard-2", "other");
+  expect(mixed).toMatchObject({ code: 1, stderr: expect.stringContaining("it was graded with another salt") });
+  const unfinished = await merge("unfinished", "shard-2", "nowhere");
+  expect(unfinished).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/^raftlab: There are no grades in \S+nowhere: /),
+  });
+  expect(["alone", "mixed", "unfinished"].filter((name) => existsSync(join(folder, name)))).toEqual([]);
+
+  expect((await merge("whole", "shard-2", "shard-1")).code).toBe(0);
+  expect([csvOf("whole"), jsonOf("whole")]).toEqual([csvOf("calm"), jsonOf("calm")]);
+  const pages = timelinesIn("whole");
+  expect(pages.length).toBeGreaterThan(0);
+  expect(pages).toEqual(timelinesIn("calm"));
+});
+
+test("a submission that changed is graded again, and only that one; a total that stays is no change", async () => {
+  const later = join(folder, "later");
+  cpSync(join(folder, "calm"), later, { recursive: true });
+  cpSync(join(BAD, "throw-in-timer", "raft.ts"), join(submissions, "missing-file", "raft.ts"));
+  const { stdout, stderr } = await raftlab(argsFor("later", "--compare", join(folder, "calm")));
+  expect(stderr.match(/^\d+\/\d+ .*$/gm)?.every((line) => line.includes("missing-file"))).toBe(true);
+  expect(stderr).toMatch(/^\d+ of 10 lab parts were graded before, and the command continues from there\.$/m);
+  expect(stderr).toContain("  Other files: missing-file.\n");
+  expect(stdout).toContain("0 of 5 grades changed.");
+  rmSync(join(submissions, "missing-file", "raft.ts"));
+});
+
+test.each([
+  [
+    ["grade", "nowhere", "--out", "x"],
+    "There is no folder nowhere. Name a folder that has a folder or a zip for each submission.",
+  ],
+  [
+    ["grade", "tester", "--out", "tester/x"],
+    "--out tester/x is inside the folder of submissions. Name a folder outside of it.",
+  ],
+])("%j is refused in a sentence", async (args, sentence) => {
+  const { code, stderr } = await raftlab(args);
+  expect({ code, stderr }).toEqual({ code: 1, stderr: `raftlab: ${sentence}\n` });
+});
+
+test("--only names a submission that is there, and a second grader waits", async () => {
+  const { stderr } = await raftlab(argsFor("calm", "--only", "type-eror"));
+  expect(stderr).toContain(`raftlab: There is no submission "type-eror". Did you mean type-error?\n`);
+  const file = join(folder, "calm", "lock");
+  const lock = Lock.take(file);
+  const locked = await raftlab(sandboxed("calm"));
+  lock.release();
+  expect(locked.code).toBe(1);
+  expect(locked.stderr).toMatch(
+    /\nraftlab: Process \d+ on \S+ has been grading into this folder since \S+ \(it holds /,
+  );
+  expect(locked.stderr).toContain(`Process ${process.pid} on ${hostname()} `);
+  expect(locked.stderr).toContain(` (it holds ${file}): wait for it, or end it.\n`);
+});

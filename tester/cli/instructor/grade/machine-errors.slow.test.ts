@@ -1,0 +1,216 @@
+/** What the machine refuses, in every command: one sentence that says what to do, the documented exit code, no stack. */
+import { builtPath } from "../../../base/outputs";
+import { spawn, spawnSync } from "node:child_process";
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { kitRoot } from "../../../base/kit-root";
+import { Folders, toyRaft } from "../../../run/toy.fixture";
+import { raftlab, type Printed } from "../../command.fixture";
+import { SmallDisk } from "./small-disk.fixture";
+import { onLinux } from "../../../base/platform/systems.fixture";
+
+jest.setTimeout(120_000);
+
+const CLI = join(kitRoot(), builtPath("cli.js"));
+const BAD = join(kitRoot(), "tester", "run", "bad-submissions");
+
+const folders = new Folders();
+const impl = folders.add(`// @ts-nocheck\n${toyRaft(`console.log("I am", me);`)}`);
+const scratch = mkdtempSync(join(tmpdir(), "machine-"));
+const submissions = join(scratch, "class");
+const grades = join(scratch, "grades");
+const FEW = ["--labs", "2a/lone-server", "--seeds", "1", "--sandbox", "none", "--timelines", "none"];
+const gradeInto = (out: string, ...more: string[]): string[] => ["grade", submissions, "--out", out, ...FEW, ...more];
+
+beforeAll(async () => {
+  for (const name of ["imports-fs", "missing-file"])
+    cpSync(join(BAD, name), join(submissions, name), { recursive: true });
+  expect((await raftlab(gradeInto(grades))).code).toBe(0);
+});
+afterAll(() => {
+  folders.remove();
+  rmSync(scratch, { recursive: true, force: true });
+});
+
+/** The sentences of raftlab's own on standard error. */
+const saidBy = ({ stderr }: Pick<Printed, "stderr">): string[] => stderr.match(/^raftlab: .*$/gm) ?? [];
+
+/** One sentence, and no stack. */
+function expectSentence(printed: Printed, code: number, sentence: RegExp): void {
+  expect({ code: printed.code, said: saidBy(printed) }).toEqual({ code, said: [expect.stringMatching(sentence)] });
+  expect(printed.stdout + printed.stderr).not.toMatch(/^\s+at .*:\d+:\d+\)?$|raftlab's own|node:internal/m);
+}
+
+/** In a shell that has been told something first: a limit, a umask. */
+function afterShell(command: string, args: readonly string[]): Printed {
+  const line = `${command}; exec "$0" "$@"`;
+  const env = { ...process.env, NO_COLOR: "1" };
+  const { status, stdout, stderr } = spawnSync("sh", ["-c", line, process.execPath, CLI, ...args], {
+    env,
+    cwd: kitRoot(),
+    encoding: "utf8",
+  });
+  return { code: status, stdout, stderr };
+}
+
+const TOKEN = "2a/lone-server/1";
+const FULL = /There is no space left on the disk for \/dev\/full: free some, and type the same command again\.$/;
+
+onLinux.each([
+  ["test", "2a/lone-server", "--impl", impl, "--seeds", "1", "--no-shrink", "--json", "/dev/full"],
+  ["replay", TOKEN, "--impl", impl, "--trace", "/dev/full"],
+  ["replay", TOKEN, "--impl", impl, "--html", "/dev/full"],
+  ["export", TOKEN, "--impl", impl, "--to", "perfetto", "--out", "/dev/full"],
+  ["explore", "2a", "--impl", impl, "--deviations", "0", "--within", "1", "--json", "/dev/full"],
+  ["check-history", "docs/recipes/README.md", "--json", "/dev/full"],
+  ["submit-check", "2a", "--impl", impl, "--json", "/dev/full"],
+  ["bundle", "gradescope", "/dev/full"],
+  ["grade-one", join(BAD, "missing-file"), ...FEW.slice(0, -2), "--write", "gradescope=/dev/full"],
+])("a full disk: %s %s …", async (...args) => {
+  const { stderr, ...printed } = await raftlab(args);
+  // Of a history that makes no sense more is said.
+  const said = stderr.replace(/^raftlab: docs\/.*\n|^Unknown: .*\n|^Sandbox: .*\n/gm, "");
+  expectSentence({ ...printed, stderr: said }, 3, FULL);
+});
+
+onLinux("a full disk behind standard output", () => {
+  const { status, stderr } = spawnSync("sh", ["-c", '"$0" "$@" > /dev/full', process.execPath, CLI, "list"], {
+    encoding: "utf8",
+  });
+  expect({ status, stderr }).toEqual({
+    status: 3,
+    stderr:
+      "raftlab: There is no space left on the disk for what is written: free some, and type the same command again.\n",
+  });
+});
+
+onLinux("a file that may not become that large (EFBIG)", () => {
+  const out = join(scratch, "large");
+  const printed = afterShell("ulimit -f 1", gradeInto(out));
+  expectSentence(
+    printed,
+    3,
+    /^raftlab: \S+ can't be written, as a file may not become that large here: raise the limit/,
+  );
+  expect(afterShell("true", gradeInto(out)).code).toBe(0);
+});
+
+test.each([
+  ["journal.jsonl", /journal\.jsonl is a folder where a file must be: move it away/],
+  ["grades.csv", /grades\.csv is a folder where a file must be: move it away/],
+  ["lock", /lock is a folder where a file must be: move it away/],
+])("a folder in place of OUT/%s", async (name, sentence) => {
+  const out = join(scratch, `folder-for-${name}`);
+  mkdirSync(join(out, name), { recursive: true });
+  expectSentence(await raftlab(gradeInto(out)), 3, sentence);
+});
+
+test("a file in place of OUT/students, and of OUT", async () => {
+  const out = join(scratch, "file-for-students");
+  mkdirSync(out);
+  writeFileSync(join(out, "students"), "");
+  expectSentence(await raftlab(gradeInto(out)), 3, /students\S* (is in the way|can't be reached)/);
+  const file = join(scratch, "file");
+  writeFileSync(file, "");
+  expectSentence(await raftlab(gradeInto(file)), 1, /--out \S+file is a file\. Name a folder that is empty or new\.$/);
+  expectSentence(await raftlab(gradeInto(join(file, "in", "it"))), 1, /^raftlab: \S+ can't be written: ENOTDIR/);
+  expectSentence(await raftlab(["handout", file]), 1, /is a file\. Name a folder/);
+  expectSentence(await raftlab(["merge", grades, "--out", file]), 1, /is a file\. Name a folder/);
+});
+
+onLinux("a system that has no place for folders ends it at once", async () => {
+  expectSentence(await raftlab(gradeInto("/proc/raftlab")), 1, /\/proc\/raftlab can't be written: ENOENT/);
+});
+
+test.each([
+  ["no JSON", "full marks"],
+  ["another's JSON", '{"format":"raftlab/grades/1"}'],
+  ["more points than there are", undefined],
+])("grades.json that is %s: merge and --compare name it", async (_what, text) => {
+  const old = join(scratch, "old");
+  cpSync(grades, old, { recursive: true });
+  const file = join(old, "grades.json");
+  const more = readFileSync(file, "utf8").replace(/"earned": 0/, '"earned": 90');
+  writeFileSync(file, text ?? more);
+  const sentence = /old\/grades\.json isn't what raftlab grade wrote \(.*\)\. Run the command of that grading again/;
+  expectSentence(await raftlab(["merge", old, grades, "--out", join(scratch, "merged")]), 3, sentence);
+  expectSentence(await raftlab(gradeInto(grades, "--compare", old)), 3, sentence);
+});
+
+test("a journal with a line that isn't one: its place is named, and nothing is lost", async () => {
+  const out = join(scratch, "tampered");
+  cpSync(grades, out, { recursive: true });
+  const journal = join(out, "journal.jsonl");
+  const [line] = readFileSync(journal, "utf8").split("\n");
+  appendFileSync(journal, `${line.replace('"earned":0', '"earned":90')}\n`);
+  const before = readFileSync(journal, "utf8");
+  const sentence =
+    /journal\.jsonl, line 3 is no graded unit \(result: rejected, with points or tests\): mend or remove that line/;
+  expectSentence(await raftlab(gradeInto(out)), 3, sentence);
+  expect(readFileSync(journal, "utf8")).toBe(before);
+});
+
+/** Reads so much and then stops. */
+function readSome(args: readonly string[], bytes: number): Promise<Printed> {
+  return new Promise((resolve) => {
+    const child = spawn(process.execPath, [CLI, ...args], { cwd: kitRoot(), stdio: ["ignore", "pipe", "pipe"] });
+    let stdout = "";
+    let stderr = "";
+    const stop = (): unknown => stdout.length >= bytes && child.stdout.destroy();
+    child.stdout.on("data", (text: Buffer) => ((stdout += String(text)), stop()));
+    child.stderr.on("data", (text: Buffer) => (stderr += String(text)));
+    stop();
+    child.on("close", (code) => resolve({ code, stdout, stderr }));
+  });
+}
+
+test("whoever stops reading ends a command whose answer that was", async () => {
+  const args = ["export", "2a/initial-election/1", "--impl", impl, "--to", "perfetto"];
+  expectSentence(await readSome(args, 0), 2, /^raftlab: Nothing reads the output any more, so the command ended early/);
+});
+
+test("and not one whose answer lies in files", async () => {
+  const out = join(scratch, "unread");
+  const printed = await readSome(gradeInto(out), 0);
+  expectSentence(printed, 0, /^raftlab: Nothing reads the output any more\. The command goes on, and writes its files/);
+  expect(readFileSync(join(out, "grades.csv"), "utf8")).toBe(readFileSync(join(grades, "grades.csv"), "utf8"));
+  expect(existsSync(join(out, "report.html"))).toBe(true);
+});
+
+onLinux("umask 777: what raftlab writes is its own to read, and everybody has the same grade", () => {
+  const own = join(scratch, "toys");
+  cpSync(impl, join(own, "ada"), { recursive: true });
+  const args = (out: string): string[] => ["grade", own, "--out", join(scratch, out), ...FEW.slice(0, 4)];
+  const csvOf = (out: string): string => readFileSync(join(scratch, out, "grades.csv"), "utf8");
+  expect([afterShell("true", args("plain")).code, afterShell("umask 777", args("masked")).code]).toEqual([0, 0]);
+  expect(csvOf("plain")).toContain("ada,graded,");
+  expect(csvOf("masked")).toBe(csvOf("plain"));
+});
+
+onLinux("a disk that fills while a class is graded, and one that is read-only", async () => {
+  const disk = SmallDisk.mount(join(scratch, "disk"), "12k");
+  if (disk === undefined) return;
+  try {
+    const out = join(disk.folder, "grades");
+    expectSentence(await raftlab(gradeInto(out)), 3, /There is no space left on the disk for .*: free some, and type/);
+    disk.remount("size=16m");
+    expect((await raftlab(gradeInto(out))).code).toBe(0);
+    expect(readFileSync(join(out, "grades.csv"), "utf8")).toBe(readFileSync(join(grades, "grades.csv"), "utf8"));
+    disk.remount("ro");
+    const sentence = /^raftlab: \S+ can't be written, as its file system is read-only: name a folder on another one/;
+    expectSentence(await raftlab(gradeInto(out)), 3, sentence);
+    expectSentence(await raftlab(gradeInto(join(disk.folder, "more"))), 3, sentence);
+  } finally {
+    disk.unmount();
+  }
+});

@@ -1,0 +1,43 @@
+/** Options that a released version had. No help lists them; each does its work through today's options, and names those. */
+import { join } from "node:path";
+import { Option, type Command } from "commander";
+import { line, shown, shownLine } from "../../../base/text/shown";
+import { sayAside } from "../../say";
+
+/** Old options of `grade`, each with the one that took its place. */
+const RENAMED = [
+  ["--canvas <csv>", "--gradebook"],
+  ["--canvas-assignment <name>", "--gradebook-column"],
+  ["--canvas-student <column>", "--gradebook-student"],
+] as const;
+
+function addRenamed(command: Command, flags: string, successor: string): void {
+  const name = new Option(successor).attributeName();
+  const old = new Option(flags).hideHelp().conflicts(name);
+  command.addOption(old).hook("preAction", () => {
+    const value: unknown = command.getOptionValue(old.attributeName());
+    if (value === undefined) return;
+    sayAside(line`${shown(old.long!)} is the old name of ${shown(successor)}.`);
+    command.setOptionValueWithSource(name, value, "cli");
+  });
+}
+
+/** Its default once put hidden seeds into `students/`. Neither value does so here, whatever the course's settings say. */
+function addPagesFor(command: Command): void {
+  const option = new Option("--pages-for <whom>").choices(["instructor", "students"]).conflicts("showHiddenRuns");
+  command.addOption(option.hideHelp()).hook("preAction", () => {
+    const { pagesFor, out } = command.opts<{ pagesFor?: string; out: string }>();
+    if (pagesFor === undefined) return;
+    const [instructor, students] = ["instructor", "students"].map((reader) => shownLine(join(out, reader)));
+    sayAside(line`--pages-for is not needed: ${instructor} shows hidden seeds, and ${students} doesn't.`);
+    command.setOptionValueWithSource("showHiddenRuns", false, "cli");
+  });
+}
+
+/** Adds them to the commands `grade` and `merge`, which must be there. */
+export function addOldOptions(raftlab: Command): void {
+  const [grade, merge] = ["grade", "merge"].map((name) => raftlab.commands.find((each) => each.name() === name)!);
+  for (const [flags, successor] of RENAMED) addRenamed(grade, flags, successor);
+  addPagesFor(grade);
+  addPagesFor(merge);
+}

@@ -1,0 +1,217 @@
+import { BUILT, builtPath } from "../../base/outputs";
+import { spawnSync } from "node:child_process";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join, posix } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { parseTar } from "nanotar";
+import { kitRoot } from "../../base/kit-root";
+import { raftlab, runNode } from "../command.fixture";
+
+const scratch = mkdtempSync(join(tmpdir(), "handout-"));
+afterAll(() => rmSync(scratch, { recursive: true }));
+
+const out = join(scratch, "out");
+let stdout: string;
+let paths: string[];
+beforeAll(async () => {
+  const printed = await raftlab(["handout", out]);
+  if (printed.code !== 0) throw new Error(printed.stderr);
+  ({ stdout } = printed);
+  const all = readdirSync(out, { recursive: true, encoding: "utf8" });
+  paths = all.map((path) => path.replaceAll("\\", "/")).filter((path) => statSync(join(out, path)).isFile());
+});
+
+function textOf(path: string): string {
+  return readFileSync(join(out, path), "utf8");
+}
+
+test("the command says how many files there are, and one hash of them all", () => {
+  expect(stdout).toMatch(/: \d+ files, \d+ KiB\. .*\nhandout {5}[0-9a-f]{64}\n$/);
+  expect(stdout).toContain(`: ${paths.length - 1} files,`);
+  expect(existsSync(join(out, "starter/raft.ts"))).toBe(true);
+});
+
+test("what is there already is spared, unless forced", async () => {
+  expect(await raftlab(["handout", out])).toEqual({
+    stdout: "",
+    stderr: `raftlab: ${out} is not empty. Name another folder, or use --force to replace what an earlier run wrote there. Other files in it stay.\n`,
+    code: 1,
+  });
+  expect(await raftlab(["handout", out, "--force"])).toEqual({ stdout, stderr: "", code: 0 });
+});
+
+test("--force keeps a starter that somebody filled in, and says so", async () => {
+  const file = join(out, "starter/raft.ts");
+  const starter = readFileSync(file);
+  writeFileSync(file, "// a week of work\n");
+  const forced = await raftlab(["handout", out, "--force"]);
+  const after = readFileSync(file, "utf8");
+  writeFileSync(file, starter);
+  expect(after).toBe("// a week of work\n");
+  expect(forced.stdout).toContain("so they stay as they are:\n  starter/raft.ts\nLook at starter/ before you hand");
+  expect(forced.code).toBe(0);
+});
+
+test("the same kit gives the same bytes, wherever it lies; one with a solution in starter/ gives none", async () => {
+  const kit = join(scratch, "kit");
+  const isTaken = (path: string) => !/node_modules|\.git$|\.raftlab$|solutions-private/.test(path);
+  cpSync(kitRoot(), kit, { recursive: true, filter: isTaken });
+  symlinkSync(join(kitRoot(), "node_modules"), join(kit, "node_modules"), "junction");
+  mkdirSync(join(kit, BUILT));
+  for (const file of ["cli.js", "instructors.js", "settings.js"] as const)
+    cpSync(join(kitRoot(), builtPath(file)), join(kit, builtPath(file)));
+  const make = (folder: string) => runNode([join(kit, builtPath("cli.js")), "handout", join(scratch, folder)]);
+  expect((await make("again")).stdout.split("\n")[1]).toBe(stdout.split("\n")[1]);
+
+  const raft = join(kit, "starter/raft.ts");
+  writeFileSync(raft, readFileSync(raft, "utf8").replaceAll('todo("2b"', 'solved("2b"'));
+  expect(await make("third")).toMatchObject({
+    stderr: expect.stringMatching(/^raftlab: starter\/raft\.ts has no gap left for lab 2b\. Restore the starter/),
+    code: 1,
+  });
+});
+
+test("nothing private comes along, none of the kit's own tests, nothing for instructors", () => {
+  expect(
+    paths.filter((path) => /solutions-private|\.slow\.|bad-submissions|\/bench\/|for-instructors/.test(path)),
+  ).toEqual([]);
+  expect(paths.filter((path) => path.startsWith("docs/") && !path.startsWith("docs/students/"))).toEqual([]);
+  const tests = paths.filter((path) => path.endsWith(".test.ts"));
+  expect(tests.filter((path) => !path.startsWith("labs/"))).toEqual(["tester/smoke.test.ts"]);
+  // What submit-check and doctor look with.
+  expect(paths.filter((path) => path.startsWith("tester/grade/"))).toEqual(
+    ["control", "file-name", "folder-name", "loose-files", "older-folders", "staging", "submission", "whole-file"].map(
+      (name) => `tester/grade/${name}.ts`,
+    ),
+  );
+  expect(paths.filter((path) => /^tester\/cli\/(instructors|handout|mutants|grade|merge|worker)/.test(path))).toEqual(
+    [],
+  );
+});
+
+test("what is built is what is there: no script and no target of the kit's own is left", () => {
+  const { scripts } = JSON.parse(textOf("package.json")) as { scripts: Record<string, string> };
+  for (const script of Object.values(scripts)) {
+    for (const [source] of script.matchAll(/(tester|labs|solutions-private)\/[\w./-]+\.\w+/g))
+      expect(paths).toContain(source);
+    for (const [, called] of script.matchAll(/npm run (?:--silent )?([\w:-]+)/g))
+      expect(Object.keys(scripts)).toContain(called);
+  }
+  expect(Object.keys(scripts)).not.toContain("mutants");
+  expect(textOf("Makefile")).not.toMatch(/solutions-private|kit\.mk|mutants|trust/);
+});
+
+test("pages link to what is there, and name commands and files that are there", () => {
+  const { scripts } = JSON.parse(textOf("package.json")) as { scripts: object };
+  const pages = paths.filter((path) => path.endsWith(".md"));
+  // make looks at all targets at once, and goes on after one that isn't there.
+  const unmade = (names: readonly string[]): string =>
+    spawnSync("make", ["--dry-run", "--keep-going", ...names], { cwd: out, encoding: "utf8" }).stderr;
+  const targets = new Set<string>();
+  expect(pages.length).toBeGreaterThan(8);
+  for (const page of pages) {
+    const text = textOf(page);
+    const links = [...text.matchAll(/\]\((?!https?:)([^)#\s]+)/g)].map(([, link]) => posix.join(dirname(page), link));
+    const named = [...text.matchAll(/\b(?:docs|labs|starter)\/[\w./-]*\w/g)].map(([path]) => path);
+    const made = [...text.matchAll(/(?:^|`)make ([a-z][a-z0-9-]*)/gm)].map(([, name]) => name);
+    const run = [...text.matchAll(/npm run (?:--silent )?([a-z][a-z0-9-]*)/g)].map(([, name]) => name);
+    expect([page, ...[...links, ...named].filter((path) => !existsSync(join(out, path)))]).toEqual([page]);
+    for (const name of made) targets.add(name);
+    expect([page, ...run.filter((name) => !Object.keys(scripts).includes(name))]).toEqual([page]);
+  }
+  expect(targets.size).toBeGreaterThan(5);
+  expect(unmade([...targets])).toBe("");
+  expect(unmade(["nowhere"])).toContain("No rule to make target");
+});
+
+test("it installs at most half of the packages that the kit had when it installed them all, and no development tool", () => {
+  const { packages } = JSON.parse(textOf("package-lock.json")) as { packages: Record<string, { optional?: boolean }> };
+  const names = Object.keys(packages).filter((path) => path !== "" && !packages[path].optional);
+  expect(names.length).toBeLessThan(443 / 2);
+  expect(
+    names.filter((name) => /\/(eslint|prettier|fast-check|csv-\w+|xmllint-wasm|playwright-core)$/.test(name)),
+  ).toEqual([]);
+  // Whoever installs elsewhere finds the programs made for that machine.
+  for (const machine of ["darwin-arm64", "linux-x64", "win32-x64"])
+    expect(packages[`node_modules/@esbuild/${machine}`]).toBeDefined();
+  expect(textOf("package-lock.json")).not.toContain('"resolved"');
+});
+
+test("a handout can leave out the hints", async () => {
+  const strict = join(scratch, "strict");
+  await raftlab(["handout", strict, "--no-hints"]);
+  expect(JSON.parse(readFileSync(join(strict, "package.json"), "utf8"))).toMatchObject({ raftlab: { hints: false } });
+  expect(textOf("package.json")).not.toContain("hints");
+});
+
+/** With the kit's packages in place of those that npm would fetch. */
+test("packed, the tester is one file: it tests a student's lab from node_modules, and keeps what it writes outside", async () => {
+  const packed = join(scratch, "packed");
+  expect(await raftlab(["handout", packed, "--packed"])).toMatchObject({ code: 0 });
+  const files = readdirSync(packed, { recursive: true, encoding: "utf8" });
+  expect(files.filter((path) => path.endsWith(".ts") && !path.startsWith("starter"))).toEqual([]);
+  for (const path of ["docs/students/debugging.md", ".vscode/launch.json"]) {
+    const programs = readFileSync(join(packed, path), "utf8").match(/[\w./]*\.raftlab\/cli\.js/g);
+    expect(programs?.filter((each) => !each.includes("node_modules/raftlab/"))).toEqual([]);
+  }
+  const lock = JSON.parse(readFileSync(join(packed, "package-lock.json"), "utf8")) as {
+    packages: Record<string, object>;
+  };
+  const isAtHand = (path: string) => existsSync(join(kitRoot(), path));
+  const names = Object.keys(lock.packages).filter((path) => path !== "" && path !== "node_modules/raftlab");
+  expect(names.filter((path) => !path.includes("@esbuild/")).length).toBeLessThan(12);
+  expect(names).toEqual(
+    expect.arrayContaining(["node_modules/@esbuild/darwin-arm64", "node_modules/@esbuild/win32-x64"]),
+  );
+  expect(JSON.stringify(lock)).not.toContain(`"resolved":"http`);
+
+  const [tarball] = files.filter((path) => path.endsWith(".tgz"));
+  const installed = join(packed, "node_modules", "raftlab");
+  for (const { name, data } of parseTar(gunzipSync(readFileSync(join(packed, tarball))))) {
+    const path = join(installed, name.replace(/^package\//, ""));
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, data!);
+  }
+  for (const path of names.filter(isAtHand)) {
+    mkdirSync(dirname(join(packed, path)), { recursive: true });
+    symlinkSync(join(kitRoot(), path), join(packed, path), "junction");
+  }
+  const env = { ...process.env, TEST: "initial", SEED: "3" };
+  const command = [join(installed, builtPath("cli.js")), "test", "2a", "--variables"];
+  const { stdout } = spawnSync(process.execPath, command, { cwd: packed, env, encoding: "utf8" });
+  expect(stdout).toContain("Not started: you still have to write the constructor of Raft for Lab 2A.");
+  expect(stdout).toContain("\n1 run of 1 test in ");
+  expect(existsSync(join(packed, BUILT, "latest.json"))).toBe(true);
+  const compiler = join(kitRoot(), "node_modules", "typescript", "bin", "tsc");
+  expect(spawnSync(process.execPath, [compiler, "--noEmit", "-p", "starter"], { cwd: packed })).toMatchObject({
+    status: 0,
+  });
+}, 60_000);
+
+/** With the kit's packages in place of `npm ci`'s: the same versions, and more of them. */
+test("elsewhere it builds, passes its own check, and tests lab 2A as a student's", async () => {
+  symlinkSync(join(kitRoot(), "node_modules"), join(out, "node_modules"), "junction");
+  const npm = (script: string) => {
+    const command = process.platform === "win32" ? "npm.cmd" : "npm";
+    const shell = process.platform === "win32";
+    return spawnSync(command, ["run", "--silent", script], { cwd: out, encoding: "utf8", shell, env: bare });
+  };
+  const { FORCE_COLOR: _, ...env } = process.env;
+  const bare = { ...env, NO_COLOR: "1" };
+  expect(npm("check")).toMatchObject({ status: 0 });
+  const lab = npm("test-2a");
+  expect(lab.stdout).toContain("Not started: you still have to write the constructor of Raft for Lab 2A.");
+  expect(lab.status).toBe(1);
+}, 300_000);

@@ -1,0 +1,35 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { newSalt } from "../../grade/salt";
+import { hunt, huntKeyIn } from "./hunt";
+
+let folder: string;
+beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "raftlab-hunt-"))));
+afterEach(() => rmSync(folder, { recursive: true }));
+
+test.each([
+  [{ lab: "3a", names: "ada" }, /^--lab takes 2a, 2b, 2c, 2d, not "3a"\.$/],
+  [{ lab: "2a" }, /^Who hunts\?/],
+  [{ lab: "2a", names: "ada", roster: "class.csv" }, /^Who hunts\?/],
+  [{ lab: "2a", names: "ada", salt: "" }, /^The salt is empty/],
+])("what makes no sense is refused before anything is drawn: %j", async (options, sentence) => {
+  await expect(hunt(join(folder, "new"), options)).rejects.toThrow(sentence);
+});
+
+test("so are two students of one name, and a folder that has something in it", async () => {
+  const roster = join(folder, "class.csv");
+  writeFileSync(roster, "name\nKim Lee\nKim Lee\n");
+  const salt = newSalt();
+  await expect(hunt(join(folder, "new"), { lab: "2a", roster, salt })).rejects.toThrow(
+    "Two students are called Kim Lee.",
+  );
+  await expect(hunt(folder, { lab: "2a", names: "ada", salt })).rejects.toThrow(/is not empty/);
+});
+
+test("a file that is no key is refused by name", () => {
+  const file = join(folder, "key.json");
+  writeFileSync(file, "{}");
+  expect(() => huntKeyIn(file)).toThrow(/key\.json isn't the key\.json that raftlab hunt wrote \(/);
+  expect(() => huntKeyIn(join(folder, "none.json"))).toThrow(/none\.json can't be read/);
+});

@@ -1,0 +1,56 @@
+import { join } from "node:path";
+import { showName } from "../../grade/intake/file-name";
+import { collectSubmission, type SubmittedFile } from "../../grade/intake/submission";
+import { kitRoot } from "../../base/kit-root";
+import { EXIT } from "../../run/outcome";
+import { line, shown, shownLine, type Shown } from "../../base/text/shown";
+import { say, sayAside } from "../say";
+import { submissionsIn } from "./submissions";
+import { UsageError } from "../../base/usage-error";
+import { writeFolder } from "../../base/written-folder";
+
+/** Options of `raftlab jplag-export`, as typed. */
+export interface JplagOptions {
+  force?: boolean;
+}
+
+/** JPlag's root folder: in it one folder a submission, and nothing else. */
+const ROOT = "submissions";
+/** What all submissions have in common: matches with it don't count. It may lie outside the root folder. */
+const BASE = "base-code";
+
+function addFiles(contents: Map<string, Buffer>, folder: string, files: readonly SubmittedFile[]): void {
+  for (const { name, text } of files) contents.set(`${folder}/${name}`, Buffer.from(text));
+}
+
+/** In double quotes, which every shell takes. */
+function quoted(path: string): Shown {
+  return /^[\w./:@-]+$/.test(path) ? shownLine(path) : line`"${shownLine(path)}"`;
+}
+
+/**
+ * `raftlab jplag-export SUBMISSIONS OUT`: lays a class out for JPlag 6, of each submission the files that are graded.
+ * @returns the exit code
+ * @throws UsageError where there are fewer than two
+ */
+export function jplagExport(submissions: string, out: string, options: JplagOptions): number {
+  const contents = new Map<string, Buffer>();
+  addFiles(contents, BASE, collectSubmission(join(kitRoot(), "starter")).files);
+  let count = 0;
+  for (const { name, path } of submissionsIn(submissions).submissions) {
+    const { files, problem } = collectSubmission(path);
+    if (problem !== undefined) {
+      sayAside(line`Left out: ${showName(name)}: ${shown(problem)}`);
+      continue;
+    }
+    addFiles(contents, `${ROOT}/${name}`, files);
+    count++;
+  }
+  if (count < 2)
+    throw new UsageError(`${submissions} has ${count} submissions that can be read, so there is nothing to compare.`);
+  writeFolder(out, contents, options);
+  const [root, base, result] = [ROOT, BASE, "result"].map((folder) => quoted(join(out, folder)));
+  say(line`${count} submissions for JPlag (https://github.com/jplag/JPlag):\n`);
+  say(line`  java -jar jplag.jar -l typescript -bc ${base} -r ${result} --mode run ${root}`);
+  return EXIT.pass;
+}

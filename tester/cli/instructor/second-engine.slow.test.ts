@@ -1,0 +1,13 @@
+import { Folders, toyRaft } from "../../run/toy.fixture";
+import { raftlab } from "../command.fixture";
+
+const folders = new Folders();
+afterAll(() => folders.remove());
+
+test("QuickJS repeats a run that fails, too, and the line is named that makes the traces differ", async () => {
+  const impl = folders.add(toyRaft(`console.log("a".localeCompare("B") < 0);`));
+  const { code, stdout } = await raftlab(["replay", "2a/initial-election/1", "--impl", impl, "--engine", "quickjs"]);
+  expect(code).toBe(1);
+  expect(stdout).toContain("QuickJS came to another trace");
+  expect(stdout).toContain("localeCompare");
+});

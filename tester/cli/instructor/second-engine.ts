@@ -1,0 +1,61 @@
+/** `raftlab replay TOKEN --engine quickjs`: the same run once more in another engine, compared event by event. */
+import { collectSubmission } from "../../grade/intake/submission";
+import { traceOf } from "../../report/account";
+import { warningsText } from "../../report/problems";
+import { compile } from "../../run/gate/compile";
+import { EXIT } from "../../run/outcome";
+import { inQuickJS } from "../../run/quickjs";
+import { findScenario, labPart } from "../../course/registry";
+import { runOnce } from "../../run/run";
+import { cutShown, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
+import { firstDifference, type Trace } from "../../engine/trace/trace";
+import { runAgain } from "../again";
+import { chooseRun } from "../choose";
+import { say } from "../say";
+import { submissionFolder, type SubmissionAsked } from "../submission";
+
+/** Characters that are shown of an event. */
+const SHOWN_MAX = 300;
+
+/**
+ * Says whether QuickJS comes to the trace that V8 comes to.
+ * @returns the exit code: 0 for the same trace, 2 for another, or where there is none to compare
+ */
+export async function witness(token: string, options: SubmissionAsked): Promise<number> {
+  const chosen = chooseRun(token);
+  const impl = submissionFolder(options, chosen.run.protocol);
+  const [result] = (await runAgain(chosen, impl)).scenarios;
+  const compared = result?.shown?.traceHash ? await traceInQuickJS(impl, chosen.run) : undefined;
+  if (result?.trace === undefined || compared === undefined) {
+    say(line`\nQuickJS wasn't asked: there is no trace to compare.`);
+    return EXIT.unknown;
+  }
+  const difference = firstDifference(traceOf(result.shown!, result.trace), compared);
+  say(paragraph([line``, ...answerTo(difference, compared.events.length)]));
+  if (difference === undefined) return EXIT.pass;
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- TypeScript takes long to load
+  const { engineLint } =
+    require("../../submission/compiler/engine-lint") as typeof import("../../submission/compiler/engine-lint");
+  const warnings = collectSubmission(impl).files.flatMap(({ name, text }) => engineLint(name, text));
+  if (warnings.length > 0) say(warningsText(warnings, impl));
+  return EXIT.unknown;
+}
+
+async function traceInQuickJS(impl: string, run: ReturnType<typeof chooseRun>["run"]): Promise<Trace | undefined> {
+  const compiled = await compile(impl, labPart(run.lab).role, run.protocol);
+  if (!compiled.ok) return undefined;
+  const program = await inQuickJS(compiled.program);
+  return (await runOnce(program, findScenario(run.lab, run.scenario)!, run.seed, run.edits)).trace;
+}
+
+function answerTo(difference: ReturnType<typeof firstDifference>, events: number): Shown[] {
+  if (difference === undefined) return [line`QuickJS came to the same trace as V8: ${events} events.`];
+  const { n, a, b } = difference;
+  const told = (event = "the run has ended"): Shown => cutShown(shownLine(event), SHOWN_MAX);
+  return [
+    line`QuickJS came to another trace than V8. They differ from event ${n} on:`,
+    line`  V8       ${told(a)}`,
+    line`  QuickJS  ${told(b)}`,
+    line`This needn't be a fault: docs/determinism.md says what belongs to an engine ("Another engine").`,
+  ];
+}

@@ -1,0 +1,42 @@
+import { graderKit } from "../../grade/execute/grader-kit";
+import { LocalExecutor } from "../../grade/execute/local";
+import { QueueError, queueAddress } from "../../grade/execute/queue/address";
+import { work } from "../../grade/execute/queue/worker";
+import { EXIT } from "../../run/outcome";
+import { shown, shownLine } from "../../base/text/shown";
+import { chooseJobs } from "../choose";
+import { confinementFrom } from "../confine";
+import { secondsFrom } from "./grade/executor";
+import { interruptSignal } from "../interrupt";
+import { say } from "../say";
+import { UsageError } from "../../base/usage-error";
+
+/** Options of `raftlab worker`, as typed. */
+export interface WorkerOptions {
+  queue: string;
+  jobs?: string;
+  timeout: string;
+  sandbox: string;
+  memory?: string;
+}
+
+/** `raftlab worker --queue redis://…`: grades what a grader put into the queue, until Ctrl-C. @returns the exit code */
+export async function worker({ queue, jobs, timeout, sandbox, memory }: WorkerOptions): Promise<number> {
+  const atOnce = chooseJobs(jobs);
+  const { confinement, notice } = confinementFrom(sandbox, memory);
+  const timeoutMs = secondsFrom(timeout) * 1_000;
+  if (notice !== undefined) say(shown(notice));
+  try {
+    await work(queueAddress(queue, process.env.RAFTLAB_QUEUE_PASSWORD), {
+      kit: graderKit(),
+      atOnce,
+      executorFor: (signal) => new LocalExecutor({ jobs: 1, timeoutMs, confinement, signal }),
+      signal: interruptSignal(),
+      tell: (sentence) => say(shownLine(sentence)),
+    });
+  } catch (error) {
+    if (error instanceof QueueError) throw new UsageError(error.message);
+    throw error;
+  }
+  return EXIT.pass;
+}

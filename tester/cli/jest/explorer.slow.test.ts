@@ -1,0 +1,39 @@
+/** The tests as an editor runs them: the command of .vscode/settings.json, with the arguments that its jest extension adds. */
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { kitRoot } from "../../base/kit-root";
+
+const folder = mkdtempSync(join(tmpdir(), "explorer-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const textOf = (file: string): string => readFileSync(join(kitRoot(), file), "utf8");
+
+test("an editor can run a single test, and gets its failure", () => {
+  const settings = JSON.parse(textOf(".vscode/settings.json")) as Record<string, string>;
+  const output = join(folder, "results.json");
+  const words = [
+    "--testLocationInResults",
+    "--json",
+    "--useStderr",
+    "--outputFile",
+    output,
+    "--testNamePattern",
+    '"^lab 2a initial election$"',
+    join(kitRoot(), "labs", "2a", "2a.test.ts"),
+    "--no-coverage",
+    "--reporters",
+    "default",
+  ];
+  const command = [settings["jest.jestCommandLine"], ...words].join(" ");
+  spawnSync(command, { cwd: kitRoot(), shell: true, env: { ...process.env, SEED: "1" } });
+  const { testResults } = JSON.parse(readFileSync(output, "utf8")) as {
+    testResults: { assertionResults: { title: string; status: string; failureMessages: string[] }[] }[];
+  };
+  const all = testResults.flatMap(({ assertionResults }) => assertionResults);
+  expect(all.length).toBeGreaterThan(10);
+  const run = all.filter(({ status }) => status !== "pending");
+  expect(run.map(({ title, status }) => [title, status])).toEqual([["initial election", "failed"]]);
+  expect(run[0].failureMessages[0]).toContain("you still have to write the constructor of Raft");
+}, 60_000);

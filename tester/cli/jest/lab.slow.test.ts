@@ -1,0 +1,92 @@
+/** What `make test-2a` prints: jest with the kit's reporter, around everything. */
+import { Folders, toyRaft } from "../../run/toy.fixture";
+import { runNode, type Printed } from "../command.fixture";
+
+const folders = new Folders();
+afterAll(() => folders.remove());
+
+const JEST = ["node_modules/jest/bin/jest.js", "--config", "labs/jest.config.json", "--watchman=false", "--runInBand"];
+
+/** As the Makefile calls it. Real time is what differs from run to run. */
+async function testLab(env: NodeJS.ProcessEnv, lab = "2a"): Promise<Printed> {
+  const args = [...JEST, "--reporters", "./.raftlab/reporter.js", "--testPathPatterns", `labs/${lab}/`];
+  const printed = await runNode(args, { env: { SHRINK: "0", ...env } });
+  return { ...printed, stdout: printed.stdout.replace(/in \d+\.\d s/g, "in _ s") };
+}
+
+/** A leader from its beginning: right for one server, wrong for three. */
+const LEADER = toyRaft("").replace("{ term: 0, isLeader: false };", "{ term: 1, isLeader: true };");
+
+test("the lines that students know, and no word of jest's", async () => {
+  const { stdout, stderr, code } = await testLab({ IMPL: folders.add(LEADER), TEST: "cluster of one" });
+  expect(stderr).toBe("");
+  expect(stdout).toMatch(
+    /^Lab 2A +time +RPCs +bytes +commits\nPassed {2}a cluster of one +\d+\.\d s +0 +0 +0\n\nLab 2A: (\d+) of \1 points\n5 runs of 1 test in _ s\n$/,
+  );
+  expect(code).toBe(0);
+});
+
+test("a failure is told once", async () => {
+  const { stdout, stderr, code } = await testLab({ IMPL: folders.add(LEADER), TEST: "initial", SEED: "4" });
+  expect(stderr).toBe("");
+  expect(stdout).toMatch(/^FAILED {2}initial election \(Lab 2A, seed 4\)\n\n {2}A leader is elected by a majority/);
+  expect(stdout.match(/FAILED/g)).toHaveLength(1);
+  expect(stdout).not.toContain("not passed:");
+  expect(code).toBe(1);
+});
+
+test("type errors come alone, and jest ends with one failing test", async () => {
+  const impl = folders.add(toyRaft("const x: number = 'a';\n    void x;"));
+  const { stdout, stderr, code } = await testLab({ IMPL: impl });
+  expect(stderr).toBe("");
+  expect(stdout.replace(/\n {8}(?!5)/g, " ")).toBe(
+    `${impl}/raft.ts:5:11 - error TS2322: Type 'string' is not assignable to type 'number'.
+        5 | const x: number = 'a';
+
+Fix the error in ${impl} first: no test counts until then.
+`,
+  );
+  expect(code).toBe(1);
+  const { stderr: jests } = await runNode([...JEST, "--testPathPatterns", "labs/2a/"], { env: { IMPL: impl } });
+  expect(jests).toMatch(/Tests: +1 failed, \d+ skipped, \d+ total/);
+});
+
+test("jest's own reporter shows a failure's text too", async () => {
+  const env = { IMPL: folders.add(LEADER), TEST: "initial", SHRINK: "0" };
+  const { stderr } = await runNode([...JEST, "--testPathPatterns", "labs/2a/"], { env });
+  expect(stderr).toContain("not passed: 2a/initial-election: fail");
+  expect(stderr).toContain("Replay:    npx raftlab replay 2a/initial-election/1");
+});
+
+test("an untouched starter earns nothing", async () => {
+  for (const lab of ["2a", "2d"]) {
+    const { stdout, stderr, code } = await testLab({}, lab);
+    expect(stderr).toBe("");
+    expect(stdout).toMatch(
+      /^Not started: you still have to write the constructor of Raft for Lab 2A\.\nIt goes here: +starter\/raft\.ts:\d+:\d+\nWhat to build: +labs\/2a\/README\.md\n\nLab 2[AD]: 0 of 100 points\n\d+ runs of \d+ tests in _ s\n$/,
+    );
+    expect(code).toBe(1);
+  }
+});
+
+test.each([
+  [{ TEST: "lection-of-none" }, /^raftlab: No test has "lection-of-none" in its name\. Did you mean "election"\?\n$/],
+  [
+    { IMPL: "nowhere" },
+    /^raftlab: There is no folder nowhere\. --impl takes the folder that has raft\.ts in it, or a zip of it\.\n$/,
+  ],
+  [{ SEEDS: "some" }, /^raftlab: "some" doesn't name any seeds\. /],
+])("%j is refused in a sentence", async (env, sentence) => {
+  const { stdout, stderr, code } = await testLab(env);
+  expect(stderr).toBe("");
+  expect(stdout).toMatch(sentence);
+  expect(code).toBe(1);
+});
+
+test("interrupted, it says what is done so far, and ends", async () => {
+  const env = { NO_COLOR: "1", IMPL: folders.add(LEADER), SEEDS: "1..1000000", TEST: "l", ALL: "1", SHRINK: "0" };
+  const args = [...JEST, "--reporters", "./.raftlab/reporter.js", "--testPathPatterns", "labs/2a/"];
+  const { stdout, code } = await runNode(args, { env, when: "FAILED" });
+  expect(stdout).toMatch(/stopped early\n/);
+  expect(code).toBe(1);
+});

@@ -1,0 +1,147 @@
+import { accountFor } from "../../report/account";
+import { failureText } from "../../report/failure";
+import { notStartedText } from "../../report/terminal/not-started";
+import { paintFor } from "../../report/terminal/paint";
+import { problemsText } from "../../report/problems";
+import type { Problem, ScenarioResult } from "../../run/result";
+import { runSuite } from "../../run/suite";
+import { shown } from "../../base/text/shown";
+import { labOptions, type LabOptions } from "./lab-options";
+import { giveUp, NAME_PATTERN, SKIP_REST, told, TOLD_MARK, type SuiteMessage } from "./channel";
+import { comparedForFirst } from "../compared";
+import { keepFailure } from "../kept-failure";
+import { keepLatest } from "../latest-results";
+import { UsageError } from "../../base/usage-error";
+
+/** jest's own limit must never be what ends a test: runs have limits of their own. */
+const NEVER_MS = 2 ** 31 - 1;
+
+/** What one test waits for: a result, or the reason why there is none. */
+type Answer = ScenarioResult | { problems: Problem[] } | { fault: string };
+
+function tell(message: SuiteMessage): void {
+  told.publish(message);
+}
+
+/** Runs what was asked for in children, from now on, while jest's tests wait for the answers. */
+class LabRun {
+  private readonly answers = new Map<string, Promise<Answer>>();
+  private readonly settle = new Map<string, (answer: Answer) => void>();
+  private readonly controller = new AbortController();
+  readonly ended: Promise<void>;
+
+  constructor(private readonly asked: LabOptions) {
+    for (const { name } of asked.scenarios) {
+      this.answers.set(name, new Promise((resolve) => this.settle.set(name, resolve)));
+    }
+    giveUp.subscribe(() => this.controller.abort());
+    // Whatever goes wrong, no test may wait for an answer that never comes: jest would wait with it.
+    this.ended = this.run().finally(() => this.settleAll({ fault: "this test was not run" }));
+  }
+
+  answer(scenario: string): Promise<Answer> {
+    return this.answers.get(scenario)!;
+  }
+
+  private async run(): Promise<void> {
+    const { signal } = this.controller;
+    tell({ kind: "begin", impl: this.asked.impl });
+    const compare = this.asked.shrinks ? comparedForFirst() : undefined;
+    const options = { ...this.asked, keepGoing: false, inspects: "failed", signal, compare } as const;
+    const suite = await runSuite(options, {
+      problems: (problems) => {
+        tell({ kind: "problems", problems });
+        this.settleAll({ problems });
+      },
+      warnings: (warnings) => tell({ kind: "warnings", warnings }),
+      scenario: (result, program) => {
+        keepFailure(result, program);
+        tell({ kind: "scenario", result });
+        this.settle.get(result.scenario)?.(result);
+      },
+      compared: (result, program) => {
+        keepFailure(result, program);
+        tell({ kind: "compared", result });
+      },
+      progress: (done, total) => tell({ kind: "progress", done, total }),
+    });
+    keepLatest(suite);
+    tell({ kind: "end", suite });
+    this.settleAll({ fault: suite.fault ?? "this test was not run" });
+  }
+
+  private settleAll(answer: Answer): void {
+    for (const settle of this.settle.values()) settle(answer);
+  }
+}
+
+/**
+ * What jest takes for the end of a message, and doesn't show. After a frame of this bundle it would read all of that, to show a
+ * line that helps nobody. Without any frame it would take the message's own for one, and show a student's line as it is.
+ */
+const HIDDEN_FRAME = "\n    at node:internal/raftlab:1:1";
+
+function failing(message: string): Error {
+  const error = new Error(message);
+  error.stack = String(error) + HIDDEN_FRAME;
+  return error;
+}
+
+/** Throws unless it passed. The custom reporter has told it all by then; jest's own shows the message. */
+function expectPass(answer: Answer, impl: string): void {
+  const paint = paintFor(false);
+  if ("problems" in answer) {
+    skipRest();
+    throw failing(`${TOLD_MARK} the code has errors\n${problemsText(answer.problems, impl, paint)}`);
+  }
+  if ("fault" in answer) throw failing(`${TOLD_MARK} ${shown(answer.fault)}`);
+  const { verdict, shown: run, lab, scenario } = answer;
+  if (verdict === "pass") return;
+  const violation = run?.violation;
+  const text =
+    verdict === "not-started" && violation !== undefined
+      ? notStartedText(violation, impl, paint)
+      : run !== undefined
+        ? failureText(accountFor(run, answer.trace), { impl, paint })
+        : "";
+  // Jest takes a line that begins with "at" for a frame, and prints that file's lines with all control characters.
+  throw failing(`${TOLD_MARK} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1in ")}`);
+}
+
+function skipRest(): void {
+  (globalThis as { [key: symbol]: unknown })[Symbol.for(SKIP_REST)] = true;
+}
+
+/** The tests that jest will run: it skips the others by itself. */
+function chosenByName<T extends { title: string }>(lab: string, scenarios: T[]): T[] {
+  const pattern = (globalThis as { [key: symbol]: unknown })[Symbol.for(NAME_PATTERN)];
+  if (typeof pattern !== "string") return scenarios;
+  return scenarios.filter(({ title }) => new RegExp(pattern, "i").test(`lab ${lab} ${title}`));
+}
+
+function tryAskedFor(name: string): LabOptions | UsageError {
+  try {
+    return labOptions(name, process.env);
+  } catch (error) {
+    if (error instanceof UsageError) return error;
+    throw error;
+  }
+}
+
+/** The jest suite of one lab part: a test for each scenario, which asks children for a verdict and only waits. */
+export function lab(name: string): void {
+  const asked = tryAskedFor(name);
+  if (asked instanceof UsageError) {
+    test(`lab ${name}`, () => {
+      throw failing(shown(asked.message));
+    });
+    return;
+  }
+  const run = new LabRun({ ...asked, scenarios: chosenByName(name, asked.scenarios) });
+  describe(`lab ${name}`, () => {
+    for (const { name: scenario, title } of asked.scenarios) {
+      test(title, async () => expectPass(await run.answer(scenario), asked.impl), NEVER_MS);
+    }
+    afterAll(() => run.ended, NEVER_MS);
+  });
+}

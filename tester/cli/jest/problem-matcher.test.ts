@@ -1,0 +1,70 @@
+/** The problem matchers of .vscode/tasks.json against what the tester prints. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { kitRoot } from "../../base/kit-root";
+import { labs } from "../../course/registry";
+import { FAILED, VIOLATION } from "../../run/result.fixture";
+import { accountOf } from "../../report/account";
+import { failureText } from "../../report/failure";
+import { paintFor } from "../../report/terminal/paint";
+import { problemsText, warningsText } from "../../report/problems";
+
+type Field = "file" | "line" | "column" | "message" | "severity";
+type Pattern = { regexp: string } & Partial<Record<Field, number>>;
+
+interface Tasks {
+  tasks: { problemMatcher: { pattern: Pattern | Pattern[] }[]; options: { env: { COLUMNS: string } } }[];
+  inputs: { options: string[] }[];
+}
+
+const { tasks, inputs } = JSON.parse(readFileSync(join(kitRoot(), ".vscode", "tasks.json"), "utf8")) as Tasks;
+const [{ problemMatcher, options }] = tasks;
+const width = Number(options.env.COLUMNS);
+const paint = paintFor(false);
+
+/** What an editor marks: each matcher reads as many lines as it has patterns, from any line on. */
+function marksIn(text: string): Partial<Record<Field, string>>[] {
+  const lines = text.split("\n");
+  return problemMatcher.flatMap(({ pattern }) => {
+    const patterns = [pattern].flat();
+    return lines.flatMap((_, start) => {
+      const mark: Partial<Record<Field, string>> = {};
+      for (const [i, { regexp, ...fields }] of patterns.entries()) {
+        const found = new RegExp(regexp).exec(lines[start + i] ?? "");
+        if (found === null) return [];
+        for (const [field, group] of Object.entries(fields)) mark[field as Field] = found[group];
+      }
+      return [mark];
+    });
+  });
+}
+
+test("an error's place in the student's code is marked", () => {
+  const what = "S2 has an unhandled rejection: TypeError: Cannot read properties of undefined (reading 'term')";
+  const frames = ["at Raft.sendAppend (raft.ts:19:55)", "at raft.ts:23:27"];
+  const text = failureText(accountOf({ ...FAILED, violation: { ...VIOLATION, what, frames } }), {
+    impl: "starter",
+    paint,
+    width,
+  });
+  expect(marksIn(text)).toEqual([{ file: "starter/raft.ts", line: "19", column: "55", message: what }]);
+});
+
+test("type errors and warnings are marked, each with its severity", () => {
+  const at = { file: "raft.ts", line: 3, column: 5 };
+  const error = problemsText(
+    [{ ...at, text: "error TS2322: Type 'string' is not assignable." }],
+    "starter",
+    paint,
+    width,
+  );
+  const warning = warningsText([{ ...at, text: "warning: nothing waits here" }], "starter", width);
+  const place = { file: "starter/raft.ts", line: "3", column: "5" };
+  expect(marksIn(error)).toEqual([{ ...place, severity: "error", message: "Type 'string' is not assignable." }]);
+  expect(marksIn(warning)).toEqual([{ ...place, severity: "warning", message: "nothing waits here" }]);
+});
+
+test("a failure without a line of the student's own marks nothing, and every lab part can be chosen", () => {
+  expect(marksIn(failureText(accountOf(FAILED), { impl: "starter", paint, width }))).toEqual([]);
+  expect([...inputs[0].options].sort()).toEqual([...labs].sort());
+});

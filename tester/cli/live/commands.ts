@@ -1,0 +1,78 @@
+/** Commands for a live cluster that runs, or has run: `raftlab live kill S1` and its like. */
+import { existsSync, readFileSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
+import { load } from "../../live/load";
+import { mergeRecords } from "../../live/record/merged-record";
+import type { LiveFacts } from "../../live/record/record";
+import { ask, runningIn } from "../../live/running";
+import { progressOn } from "../../report/terminal/progress";
+import { EXIT } from "../../run/outcome";
+import { labPart } from "../../course/registry";
+import { Randomness } from "../../engine/sim/random";
+import { fixed, line, shown, shownLine, type Shown } from "../../base/text/shown";
+import { checkHistory } from "../student/check-history";
+import { dataFolder, integerIn } from "./options";
+import { writeAsked } from "../output";
+import { say } from "../say";
+import { UsageError } from "../../base/usage-error";
+
+const NONE_RUNS = "No live cluster runs here. Start one with raftlab live.";
+
+/** `raftlab live kill S1` and its like, for the cluster that runs. @returns the exit code */
+export async function steerLive(verb: string, words: readonly string[], { data }: { data?: string }): Promise<number> {
+  // The cluster may have been started in another folder.
+  const sent = verb === "network" ? words.map((word) => (existsSync(word) ? resolve(word) : word)) : words;
+  const answered = await ask(dataFolder(data), verb, sent);
+  if (answered === undefined) throw new UsageError(NONE_RUNS);
+  if (!answered.isDone) throw new UsageError(answered.text);
+  say(shown(answered.text));
+  return EXIT.pass;
+}
+
+/** Options of `raftlab live load`, as typed. */
+export interface LoadAsked {
+  data?: string;
+  clients: string;
+  seconds: string;
+  history?: string;
+}
+
+/** `raftlab live load`: how fast the cluster that runs answers, and whether it answers right. @returns the exit code */
+export async function loadLive(asked: LoadAsked): Promise<number> {
+  const clients = integerIn(asked.clients, 1, 100, "a number of clients");
+  const seconds = integerIn(asked.seconds, 1, 3_600, "a number of seconds");
+  const data = dataFolder(asked.data);
+  if ((await ask(data, "status", [])) === undefined) throw new UsageError(NONE_RUNS);
+  if (labPart((JSON.parse(readFileSync(join(data, "facts.json"), "utf8")) as LiveFacts).lab).role !== "kv")
+    throw new UsageError("This cluster runs a log. A load needs the key/value service: raftlab live --lab 3a.");
+  const bar = progressOn(process.stderr, "seconds");
+  const progress = (share: number): void => bar.update(Math.min(seconds, Math.floor(share * seconds)), seconds);
+  const randomness = new Randomness(process.pid);
+  const { port } = runningIn(data)!;
+  const { latenciesMs, unanswered, history } = await load({
+    port,
+    clients,
+    forMs: seconds * 1_000,
+    randomness,
+    progress,
+  });
+  bar.clear();
+  const at = (share: number): Shown => fixed(latenciesMs[Math.floor(latenciesMs.length * share)] ?? 0, 1);
+  say(line`${Math.round(latenciesMs.length / seconds)} operations a second with ${clients} clients`);
+  say(line`Half took less than ${at(0.5)} ms, and 99 % less than ${at(0.99)} ms.`);
+  if (unanswered > 0) say(line`${unanswered} operations had no answer in time.`);
+  const file = asked.history ?? relative(process.cwd(), join(data, "load.edn"));
+  writeAsked(file, `${history.join("\n")}\n`);
+  return checkHistory(file, { model: "auto" });
+}
+
+/** `raftlab live record OUT`: one file that can be replayed anywhere. @returns the exit code */
+export function recordLive(file: string, { data }: { data?: string }): number {
+  const folder = dataFolder(data);
+  if (!existsSync(join(folder, "facts.json")))
+    throw new UsageError("No live cluster has run here. Start one with raftlab live.");
+  const events = mergeRecords(folder, file);
+  say(line`${events} events written to ${shownLine(file)}. To run them again:`);
+  say(line`  npx raftlab replay ${shownLine(file)}`);
+  return EXIT.pass;
+}

@@ -1,0 +1,158 @@
+/** `raftlab live test`: tests in the simulator and on real processes, side by side. */
+import { join, relative } from "node:path";
+import pLimit from "p-limit";
+import { BUILT } from "../../base/outputs";
+import { testReal, together } from "../../live/real-test";
+import type { Role } from "../../submission/compiler/compile";
+import type { Program } from "../../engine/realm/program";
+import { projectRoot } from "../../base/kit-root";
+import { progressOn } from "../../report/terminal/progress";
+import { labName, plural } from "../../report/terminal/test-lines";
+import type { ScenarioResult, SuiteResult } from "../../run/result";
+import { labPart } from "../../course/registry";
+import { runSuite } from "../../run/suite";
+import { seedsFor } from "../../course/tiers";
+import { exitCodeOf } from "../../run/verdict";
+import { canBeReal } from "../../course/scenario";
+import {
+  aligned,
+  cutShown,
+  fixed,
+  joined,
+  line,
+  padded,
+  paragraph,
+  shownLine,
+  type Shown,
+} from "../../base/text/shown";
+import { chooseJobs, chooseScenarios, chooseSeeds, protocolFor, type Scenario } from "../choose";
+import { interruptSignal } from "../interrupt";
+import { programFor } from "./options";
+import { terminalReport } from "../output";
+import { say } from "../say";
+import { checkImpl } from "../submission";
+import { UsageError } from "../../base/usage-error";
+
+/** Options of `raftlab live test`, as typed. */
+export interface LiveTestAsked {
+  impl: string;
+  protocol?: string;
+  seeds: string;
+  jobs?: string;
+}
+
+/** The names of tests are cut at this width, so that a line has 80 columns. */
+const TITLE_WIDTH = 42;
+
+/** Makes the same runs in the simulator and on real processes, and compares them. @returns the exit code */
+export async function testLive(what: readonly string[], asked: LiveTestAsked): Promise<number> {
+  const chosen = chooseScenarios(what);
+  const scenarios = chosen.filter(canBeReal);
+  if (scenarios.length === 0)
+    throw new UsageError(
+      "These tests need the simulator: they stop single messages, or measure how fast your code is.",
+    );
+  const protocol = protocolFor(scenarios, asked.protocol);
+  const impl = checkImpl(asked.impl, protocol);
+  const seeds = chooseSeeds(undefined, asked.seeds);
+  const jobs = chooseJobs(asked.jobs);
+  const signal = interruptSignal();
+  const simulated = await runSuite({ impl, protocol, scenarios, seeds, base: 1, jobs, keepGoing: true, signal }, {});
+  if (simulated.problems.length > 0 || simulated.fault !== undefined || simulated.isInterrupted) {
+    const report = terminalReport(impl, { verbose: false });
+    if (simulated.problems.length > 0) report.problems(simulated.problems);
+    report.end({ ...simulated, scenarios: [] });
+    return exitCodeOf(simulated);
+  }
+  const programs = await programsFor(scenarios, impl, protocol);
+  const runs = scenarios.map((scenario) => seedsFor(seeds, 1, scenario).map((seed) => ({ scenario, seed })));
+  const count = runs.flat().length;
+  if (chosen.length > scenarios.length) say(leftOutText(chosen.length - scenarios.length));
+  const bar = progressOn(process.stderr);
+  let done = 0;
+  const make = async ({ scenario, seed }: (typeof runs)[number][number]): Promise<ScenarioResult> => {
+    const program = programs.get(labPart(scenario.lab).role)!;
+    const result = await testReal({ program, scenario, seed, record: recordOf(scenario, seed), signal });
+    bar.update(++done, count);
+    return result;
+  };
+  const limit = pLimit(jobs);
+  const making = runs.flat().map((run) => limit(make, run));
+  // Whoever waits for a result hears of its error, perhaps much later.
+  for (const each of making) each.catch(() => undefined);
+  const real: ScenarioResult[] = [];
+  for (const [i, own] of runs.entries()) {
+    const result = together(await Promise.all(making.splice(0, own.length)));
+    if (signal.aborted) break;
+    bar.clear();
+    if (result.lab !== real.at(-1)?.lab) say(headOf(result.lab, i === 0));
+    say(rowOf(simulated.scenarios[i], result));
+    real.push(result);
+  }
+  bar.clear();
+  return conclude(impl, simulated, { ...simulated, scenarios: real, isInterrupted: signal.aborted });
+}
+
+function recordOf({ lab, name }: Scenario, seed: number): string {
+  return relative(process.cwd(), join(projectRoot(), BUILT, "live-tests", `${lab}-${name}-${seed}.jsonl`));
+}
+
+/** The submission as servers of each role that is needed; the simulator has compiled it already. */
+async function programsFor(
+  scenarios: readonly Scenario[],
+  impl: string,
+  protocol: string,
+): Promise<Map<Role, Program>> {
+  const programs = new Map<Role, Program>();
+  for (const { lab } of scenarios) {
+    const { role } = labPart(lab);
+    if (!programs.has(role)) programs.set(role, (await programFor({ impl, lab, protocol }))!);
+  }
+  return programs;
+}
+
+function leftOutText(count: number): Shown {
+  return line`${plural(count, "test")} left out: they need the simulator.`;
+}
+
+function headOf(lab: string, isFirst: boolean): Shown {
+  const worlds = line`${aligned(line`simulator`, 18)}${aligned(line`real processes`, 20)}`;
+  const head = line`${padded(line`Lab ${labName(lab)}`, TITLE_WIDTH)}${worlds}`;
+  return isFirst ? head : paragraph([line``, head]);
+}
+
+/** `initial election    3 of 3   4.6 s      3 of 3   4.7 s`: how many runs passed, and how long one took on average. */
+function rowOf(simulated: ScenarioResult, real: ScenarioResult): Shown {
+  const title = padded(cutShown(shownLine(real.title), TITLE_WIDTH - 1), TITLE_WIDTH);
+  return line`${title}${aligned(cellOf(simulated), 18)}${aligned(cellOf(real), 20)}`;
+}
+
+function cellOf({ runs, seedsPlanned }: ScenarioResult): Shown {
+  const passed = runs.filter(({ verdict }) => verdict === "pass").length;
+  const seconds = runs.reduce((sum, { stats }) => sum + stats.virtualUs / 1_000_000, 0) / runs.length;
+  return line`${passed} of ${seedsPlanned}${aligned(fixed(seconds, 1), 6)} s`;
+}
+
+/** Tells what didn't pass, those of the simulator first, and where the two worlds differ. @returns the exit code */
+function conclude(impl: string, simulated: SuiteResult, real: SuiteResult): number {
+  tell(impl, line`In the simulator:`, simulated.scenarios);
+  tell(impl, line`On real processes:`, real.scenarios);
+  const isKnown = ({ verdict }: ScenarioResult): boolean => verdict !== "unknown";
+  const known = real.scenarios.filter((each, i) => isKnown(each) && isKnown(simulated.scenarios[i]));
+  const differing = known.filter(({ verdict, lab, scenario }) =>
+    simulated.scenarios.some((each) => each.lab === lab && each.scenario === scenario && each.verdict !== verdict),
+  );
+  const names = differing.map(({ lab, scenario }) => line`${shownLine(lab)}/${shownLine(scenario)}`);
+  if (names.length > 0) say(line`\nSimulator and reality differ in ${joined(names, ", ")}.`);
+  else if (known.length > 0) say(line`\nSimulator and reality agree in ${plural(known.length, "test")}.`);
+  return exitCodeOf({ ...real, scenarios: [...simulated.scenarios, ...real.scenarios] });
+}
+
+function tell(impl: string, head: Shown, results: readonly ScenarioResult[]): void {
+  const others = results.filter(({ verdict }) => verdict !== "pass");
+  if (others.length === 0) return;
+  say(line`\n${head}`);
+  const report = terminalReport(impl, { verbose: false });
+  for (const each of others) report.scenario(each);
+  report.tellHeld();
+}

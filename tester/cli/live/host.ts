@@ -1,0 +1,37 @@
+/** `raftlab live host`: waits for a cluster on another machine, and runs servers for it. */
+import { join } from "node:path";
+import { BUILT } from "../../base/outputs";
+import { serveHost } from "../../live/far/host-agent";
+import { projectRoot } from "../../base/kit-root";
+import { EXIT } from "../../run/outcome";
+import { line, shown, shownLine } from "../../base/text/shown";
+import { interruptSignal } from "../interrupt";
+import { sharedSecret } from "./options";
+import { say } from "../say";
+import { UsageError } from "../../base/usage-error";
+
+/** Options of `raftlab live host`, as typed. */
+export interface HostAsked {
+  listen: string;
+  data?: string;
+}
+
+/** Runs until Ctrl-C. @returns the exit code */
+export async function hostLive({ listen, data = join(projectRoot(), BUILT, "host") }: HostAsked): Promise<number> {
+  const [, address, port] = /^(.+):(\d{1,5})$/.exec(listen) ?? [];
+  if (address === undefined) throw new UsageError(`"${listen}" is not an address and a port. Use 127.0.0.1:7110.`);
+  const secret = sharedSecret();
+  const ended = new Promise<void>((resolve) => interruptSignal().addEventListener("abort", () => resolve()));
+  let opened: number;
+  try {
+    opened = await serveHost({ address, port: Number(port), data, secret, told: (text) => say(shown(text)) });
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code !== "EADDRINUSE" && code !== "EADDRNOTAVAIL") throw error;
+    const why = code === "EADDRINUSE" ? "is in use" : "is no address of this machine";
+    throw new UsageError(`${listen} ${why}. Choose another one with --listen.`);
+  }
+  say(line`Waits for raftlab live --hosts on ${shownLine(address)}:${opened}. Ctrl-C ends it.`);
+  await ended;
+  return EXIT.pass;
+}

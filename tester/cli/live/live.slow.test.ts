@@ -1,0 +1,139 @@
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { raftlab } from "../command.fixture";
+import { folder, live, REFERENCE, Running, untilNone } from "./live.fixture";
+
+live("a store outlives the death of a server and of everything, and its record replays", async () => {
+  const first = new Running("store");
+  expect(await first.fetch("/kv/x", { method: "PUT", body: "hello" })).toBe("ok\n");
+  expect((await raftlab(["live", "kill", "S1", "--data", first.data])).stdout).toBe("S1 is killed.\n");
+  await first.until(/S1 is gone \(SIGKILL\)/);
+  expect(await first.fetch("/kv/x/append", { method: "POST", body: " world" })).toBe("ok\n");
+  expect((await raftlab(["live", "restart", "S1", "--data", first.data])).stdout).toBe("S1 is up.\n");
+  const again = await raftlab(["live", "--impl", REFERENCE, "--data", first.data]);
+  expect(again).toMatchObject({ code: 1, stderr: expect.stringContaining("A live cluster already runs in") as string });
+  first.signal("SIGKILL");
+  await first.ended;
+  expect(await untilNone()).toEqual([]);
+
+  const second = new Running("store");
+  expect(await second.fetch("/kv/x")).toBe("hello world");
+  second.signal("SIGINT");
+  expect(await second.ended).toBe(0);
+  expect(await untilNone()).toEqual([]);
+
+  const record = join(folder, "record.jsonl");
+  expect((await raftlab(["live", "record", record, "--data", second.data])).code).toBe(0);
+  const replayed = await raftlab(["replay", record, "--impl", REFERENCE]);
+  expect(replayed.stdout).toMatch(/The replay did the same, byte for byte: \d+ events/);
+  expect(replayed.stdout).toMatch(/No law is broken in \d+ events with 7 crashes\.\nThe 3 operations of clients/);
+  expect(replayed.code).toBe(0);
+  expect((await raftlab(["export", record, "--to", "log"])).stdout).toContain("CRASHES");
+  const stopped = await raftlab(["replay", record, "--impl", REFERENCE, "--break", "violation"]);
+  expect(stopped.stderr).toContain("breaks no law, so there is no violation to stop at");
+  expect((await raftlab(["replay", record, "--break", "1"])).stderr).toContain("isn't the code that ran");
+  writeFileSync(record, readFileSync(record, "utf8").replace("hello", "jello"));
+  expect((await raftlab(["replay", record])).stderr).toContain("record.jsonl was changed after the run");
+});
+
+live("a Raft alone has a log that people can add to", async () => {
+  const cluster = new Running("log", ["--lab", "2c"]);
+  await cluster.until(/leads term/);
+  expect(await cluster.fetch("/log", { method: "POST", body: "one" })).toBe("index 1\n");
+  expect(await cluster.fetch("/log")).toBe('1  "one"\n');
+  const [, secret] = await cluster.until(/secret=(\w+)/);
+  expect(await cluster.fetch("/?secret=wrong")).toContain("Use the address that raftlab live has printed.");
+  expect(await cluster.fetch(`/?secret=${secret}`)).toContain("Your servers, live");
+  expect(await cluster.fetch(`/run?secret=${secret}`)).toContain("No law was broken");
+  cluster.signal("SIGINT");
+  await cluster.ended;
+});
+
+live("torture: faults for some seconds, no wrong answer, and the same again in the simulator", async () => {
+  const torture = "live torture --minutes 0.25 --disk lossy".split(" ");
+  const args = [...torture, "--impl", REFERENCE, "--data", join(folder, "torture")];
+  const { stdout, code } = await raftlab(args);
+  expect(stdout).toContain("byte for byte");
+  expect(stdout).toMatch(/No law is broken in \d+ events with \d+ crashes/);
+  expect(code).toBe(0);
+  expect(await untilNone()).toEqual([]);
+});
+
+live("what can't be is said in a sentence, and nothing stays behind", async () => {
+  const said = async (...args: string[]): Promise<string> => {
+    const { stderr, code } = await raftlab(["live", "--impl", REFERENCE, "--data", join(folder, "bad"), ...args]);
+    expect(code).toBe(1);
+    return stderr;
+  };
+  const holder = new Running("holder");
+  const [, port] = await holder.until(/localhost:(\d+)/);
+  expect(await said("--port", port)).toContain(`Port ${port} is in use. Choose another one with --port.`);
+  expect(await said("--servers", "5")).toContain("holds the data of another submission or of other options");
+  expect(await said("--servers", "0")).toContain('"0" is not a number of servers');
+  expect((await raftlab(["live", "kill", "S7", "--data", holder.data])).stderr).toContain("There is no server S7.");
+  expect((await raftlab(["live", "kill", "S1", "--data", join(folder, "bad")])).stderr).toContain(
+    "No live cluster runs here.",
+  );
+  holder.signal("SIGTERM");
+  await holder.ended;
+  const file = join(folder, "not-a-record");
+  writeFileSync(file, "x\n");
+  expect((await raftlab(["replay", file])).stderr).toContain("is not a replay token");
+  expect(await untilNone()).toEqual([]);
+});
+
+live("tests run on real processes, too, and a wrong program fails in both worlds", async () => {
+  const tested = async (impl: string): Promise<{ stdout: string; code: number | null }> =>
+    raftlab(["live", "test", "2a/initial-election", "2a/stale-votes", "--impl", impl]);
+  const right = await tested(REFERENCE);
+  expect(right.stdout).toContain("1 test left out");
+  expect(right.stdout).toMatch(/initial election +1 of 1 +\d+\.\d s +1 of 1/);
+  expect(right.stdout).toContain("Simulator and reality agree in 1 test.");
+  expect(right.code).toBe(0);
+  const wrong = join(folder, "wrong");
+  cpSync(REFERENCE, wrong, { recursive: true });
+  const raft = join(wrong, "raft.ts");
+  writeFileSync(raft, readFileSync(raft, "utf8").replace("isLeader: this", "isLeader: true || this"));
+  const { stdout, code } = await tested(wrong);
+  const [simulated, real] = stdout.split("On real processes:");
+  // A law that no busy machine can break: a demand that isn't met in time would be forgiven there.
+  for (const said of [simulated, real]) expect(said).toContain("leads term 0, but nobody has elected it");
+  expect(real).toMatch(/Replay: +npx raftlab replay \S+2a-initial-election-1\.jsonl/);
+  expect(code).toBe(1);
+  expect(await untilNone()).toEqual([]);
+});
+
+/** Other addresses of this machine, where it has some. */
+const PLACES = process.platform === "linux" ? ["127.0.0.2", "127.0.0.3"] : ["127.0.0.1", "127.0.0.1"];
+
+live("servers on several machines: one goes away and comes back, and the record is whole", async () => {
+  const host = (place: string, port: string, name: string): Running =>
+    new Running(name, ["--listen", `${place}:${port}`], ["live", "host"]);
+  const somebodys = join(folder, "host0", "notes");
+  mkdirSync(somebodys, { recursive: true });
+  const hosts = PLACES.map((place, i) => host(place, "0", `host${i}`));
+  const addresses = await Promise.all(hosts.map(async (each) => (await each.until(/on (\S+:\d+)\./))[1]));
+  const cluster = new Running("spread", ["--hosts", ["here", ...addresses].join()]);
+  expect(await cluster.fetch("/kv/x", { method: "PUT", body: "far" })).toBe("ok\n");
+  hosts[0].signal("SIGKILL");
+  await cluster.until(/S1 is gone \(127\S+ can't be reached\)/);
+  const restart = ["live", "restart", "S1", "--data", cluster.data];
+  expect((await raftlab(restart)).stderr).toContain("doesn't answer. Start raftlab live host there first.");
+  expect(await cluster.fetch("/kv/x/append", { method: "POST", body: "ther" })).toBe("ok\n");
+  const again = host(PLACES[0], addresses[0].split(":")[1], "host0");
+  await again.until(/Waits for/);
+  expect((await raftlab(restart)).stdout).toBe("S1 is up.\n");
+  expect(await cluster.fetch("/kv/x")).toBe("farther");
+  cluster.signal("SIGINT");
+  expect(await cluster.ended).toBe(0);
+  for (const each of [hosts[1], again]) {
+    each.signal("SIGINT");
+    expect(await each.ended).toBe(0);
+  }
+  expect(existsSync(somebodys)).toBe(true);
+  const record = join(folder, "spread.jsonl");
+  await raftlab(["live", "record", record, "--data", cluster.data]);
+  const { stdout } = await raftlab(["replay", record, "--impl", REFERENCE]);
+  expect(stdout).toMatch(/byte for byte[^]+No law is broken in \d+ events with 4 crashes/);
+  expect(await untilNone()).toEqual([]);
+});

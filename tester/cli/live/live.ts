@@ -1,0 +1,141 @@
+/** `raftlab live`: the submission as real processes, until Ctrl-C. */
+import type { Breach } from "../../laws/violation";
+import { Guard } from "../../live/record/guard";
+import type { Handler } from "../../live/http-service";
+import { breachText, PageHandler } from "../../live/page-handler";
+import { Session, type News } from "../../live/session";
+import type { Program } from "../../engine/realm/program";
+import { fitted } from "../../report/terminal/fitted";
+import { widthOf } from "../../report/terminal/width";
+import { EXIT } from "../../run/outcome";
+import { labPart, labs } from "../../course/registry";
+import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
+import { nameOf, secondsOf, type Thrown } from "../../engine/trace/event";
+import { interruptSignal } from "../interrupt";
+import {
+  dataFolder,
+  diskFor,
+  factsFor,
+  farServers,
+  integerIn,
+  networkFor,
+  prepare,
+  programFor,
+  type LiveAsked,
+} from "./options";
+import { pictureHandler } from "./picture";
+import { pageParts } from "../../report/page-parts";
+import { paintOfOutput, say } from "../say";
+import { UsageError } from "../../base/usage-error";
+
+const RESPAWN_MS = 1_000;
+const PORT_MAX = 65_535;
+
+/** `raftlab live`: runs until Ctrl-C. @returns the exit code */
+export async function live(asked: LiveAsked): Promise<number> {
+  const facts = factsFor(asked);
+  const port = integerIn(asked.port, 0, PORT_MAX, "a port");
+  const network = networkFor(asked);
+  const program = await programFor(asked);
+  if (program === undefined) return EXIT.fail;
+  const data = dataFolder(asked.data);
+  await prepare(data, asked, program, facts);
+  const far = await farServers(asked, data, program);
+  let isOver = false;
+  let end!: (gap?: Thrown) => void;
+  const ended = new Promise<Thrown | undefined>((resolve) => (end = resolve)).finally(() => (isOver = true));
+  interruptSignal().addEventListener("abort", () => end());
+  const paint = paintOfOutput();
+  let guard: Guard | undefined;
+  const page = new PageHandler(
+    () => session,
+    () => guard,
+    () => pageParts("live-page"),
+  );
+  const news = (each: News): void => {
+    if (isOver) return;
+    if (each.what.kind === "throw" && each.what.error.todo !== undefined) return end(each.what.error);
+    const text = told(each, facts.servers);
+    say(paint.speaker(text));
+    page.tell(text);
+    if (asked.respawn && each.what.kind === "gone")
+      setTimeout(() => void session.cluster.restart(each.server.id), RESPAWN_MS);
+  };
+  const session = new Session({ program, facts, data, network, disk: diskFor(asked), far, news });
+  let gap: Thrown | undefined;
+  try {
+    const picture = pictureHandler(() => session, data, asked.impl);
+    const opened = await started(session, port, [page.handle, picture]);
+    // A gap at the boot is known by now.
+    if (!isOver) {
+      say(greeting(session, program, opened));
+      guard = new Guard(session.cluster, data);
+      void guard.run().then((breach) => breach !== undefined && !isOver && say(broken(breach)));
+    }
+    gap = await ended;
+  } finally {
+    guard?.end();
+    await session.stop();
+  }
+  if (gap !== undefined) throw new UsageError(gapText(gap));
+  say(line`\nAll processes have ended. What the servers saved is in ${shownLine(data)}.`);
+  return EXIT.pass;
+}
+
+/** A law is broken: that, and how to see why. */
+function broken(breach: Breach): Shown {
+  return paragraph([
+    fitted(shown(breachText(breach)), widthOf(process.stdout, process.env)),
+    line`To see why, type in another terminal:`,
+    line`  npx raftlab live record live.jsonl`,
+    line`  npx raftlab replay live.jsonl`,
+  ]);
+}
+
+/** Something isn't written yet that the servers need. */
+function gapText({ text, frames, todo }: Thrown): string {
+  const [place = ""] = frames;
+  const isOfService = labs.some((lab) => lab === todo!.lab && labPart(lab).role === "kv");
+  const other = isOfService ? " If only the service is missing, run your Raft alone: raftlab live --lab 2c." : "";
+  return `${text.replace(/^Todo: /, "Not written yet: ")} (${place.trim()}).${other}`;
+}
+
+async function started(session: Session, port: number, handlers: readonly Handler[]): Promise<number> {
+  try {
+    return await session.start(port, handlers);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "EADDRINUSE") throw error;
+    throw new UsageError(`Port ${port} is in use. Choose another one with --port.`);
+  }
+}
+
+function greeting({ cluster, secret }: Session, { role }: Program, port: number): Shown {
+  const own = cluster.servers.map(({ id, pid }) => line`${nameOf(id, cluster.size)} (process ${pid ?? 0})`);
+  const ways =
+    role === "kv"
+      ? [line`  curl -X PUT localhost:${port}/kv/x -d hello`, line`  curl localhost:${port}/kv/x`]
+      : [line`  curl localhost:${port}/log -d hello`, line`  curl localhost:${port}/log`];
+  return paragraph([
+    line`${cluster.size} servers run: ${shownLine(own.join(", "))}`,
+    ...ways,
+    line`Page: http://localhost:${port}/?secret=${shownLine(secret)}`,
+    line`In another terminal: npx raftlab live kill S1. Ctrl-C ends everything.`,
+    line``,
+  ]);
+}
+
+/** One line of news. */
+function told({ atUs, server, what }: News, servers: number): Shown {
+  const name = nameOf(server.id, servers);
+  const told = (text: Shown): Shown => line`${secondsOf(atUs)}  ${name} ${text}`;
+  switch (what.kind) {
+    case "state":
+      return told(server.isLeader ? line`leads term ${server.term}` : line`is in term ${server.term}`);
+    case "gone":
+      return told(line`is gone (${shown(what.how)})`);
+    case "log":
+      return told(line`prints: ${shown(what.text)}`);
+    case "throw":
+      return told(shown([what.error.text, ...what.error.frames].join("\n")));
+  }
+}

@@ -1,0 +1,44 @@
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { LiveFacts } from "../../live/record/record";
+import type { Program } from "../../engine/realm/program";
+import { addressesIn, prepare, type LiveAsked } from "./options";
+
+const folder = mkdtempSync(join(tmpdir(), "live-options-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const begin = (data: string): Promise<void> => {
+  const asked = { data, fresh: true } as LiveAsked;
+  return prepare(data, asked, { hash: "1" } as Program, {} as LiveFacts);
+};
+
+test("a folder with somebody's own files is refused, and stays as it is", async () => {
+  const notes = join(folder, "notes.txt");
+  writeFileSync(notes, "mine");
+  await expect(begin(folder)).rejects.toThrow(`${folder} has other files than a live cluster's.`);
+  expect(existsSync(notes)).toBe(true);
+});
+
+test("what an earlier cluster has left is deleted, and new and empty folders are taken", async () => {
+  const data = join(folder, "cluster");
+  await begin(data);
+  mkdirSync(data);
+  await begin(data);
+  mkdirSync(data);
+  writeFileSync(join(data, "facts.json"), "{}");
+  writeFileSync(join(data, "program.json"), '{"hash":"1"}');
+  await begin(data);
+  expect(existsSync(data)).toBe(false);
+});
+
+test("--hosts may have spaces and capitals", () => {
+  expect(addressesIn("Here, alice:7110 ,[::1]:7110,bob")).toEqual(["here", "alice:7110", "[::1]:7110", "bob"]);
+});
+
+test.each(["here,", "here;alice", "here alice", "alice:port", "http://alice:7110"])(
+  "--hosts %j is refused",
+  (hosts) => {
+    expect(() => addressesIn(hosts)).toThrow("--hosts takes machines with commas between them");
+  },
+);

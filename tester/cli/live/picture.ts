@@ -1,0 +1,24 @@
+/** Draws what a running cluster has done so far, for its page. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { answer, type Handler } from "../../live/http-service";
+import type { Session } from "../../live/session";
+import { ProcessGroup } from "../../run/sandbox/process-group";
+
+/** One of our own commands, in a process beside this one: the switch must not wait for it. */
+async function raftlab(...args: readonly string[]): Promise<void> {
+  const launch = { command: process.execPath, args: [process.argv[1], ...args], env: process.env, isWrapped: false };
+  await new ProcessGroup(launch, "ignore").ended;
+}
+
+/** `GET /run`: the timeline of the run until now. */
+export function pictureHandler(session: () => Session, data: string, impl: string): Handler {
+  return async ({ method, path, secret }) => {
+    if (path[0] !== "run" || path.length > 1 || method !== "GET") return undefined;
+    if (secret !== session().secret) return answer(403, "Use the address that raftlab live has printed.");
+    const [record, page] = [join(data, "so-far.jsonl"), join(data, "so-far.html")];
+    await raftlab("live", "record", record, "--data", data);
+    await raftlab("replay", record, "--impl", impl, "--html", page);
+    return { status: 200, text: readFileSync(page, "utf8"), type: "text/html; charset=utf-8" };
+  };
+}

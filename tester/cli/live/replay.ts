@@ -1,0 +1,103 @@
+/** `raftlab replay FILE`: the record of real processes, run again in their realms and held against the laws. */
+import { existsSync, statSync } from "node:fs";
+import {
+  judgeRecord,
+  resultOfRecord,
+  traceOfRecord,
+  turnsOfRecord,
+  type Judged,
+} from "../../live/record/judged-record";
+import { headOf, isWholeRun } from "../../live/record/record";
+import { replayRecord, type Replayed } from "../../live/record/replay";
+import { replayApart } from "../../live/record/replay-process";
+import { compile } from "../../run/gate/compile";
+import { debuggable, type ChooseHandedEvent } from "../../run/debugger/in-process";
+import { EXIT } from "../../run/outcome";
+import type { SuiteResult } from "../../run/result";
+import { Stop } from "../../run/debugger/breakpoint";
+import { exitCodeOf } from "../../run/verdict";
+import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
+import { nameOf, secondsOf } from "../../engine/trace/event";
+import { terminalReport } from "../output";
+import { say } from "../say";
+import { UsageError } from "../../base/usage-error";
+
+/** Whether what was typed in a token's place is such a record. */
+export function isLiveRecord(typed: string): boolean {
+  return existsSync(typed) && statSync(typed).isFile() && isWholeRun(typed);
+}
+
+/**
+ * Says what a replay came to, and what the laws say.
+ * @param write does what else was asked for
+ * @returns the exit code
+ */
+export async function replayLive(file: string, impl: string, write?: (suite: SuiteResult) => void): Promise<number> {
+  const replayed = await replayApart(file);
+  if (replayed.damage !== undefined) throw new UsageError(replayed.damage);
+  const { facts } = headOf(file);
+  const isDifferent = replayed.difference !== undefined;
+  say(isDifferent ? differenceText(replayed, facts.servers) : sameText(replayed));
+  const judged = judgeRecord(file);
+  if (judged.breach === undefined) say(lawfulText(judged));
+  const exit = judged.breach === undefined && write === undefined ? EXIT.pass : show(file, impl, judged, write);
+  return isDifferent ? EXIT.fail : exit;
+}
+
+/**
+ * Replays a record in this process, and stops a debugger in the submission's first line of one event.
+ * @throws UsageError if the submission isn't the one that ran
+ */
+export async function debugLive(file: string, impl: string, choose: ChooseHandedEvent): Promise<number> {
+  process.env.TZ = "UTC";
+  const { program } = headOf(file);
+  const compiled = await compile(impl, program.role, program.protocol, true);
+  if (!compiled.ok || compiled.program.hash !== program.hash)
+    throw new UsageError(
+      `The code in ${impl} isn't the code that ran, so a debugger can't show it. Name its folder with --impl.`,
+    );
+  const { shown: outcome } = resultOfRecord(file, judgeRecord(file));
+  const chosen = choose(outcome!, traceOfRecord(file), turnsOfRecord(file));
+  const stop = new Stop(compiled.program);
+  const replayed = await replayRecord(file, {
+    program: debuggable(compiled.program, impl),
+    begins: (number) => (number === chosen.number ? stop.arm() : undefined),
+    ends: (number) => (number === chosen.number ? stop.disarm() : undefined),
+  });
+  say(sameText(replayed));
+  return EXIT.pass;
+}
+
+/** Tells what is wrong, as a test would. */
+function show(file: string, impl: string, judged: Judged, write?: (suite: SuiteResult) => void): number {
+  const result = resultOfRecord(file, judged);
+  const suite: SuiteResult = { impl, problems: [], scenarios: [result], isInterrupted: false, wallMs: 0 };
+  write?.(suite);
+  if (judged.breach !== undefined) {
+    const report = terminalReport(impl, { verbose: false, tellsAll: true });
+    report.scenario(result);
+    report.tellHeld();
+  }
+  return exitCodeOf(suite);
+}
+
+function sameText({ events, effects }: Replayed): Shown {
+  return line`The replay did the same, byte for byte: ${events} events, ${effects} effects.`;
+}
+
+function differenceText({ events, difference }: Replayed, servers: number): Shown {
+  const { node, atUs, event, real, again } = difference!;
+  return paragraph([
+    line`The replay differs from the real run after ${events} equal events.`,
+    line`  at ${secondsOf(atUs)}, ${nameOf(node, servers)}, on the event "${shownLine(event)}"`,
+    line`    real run  ${shown(real)}`,
+    line`    replay    ${shown(again)}`,
+    line`Something other than its events reached this server: please report it as an error in raftlab.`,
+  ]);
+}
+
+function lawfulText({ events, asked, answered, crashes }: Judged): Shown {
+  const laws = line`No law is broken in ${events} events with ${crashes} crashes.`;
+  if (asked === 0) return laws;
+  return paragraph([laws, line`The ${asked} operations of clients (${answered} answered) are linearizable.`]);
+}

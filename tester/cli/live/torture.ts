@@ -1,0 +1,65 @@
+import { join, relative } from "node:path";
+import { BUILT } from "../../base/outputs";
+import { Guard } from "../../live/record/guard";
+import { loopback } from "../../live/networks";
+import { mergeRecords } from "../../live/record/merged-record";
+import { Session } from "../../live/session";
+import { torture } from "../../live/torture";
+import { protocolOf } from "../../protocols/protocols";
+import { projectRoot } from "../../base/kit-root";
+import { EXIT } from "../../run/outcome";
+import { labPart } from "../../course/registry";
+import { line, shownLine } from "../../base/text/shown";
+import { diskFor, factsFor, integerIn, prepare, programFor, type LiveAsked } from "./options";
+import { replayLive } from "./replay";
+import { say } from "../say";
+import { checkImpl } from "../submission";
+import { UsageError } from "../../base/usage-error";
+
+/** Options of `raftlab live torture`, as typed. */
+export interface TortureAsked extends LiveAsked {
+  minutes: string;
+  clients: string;
+}
+
+/** `raftlab live torture`: a cluster of its own, faults and clients; then the verdict. @returns the exit code */
+export async function tortureLive(asked: TortureAsked): Promise<number> {
+  const facts = factsFor(asked);
+  const minutes = /^\d{1,4}(\.\d+)?$/.test(asked.minutes) ? Number(asked.minutes) : 0;
+  if (minutes === 0) throw new UsageError(`"${asked.minutes}" is not a number of minutes. Use 2 or 0.5.`);
+  const clients = integerIn(asked.clients, 1, 100, "a number of clients");
+  const program = await programFor(asked);
+  if (program === undefined) return EXIT.fail;
+  const data = asked.data ?? join(projectRoot(), BUILT, "torture");
+  await prepare(data, { ...asked, fresh: true }, program, facts);
+  const session = new Session({
+    program,
+    facts,
+    data,
+    network: loopback,
+    disk: diskFor(asked),
+    hasSpares: true,
+    news: () => undefined,
+  });
+  const beganAtMs = performance.now();
+  const progress = (operations: number, kills: number): void => {
+    const seconds = Math.round((performance.now() - beganAtMs) / 1_000);
+    say(line`${seconds} s  ${operations} operations, ${kills} kills`);
+  };
+  const { forgets } = protocolOf(program.protocol).differences ?? {};
+  const bearable = { crashes: labPart(asked.lab).search?.mayCrash ?? true, forgets: forgets !== undefined };
+  let guard: Guard | undefined;
+  try {
+    await session.start(0);
+    guard = new Guard(session.cluster, data);
+    const options = { seed: facts.seed, clients, forMs: minutes * 60_000, bearable, guard, progress };
+    if (await torture(session, options)) say(line`A law is broken, so the torture ends early.`);
+  } finally {
+    guard?.end();
+    await session.stop();
+  }
+  const file = relative(process.cwd(), `${data}.jsonl`);
+  mergeRecords(data, file);
+  say(line`The record is in ${shownLine(file)}.`);
+  return replayLive(file, checkImpl(asked.impl, program.protocol));
+}

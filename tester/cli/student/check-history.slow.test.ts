@@ -1,0 +1,211 @@
+import { builtPath } from "../../base/outputs";
+import { spawnSync } from "node:child_process";
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync, writeSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { BUDGET } from "../../laws/linearizability/budget";
+import { keyValueWorkload, simulate } from "../../laws/linearizability/simulated";
+import { kitRoot } from "../../base/kit-root";
+import { historySchema } from "../../history/report/json";
+import { raftlab } from "../command.fixture";
+
+const SAMPLES = "tester/history/read/samples";
+const scratch = mkdtempSync(join(tmpdir(), "check-history-"));
+afterAll(() => rmSync(scratch, { recursive: true }));
+
+let files = 0;
+function file(lines: readonly string[]): string {
+  const name = join(scratch, `${files++}.txt`);
+  writeFileSync(name, lines.join("\n"));
+  return name;
+}
+
+test.each([
+  ["c01-ok", 0],
+  ["c01-bad", 1],
+  ["c10-ok", 0],
+  ["c10-bad", 1],
+])("%s: exit %i, the same in words, JSON and picture", async (name, code) => {
+  const [html, json] = [join(scratch, `${name}.html`), join(scratch, `${name}.json`)];
+  const printed = await raftlab(["check-history", `${SAMPLES}/${name}.txt`, "--html", html, "--json", json]);
+  expect(printed).toMatchObject({ code, stderr: "" });
+  const headline = code === 0 ? "\nLinearizable: there is an order" : "\nNot linearizable: no order";
+  expect(printed.stdout).toContain(headline);
+  expect(printed.stdout).toContain(`\nPicture:  ${html}\n`);
+  const results = historySchema.parse(JSON.parse(readFileSync(json, "utf8")));
+  expect(results).toMatchObject({ exitCode: code, verdict: code === 0 ? "linearizable" : "not", problems: [] });
+  expect((results.violation?.smallest.length ?? 0) > 0).toBe(code === 1);
+
+  const page = readFileSync(html, "utf8");
+  expect(page).toContain(headline.slice(1));
+  // It loads nothing: no address, and no element that takes one.
+  expect(page).not.toMatch(/https?:|\bsrc\s*=|<link|@import|url\(/);
+  expect(page).toContain("default-src 'none'");
+});
+
+test("a violation is told by its name, with few operations, and where the longest order stops", async () => {
+  const { stdout } = await raftlab(["check-history", `${SAMPLES}/c10-bad.txt`]);
+  expect(stdout).toContain(`explains what the clients saw.
+  Stale read: client 9 appended "x 9 6 y" to "3" (line 92 to line 119), and `);
+  expect(stdout).toContain(`
+The smallest set found that has no order:
+  client  lines    what it asked for → what it saw
+  9       24–27    append("3", "x 9 1 y")
+  9       92–119   append("3", "x 9 6 y")
+  8       152–153  get("3") → "x 9 1 y"
+
+The longest order that fits has `);
+  expect(stdout).toContain("Picture:  npx raftlab check-history ");
+});
+
+test("standard input", () => {
+  const input = readFileSync(join(kitRoot(), SAMPLES, "c01-bad.txt"), "utf8");
+  const command = [join(kitRoot(), builtPath("cli.js")), "check-history", "-"];
+  const { status, stdout } = spawnSync(process.execPath, command, { input, encoding: "utf8" });
+  expect(status).toBe(1);
+  expect(stdout).toMatch(/^standard input: a key-value history, 38 operations of 1 client on 8 keys\.\n/);
+});
+
+test("a register", async () => {
+  const lines = ["0\t:invoke\t:write\t1", "0\t:ok\t:write\t1", "1\t:invoke\t:read\tnil", "1\t:ok\t:read\t2"];
+  const { stdout, code } = await raftlab(["check-history", file(lines)]);
+  expect(code).toBe(1);
+  expect(stdout).toContain("Not linearizable: no order of the operations on the register explains");
+});
+
+test("a budget that runs out is unknown, and says what to do", async () => {
+  const { stdout, code } = await raftlab(["check-history", `${SAMPLES}/c10-ok.txt`, "--budget", "1"]);
+  expect(code).toBe(2);
+  expect(stdout).toMatch(/\nUnknown: no verdict after 1 steps? of the search, on key "\d"\.\n {2}A larger --budget /);
+});
+
+test("a history that makes no sense is neither right nor wrong", async () => {
+  const name = file([`{:process 3, :type :ok, :f :get, :key "k", :value ""}`]);
+  const json = join(scratch, "nonsense.json");
+  const html = join(scratch, "nonsense.html");
+  expect(await raftlab(["check-history", name, "--json", json, "--html", html])).toEqual({
+    code: 2,
+    stdout: "",
+    stderr:
+      `raftlab: ${name}: line 1 says ok for client 3, which has no operation open.\n` +
+      "Unknown: the history can't be understood, so it was not checked.\n",
+  });
+  expect(() => readFileSync(html)).toThrow("ENOENT");
+  expect(historySchema.parse(JSON.parse(readFileSync(json, "utf8")))).toMatchObject({
+    verdict: "unknown",
+    exitCode: 2,
+  });
+});
+
+test("neither is one without operations, nor a file that isn't there", async () => {
+  const empty = file([""]);
+  expect(await raftlab(["check-history", empty])).toMatchObject({
+    code: 2,
+    stdout: "",
+    stderr: expect.stringContaining(`${empty} has no operations of clients.\n`),
+  });
+  const trace = file([`{"n":0,"atUs":0,"kind":"run","servers":3}`]);
+  expect((await raftlab(["check-history", trace])).stderr).toContain(`${trace} has no operations of clients.\n`);
+  const { code, stderr } = await raftlab(["check-history", "nowhere"]);
+  expect(code).toBe(2);
+  expect(stderr).toMatch(/^raftlab: nowhere can't be read: there is no such file\./);
+});
+
+test("only the first of many lines are told", async () => {
+  const lines = Array.from({ length: 15 }, (_, i) => `{:process ${i}, :type :ok, :f :get, :key "k", :value ""}`);
+  const { stderr } = await raftlab(["check-history", file(lines)]);
+  expect(stderr.split("\n")).toHaveLength(13);
+  expect(stderr).toContain(": 5 more lines can't be understood.\n");
+});
+
+test.each([
+  [["--model", "queue"], 'raftlab: There is no model "queue". The models are auto, key-value, register.\n'],
+  [["--budget", "0"], 'raftlab: "0" is not a budget. Use a number of steps, such as 50000000.\n'],
+])("%j is refused in a sentence", async (args, stderr) => {
+  expect(await raftlab(["check-history", "x", ...args])).toEqual({ stdout: "", stderr, code: 1 });
+});
+
+test("the help names the budget that there is", async () => {
+  const { stdout } = await raftlab(["check-history", "--help"]);
+  expect(stdout.replace(/\s+/g, " ")).toContain(`for one key (default: ${BUDGET.steps})`);
+});
+
+test.each([
+  ["a key 1 and a key that is a text", ["put", '1, :value "x"', "nil"], ["get", '"1", :value nil', "nil"], 0],
+  ["a key 1 twice", ["put", '1, :value "x"', "nil"], ["get", "1, :value nil", "nil"], 1],
+  ["a double and a long", ["write", "nil, :value 1.0", "1.0"], ["read", "nil, :value nil", "1"], 1],
+  ["a text and a keyword", ["write", 'nil, :value ":a"', '":a"'], ["read", "nil, :value nil", ":a"], 1],
+] as const)("%s are told apart", async (_, first, second, code) => {
+  const lines = [first, second].flatMap(([f, asked, answer]) => [
+    `{:process 0, :type :invoke, :f :${f}, :key ${asked}}`,
+    `{:process 0, :type :ok, :f :${f}, :key ${asked.replace(/:value .*/, `:value ${answer}`)}}`,
+  ]);
+  const printed = await raftlab(["check-history", file(lines)]);
+  expect(printed).toMatchObject({ code, stderr: "" });
+  if (code === 1) expect(printed.stdout).toContain(`→ ${second[2]}\n`);
+});
+
+/** Judges a file with so little memory that most of it can't be held. */
+function judgedWithin(megabytes: number, name: string): { status: number | null; stdout: string; stderr: string } {
+  const command = [`--max-old-space-size=${megabytes}`, join(kitRoot(), builtPath("cli.js")), "check-history", name];
+  return spawnSync(process.execPath, command, { encoding: "utf8" });
+}
+
+test("lines without end are refused in a sentence, and take no memory", () => {
+  const name = join(scratch, "long.edn");
+  const descriptor = openSync(name, "w");
+  const piece = "a".repeat(1024 * 1024);
+  for (let line = 0; line < 2; line++) {
+    writeSync(descriptor, '{:process 0, :type :invoke, :f :write, :value "');
+    for (let i = 0; i < 60; i++) writeSync(descriptor, piece);
+    writeSync(descriptor, '"}\n');
+  }
+  closeSync(descriptor);
+  const { status, stdout, stderr } = judgedWithin(64, name);
+  expect({ status, stdout }).toEqual({ status: 2, stdout: "" });
+  expect(stderr).toBe(
+    `raftlab: ${name}: line 1 is longer than 16,777,216 characters, the most that is read: write one event a line.\n` +
+      "Unknown: the history can't be understood, so it was not checked.\n",
+  );
+});
+
+test("values that nest deeply are refused in a sentence", async () => {
+  const deep = "[".repeat(5_000) + "]".repeat(5_000);
+  const { code, stdout, stderr } = await raftlab(["check-history", file([`{:process 0, :value ${deep}}`])]);
+  expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
+  expect(stderr).toContain("line 1 nests values deeper than 256 levels, the most that is read.\n");
+});
+
+/** A history of one key as EDN. */
+function written(clients: number, operations: number): string[] {
+  const history = simulate(keyValueWorkload(1), { seed: 1, clients, operations, openPpm: 0, flawPpm: 0 });
+  const lines: string[] = [];
+  for (const { client, input, output, invokedAt, returnedAt } of history) {
+    const begin = `{:process ${client.slice(1)}, :f :${input.op}, :key 0, `;
+    const value = input.op === "get" ? "nil" : `"${input.value}"`;
+    lines[invokedAt] = `${begin}:type :invoke, :value ${value}}`;
+    lines[returnedAt!] = `${begin}:type :ok, :value ${input.op === "get" ? `"${output}"` : value}}`;
+  }
+  return lines.filter((line) => line !== undefined);
+}
+
+test("100,000 operations on one key, one of them wrong, get a verdict", () => {
+  const lines = written(10, 100_000);
+  const last = lines.findIndex((line, i) => i > 199_000 && line.includes(":get") && line.includes(":ok"));
+  lines[last] = lines[last].replace(/:value .*/, ':value "never written"}');
+  const { status, stdout } = judgedWithin(320, file(lines));
+  expect(status).toBe(1);
+  expect(stdout).toContain('saw a text that nobody wrote to 0: "never written"');
+  expect(stdout).toMatch(/\nThe longest order that fits has 99,?\d\d\d of the 100000 operations on key 0\./);
+});
+
+test("right ones too, and more than a browser can show are not drawn", async () => {
+  const lines = written(10, 100_001);
+  const html = join(scratch, "large.html");
+  const { code, stdout } = await raftlab(["check-history", file(lines), "--html", html]);
+  expect(code).toBe(0);
+  expect(stdout).toContain(
+    "\nPicture:  none, because it would be too large for a browser. The limit is 100,000 operations.\n",
+  );
+  expect(() => readFileSync(html)).toThrow("ENOENT");
+});

@@ -1,0 +1,56 @@
+import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { FILE_MOST } from "../../history/read/limits";
+import { checkHistory } from "./check-history";
+
+const scratch = mkdtempSync(join(tmpdir(), "history-"));
+afterAll(() => rmSync(scratch, { recursive: true }));
+
+let aside: jest.SpyInstance;
+beforeEach(() => {
+  jest.spyOn(process.stdout, "write").mockReturnValue(true);
+  aside = jest.spyOn(process.stderr, "write").mockReturnValue(true);
+});
+afterEach(() => jest.restoreAllMocks());
+
+const file = join(scratch, "history.edn");
+
+function verdictOf(bytes?: Uint8Array): unknown {
+  if (bytes !== undefined) writeFileSync(file, bytes);
+  const json = join(scratch, "verdict.json");
+  checkHistory(file, { model: "auto", json });
+  return JSON.parse(readFileSync(json, "utf8"));
+}
+
+/** A client writes one text, and then reads one. */
+function history(written: string, seen: string, between = ""): string {
+  const write = `0\t:invoke\t:write\t"${written}"\r\n0\t:ok\t:write\t"${written}"\r\n`;
+  return `${write}${between}0\t:invoke\t:read\tnil\r\n0\t:ok\t:read\t"${seen}"\r\n`;
+}
+
+test.each<[string, (text: string) => Buffer]>([
+  ["UTF-8 with a byte order mark", (text) => Buffer.from(`\uFEFF${text}`)],
+  ["Windows-1252", (text) => Buffer.from(text, "latin1")],
+  ["UTF-16", (text) => Buffer.from(`\uFEFF${text}`, "utf16le")],
+  ["UTF-16, big end first and without a mark", (text) => Buffer.from(text, "utf16le").swap16()],
+])("a history in %s has the verdict of one in UTF-8", (_, encoded) => {
+  expect(verdictOf(encoded(history("ü", "ü")))).toMatchObject({ verdict: "linearizable", operations: 2 });
+  expect(verdictOf(encoded(history("ü", "ö")))).toMatchObject({
+    verdict: "not",
+    violation: { stuck: [{ text: 'read → "ö"' }] },
+  });
+});
+
+test("a guessed encoding is named, and holds for the whole of a long file", () => {
+  const bytes = Buffer.from(history("ü", "ü", `${" ".repeat(1_100_000)}\n`));
+  const withStrayByte = Buffer.concat([bytes, Buffer.from(':nemesis\t:info\t:start\t"\xe9"', "latin1")]);
+  expect(verdictOf(withStrayByte)).toMatchObject({ verdict: "linearizable" });
+  expect(aside.mock.calls[0][0]).toBe(`${file} is not UTF-8, so it is read as Windows-1252.\n`);
+});
+
+test("a file beyond the limit is refused unread", () => {
+  writeFileSync(file, history("a", "a"));
+  truncateSync(file, FILE_MOST + 1);
+  expect(verdictOf()).toMatchObject({ exitCode: 2, sentences: [`${file} is too large: the limit is 256 MB.`] });
+});

@@ -1,0 +1,154 @@
+import { FILE_MOST } from "../../history/read/limits";
+import { HistoryReader, MODELS, type History, type ModelName } from "../../history/read/history";
+import { BUDGET } from "../../laws/linearizability/budget";
+import { FileError, readFileUpTo } from "../../base/platform/text-file";
+import { historyPage } from "../../history/report/html";
+import type { HistoryReport, PageOperation } from "../../history/report/history-report";
+import type { HistoryResults } from "../../history/report/json";
+import { historyText } from "../../history/report/terminal";
+import { smallestOf, stuckOf } from "../../history/report/words";
+import { quoted } from "../../report/command";
+import { EXIT } from "../../run/outcome";
+import { decodeInPieces } from "../../base/text/decode";
+import { line, shown, shownLine } from "../../base/text/shown";
+import { judgedHistory } from "../../history/judged-history";
+import { writeAsked } from "../output";
+import { pageParts } from "../../report/page-parts";
+import { paintOfOutput, print, sayAside } from "../say";
+import { readStandardInput } from "./standard-input";
+import { UsageError } from "../../base/usage-error";
+import { jsonFile } from "../../base/text/json";
+
+/** Options of `raftlab check-history`, as typed. */
+export interface CheckHistoryOptions {
+  model: string;
+  budget?: string;
+  html?: string;
+  json?: string;
+}
+
+/** A page of more operations than this, or of more text, would be too large for a browser. */
+const MOST_DRAWN = 100_000;
+const MOST_DRAWN_SIGNS = 64 * 1024 * 1024;
+
+/** More problems than this say no more. */
+const MOST_PROBLEMS = 10;
+
+const EXITS = { linearizable: EXIT.pass, not: EXIT.fail, unknown: EXIT.unknown } as const;
+
+/** `raftlab check-history FILE`: whether what clients saw has an order that explains it. @returns the exit code */
+export function checkHistory(file: string, options: CheckHistoryOptions): number {
+  const model = modelOf(options.model);
+  const budget = { ...BUDGET, steps: options.budget === undefined ? BUDGET.steps : stepsOf(options.budget) };
+  const name = file === "-" ? "standard input" : file;
+  const history = historyIn(file, name, model);
+  if (history instanceof FileError) return tellNonsense(name, [history.message], options);
+  const nonsense = nonsenseIn(name, history);
+  if (nonsense.length > 0) return tellNonsense(name, nonsense, options, history);
+  const report = judgedHistory(name, history, budget);
+  const isDrawn = isDrawable(report);
+  if (options.html !== undefined && isDrawn) writeAsked(options.html, historyPage(report, pageParts("history-page")));
+  if (options.json !== undefined) writeJson(options.json, resultsOf(report));
+  const picture = isDrawn ? pictureOf(file, options) : NO_PICTURE;
+  print(historyText(report, picture, paintOfOutput()));
+  return EXITS[report.verdict];
+}
+
+function modelOf(asked: string): ModelName | "auto" {
+  const known = ["auto", ...MODELS] as const;
+  const model = known.find((each) => each === asked);
+  if (model === undefined) throw new UsageError(`There is no model "${asked}". The models are ${known.join(", ")}.`);
+  return model;
+}
+
+function stepsOf(asked: string): number {
+  const steps = Number(asked);
+  if (Number.isSafeInteger(steps) && steps > 0) return steps;
+  throw new UsageError(`"${asked}" is not a budget. Use a number of steps, such as ${BUDGET.steps}.`);
+}
+
+/** @returns the error of a file that can't be read */
+function historyIn(file: string, name: string, model: ModelName | "auto"): History | FileError {
+  let bytes: Uint8Array;
+  try {
+    bytes = file === "-" ? readStandardInput(FILE_MOST) : readFileUpTo(file, FILE_MOST);
+  } catch (error) {
+    if (error instanceof FileError) return error;
+    throw error;
+  }
+  const { encoding, pieces } = decodeInPieces(bytes);
+  // It is the only encoding that is guessed.
+  if (encoding === "windows-1252") sayAside(line`${shownLine(name)} is not UTF-8, so it is read as Windows-1252.`);
+  const reader = new HistoryReader(model);
+  for (const piece of pieces) {
+    reader.feed(piece);
+    if (reader.isFull) break;
+  }
+  return reader.end();
+}
+
+/** Why there is nothing to judge, a sentence each. */
+function nonsenseIn(name: string, { problems, operations }: History): string[] {
+  const sentences = problems.slice(0, MOST_PROBLEMS).map(({ line, text }) => `${name}: line ${line} ${text}.`);
+  const more = problems.length - sentences.length;
+  if (more > 0) sentences.push(`${name}: ${more} more lines can't be understood.`);
+  if (problems.length === 0 && operations.length === 0) sentences.push(`${name} has no operations of clients.`);
+  return sentences;
+}
+
+/** What can't be judged is neither right nor wrong. */
+function tellNonsense(file: string, sentences: string[], { json }: CheckHistoryOptions, history?: History): number {
+  for (const sentence of sentences) sayAside(line`raftlab: ${shown(sentence)}`);
+  const headline = "Unknown: the history can't be understood, so it was not checked.";
+  sayAside(shown(headline));
+  if (json !== undefined) {
+    const results = { file, model: history?.name ?? "auto", verdict: "unknown", headline, sentences } as const;
+    const none = { clock: history?.clock ?? "line", operations: 0, parts: [], problems: history?.problems ?? [] };
+    writeJson(json, { format: "raftlab/history/1", exitCode: EXIT.unknown, ...results, ...none });
+  }
+  return EXIT.unknown;
+}
+
+function resultsOf(report: HistoryReport): HistoryResults {
+  const { file, model, verdict, headline, sentences, data } = report;
+  const bare = ({ client, text, from, to }: PageOperation) => ({ client, text, from, to });
+  return {
+    format: "raftlab/history/1",
+    file,
+    model,
+    verdict,
+    exitCode: EXITS[verdict],
+    headline,
+    sentences,
+    clock: data.clock,
+    operations: data.operations.length,
+    parts: data.parts,
+    problems: [],
+    ...(verdict !== "not"
+      ? {}
+      : {
+          violation: {
+            part: data.parts[data.first].name,
+            smallest: smallestOf(report).map(bare),
+            ordered: data.operations.filter(({ part, place }) => part === data.first && place !== null).length,
+            stuck: stuckOf(report).map(bare),
+          },
+        }),
+  };
+}
+
+function writeJson(file: string, results: HistoryResults): void {
+  writeAsked(file, jsonFile(results));
+}
+
+const NO_PICTURE = `none, because it would be too large for a browser. The limit is ${MOST_DRAWN.toLocaleString("en-US")} operations.`;
+
+function isDrawable({ data: { operations } }: HistoryReport): boolean {
+  let signs = 0;
+  for (const { text, label, after = "" } of operations) signs += text.length + label.length + after.length;
+  return operations.length <= MOST_DRAWN && signs <= MOST_DRAWN_SIGNS;
+}
+
+function pictureOf(file: string, { html }: CheckHistoryOptions): string {
+  return html ?? `npx raftlab check-history ${file === "-" ? "FILE" : quoted(file)} --html history.html`;
+}

@@ -1,0 +1,69 @@
+/** `raftlab doctor`: what a bug report needs to say about this machine, and the control run in each sandbox. */
+import { availableParallelism, release, tmpdir, totalmem } from "node:os";
+import { runControl } from "../../grade/execute/control";
+import { system, type System } from "../../base/platform/system";
+import { kitRoot } from "../../base/kit-root";
+import { kitIdentity } from "../../run/kit";
+import { EXIT } from "../../run/outcome";
+import { abilities, promisesLacking } from "../../run/sandbox/node-abilities";
+import { UNCONFINED, type Sandbox } from "../../run/sandbox/sandbox";
+import { findStrict } from "../../run/sandbox/self-test";
+import { line, shown, shownLine } from "../../base/text/shown";
+import { interruptSignal } from "../interrupt";
+import { say } from "../say";
+
+const LIMITS: Readonly<Record<System["usageFrom"], string>> = {
+  proc: "CPU time and memory, from /proc",
+  ps: "CPU time and memory, from ps",
+  nobody: "real time, and the size of the heap",
+};
+
+const LABEL_WIDTH = 10;
+
+function tell(label: string, text: string): void {
+  say(line`${shownLine(label.padEnd(LABEL_WIDTH))}${shown(text)}`);
+}
+
+function tellMachine(): void {
+  const { version, hash } = kitIdentity();
+  const memoryGb = Math.round(totalmem() / 2 ** 30);
+  tell("raftlab", `${version}, kit ${hash.slice(0, 12)}, in ${kitRoot()}`);
+  tell("Node", `${process.versions.node}, V8 ${process.versions.v8}`);
+  tell("", process.execPath);
+  tell("System", `${system.name} ${release()}, ${process.arch}, ${availableParallelism()} cores, ${memoryGb} GB`);
+  tell("Limits", LIMITS[system.usageFrom]);
+  const has = abilities();
+  const slower = has.drainsMicrotasks ? [] : ["This Node lacks process._tickCallback, so runs take a tenth longer."];
+  const lacking = [...promisesLacking(has), ...slower];
+  for (const sentence of lacking.length > 0 ? lacking : ["This Node has all that raftlab needs."]) tell("", sentence);
+}
+
+/** @returns whether it passed */
+async function tellControl(sandbox: Sandbox, signal: AbortSignal): Promise<boolean> {
+  const beganAtMs = performance.now();
+  const failure = await runControl({ confinement: { ...UNCONFINED, sandbox }, signal, staging: tmpdir() });
+  if (signal.aborted) return false;
+  const seconds = ((performance.now() - beganAtMs) / 1_000).toFixed(1);
+  tell(sandbox.kind, failure === undefined ? `passed, in ${seconds} s` : `FAILED: the control program ${failure}`);
+  return failure === undefined;
+}
+
+/** @returns the exit code */
+export async function doctor(): Promise<number> {
+  const signal = interruptSignal();
+  tellMachine();
+  say(line`\nThe control run, in each sandbox:`);
+  const strict = findStrict();
+  const sandboxes: Sandbox[] = [
+    { kind: "none" },
+    { kind: "process" },
+    ...("sandbox" in strict ? [strict.sandbox] : []),
+  ];
+  const working: string[] = [];
+  for (const sandbox of sandboxes) if (await tellControl(sandbox, signal)) working.push(sandbox.kind);
+  if (signal.aborted) return EXIT.unknown;
+  if ("missing" in strict) tell("strict", `not available: ${strict.missing}`);
+  const isWell = working.length === sandboxes.length;
+  say(isWell ? line`\nThis machine can test and grade.` : line`\nPlease put all of this into a bug report.`);
+  return isWell ? EXIT.pass : EXIT.testerError;
+}

@@ -1,0 +1,149 @@
+import { join } from "node:path";
+import { BUILT } from "../../base/outputs";
+import { Explorer, type Bounds, type Coverage } from "../../search/explorer";
+import { Journal } from "../../search/journal";
+import { projectRoot } from "../../base/kit-root";
+import { accountOf } from "../../report/account";
+import { failureText } from "../../report/failure";
+import { progressOn } from "../../report/terminal/progress";
+import { GivenUp } from "../../base/fault";
+import { kitIdentity } from "../../run/kit";
+import { EXIT } from "../../run/outcome";
+import { Pool } from "../../run/child/pool";
+import { labPart, labs, protocolOfLab } from "../../course/registry";
+import { line, shownLines } from "../../base/text/shown";
+import { checkLab, chooseJobs, chooseSeed, scenarioNamed } from "../choose";
+import { compiledFor } from "../compiled";
+import { interruptSignal } from "../interrupt";
+import { writeAsked } from "../output";
+import { paintOfOutput, say } from "../say";
+import { submissionFolder, type SubmissionAsked } from "../submission";
+import { UsageError } from "../../base/usage-error";
+import { jsonFile } from "../../base/text/json";
+
+/** Options of `raftlab explore`, as typed. */
+export interface ExploreOptions extends SubmissionAsked {
+  servers: string;
+  deviations: string;
+  within: string;
+  random: string;
+  depth: string;
+  seed: string;
+  jobs?: string;
+  keepGoing?: boolean;
+  fresh?: boolean;
+  json?: string;
+}
+
+function integer(text: string, what: string, low: number, high: number): number {
+  const number = /^\d{1,6}$/.test(text) ? Number(text) : -1;
+  if (number < low || number > high) {
+    throw new UsageError(`"${text}" is not a number of ${what}. Use an integer from ${low} to ${high}.`);
+  }
+  return number;
+}
+
+function boundsOf(lab: string, options: ExploreOptions): Bounds {
+  const bounds = {
+    lab,
+    servers: integer(options.servers, "servers", 1, 7),
+    seed: chooseSeed(options.seed),
+    deviations: integer(options.deviations, "deviations", 0, 4),
+    within: integer(options.within, "events", 1, 100_000),
+    random: integer(options.random, "random schedules", 0, 999_999),
+    depth: integer(options.depth, "things that must come together", 1, 9),
+  };
+  checkLab(lab);
+  if (labPart(lab).search === undefined) {
+    const searched = labs.filter((each) => labPart(each).search !== undefined);
+    const names = new Intl.ListFormat("en-GB").format(searched);
+    throw new UsageError(`raftlab explore searches only the labs of Raft itself: ${names}.`);
+  }
+  scenarioNamed(lab, `explored-${bounds.servers}`);
+  return bounds;
+}
+
+/** `raftlab explore LAB`: every schedule near the quiet one. @returns the exit code */
+export async function explore(lab: string, options: ExploreOptions): Promise<number> {
+  const bounds = boundsOf(lab, options);
+  const impl = submissionFolder(options, protocolOfLab(lab));
+  const program = await compiledFor(lab, impl, protocolOfLab(lab));
+  if (program === undefined) return EXIT.fail;
+  const name = `${lab}-${bounds.servers}-${bounds.deviations}-${bounds.within}-${bounds.seed}-${program.hash.slice(0, 12)}`;
+  const file = join(projectRoot(), BUILT, "explore", `${name}.jsonl`);
+  const journal = new Journal(file, { ...bounds, kit: kitIdentity().hash, submission: program.hash }, options.fresh);
+  if (journal.size > 0)
+    say(line`Continuing an earlier search of ${journal.size} groups of schedules (--fresh starts over).`);
+
+  const pool = new Pool(program, chooseJobs(options.jobs));
+  const signal = interruptSignal();
+  signal.addEventListener("abort", () => pool.close());
+  const progress = progressOn(process.stderr);
+  const beganAtMs = performance.now();
+  let coverage: Coverage = { runs: 0, alike: 0, found: [], unknown: 0 };
+  const explorer = new Explorer(bounds, {
+    run: (request) => pool.run(request),
+    isDone: (edits) => journal.isDone(edits),
+    done: (edits) => journal.done(edits),
+    progress: (now, total) => {
+      coverage = now;
+      progress.update(now.runs, total);
+    },
+    stopsAtFirst: !options.keepGoing,
+  });
+  const isComplete = await explorer.explore().then(
+    () => true,
+    (error: unknown) => {
+      if (error instanceof GivenUp) return false;
+      throw error;
+    },
+  );
+  pool.close();
+  progress.clear();
+  const wallMs = performance.now() - beganAtMs;
+  for (const outcome of coverage.found.slice(0, 1))
+    say(line`${failureText(accountOf(outcome), { impl, paint: paintOfOutput() })}\n`);
+  // Numbers and words of the kit's own.
+  say(shownLines(summaryOf(bounds, coverage, isComplete, wallMs)));
+  if (options.json !== undefined) {
+    const found = coverage.found.map(({ token, violation }) => ({ token, law: violation?.law }));
+    writeAsked(
+      options.json,
+      jsonFile({ format: "raftlab/explore/1", ...bounds, isComplete, ...coverage, found, wallMs }),
+    );
+  }
+  if (coverage.found.length > 0) return EXIT.fail;
+  return isComplete && coverage.unknown === 0 ? EXIT.pass : EXIT.unknown;
+}
+
+/** What was covered, in sentences. */
+function summaryOf(
+  bounds: Bounds,
+  { runs, alike, found, unknown }: Coverage,
+  isComplete: boolean,
+  wallMs: number,
+): string {
+  const { lab, servers, deviations, within } = bounds;
+  const rate = Math.round((runs * 1_000) / wallMs);
+  const kinds = labPart(lab).search?.mayCrash ? ", or a crash in the middle of an event" : "";
+  const extent = `every schedule of ${servers} servers with at most ${deviations} deviations from the quiet one in the first ${within} events`;
+  const lines = [
+    `${runs} runs in ${(wallMs / 1_000).toFixed(1)} s, ${rate} a second. The search skipped ${alike} schedules that show the servers nothing new.`,
+    `A deviation is a message that is lost, late or delivered twice, or a timer that fires early${kinds}.`,
+  ];
+  if (found.length > 0) lines.unshift(`${found.length} ${found.length === 1 ? "violation" : "violations"} found.`);
+  else if (!isComplete) lines.unshift("Stopped before the end. The same command continues from here.");
+  else lines.unshift(`No violation in ${extent}${unknown > 0 ? `, ${unknown} of them without a verdict` : ""}.`);
+  if (bounds.random > 0) lines.splice(1, 0, randomly(bounds));
+  return lines.join("\n");
+}
+
+/** What random schedules are worth. */
+function randomly({ servers, random, depth, within }: Bounds): string {
+  const chance = 1 / (servers * (servers - 1) * within ** (depth - 1));
+  const missed = (1 - chance) ** random;
+  return (
+    `The search also tried ${random} random schedules. A bug that needs ${depth} things to come together shows in one such ` +
+    `schedule with a chance of at least 1 in ${Math.round(1 / chance).toLocaleString("en-US")}, and all of them miss it with at most ${(100 * missed).toFixed(1)} %.`
+  );
+}

@@ -1,0 +1,109 @@
+import { judgeRecord, resultOfRecord } from "../../../live/record/judged-record";
+import type { SuiteResult } from "../../../run/result";
+import { logText, type LogLayout } from "../../../report/log";
+import { isColoured, topicPaint } from "../../../report/terminal/paint";
+import { perfettoOf } from "../../../report/perfetto";
+import { TOPIC_NAMES, type Topic } from "../../../report/topics";
+import { exitCodeOf } from "../../../run/verdict";
+import { EXIT, type RunOutcome } from "../../../run/outcome";
+import { line, shownLine, shownLines } from "../../../base/text/shown";
+import { Trace } from "../../../engine/trace/trace";
+import { runAgain } from "../../again";
+import { chooseRun } from "../../choose";
+import { terminalReport, writeAsked } from "../../output";
+import { isLiveRecord } from "../../live/replay";
+import { printData, say } from "../../say";
+import { tellAll } from "../test";
+import { submissionFolder, type SubmissionAsked } from "../../submission";
+import { nearest, UsageError } from "../../../base/usage-error";
+
+/** Options of `raftlab export`, as typed. */
+export interface ExportOptions extends SubmissionAsked {
+  to?: string;
+  out?: string;
+  topics?: string;
+  ignore?: string;
+}
+
+const FORMATS = ["perfetto", "jsonl", "log"] as const;
+type Format = (typeof FORMATS)[number];
+
+function chooseFormat(to: string | undefined): Format {
+  const found = FORMATS.find((format) => format === to);
+  if (found !== undefined) return found;
+  const said = to === undefined ? "Name a format" : `"${to}" is not a format`;
+  throw new UsageError(`${said}: --to perfetto, --to jsonl or --to log.`);
+}
+
+function topicsIn(text: string): Topic[] {
+  return text.split(",").map((word) => {
+    const found = TOPIC_NAMES.find((topic) => topic === word.trim());
+    if (found !== undefined) return found;
+    const hint = `Did you mean ${nearest(word, TOPIC_NAMES)}? The topics are ${TOPIC_NAMES.join(", ")}.`;
+    throw new UsageError(`There is no topic "${word}". ${hint}`);
+  });
+}
+
+/** The topics asked for, or all, without those ignored. */
+function chooseTopics(format: Format, { topics, ignore }: ExportOptions): ReadonlySet<Topic> {
+  if (format !== "log" && (topics ?? ignore) !== undefined) {
+    throw new UsageError("Only a log has topics: use --topics and --ignore with --to log.");
+  }
+  const chosen = new Set(topics === undefined ? TOPIC_NAMES : topicsIn(topics));
+  for (const topic of ignore === undefined ? [] : topicsIn(ignore)) chosen.delete(topic);
+  if (chosen.size === 0) throw new UsageError("This ignores all topics. Leave at least one to show.");
+  return chosen;
+}
+
+/** A file gets plain text; a terminal gets colours, and columns that fit its width. */
+function layoutFor(out: string | undefined, topics: ReadonlySet<Topic>): LogLayout {
+  if (out !== undefined) return { topics };
+  const width = process.stdout.isTTY ? process.stdout.columns : undefined;
+  return { topics, width, paint: topicPaint(isColoured(process.stdout, process.env)) };
+}
+
+function textOf(format: Format, jsonl: string, { token, violation }: RunOutcome, layout: LogLayout): string {
+  if (format === "jsonl") return jsonl;
+  const { events } = Trace.parse(jsonl);
+  if (format === "perfetto") return `${JSON.stringify(perfettoOf(events, token, violation))}\n`;
+  const broken = violation === undefined ? [] : [violation.title, violation.what];
+  return logText(events, [token, ...broken], layout);
+}
+
+/** `raftlab export TOKEN --to …`. Only the run's text comes to standard output. @returns the exit code */
+export async function exportRun(token: string, options: ExportOptions): Promise<number> {
+  const format = chooseFormat(options.to);
+  const topics = chooseTopics(format, options);
+  const { suite, impl } = isLiveRecord(token) ? liveRun(token, options.impl) : await simulatedRun(token, options);
+  const { shown, trace } = suite.scenarios[0] ?? {};
+  if (shown === undefined || trace === undefined) return tellWhyNot(suite, impl);
+  const text = textOf(format, trace, shown, layoutFor(options.out, topics));
+  // A terminal is no program: what it would obey is escaped, as JSON itself would escape it.
+  if (options.out === undefined) printData(process.stdout.isTTY && format !== "log" ? shownLines(text) : text);
+  else {
+    writeAsked(options.out, text);
+    say(line`${shown.stats.events} events written to ${shownLine(options.out)}.`);
+  }
+  return EXIT.pass;
+}
+
+async function simulatedRun(token: string, options: ExportOptions): Promise<{ suite: SuiteResult; impl: string }> {
+  const chosen = chooseRun(token);
+  const impl = submissionFolder(options, chosen.run.protocol);
+  return { suite: await runAgain(chosen, impl), impl };
+}
+
+/** The record of real processes, as if it were a run. */
+function liveRun(file: string, impl: string): { suite: SuiteResult; impl: string } {
+  const result = resultOfRecord(file, judgeRecord(file));
+  return { suite: { impl, problems: [], scenarios: [result], isInterrupted: false, wallMs: 0 }, impl };
+}
+
+/** There is no trace: the submission doesn't compile, the run never ended, or it was given up. */
+function tellWhyNot(suite: SuiteResult, impl: string): number {
+  const report = terminalReport(impl, { verbose: false, tellsAll: true });
+  tellAll(suite, report);
+  report.tellHeld();
+  if (suite.fault !== undefined) report.fault(suite.fault);
+  return exitCodeOf(suite);
+}

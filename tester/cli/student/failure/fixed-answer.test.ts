@@ -1,0 +1,15 @@
+import type { Finding } from "../../../search/fixed/inquiry";
+import type { RunReply } from "../../../run/message";
+import { answerText } from "./fixed-answer";
+
+const failed = { outcome: { token: "2a/re-election/1", violation: { title: "Somebody leads" } } } as RunReply;
+
+function said(failedBefore: number): string {
+  const found: Finding = { answer: "fixed", failed, runs: 101, runsBefore: 90, failedBefore };
+  return String(answerText(found, "starter", false));
+}
+
+test("a failure that was frequent and is gone is fixed; of a rare one nobody can be sure", () => {
+  expect(said(5)).toMatch(/^Fixed\.\n/);
+  expect(said(1)).toMatch(/^Perhaps fixed\.\n[^]*which is rare, so run more seeds to be sure\.$/);
+});

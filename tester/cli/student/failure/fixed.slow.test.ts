@@ -1,0 +1,74 @@
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { FAILURES } from "../../../report/command";
+import { Folders, toyRaft } from "../../../run/toy.fixture";
+import { raftlab } from "../../command.fixture";
+
+const folders = new Folders();
+afterAll(() => folders.remove());
+
+const QUIET = toyRaft("");
+/** Everybody says from the start that it leads: two leaders of one term. */
+const EVERYONE_LEADS = QUIET.replace("isLeader: false };\n  }\n  requestVote", "isLeader: true };\n  }\n  requestVote");
+/** Only some of them do, by the dice. */
+const SOME_LEAD = EVERYONE_LEADS.replace("isLeader: true }", "isLeader: this.leads }").replace(
+  "getState",
+  "private readonly leads = Math.random() < 0.3;\n  getState",
+);
+/** Failures are kept by token, for all tests that run at the same time: nobody else uses this seed. */
+const SEED = "77";
+const TOKEN = `2a/initial-election/${SEED}`;
+
+async function failedBy(text: string): Promise<string> {
+  const impl = folders.add(text);
+  const { stdout } = await raftlab(["test", "2a/initial-election", "--seed", SEED, "--impl", impl, "--no-shrink"]);
+  expect(stdout).toContain("FAILED");
+  return impl;
+}
+
+test("the code that failed is kept, and compared with the edited code: unchanged, broken elsewhere", async () => {
+  const impl = await failedBy(EVERYONE_LEADS);
+  const same = await raftlab(["fixed", TOKEN, "--impl", impl]);
+  expect(same.stdout).toContain(`Unchanged.\n  ${TOKEN} still breaks the same law: A leader is elected by a majority.`);
+  expect(same.stdout).toContain("The code is the same as when it failed.");
+  const file = join(impl, "answer.json");
+  writeFileSync(join(impl, "raft.ts"), QUIET);
+  const other = await raftlab(["fixed", TOKEN, "--impl", impl, "--json", file]);
+  expect(other.stdout).toContain("Broken elsewhere.");
+  expect(other.stdout).toMatch(/Replay: +npx raftlab replay 2a\/initial-election\/\d+/);
+  expect(JSON.parse(readFileSync(file, "utf8"))).toMatchObject({
+    format: "raftlab/fixed/1",
+    token: TOKEN,
+    law: "elected-by-a-majority",
+    answer: "broken elsewhere",
+  });
+  expect([same.code, other.code]).toEqual([1, 1]);
+}, 120_000);
+
+test("masked: the failed run goes another way, and runs near it still break the law", async () => {
+  const impl = await failedBy(EVERYONE_LEADS);
+  writeFileSync(join(impl, "raft.ts"), SOME_LEAD);
+  const { stdout, code } = await raftlab(["fixed", TOKEN, "--impl", impl]);
+  expect(stdout).toMatch(/^(Masked, not fixed|Unchanged)\./);
+  expect(code).toBe(1);
+}, 120_000);
+
+test("a failure that isn't kept is told in a sentence", async () => {
+  rmSync(join(FAILURES, "2a-initial-election-999.json.gz"), { force: true });
+  const { stderr, code } = await raftlab(["fixed", "2a/initial-election/999", "--impl", "starter"]);
+  expect(stderr).toContain("The tester hasn't kept a failure of 2a/initial-election/999.");
+  expect(code).toBe(1);
+}, 120_000);
+
+test("a long token stands in a file, which every command takes in its place", async () => {
+  const impl = await failedBy(EVERYONE_LEADS);
+  const waits = Array.from({ length: 40 }, (_, i) => `w${100 + 2 * i}`).join();
+  const replayed = await raftlab(["replay", `${TOKEN}+${waits}`, "--impl", impl]);
+  const [file] = /\S+\.token/.exec(replayed.stdout)!;
+  expect(file).toMatch(new RegExp(`^\\.raftlab/failures/2a-initial-election-${SEED}-[0-9a-f]{8}\\.token$`));
+  const again = await raftlab(["replay", file, "--impl", impl]);
+  const withoutTime = (text: string): string => text.replace(/in \d+\.\d s/g, "");
+  expect(withoutTime(again.stdout)).toBe(withoutTime(replayed.stdout));
+  expect((await raftlab(["fixed", file, "--impl", impl])).stdout).toContain("Unchanged.");
+  expect((await raftlab(["replay", "no.token"])).stderr).toContain("There is no file no.token.");
+}, 120_000);

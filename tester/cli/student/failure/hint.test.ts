@@ -1,0 +1,48 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { RULES } from "../../../explain/raft/rule";
+import { TraceBuilder } from "../../../explain/raft/trace-builder.fixture";
+import { FAILED, VIOLATION } from "../../../run/result.fixture";
+import { hintsFor } from "./hint";
+import { HINTS_FILE, takeHint } from "./taken-hints";
+
+const folder = mkdtempSync(join(tmpdir(), "hints-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test("hints go from the rule to its field, and none is code", () => {
+  const stage = new TraceBuilder();
+  stage.state(0, 3);
+  stage.fire(0);
+  stage.state(0, 2);
+  const violation = { ...VIOLATION, ...stage.violation("terms-only-grow", [0]) };
+  const trace = stage.events.map((event) => JSON.stringify(event)).join("\n");
+  const { rule, hints } = hintsFor({ ...FAILED, violation }, trace)!;
+  expect(rule).toBe("terms-only-grow");
+  expect(hints).toHaveLength(4);
+  expect(hints[0]).toContain(RULES["terms-only-grow"].words);
+  expect(hints[1]).toMatch(/Raft §5\.1, Figure 2 .* and labs\/2a\/README\.md/);
+  expect(hints[2]).toMatch(/0\.00\d s {2}S0 /);
+  expect(hints[3]).toMatch(/: currentTerm\.$/);
+  expect(hints.join()).not.toMatch(/[;{}=]/);
+});
+
+test("where nothing is certain there is no hint", () => {
+  expect(hintsFor(FAILED, undefined)).toBeUndefined();
+});
+
+test("a file counts the hints of each failure, up to the last one", () => {
+  const taken = [1, 2, 3].map(() => takeHint("2a/x/1", "one-vote-a-term", 2, folder));
+  expect(taken).toEqual([0, 1, 2]);
+  expect(takeHint("2a/x/1", "majority-elects", 2, folder)).toBe(0);
+  const written = readFileSync(join(folder, HINTS_FILE), "utf8");
+  expect(JSON.parse(written)).toEqual({
+    format: "raftlab/hints/1",
+    failures: [
+      { token: "2a/x/1", rule: "one-vote-a-term", hints: 2 },
+      { token: "2a/x/1", rule: "majority-elects", hints: 1 },
+    ],
+  });
+  writeFileSync(join(folder, HINTS_FILE), "{}");
+  expect(() => takeHint("2a/x/1", "one-vote-a-term", 2, folder)).toThrow("isn't as the tester wrote it");
+});

@@ -1,0 +1,44 @@
+/** The names in Figure 2 that a rule is about: the last hint about a failure. */
+import type { RuleName } from "../../../explain/raft/rule";
+
+const FIELDS: Readonly<Partial<Record<RuleName, readonly string[]>>> = {
+  "one-vote-a-term": ["votedFor"],
+  "vote-kept-in-its-term": ["votedFor", "currentTerm"],
+  "vote-survives-a-crash": ["votedFor"],
+  "vote-for-up-to-date-logs": ["lastLogTerm", "lastLogIndex"],
+  "vote-where-it-is-free": ["votedFor"],
+  "request-vote-tells-the-own-log": ["lastLogTerm", "lastLogIndex"],
+  "majority-elects": ["voteGranted"],
+  "stale-replies-ignored": ["currentTerm"],
+  "higher-term-adopted": ["currentTerm"],
+  "lower-term-refused": ["term", "currentTerm"],
+  "terms-only-grow": ["currentTerm"],
+  "leader-steps-down": ["currentTerm"],
+  "append-tells-the-own-log": ["prevLogIndex", "prevLogTerm", "entries"],
+  "previous-entry-checked": ["prevLogIndex", "prevLogTerm"],
+  "refusal-changes-nothing": ["log", "commitIndex"],
+  "conflicts-removed": ["log"],
+  "matching-entries-kept": ["log"],
+  "entries-stored-as-sent": ["log"],
+  "commit-to-the-last-new-entry": ["commitIndex", "leaderCommit"],
+  "majority-commits": ["matchIndex", "commitIndex"],
+  "own-term-commits": ["commitIndex", "currentTerm"],
+  "commit-index-only-grows": ["commitIndex"],
+  "commit-told-to-followers": ["leaderCommit"],
+  "match-index-is-acknowledged": ["matchIndex"],
+  "next-index-backs-up": ["nextIndex"],
+  "applied-once-in-order": ["lastApplied"],
+  "command-stays-as-taken": ["log"],
+  "saved-before-answered": ["currentTerm", "votedFor", "log"],
+  "restored-as-saved": ["currentTerm", "votedFor", "log"],
+  "old-snapshots-ignored": ["lastIncludedIndex", "lastApplied"],
+  "snapshot-replaces-its-prefix": ["lastIncludedIndex", "log"],
+  "positions-count-the-snapshot": ["lastIncludedIndex", "lastIncludedTerm"],
+  "snapshot-sent-where-entries-are-gone": ["nextIndex", "lastIncludedIndex"],
+  "log-cut-at-the-snapshot": ["log"],
+};
+
+/** None for rules that no field stands for, and for other protocols than Raft. */
+export function fieldsOf(rule: string): readonly string[] {
+  return (FIELDS as Readonly<Record<string, readonly string[]>>)[rule] ?? [];
+}

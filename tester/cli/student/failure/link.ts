@@ -1,0 +1,52 @@
+/** `raftlab link TOKEN`: an address that opens a submission and one of its runs in the course's playground. */
+import { playground } from "../../../../raftlab.config";
+import { collectSubmission } from "../../../grade/intake/submission";
+import { fragmentOf } from "../../../playground/link";
+import { EXIT } from "../../../run/outcome";
+import { DEFAULT_PROTOCOL } from "../../../course/registry";
+import { tokenOf } from "../../../course/token";
+import { chooseRun } from "../../choose";
+import { printData } from "../../say";
+import { submissionFolder, type SubmissionAsked } from "../../submission";
+import { UsageError } from "../../../base/usage-error";
+
+/** Longest address that Chromium shows in full (its documents on the display of URLs); others take more. */
+const ADDRESS_MAX = 32_768;
+
+/** Options of `raftlab link`, as typed. */
+export interface LinkOptions extends SubmissionAsked {
+  site?: string;
+}
+
+/** Prints the address alone, so that a script can take it. @returns the exit code */
+export function link(token: string, options: LinkOptions): number {
+  const { run } = chooseRun(token);
+  if (run.protocol !== DEFAULT_PROTOCOL)
+    throw new UsageError(
+      `The playground can't repeat ${token}: its labs are about ${DEFAULT_PROTOCOL}, and this run is about ${run.protocol}.`,
+    );
+  const site = siteIn(options.site ?? playground);
+  const { files, problem } = collectSubmission(submissionFolder(options, run.protocol));
+  if (problem !== undefined) throw new UsageError(problem);
+  const texts = Object.fromEntries(files.map(({ name, text }) => [name, text]));
+  const address = `${site}${fragmentOf({ token: tokenOf(run), files: texts })}`;
+  if (address.length > ADDRESS_MAX)
+    throw new UsageError(
+      `The code is too long for a link: the address would have ${address.length} characters, and browsers take ${ADDRESS_MAX}. Send the files and the token instead.`,
+    );
+  printData(`${address}\n`);
+  return EXIT.pass;
+}
+
+/** The address of the playground, without a fragment. */
+function siteIn(asked: string): string {
+  if (asked === "")
+    throw new UsageError(
+      "Your course has no playground yet. Name the address of one with --site, such as --site http://127.0.0.1:4174/.",
+    );
+  if (!/^https?:/.test(asked) || !URL.canParse(asked))
+    throw new UsageError(`"${asked}" is not an address. It begins with https:// or http://.`);
+  const address = new URL(asked);
+  address.hash = "";
+  return address.href;
+}

@@ -1,0 +1,117 @@
+import { traceOf } from "../../../report/account";
+import { logText } from "../../../report/log";
+import { pageOfRun } from "../../../report/timeline/files";
+import { widthOf } from "../../../report/terminal/width";
+import type { ChooseHandedEvent } from "../../../run/debugger/in-process";
+import { kitIdentity } from "../../../run/kit";
+import type { SuiteResult } from "../../../run/result";
+import { exitCodeOf } from "../../../run/verdict";
+import { line, paragraph, shown, shownLine } from "../../../base/text/shown";
+import { runAgain, seedsOf } from "../../again";
+import { chooseRun } from "../../choose";
+import { differences, readExpected, type Identity } from "./expect";
+import { terminalReport, writeAsked, writeResults } from "../../output";
+import { pageParts } from "../../../report/page-parts";
+import { debugLive, isLiveRecord, replayLive } from "../../live/replay";
+import { paintOfOutput, print, say } from "../../say";
+import { stopChoice } from "./stop-choice";
+import { submissionFolder, withSubmissionHash, type SubmissionAsked } from "../../submission";
+import { tellAll } from "../test";
+
+/** Options of `raftlab replay`, as typed. */
+export interface ReplayOptions extends SubmissionAsked {
+  trace?: string;
+  log?: boolean;
+  html?: string;
+  json?: string;
+  expect?: string[];
+  verbose?: boolean;
+  inProcess?: boolean;
+  break?: string;
+}
+
+/** `raftlab replay TOKEN`: the very same run again. @returns the exit code */
+export async function replay(token: string, options: ReplayOptions): Promise<number> {
+  if (isLiveRecord(token)) return replayRecord(token, options);
+  const chosen = chooseRun(token);
+  const { run } = chosen;
+  const impl = submissionFolder(options, run.protocol);
+  const expected = readExpected(options.expect ?? [], token);
+  const report = terminalReport(impl, { verbose: options.verbose ?? false, tellsAll: true });
+  const choose = options.break === undefined ? undefined : stopChoice(options.break);
+  const isHere = options.inProcess || choose !== undefined;
+  const inspects = options.html === undefined ? "failed" : "all";
+  const ran = isHere ? await inProcess(impl, chosen, choose) : await runAgain(chosen, impl, inspects);
+  const suite = withSubmissionHash(ran);
+  tellAll(suite, report);
+  report.tellHeld();
+  if (suite.fault !== undefined) report.fault(suite.fault);
+  writeRun(suite, impl, options);
+  tellIdentity(suite, expected, options.verbose ?? false);
+  if (options.json !== undefined) writeResults(options.json, suite, seedsOf(chosen), run.seed);
+  return exitCodeOf(suite);
+}
+
+/** The record of a live cluster, in place of a token. */
+function replayRecord(file: string, options: ReplayOptions): Promise<number> {
+  const { impl } = options;
+  if (options.break !== undefined) return debugLive(file, impl, stopChoice(options.break));
+  const isWritten = options.log || (options.trace ?? options.html ?? options.json) !== undefined;
+  const write = (suite: SuiteResult): void => {
+    writeRun(suite, impl, options);
+    if (options.json !== undefined) writeResults(options.json, suite, { kind: "count", count: 1 }, 0);
+  };
+  return replayLive(file, impl, isWritten ? write : undefined);
+}
+
+async function inProcess(
+  impl: string,
+  { run, scenario }: ReturnType<typeof chooseRun>,
+  choose: ChooseHandedEvent | undefined,
+): Promise<SuiteResult> {
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- the simulator is loaded only where it is run
+  const { runInProcess } =
+    require("../../../run/debugger/in-process") as typeof import("../../../run/debugger/in-process");
+  return runInProcess(impl, scenario, run.seed, run.edits, { choose, protocol: run.protocol });
+}
+
+function writeRun(suite: SuiteResult, impl: string, options: ReplayOptions): void {
+  writeTrace(suite, options);
+  if (options.html !== undefined) writePage(suite, impl, options.html);
+}
+
+function writeTrace({ scenarios }: SuiteResult, options: ReplayOptions): void {
+  const { shown: run, trace } = scenarios[0] ?? {};
+  if (run === undefined || trace === undefined) return;
+  if (options.log)
+    print(line`\n${logText(traceOf(run, trace).events, [run.token], { width: widthOf(process.stdout, process.env) })}`);
+  if (options.trace !== undefined) writeAsked(options.trace, trace);
+}
+
+function writePage({ scenarios }: SuiteResult, impl: string, file: string): void {
+  const [result] = scenarios;
+  const page = result && pageOfRun(result, impl, pageParts("timeline-page"));
+  if (page !== undefined) writeAsked(file, page);
+}
+
+/** Where somebody asks for it, what the run depended on, and its trace: two replays are the same exactly when these are. */
+function tellIdentity(
+  { scenarios, submissionHash }: SuiteResult,
+  expected: Partial<Identity>,
+  isVerbose: boolean,
+): void {
+  const run = scenarios[0]?.shown;
+  if (run === undefined || submissionHash === undefined) return;
+  const { hash, version, nodeMajor } = kitIdentity();
+  const identity = { kit: hash, submission: submissionHash, trace: run.traceHash, node: String(nodeMajor) };
+  const paint = paintOfOutput();
+  const lines = [
+    line`kit         ${shownLine(hash)} (raftlab ${shownLine(version)})`,
+    line`submission  ${shownLine(submissionHash)}`,
+    line`trace       ${run.traceHash === "" ? "none: the run didn't end" : shownLine(run.traceHash)}`,
+    line`node        ${nodeMajor}`,
+  ];
+  const differing = differences(expected, identity).map((each) => paint.doubt(shown(each)));
+  const hashes = isVerbose || Object.keys(expected).length > 0 ? lines.map((each) => paint.faint(each)) : [];
+  if (hashes.length > 0) say(paragraph([line``, ...hashes, ...differing]));
+}

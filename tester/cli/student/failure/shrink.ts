@@ -1,0 +1,150 @@
+import { CpuBudget } from "../../../search/shrink/cpu-budget";
+import { sameFailureBy } from "../../../search/shrink/same-failure";
+import { Shrinker, type Search, type Shrunk } from "../../../search/shrink/shrinker";
+import { extentInWords, storyLeft } from "../../../search/shrink/words";
+import { replayCommand } from "../../../report/command";
+import { accountOf } from "../../../report/account";
+import { failureText } from "../../../report/failure";
+import { keepToken } from "../../../report/kept-token";
+import { progressOn } from "../../../report/terminal/progress";
+import { diagnose } from "../../../explain/explainers";
+import { GivenUp } from "../../../base/fault";
+import type { RunReply, RunRequest } from "../../../run/message";
+import { EXIT } from "../../../run/outcome";
+import { Pool } from "../../../run/child/pool";
+import { fixed, line, paragraph, shown, shownLine, type Shown } from "../../../base/text/shown";
+import { Trace } from "../../../engine/trace/trace";
+import { chooseJobs, chooseRun } from "../../choose";
+import { compiledFor } from "../../compiled";
+import { interruptSignal } from "../../interrupt";
+import { failuresFolder } from "../../kept-failure";
+import { writeAsked } from "../../output";
+import { paintOfOutput, say } from "../../say";
+import { submissionFolder, type SubmissionAsked } from "../../submission";
+import { UsageError } from "../../../base/usage-error";
+import { jsonFile } from "../../../base/text/json";
+
+/** Options of `raftlab shrink`, as typed. */
+export interface ShrinkOptions extends SubmissionAsked {
+  budget: string;
+  jobs?: string;
+  json?: string;
+}
+
+function budgetOf(text: string): CpuBudget {
+  const seconds = /^\d{1,5}$/.test(text) ? Number(text) : 0;
+  if (seconds < 1)
+    throw new UsageError(`"${text}" is not a budget. Use a number of CPU seconds, an integer from 1 to 99999.`);
+  return new CpuBudget(seconds * 1_000);
+}
+
+/** `raftlab shrink TOKEN`: a smaller run that fails in the same way. @returns the exit code */
+export async function shrink(token: string, options: ShrinkOptions): Promise<number> {
+  const { run } = chooseRun(token);
+  const impl = submissionFolder(options, run.protocol);
+  const budget = budgetOf(options.budget);
+  const jobs = chooseJobs(options.jobs);
+  const program = await compiledFor(run.lab, impl, run.protocol);
+  if (program === undefined) return EXIT.fail;
+  const pool = new Pool(program, jobs);
+  const signal = interruptSignal();
+  signal.addEventListener("abort", () => pool.close());
+  const most = shownLine(options.budget);
+  say(
+    line`Searching for a smaller run, for at most ${most} s of CPU time. Ctrl-C ends the search with the best so far.`,
+  );
+  const progress = progressOn(process.stderr, "CPU seconds");
+  const search: Search = {
+    run: (request) => spend(pool, request, budget),
+    isSameFailure: sameFailureBy(diagnose),
+    isOver: () => budget.isSpent || signal.aborted,
+    progress: () => progress.update(Math.round(budget.spentMs / 1_000), Number(options.budget)),
+  };
+  try {
+    const shrunk = await new Shrinker(run, search).shrink();
+    progress.clear();
+    return tell(shrunk, { impl, options, spentMs: budget.spentMs, isInterrupted: signal.aborted });
+  } catch (error) {
+    if (!(error instanceof GivenUp)) throw error;
+    say(line`Stopped before the run to shrink had ended.`);
+    return EXIT.unknown;
+  } finally {
+    progress.clear();
+    pool.close();
+  }
+}
+
+async function spend(pool: Pool, request: RunRequest, budget: CpuBudget): Promise<RunReply> {
+  const reply = await pool.run(request);
+  budget.spend(reply);
+  return reply;
+}
+
+/** What else the outcome is told with. */
+interface Circumstances {
+  impl: string;
+  options: ShrinkOptions;
+  spentMs: number;
+  isInterrupted: boolean;
+}
+
+function tell(shrunk: Shrunk, circumstances: Circumstances): number {
+  const { impl, options } = circumstances;
+  const { first, best, reply } = shrunk;
+  if (first === undefined || best === undefined) {
+    say(whyNothing(reply));
+    return EXIT[reply.outcome.verdict];
+  }
+  const paint = paintOfOutput();
+  keepToken(shrunk.token, failuresFolder());
+  const { events } = Trace.parse(best.reply.trace!);
+  const lines = [
+    failureText(accountOf(best.reply.outcome), { impl, paint }),
+    line``,
+    line`  What is left, of ${best.extent.servers} servers:`,
+    ...storyLeft(events, best.extent.servers).map((each) => line`    ${shown(each)}`),
+    line``,
+    summaryOf(shrunk, circumstances),
+  ];
+  say(paragraph(lines));
+  if (options.json !== undefined) {
+    const { token, runs, isComplete } = shrunk;
+    const smaller = {
+      token,
+      law: best.reply.outcome.violation!.law,
+      ...sizes(best),
+      traceHash: best.reply.outcome.traceHash,
+    };
+    const written = { format: "raftlab/shrink/1", from: { token: reply.outcome.token, ...sizes(first) }, smaller };
+    const json = { ...written, runs, isComplete, cpuMs: circumstances.spentMs };
+    writeAsked(options.json, jsonFile(json));
+  }
+  return EXIT.fail;
+}
+
+function sizes({ extent }: NonNullable<Shrunk["best"]>): Record<string, number> {
+  const { servers, faults, commands, delivered, lengthUs } = extent;
+  return { servers, faults, commands, delivered, lengthUs };
+}
+
+/** Why a run can't be shrunk. */
+function whyNothing({ outcome }: RunReply): Shown {
+  const { verdict } = outcome;
+  const token = shownLine(outcome.token);
+  if (verdict === "pass") return line`${token} passes with this submission, so there is nothing to shrink.`;
+  if (verdict === "not-started")
+    return line`${token} reaches code that isn't written yet, so there is nothing to shrink.`;
+  if (verdict === "unknown") return line`${token} has no verdict, so there is nothing to compare smaller runs with.`;
+  return line`${token} was stopped because it took too much time or memory. Such a run can't be shrunk.`;
+}
+
+function summaryOf(shrunk: Shrunk, { impl, spentMs, isInterrupted }: Circumstances): Shown {
+  const { first, best, token, runs, isComplete } = shrunk;
+  const effort = line`${runs} runs, ${fixed(spentMs / 1_000, 1)} s of CPU time`;
+  const end = isComplete ? "" : isInterrupted ? ", interrupted" : ", and then the budget was spent";
+  return paragraph([
+    line`  Before:    ${shown(extentInWords(first!.extent))}`,
+    line`  Smaller:   ${shown(extentInWords(best!.extent))}, after ${effort}${end}`,
+    line`             ${replayCommand(token, impl)}`,
+  ]);
+}

@@ -1,0 +1,58 @@
+/** Understands at which event `--break` stops a debugger. */
+import type { ChooseHandedEvent } from "../../../run/debugger/in-process";
+import { handedEventOf, type HandedEvent } from "../../../run/debugger/handed-events";
+import { nameOf, secondsOf, type TraceEvent } from "../../../engine/trace/event";
+import { line, shown } from "../../../base/text/shown";
+import { Teller } from "../../../engine/trace/teller";
+import type { Trace } from "../../../engine/trace/trace";
+import { sayAside } from "../../say";
+import { UsageError } from "../../../base/usage-error";
+
+const EVENT_FORMS = `the number of an event (n in the trace), "violation", or a time such as 1.204s`;
+
+/** Logs show instants in whole milliseconds, rounded. */
+const HALF_A_MILLISECOND_US = 500;
+
+/**
+ * Where `--break EVENT` stops.
+ * @throws UsageError, at once or when the run is known
+ */
+export function stopChoice(event: string): ChooseHandedEvent {
+  const seconds = /^(\d+(?:\.\d+)?) ?s$/.exec(event)?.[1];
+  if (event !== "violation" && seconds === undefined && !/^\d+$/.test(event)) {
+    throw new UsageError(`--break takes ${EVENT_FORMS}, not "${event}".`);
+  }
+  return ({ token, violation }, trace, handed) => {
+    const { events } = trace;
+    if (seconds !== undefined) return tell(handedFrom(Number(seconds) * 1_000_000, event, trace, handed), events);
+    const n = event === "violation" ? violation?.n : Number(event);
+    if (n === undefined) {
+      throw new UsageError(
+        `Run ${token} breaks no law, so there is no violation to stop at. --break takes ${EVENT_FORMS}.`,
+      );
+    }
+    if (n >= events.length) {
+      throw new UsageError(`Run ${token} has no event ${event}. Its events are 0 to ${events.length - 1}.`);
+    }
+    return tell(handedEventOf(n, events, handed), events);
+  };
+}
+
+function handedFrom(atUs: number, asked: string, { events }: Trace, handed: readonly HandedEvent[]): HandedEvent {
+  const found = handed.find((chosen) => chosen.atUs >= atUs - HALF_A_MILLISECOND_US);
+  if (found !== undefined) return found;
+  const end = secondsOf(events.at(-1)!.atUs);
+  throw new UsageError(`Nothing happens in the run at ${asked} or later. It ends at ${end}.`);
+}
+
+/** Says which event it is. */
+function tell(chosen: HandedEvent, events: readonly TraceEvent[]): HandedEvent {
+  const servers = events[0].kind === "run" ? events[0].servers : 0;
+  const where = line`${nameOf(chosen.node, servers)}, at ${secondsOf(chosen.atUs)}`;
+  const cause =
+    chosen.cause === undefined
+      ? ""
+      : line`, event ${chosen.cause}: ${shown(new Teller(events, servers).line(events[chosen.cause]))}`;
+  sayAside(line`tester: the debugger stops in ${where}${cause}`);
+  return chosen;
+}

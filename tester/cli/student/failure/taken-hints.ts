@@ -1,0 +1,47 @@
+/** Which hints somebody took: a file beside the code, for an instructor who asks for it. */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import * as z from "zod";
+import { writeWholeFile } from "../../../base/whole-file";
+import { projectRoot } from "../../../base/kit-root";
+import { typedText } from "../../../base/as-typed";
+import { UsageError } from "../../../base/usage-error";
+import { jsonFile, parsedJson } from "../../../base/text/json";
+
+/** The file, from the project's folder. */
+export const HINTS_FILE = "hints.json";
+
+const BYTES_MOST = 16 * 1024 * 1024;
+
+const takenSchema = z.object({
+  format: z.literal("raftlab/hints/1"),
+  /** A failure is a run and the rule that it broke first: after a change of the code it may be another one. */
+  failures: z.array(z.object({ token: z.string(), rule: z.string(), hints: z.int().positive() })),
+});
+
+type Taken = z.infer<typeof takenSchema>;
+
+function read(file: string): Taken {
+  if (!existsSync(file)) return { format: "raftlab/hints/1", failures: [] };
+  const { data } = takenSchema.safeParse(parsedJson(typedText(file, BYTES_MOST)));
+  if (data !== undefined) return data;
+  throw new UsageError(`${HINTS_FILE} isn't as the tester wrote it. Restore it, or delete it if nobody needs it.`);
+}
+
+/** Counts one more hint about a failure, of `all` that there are. @returns how many were taken before */
+export function takeHint(token: string, rule: string, all: number, folder = projectRoot()): number {
+  const file = join(folder, HINTS_FILE);
+  const taken = read(file);
+  const isThis = (each: Taken["failures"][number]) => each.token === token && each.rule === rule;
+  const before = taken.failures.find(isThis)?.hints ?? 0;
+  if (before >= all) return before;
+  const failures = [...taken.failures.filter((each) => !isThis(each)), { token, rule, hints: before + 1 }];
+  writeWholeFile(file, jsonFile({ ...taken, failures }));
+  return before;
+}
+
+/** Whether the course allows hints: `raftlab handout --no-hints` says no in package.json. */
+export function areHintsAllowed(): boolean {
+  const manifest = readFileSync(join(projectRoot(), "package.json"), "utf8");
+  return (JSON.parse(manifest) as { raftlab?: { hints?: boolean } }).raftlab?.hints !== false;
+}

@@ -1,0 +1,48 @@
+/** `raftlab list`: the scenarios, with points and seeds. */
+import { hung } from "../../report/terminal/fitted";
+import { widthOf } from "../../report/terminal/width";
+import { labs } from "../../course/registry";
+import { DEFAULT_SEEDS } from "../../course/tiers";
+import { aligned, joined, line, padded, paragraph, shownLine, type Shown } from "../../base/text/shown";
+import { chooseScenarios, type Scenario } from "../choose";
+import { say } from "../say";
+
+/** A name that is longer than this has a line of its own. */
+const NAME_MAX = 34;
+
+function tokenOf({ lab, name }: Scenario): Shown {
+  return line`${shownLine(lab)}/${shownLine(name)}`;
+}
+
+function numbers(points: Shown | number, servers: Shown | number, seeds: Shown): Shown {
+  return joined([aligned(points, 7), aligned(servers, 8), aligned(seeds, 6)], "");
+}
+
+/** The scenarios of one lab part under a head, with titles that go on in their own column. */
+function table(scenarios: readonly Scenario[], width: number): Shown[] {
+  const names = scenarios.map((each) => tokenOf(each).length);
+  const column = Math.max(...names.filter((length) => length <= NAME_MAX));
+  const row = (name: Shown, values: Shown, title: Shown): Shown => {
+    const isLong = name.length > column;
+    const before = line`${padded(isLong ? line`` : name, column)}${values}  `;
+    const rest = hung(line`${before}${title}`, width, before.length);
+    return isLong ? paragraph([name, rest]) : rest;
+  };
+  const rows = scenarios.map((each) => {
+    const seeds = line`${each.quick ?? DEFAULT_SEEDS.quick}/${each.grade ?? DEFAULT_SEEDS.grade}`;
+    return row(tokenOf(each), numbers(each.points, each.servers, seeds), shownLine(each.title));
+  });
+  return [row(line`test`, numbers(line`points`, line`servers`, line`seeds`), line`title`), ...rows];
+}
+
+/** `raftlab list [labs…|lab/scenario…]`: the scenarios, their points, servers and seeds (quick/grade). */
+export function list(what: readonly string[]): number {
+  const chosen = chooseScenarios(what.length === 0 ? labs : what);
+  const width = widthOf(process.stdout, process.env);
+  for (const [i, lab] of [...new Set(chosen.map((each) => each.lab))].entries()) {
+    if (i > 0) say(line``);
+    const own = chosen.filter((each) => each.lab === lab);
+    for (const each of table(own, width)) say(each);
+  }
+  return 0;
+}

@@ -1,0 +1,79 @@
+/** `raftlab progress`: the points of all lab parts, as the latest run of each test left them. */
+import { EXIT } from "../../run/outcome";
+import { protocolOf } from "../../protocols/protocols";
+import { labPart, labs, protocolOfLab, scenariosOf } from "../../course/registry";
+import { fitted } from "../../report/terminal/fitted";
+import type { Paint } from "../../report/terminal/paint";
+import { labName, plural } from "../../report/terminal/test-lines";
+import { widthOf } from "../../report/terminal/width";
+import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
+import { checkImpl } from "../submission";
+import { codeIn, latestResults, type LatestResult } from "../latest-results";
+import { paintOfOutput, say } from "../say";
+
+/** Columns of the bar of one lab part. */
+const BAR = 20;
+
+interface Row {
+  lab: string;
+  earned: number;
+  failed: number;
+  /** Tests that came to code which isn't written yet. */
+  notStarted: number;
+  isRun: boolean;
+  /** Some of its results are of code that has changed since. */
+  isOld: boolean;
+}
+
+function rowOf(lab: string, latest: Readonly<Record<string, LatestResult>>, code: string): Row {
+  const results = scenariosOf(lab).map(({ name, points }) => ({ points, latest: latest[`${lab}/${name}`] }));
+  const run = results.filter((each) => each.latest !== undefined);
+  const passed = run.filter((each) => each.latest.verdict === "pass");
+  const notStarted = run.filter((each) => each.latest.verdict === "not-started").length;
+  return {
+    lab,
+    earned: passed.reduce((sum, { points }) => sum + points, 0),
+    failed: run.length - passed.length - notStarted,
+    notStarted,
+    isRun: run.length > 0,
+    isOld: run.some((each) => each.latest.code !== code),
+  };
+}
+
+function rowLine({ lab, earned, failed, notStarted, isRun, isOld }: Row, paint: Paint): Shown {
+  const { title } = labPart(lab);
+  const done = Math.floor((earned * BAR) / 100);
+  const bar = shown(`[${"=".repeat(done)}${" ".repeat(BAR - done)}]`);
+  const states = [
+    ...(isRun ? [] : [line`not run`]),
+    ...(failed > 0 ? [line`${plural(failed, "test")} failed`] : []),
+    ...(notStarted > 0 ? [line`${plural(notStarted, "test")} not started`] : []),
+    ...(isOld ? [line`older code`] : []),
+  ];
+  const state = states.length === 0 ? "" : line`: ${joined(states, ", ")}`;
+  const painter = earned === 100 ? paint.good : paint.doubt;
+  return line`${padded(labName(lab), 5)}${painter(bar)} ${aligned(earned, 3)}  ${shownLine(title)}${state}`;
+}
+
+/** What to do next: the first lab part without all points. */
+function nextLine(rows: readonly Row[]): Shown {
+  const next = rows.find(({ earned }) => earned < 100);
+  if (next === undefined) return line`All labs are done.`;
+  const name = shownLine(next.lab);
+  return line`Next: make test-${name}. What to build: labs/${name}/README.md`;
+}
+
+/** `raftlab progress`. @returns the exit code */
+export function progress({ impl }: { impl: string }): number {
+  const folder = checkImpl(impl);
+  const paint = paintOfOutput();
+  const rows = labs.map((lab) => rowOf(lab, latestResults(folder), codeIn(folder)));
+  const width = widthOf(process.stdout, process.env);
+  const protocols = [...new Set(labs.map(protocolOfLab))];
+  const lines = protocols.flatMap((protocol) => {
+    const own = rows.filter(({ lab }) => protocolOfLab(lab) === protocol).map((row) => rowLine(row, paint));
+    return protocols.length === 1 ? own : [paint.strong(shownLine(protocolOf(protocol).title ?? protocol)), ...own];
+  });
+  say(fitted(paragraph([...lines, line``, nextLine(rows)]), width));
+  return EXIT.pass;
+}

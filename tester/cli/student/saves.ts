@@ -1,0 +1,39 @@
+/** Notices when a submission's sources are saved, however an editor writes them. */
+import { readdirSync, statSync } from "node:fs";
+import { join, relative } from "node:path";
+import { watch, type FSWatcher } from "chokidar";
+import { IMPORTABLE } from "../../submission/imports";
+import { Sources } from "../../submission/sources";
+
+/** Editors write a file in several steps. */
+const SETTLE_MS = 100;
+
+/** Folders with thousands of files, and no source among them. */
+const UNWATCHED = /(^|[/\\])(node_modules|\.git|\.raftlab)([/\\]|$)/;
+
+/** The sources with their times and sizes: it differs after each save, and after nothing else. */
+function signatureOf(folder: string): string {
+  // A file beside the others counts even if it isn't taken: it may be the reason why none is.
+  const beside = readdirSync(folder).filter((name) => name.endsWith(".ts"));
+  const names = [...beside, ...new Sources(folder).files.map(({ name }) => name)];
+  const stats = names.map((name) => statSync(join(folder, name), { throwIfNoEntry: false }));
+  return names.map((name, i) => `${name} ${stats[i]?.mtimeMs} ${stats[i]?.ino} ${stats[i]?.size}`).join("\n");
+}
+
+/** Calls `saved` once after each save in the folder. Many editors write a new file, which then takes the old one's name. */
+export function onSave(folder: string, saved: () => void): FSWatcher {
+  let signature = signatureOf(folder);
+  let timer: NodeJS.Timeout | undefined;
+  const settled = (): void => {
+    const now = signatureOf(folder);
+    if (now === signature) return;
+    signature = now;
+    saved();
+  };
+  const ignored = (path: string): boolean => UNWATCHED.test(relative(folder, path));
+  return watch(folder, { ignoreInitial: true, ignored }).on("all", (_, file) => {
+    if (!IMPORTABLE.test(file)) return;
+    clearTimeout(timer);
+    timer = setTimeout(settled, SETTLE_MS);
+  });
+}

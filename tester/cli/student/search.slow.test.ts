@@ -1,0 +1,16 @@
+/** `raftlab search` as a command: what it says of programs that don't come as far as a random fault. */
+import { raftlab } from "../command.fixture";
+
+const search = (...args: string[]): ReturnType<typeof raftlab> =>
+  raftlab(["search", ...args, "--minutes", "0.01", "--fresh"]);
+
+test("a program that isn't written yet is told its first gap", async () => {
+  const { code, stdout } = await search("2a", "--impl", "starter");
+  expect(code).toBe(1);
+  expect(stdout).toContain("the constructor of Raft is still to be written");
+});
+
+test("a test without random faults is searched on further seeds", async () => {
+  const { code, stdout } = await search("2b/basic-agreement", "--impl", "solutions-private/reference");
+  expect({ code, stdout }).toEqual({ code: 0, stdout: expect.stringContaining("No violation in") });
+});

@@ -1,0 +1,106 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { fitted } from "../../report/terminal/fitted";
+import { widthOf } from "../../report/terminal/width";
+import { labName, plural } from "../../report/terminal/test-lines";
+import { few } from "../../base/text/few";
+import type { Paint } from "../../report/terminal/paint";
+import { clickableLine } from "../../report/problems";
+import { EXIT } from "../../run/outcome";
+import type { Problem } from "../../run/result";
+import { line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
+import { defaultLabs, labs as allLabs } from "../../course/registry";
+import { checkSubmission, partsNamed, protocolOfParts } from "../choose";
+import { starterFor } from "../submission";
+import { writeAsked } from "../output";
+import { paintOfOutput, print } from "../say";
+import { acceptanceOf, type Acceptance, type Part } from "./submit-check/acceptance";
+import { hashOf, shortHash, type Submission } from "../../grade/intake/submission";
+import { jsonFile } from "../../base/text/json";
+
+/** Options of `raftlab submit-check`, as typed. */
+export interface SubmitCheckOptions {
+  impl: string;
+  json?: string;
+}
+
+/** Problems that are shown of each kind; a file of another language has thousands. */
+const SHOWN_MAX = 20;
+
+/** A heading and what stands under it; nothing where there is nothing. */
+function section(heading: Shown, lines: readonly Shown[]): Shown[] {
+  return lines.length === 0 ? [] : [heading, ...few(lines, SHOWN_MAX).map((each) => line`  ${each}`), line``];
+}
+
+function filesText({ files, ignored, notes }: Submission): Shown[] {
+  const taken = files.map(
+    ({ name, text }) => line`${padded(shownLine(name), 24)} ${plural(Buffer.byteLength(text), "byte")}`,
+  );
+  return [
+    ...section(line`Taken (hash ${shownLine(shortHash(hashOf(files)))}):`, taken),
+    ...section(line`Not taken:`, ignored.map(shown)),
+    ...notes.flatMap((note) => [shown(note), line``]),
+  ];
+}
+
+/** A problem in one line; with a path that one can click on, where its file isn't in a zip. */
+function problemLine(problem: Problem, impl: string): Shown {
+  const isThere = problem.file !== undefined && existsSync(join(impl, problem.file));
+  return clickableLine(problem, isThere ? impl : undefined);
+}
+
+function partText({ lab, isGradable, problems, gaps }: Part, impl: string, paint: Paint): Shown[] {
+  const name = line`Lab ${labName(lab)}`;
+  if (!isGradable) {
+    const others = problems.length > 1 ? line` (and ${plural(problems.length - 1, "other error")})` : "";
+    return [paint.bad(line`${name}  can't be graded: ${problemLine(problems[0], impl)}${others}`)];
+  }
+  if (gaps.length === 0) return [paint.good(line`${name}  can be graded`)];
+  return [
+    paint.doubt(line`${name}  can be graded, but you still have to write:`),
+    ...gaps.map((gap) => line`          ${shown(gap.what)} (${shownLine(gap.file)}:${gap.line})`),
+  ];
+}
+
+function textOf({ submission, parts, warnings }: Acceptance, impl: string, paint: Paint): Shown {
+  const lineOf = (problem: Problem) => problemLine(problem, impl);
+  const problems = [...new Set(parts.flatMap((part) => part.problems.map(lineOf)))];
+  // One that is the reason of everything is said below, once a lab.
+  const errors = problems.length > 1 ? section(line`Errors:`, problems) : [];
+  const doubts = section(line`Warnings:`, warnings.map(lineOf));
+  return paragraph([
+    ...filesText(submission),
+    ...errors,
+    ...doubts,
+    ...parts.flatMap((part) => partText(part, impl, paint)),
+    line``,
+  ]);
+}
+
+/** As docs/json.md says. */
+function jsonOf({ submission, parts, warnings }: Acceptance): object {
+  const files = submission.files.map(({ name, text }) => ({ name, bytes: Buffer.byteLength(text) }));
+  const { ignored, notes, problem } = submission;
+  return {
+    format: "raftlab/submit-check/1",
+    hash: hashOf(submission.files),
+    files,
+    ignored,
+    notes,
+    problem,
+    parts,
+    warnings,
+  };
+}
+
+/** `raftlab submit-check [labs…]`: what the grader will accept. @returns the exit code */
+export async function submitCheck(names: readonly string[], options: SubmitCheckOptions): Promise<number> {
+  const named = names.flatMap(partsNamed);
+  const labs = names.length === 0 ? defaultLabs : allLabs.filter((lab) => named.includes(lab));
+  const impl = checkSubmission(starterFor(options.impl, protocolOfParts(labs)));
+  const acceptance = await acceptanceOf(impl, labs);
+  const text = textOf(acceptance, impl, paintOfOutput());
+  print(fitted(text, widthOf(process.stdout, process.env)));
+  if (options.json !== undefined) writeAsked(options.json, jsonFile(jsonOf(acceptance)));
+  return acceptance.parts.every(({ isGradable }) => isGradable) ? EXIT.pass : EXIT.fail;
+}

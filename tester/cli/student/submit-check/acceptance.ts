@@ -1,0 +1,75 @@
+/** What a grader will accept of a folder, lab part by lab part. */
+import { realpathSync } from "node:fs";
+import { stage } from "../../../grade/intake/staging";
+import { collectSubmission, type Submission, type SubmittedFile } from "../../../grade/intake/submission";
+import { inScratchFolder } from "../../../base/platform/scratch-folder";
+import type { Problem } from "../../../submission/compiler/problem";
+import { typecheck } from "../../../submission/type-check/typecheck";
+import { compile, interfaceOf } from "../../../run/gate/compile";
+import { labPart, protocolBuiltIn } from "../../../course/registry";
+import { gapsIn, type Gap } from "./gaps";
+
+/** One lab part. */
+export interface Part {
+  lab: string;
+  /** Can its tests be run? What they say is another matter. */
+  isGradable: boolean;
+  /** Why not; empty if they can. */
+  problems: Problem[];
+  /** What is still to be written for it. A test that comes to one is «not started». */
+  gaps: Gap[];
+}
+
+/** The whole answer. */
+export interface Acceptance {
+  submission: Submission;
+  parts: Part[];
+  /** What is most likely a mistake, and keeps nothing from being graded. */
+  warnings: Problem[];
+}
+
+/** What is wrong with a program, and what most likely is. */
+type Found = Pick<Acceptance, "warnings"> & { problems: Problem[] };
+
+type LabPart = ReturnType<typeof labPart>;
+
+/** Lab parts of one role and one protocol load the same program. */
+const programOf = ({ role, protocol }: LabPart): string => `${role} ${protocol}`;
+
+/** What keeps a program's labs from being run: what doesn't compile, else what isn't well typed. */
+async function checkProgram(folder: string, { role, protocol }: LabPart): Promise<Found> {
+  const compiled = await compile(folder, role, protocol);
+  if (!compiled.ok) return { problems: compiled.problems, warnings: [] };
+  const { diagnostics, contract, warnings } = typecheck(folder, role, interfaceOf(protocol).replica);
+  return { problems: [...diagnostics, ...contract], warnings };
+}
+
+/** The problems of each program, of the files that are taken and no others: they are looked at where only they are. */
+function problemsByProgram(files: readonly SubmittedFile[], parts: readonly LabPart[]): Promise<Map<string, Found>> {
+  return inScratchFolder(async (folder) => {
+    stage(files, folder);
+    const found = new Map<string, Found>();
+    for (const part of parts) {
+      if (!found.has(programOf(part))) found.set(programOf(part), await checkProgram(folder, part));
+    }
+    return found;
+  });
+}
+
+/** What will be accepted of a folder, or a zip of one, for these labs. */
+export async function acceptanceOf(path: string, labs: readonly string[]): Promise<Acceptance> {
+  const submission = collectSubmission(realpathSync(path), protocolBuiltIn(labs));
+  const { files, problem } = submission;
+  const gaps = gapsIn(files);
+  const byProgram = problem === undefined ? await problemsByProgram(files, labs.map(labPart)) : undefined;
+  const parts = labs.map((lab) => {
+    const problems = byProgram?.get(programOf(labPart(lab)))?.problems ?? [{ text: problem! }];
+    return { lab, isGradable: problems.length === 0, problems, gaps: gaps.filter((gap) => gap.lab === lab) };
+  });
+  // The programs of several labs share files.
+  const warnings = new Map(
+    [...(byProgram?.values() ?? [])].flatMap((each) => each.warnings).map((each) => [JSON.stringify(each), each]),
+  );
+  // The type check repeats the notes on the files.
+  return { submission, parts, warnings: [...warnings.values()].filter(({ text }) => !submission.notes.includes(text)) };
+}

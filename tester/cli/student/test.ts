@@ -1,0 +1,110 @@
+import type { SuiteResult } from "../../run/result";
+import { runSuite } from "../../run/suite";
+import { exitCodeOf } from "../../run/verdict";
+import { shown } from "../../base/text/shown";
+import { chooseJobs, chooseScenarios, chooseSeed, chooseSeeds, filterScenarios, protocolFor } from "../choose";
+import { comparedForFirst } from "../compared";
+import { confinementFrom } from "../confine";
+import { interruptSignal } from "../interrupt";
+import { terminalReport, writeResults } from "../output";
+import { forgetRuns, keepFailure } from "../kept-failure";
+import { keepLatest } from "../latest-results";
+import { sayAside } from "../say";
+import { endOf } from "../../run/stuck";
+import { submissionFolder, withSubmissionHash, type SubmissionAsked } from "../submission";
+import { UsageError } from "../../base/usage-error";
+
+/** Options of `raftlab test`, as typed. */
+export interface TestOptions extends SubmissionAsked {
+  /** Only tests with this in their name. */
+  name?: string;
+  protocol?: string;
+  seeds?: string;
+  seed?: string;
+  base: string;
+  jobs?: string;
+  sandbox: string;
+  memory?: string;
+  json?: string;
+  keepGoing?: boolean;
+  verbose?: boolean;
+  /** Stop at the first test that doesn't pass. */
+  first?: boolean;
+  /** Tell every failure in full. */
+  all?: boolean;
+  inProcess?: boolean;
+  /** Look for a smaller run where one fails. */
+  shrink?: boolean;
+}
+
+/** `raftlab test [labs…|lab/scenario…]`. @returns the exit code */
+export async function test(what: readonly string[], options: TestOptions): Promise<number> {
+  const named = chooseScenarios(what);
+  const scenarios = options.name === undefined ? named : filterScenarios(named, options.name);
+  const protocol = protocolFor(scenarios, options.protocol);
+  const impl = submissionFolder(options, protocol);
+  const seeds = chooseSeeds(options.seed, options.seeds);
+  const base = chooseSeed(options.base);
+  const { confinement, notice } = confinementFrom(options.sandbox, options.memory);
+  if (notice !== undefined) sayAside(shown(notice));
+  const report = terminalReport(impl, { verbose: options.verbose ?? false, tellsAll: options.all });
+  forgetRuns(impl);
+  const signal = interruptSignal();
+  const suite = options.inProcess
+    ? await inProcess(impl, scenarios, options, protocol)
+    : await runSuite(
+        {
+          impl,
+          protocol,
+          scenarios,
+          seeds,
+          base,
+          jobs: chooseJobs(options.jobs),
+          keepGoing: options.keepGoing ?? false,
+          endsAfter: endOf({ first: options.first, all: options.all || options.keepGoing }),
+          traceAlways: options.verbose,
+          notesSituations: options.json !== undefined,
+          inspects: "failed",
+          confinement,
+          signal,
+          compare: options.shrink === false ? undefined : comparedForFirst(),
+        },
+        {
+          problems: (problems) => report.problems(problems),
+          warnings: (warnings) => report.warnings(warnings),
+          progress: (done, total) => report.progress(done, total),
+          scenario: (result, program) => {
+            keepFailure(result, program);
+            report.scenario(result);
+          },
+          compared: (result, program) => {
+            keepFailure(result, program);
+            report.compared(result);
+          },
+        },
+      );
+  if (options.inProcess) tellAll(suite, report);
+  report.end(suite);
+  keepLatest(suite);
+  if (options.json !== undefined) writeResults(options.json, withSubmissionHash(suite), seeds, base);
+  return exitCodeOf(suite);
+}
+
+/** Tells what a suite that has ended would have told on its way. */
+export function tellAll(suite: SuiteResult, report: ReturnType<typeof terminalReport>): void {
+  if (suite.problems.length > 0) report.problems(suite.problems);
+  for (const result of suite.scenarios) report.scenario(result);
+}
+
+async function inProcess(
+  impl: string,
+  scenarios: ReturnType<typeof chooseScenarios>,
+  { seed, base }: TestOptions,
+  protocol: string | undefined,
+): Promise<SuiteResult> {
+  if (scenarios.length !== 1)
+    throw new UsageError("--in-process runs only one test. Name it, such as 2a/initial-election.");
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- the simulator is loaded only where it is run
+  const { runInProcess } = require("../../run/debugger/in-process") as typeof import("../../run/debugger/in-process");
+  return runInProcess(impl, scenarios[0], chooseSeed(seed ?? base), "", { protocol });
+}

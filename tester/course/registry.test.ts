@@ -1,0 +1,79 @@
+import { runEvent } from "../engine/trace/run-event.fixture";
+import { existsSync, readdirSync } from "node:fs";
+import { basename, join } from "node:path";
+import { judge } from "../laws/law";
+import { laws } from "../laws/laws";
+import type { EventOf, Happening, TraceEvent } from "../engine/trace/event";
+import { findScenario, labPart, labs, scenariosOf } from "./registry";
+
+const LABS = join(__dirname, "..", "..", "labs");
+const SCENARIOS = join(__dirname, "..", "scenarios");
+
+describe.each(labs)("lab %s", (lab) => {
+  const scenarios = scenariosOf(lab);
+
+  test("has a handout and a suite, and stands on labs before it", () => {
+    for (const file of ["README.md", `${lab}.test.ts`]) expect(existsSync(join(LABS, lab, file))).toBe(true);
+    for (const needed of labPart(lab).standsOn) expect(labs.slice(0, labs.indexOf(lab))).toContain(needed);
+  });
+
+  test("names its scenarios' lab part", () => {
+    for (const scenario of scenarios) expect(scenario.lab).toBe(lab);
+  });
+
+  test("is worth 100 points, each scenario some", () => {
+    expect(scenarios.reduce((sum, { points }) => sum + points, 0)).toBe(100);
+    for (const { points } of scenarios) expect(Number.isInteger(points) && points >= 0).toBe(true);
+  });
+
+  test.each(scenarios)("$name has a point, and a run in which nothing happens doesn't show it", (scenario) => {
+    const { name, servers, shows } = scenario;
+    expect(shows).not.toEqual([]);
+    const run: Happening = runEvent({ lab, scenario: name, servers, shows });
+    const boots = Array.from({ length: servers }, (_, server): Happening => ({ kind: "boot", server, incarnation: 1 }));
+    const events = [run, ...boots, { kind: "end" } as const].map((event, n): TraceEvent => ({ n, atUs: n, ...event }));
+    const judged = judge(laws, events[0] as EventOf<"run">);
+    const breaches = events.slice(1).map((event) => judged(event));
+    expect(breaches.at(-1)).toMatchObject({ law: "shows-its-point", n: events.length - 1 });
+  });
+
+  test("has unique titles, and names that fit into a token", () => {
+    expect(new Set(scenarios.map(({ title }) => title)).size).toBe(scenarios.length);
+    for (const { name } of scenarios) expect(name).toMatch(/^[a-z0-9]+(-[a-z0-9]+)*$/);
+  });
+
+  test("has clusters of one to seven servers, and no link that takes no time", () => {
+    for (const { servers, network } of scenarios) {
+      expect(servers >= 1 && servers <= 7).toBe(true);
+      expect(network.minUs).toBeGreaterThan(0);
+    }
+  });
+
+  test("hands out the same objects each time", () => {
+    expect(scenariosOf(lab)).toBe(scenarios);
+    expect(findScenario(lab, scenarios[0].name)).toBe(scenarios[0]);
+  });
+});
+
+test("every scenario that has a file is in a lab part's list, under its file's name", () => {
+  const files = readdirSync(SCENARIOS, { recursive: true, encoding: "utf8" }).filter((file) =>
+    /\w[/\\].+\.ts$/.test(file),
+  );
+  expect(files.length).toBeGreaterThan(100);
+  const unlisted = files.filter((file) => {
+    const { default: story } = jest.requireActual<{ default: object }>(join(SCENARIOS, file));
+    return !labs.some((lab) => labPart(lab).scenarios[basename(file, ".ts")] === story);
+  });
+  expect(unlisted).toEqual([]);
+});
+
+test("every folder of labs/ is a lab part in the list, in order", () => {
+  const folders = readdirSync(LABS, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  expect(folders.map(({ name }) => name).sort()).toEqual(labs);
+});
+
+test("there is nothing under a name that isn't there", () => {
+  expect(scenariosOf("9z")).toEqual([]);
+  expect(findScenario("2a", "backup")).toBeUndefined();
+  expect(findScenario("toString", "x")).toBeUndefined();
+});

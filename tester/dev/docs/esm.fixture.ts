@@ -1,0 +1,20 @@
+/** Packages that are ES modules, for jest, which loads CommonJS. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { buildSync } from "esbuild";
+import { kitRoot } from "../../base/kit-root";
+
+/** Bundles a package, and loads what it exports. */
+export function loadEsm<Exports>(name: string): Exports {
+  const folder = mkdtempSync(join(tmpdir(), "esm-"));
+  try {
+    const outfile = join(folder, "bundle.js");
+    const stdin = { contents: `export * from "${name}";`, resolveDir: kitRoot() };
+    buildSync({ stdin, bundle: true, format: "cjs", platform: "node", outfile });
+    // eslint-disable-next-line @typescript-eslint/no-require-imports -- written just now
+    return require(outfile) as Exports;
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}

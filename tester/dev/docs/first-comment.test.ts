@@ -1,0 +1,29 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import ts from "typescript";
+import { sourcesUnder } from "../arrows";
+import { kitRoot } from "../../base/kit-root";
+
+/** Submissions that test the kit, and rooms that are being rewritten. */
+const LEFT_OUT = /^tester\/(run\/bad-submissions|run\/determinism|run\/alive|bench\/ping|report|protocols\/raft)\//;
+
+/** Whether a file says what it is, on its first line or, if its first noun does so, right after the imports. */
+function saysWhatItIs(text: string): boolean {
+  const { statements } = ts.createSourceFile("x.ts", text, ts.ScriptTarget.ES2022);
+  const own = statements.find((each) => !ts.isImportDeclaration(each));
+  const places = [0, own?.getFullStart() ?? 0];
+  return places.some((place) => ts.getLeadingCommentRanges(text, place) !== undefined);
+}
+
+test("every file says first what it is", () => {
+  const files = ["tester", "labs"].flatMap((folder) => sourcesUnder(kitRoot(), folder));
+  const own = files.filter((file) => !file.endsWith(".test.ts") && !LEFT_OUT.test(file));
+  expect(own.length).toBeGreaterThan(300);
+  expect(own.filter((file) => !saysWhatItIs(readFileSync(join(kitRoot(), file), "utf8")))).toEqual([]);
+});
+
+test.each([
+  [true, '/** A noun. */\nimport { a } from "./a";\nconst b = a;'],
+  [true, 'import { a } from "./a";\n/** A noun. */\nexport const b = a;'],
+  [false, 'import { a } from "./a";\nexport const b = a;\n/** Another. */\nexport const c = a;'],
+])("%s for %j", (expected, text) => expect(saysWhatItIs(text)).toBe(expected));

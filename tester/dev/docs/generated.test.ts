@@ -1,0 +1,38 @@
+/** Holds the generated parts of the docs to the code. `make docs` runs this test with GOLDEN=write, which writes them. */
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { helps } from "../../cli/help.fixture";
+import { kitRoot } from "../../base/kit-root";
+import { commandsPage, withArrows } from "./generated";
+
+const root = kitRoot();
+const ARCHITECTURE = join(root, "docs", "architecture.md");
+const COMMANDS = join(root, "docs", "commands.md");
+const architecture = readFileSync(ARCHITECTURE, "utf8");
+
+/** Compares a page with what it must say, or writes it. */
+function expectPage(file: string, text: string): void {
+  if (process.env.GOLDEN === "write") writeFileSync(file, text);
+  expect(readFileSync(file, "utf8")).toBe(text);
+}
+
+test("docs/architecture.md shows today's arrows", () => expectPage(ARCHITECTURE, withArrows(architecture)));
+
+test("docs/commands.md says what --help prints", () => {
+  const pages = helps();
+  expect(pages.size).toBeGreaterThan(10);
+  expectPage(COMMANDS, commandsPage(pages));
+});
+
+test("each folder of tester/ has a row in docs/architecture.md", () => {
+  const rooms = readdirSync(join(root, "tester"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  expect(rooms.map(({ name }) => name).filter((name) => !architecture.includes(`| \`tester/${name}/\``))).toEqual([]);
+});
+
+test("the glossary has at most 40 words, each once", () => {
+  const glossary = architecture.slice(architecture.indexOf("## Glossary"), architecture.indexOf("## Where to start"));
+  const words = [...glossary.matchAll(/^\| ([a-z ]+?) +\|/gm)].map(([, word]) => word).slice(1);
+  expect(words.length).toBeGreaterThan(20);
+  expect(words.length).toBeLessThanOrEqual(40);
+  expect(new Set(words).size).toBe(words.length);
+});

@@ -1,0 +1,39 @@
+/** `make messages` runs this test with MESSAGES=FILE, which writes the page there. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { sourcesUnder } from "../arrows";
+import { OUTPUTS, outputsOf } from "../../base/outputs";
+import { closureOf } from "../../build/sources";
+import { kitRoot } from "../../base/kit-root";
+import { messagesIn, messagesPage } from "./messages";
+
+test("sentences are found, whole and once; names, types and imports aren't", () => {
+  const source = `
+    import a from "a path with four words";
+    type T = "a type with four words";
+    const name = "two-words";
+    say(\`\${who} applies index \${at}, but \${isLate ? "it is much too late" : ""}.\` + " Then it stops.");
+    say("There is no such thing."); say("There is no such thing.");
+    page("<p class='a b c d'>What <b>this</b> page says</p>"); run("(text) => print(text, to, all, of, them)");`;
+  expect(messagesIn(source)).toEqual([
+    "… applies index …, but …. Then it stops.",
+    "it is much too late",
+    "There is no such thing.",
+    "What this page says",
+  ]);
+});
+
+test("the page has the messages of all rooms", () => {
+  const files = sourcesUnder(kitRoot(), "tester").filter((file) => !/\.(test|fixture)\.ts$|bad-submissions/.test(file));
+  const sources = new Map(files.map((file) => [file, readFileSync(join(kitRoot(), file), "utf8")]));
+  const entries = outputsOf("package").map((name) => OUTPUTS[name].entry);
+  const page = messagesPage(sources, new Set(closureOf(kitRoot(), entries)));
+  if (process.env.MESSAGES !== undefined) writeFileSync(process.env.MESSAGES, page);
+  const order = [
+    "\n## tester/laws/demands.ts\n\n- A healthy majority elects a leader in time\n",
+    "\n# Messages for everybody else\n",
+    "\n## tester/grade/roster/lateness.ts\n",
+  ].map((text) => page.indexOf(text));
+  expect(order[0]).toBeGreaterThan(0);
+  expect(order).toEqual([...order].sort((a, b) => a - b));
+});

@@ -1,0 +1,67 @@
+/** Runs the commands of all pages in a copy of the kit, as students and instructors have it on the first day. */
+import { spawnSync } from "node:child_process";
+import { cpSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { kitRoot } from "../../base/kit-root";
+import { KitCopy } from "./kit-copy";
+import { pagesOf } from "../../build/doc-page";
+import { isShown, shellBlocksOf } from "./shell-block";
+
+jest.setTimeout(300_000);
+
+const copy = new KitCopy();
+beforeAll(() => {
+  copy.takeBuild();
+  // As docs/students/index.md calls another submission.
+  cpSync(join(copy.root, "starter"), join(copy.root, "other-folder"), { recursive: true });
+});
+afterAll(() => copy.remove());
+
+/** What a command printed. */
+const printed = new Map<string, string>();
+
+/** What takes seconds to start the kit's own command, and what comes to the same: each way is gone once, and then the short one. */
+const DETOURS: [RegExp, string][] = [
+  [/^npx raftlab /, "node .raftlab/cli.js "],
+  // make starts jest, and jest the command, which reads the same variables.
+  [/^make test-(\w+(?:-\d)?) (.*=.*)$/, "$2 node .raftlab/cli.js test $1 --variables"],
+];
+const gone = new Set<string>();
+
+function withoutDetour(command: string): string {
+  const detour = DETOURS.find(([pattern]) => pattern.test(command));
+  if (detour === undefined) return command;
+  const [pattern, short] = detour;
+  if (gone.has(short)) return command.replace(pattern, short);
+  gone.add(short);
+  return command;
+}
+
+/** Runs a command once, on however many pages it is; `make test-…` once for all lab parts, unless it names a test. */
+function run(command: string): string {
+  const form = command.includes("TEST=") ? command : command.replace(/\btest-\w+/, "test");
+  const known = printed.get(form);
+  if (known !== undefined) return known;
+  const env = { ...process.env, NO_COLOR: "1", SHRINK: "0", MAKEFLAGS: "" };
+  const { stdout, stderr, status } = spawnSync("bash", ["-c", withoutDetour(command)], {
+    cwd: copy.root,
+    encoding: "utf8",
+    env,
+  });
+  // A lab that isn't passed ends with 1, as a history does that isn't linearizable. A sentence of raftlab's own is an error.
+  const isWrong = status === null || status > 2 || /^(raftlab|bash): |No rule to make/m.test(stderr);
+  if (isWrong) throw new Error(`${command} ended with ${status}:\n${stderr}`);
+  printed.set(form, stdout);
+  return stdout;
+}
+
+const blocks = pagesOf(kitRoot()).flatMap((page) =>
+  shellBlocksOf(readFileSync(join(kitRoot(), page), "utf8"))
+    .filter(({ notRun }) => notRun === undefined)
+    .map((block): [string, string, string | undefined] => [page, block.commands.join("\n"), block.output]),
+);
+
+test.each(blocks)("%s: %s", (_, commands, output) => {
+  const texts = commands.split("\n").map(run);
+  if (output !== undefined && !isShown(output, texts.join(""))) expect(texts.join("")).toBe(output);
+});

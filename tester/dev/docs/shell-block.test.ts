@@ -1,0 +1,45 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { kitRoot } from "../../base/kit-root";
+import { pagesOf } from "../../build/doc-page";
+import { commandsElsewhere, isShown, shellBlocksOf } from "./shell-block";
+
+const read = (page: string): string => readFileSync(join(kitRoot(), page), "utf8");
+
+test("commands, their output, and why they aren't run", () => {
+  const page = [
+    "```sh\nmake x   # says x\nmake y\n```\n\n```text\nx\n```",
+    "<!-- not run: slow -->\n\n```sh\nmake z\n```",
+  ];
+  expect(shellBlocksOf(page.join("\n\nThen:\n\n"))).toEqual([
+    { commands: ["make x", "make y"], output: "x\n" },
+    { commands: ["make z"], notRun: "slow" },
+  ]);
+});
+
+test("dots stand for what differs", () => {
+  expect(isShown("a … c\n…\nz\n", "a b c\nd\ne\nz\n")).toBe(true);
+  expect(isShown("a … c\n", "a b c\nd\n")).toBe(false);
+  expect(isShown("a.c", "abc")).toBe(false);
+});
+
+test.each(pagesOf(kitRoot()))("%s has its commands in blocks that a test runs", (page) => {
+  expect(commandsElsewhere(read(page))).toEqual([]);
+});
+
+/** A failure of the private bank, which a test there holds to what is printed today. */
+const FAILURE = /^ {2}At most one leader [\s\S]*?^ {2}Timeline: .*$/m;
+
+test.each(["README.md", "docs/students/index.md"])("%s shows a failure as it is printed", (page) => {
+  const [printed] = FAILURE.exec(read("docs/students/reading-a-failure.md"))!;
+  expect(FAILURE.exec(read(page))![0]).toBe(printed);
+});
+
+test("labs/2a/README.md explains a failure line by line", () => {
+  const [printed] = FAILURE.exec(read("docs/students/reading-a-failure.md"))!;
+  const [explained] = FAILURE.exec(read("labs/2a/README.md"))!;
+  const column = explained.split("\n")[0].indexOf("the law");
+  const shown = explained.split("\n").map((line) => line.slice(0, column).trimEnd());
+  const missing = shown.filter((line) => !printed.split("\n").some((each) => isShown(line, each)));
+  expect(missing.filter((line) => line.trim() !== "…")).toEqual([]);
+});

@@ -1,0 +1,76 @@
+/** What a student hands in, as `raftlab grade` takes it: folders and zips, with odd names, links and damage. */
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import fc from "fast-check";
+import { zipSync, type Zippable } from "fflate";
+import { say } from "../../cli/say";
+import { candidateOf, stagedFiles } from "../../grade/intake/candidates";
+import { displayed } from "../../base/text/displayed";
+import { line, shown } from "../../base/text/shown";
+import type { Boundary } from "./boundary";
+import { anyEdits, anyStumble, mangled, type Edit } from "./mangle";
+
+interface Case {
+  isZip: boolean;
+  /** Path and content; a link's content is where it leads. */
+  entries: [path: string, kind: "file" | "link", content: string][];
+  /** Of the zip's bytes. */
+  edits: Edit[];
+}
+
+const name = fc.oneof(
+  fc.constantFrom("raft.ts", "raft.ts", "server.ts", "Raft.ts", "a.zip", "starter", "main", "node_modules", "..", "."),
+  anyStumble,
+);
+const content = fc.oneof(fc.constantFrom("export {};\n", "/etc/passwd", "raft.ts", "\ufeffexport {};"), anyStumble);
+const MODES = { file: 0o100644, link: 0o120777 };
+
+function zipOf(entries: Case["entries"]): Buffer {
+  const files = entries.map(([path, kind, text]) => {
+    return [path, [Buffer.from(text), { os: 3, attrs: MODES[kind] * 0x10000, mtime: "2026-01-01" }]];
+  });
+  return Buffer.from(zipSync(Object.fromEntries(files) as Zippable));
+}
+
+/** Makes of a folder what the system allows to be made, within it. */
+function makeTree(folder: string, entries: Case["entries"]): void {
+  mkdirSync(folder);
+  for (const [path, kind, text] of entries) {
+    const file = join(folder, path);
+    if (!file.startsWith(join(folder, "/"))) continue;
+    try {
+      mkdirSync(dirname(file), { recursive: true });
+      if (kind === "link") symlinkSync(text, file);
+      else writeFileSync(file, text);
+    } catch {
+      // No file of this system can have that name, or something is there already.
+    }
+  }
+}
+
+export const archives: Boundary<Case> = {
+  name: "archives",
+  weight: 26,
+  cases: fc.record({
+    isZip: fc.boolean(),
+    entries: fc.array(
+      fc.tuple(
+        fc.array(name, { minLength: 1, maxLength: 3 }).map((names) => names.join("/")),
+        fc.constantFrom("file", "file", "file", "link"),
+        content,
+      ),
+      { maxLength: 5 },
+    ),
+    edits: anyEdits,
+  }),
+  judge({ isZip, entries, edits }, folder) {
+    const path = join(folder, isZip ? "ada.zip" : "ada");
+    if (isZip) writeFileSync(path, Buffer.from(mangled(zipOf(entries).toString("latin1"), edits), "latin1"));
+    else makeTree(path, entries);
+    const candidate = candidateOf("ada", path, join(folder, "staged"));
+    if (candidate.fault !== undefined) throw new Error(candidate.fault);
+    const { notes, problem } = displayed(candidate);
+    for (const each of problem === undefined ? notes : [...notes, problem]) say(each);
+    for (const file of stagedFiles(candidate)) say(line`${shown(file.name)}: ${shown(file.text)}`);
+  },
+};

@@ -1,0 +1,96 @@
+/** Command lines, in a folder with nothing in it: options that aren't there, and values that make no sense. */
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import fc from "fast-check";
+import { printData } from "../../cli/say";
+import { kitRoot } from "../../base/kit-root";
+import { EXIT } from "../../run/outcome";
+import type { Boundary } from "./boundary";
+import { anyStumble } from "./mangle";
+
+const COMMANDS = [
+  "test",
+  "replay",
+  "export",
+  "shrink",
+  "fixed",
+  "explore",
+  "list",
+  "check-history",
+  "submit-check",
+  "grade",
+  "grade-one",
+  "merge",
+  "bundle",
+  "jplag-export",
+  "help",
+  "",
+];
+const WORDS = [
+  "2a",
+  "2a/lone-server",
+  "2a/lone-server/1",
+  "2a/lone-server/1+f3",
+  "9z",
+  "1..5",
+  "5..1",
+  "-1",
+  "x",
+  ".",
+  "-",
+  "--impl",
+  "--seeds",
+  "--seed",
+  "--base",
+  "--jobs",
+  "--sandbox",
+  "--memory",
+  "--json",
+  "--to",
+  "--out",
+  "--html",
+
+  "--expect",
+  "--break",
+  "--topics",
+  "--budget",
+  "--servers",
+  "--within",
+  "--model",
+  "--labs",
+  "--credit",
+  "--help",
+  "--shard",
+  "--format",
+  "--gradebook",
+  "--timelines",
+  "--write",
+  "--salt-file",
+  "--no",
+  "--",
+  "--version",
+];
+/** No system hands such an argument on. */
+const hasNul = (text: string): boolean => text.includes("\0");
+
+export const commands: Boundary<string[]> = {
+  name: "commands",
+  weight: 0.1,
+  cases: fc
+    .tuple(
+      fc.constantFrom(...COMMANDS),
+      fc.array(fc.oneof({ weight: 3, arbitrary: fc.constantFrom(...WORDS) }, anyStumble), { maxLength: 5 }),
+    )
+    .map(([command, words]) => [command, ...words].filter((each) => !hasNul(each))),
+  judge(args, folder) {
+    const cli = join(kitRoot(), ".raftlab", "cli.js");
+    const { status, stdout, stderr } = spawnSync(process.execPath, [cli, ...args], {
+      cwd: folder,
+      encoding: "utf8",
+      env: { NO_COLOR: "1" },
+      stdio: ["ignore", "pipe", "pipe"],
+    });
+    printData(stdout + stderr);
+    if (status === null || status === EXIT.testerError) throw new Error(`exit code ${status}`);
+  },
+};

@@ -1,0 +1,85 @@
+/** What a realm hands out: somebody in there writes effects of his own, or spoils those that are there. */
+import fc from "fast-check";
+import type { Mailbox } from "../../engine/realm/mailbox";
+import type { Realm } from "../../engine/realm/realm";
+import { encode, type Field } from "../../engine/realm/wire";
+import type { Boundary } from "./boundary";
+import { anyEdits, anyStumble, mangled, type Edit } from "./mangle";
+import { play, SHORT } from "./play";
+
+interface Case {
+  test: string;
+  /** Which collection of effects in the run; all after it are honest. */
+  turn: number;
+  /** Written behind the genuine ones. */
+  forged: string;
+  /** What then happens to the whole text. */
+  edits: Edit[];
+}
+
+const number = fc.oneof(
+  { weight: 6, arbitrary: fc.integer({ min: -1, max: 40 }) },
+  { weight: 1, arbitrary: fc.constantFrom(1_000, 50_000, 2_147_483_647_000, 2 ** 32, 2 ** 53 - 1, 2 ** 53, 0.5, -7) },
+);
+const flag = fc.boolean();
+const text = fc.oneof(anyStumble, fc.constantFrom("log", "throw", "todo", "2a", "contract", "at raft.ts:1:1"));
+const json = fc.oneof(
+  fc.json({ maxDepth: 3 }),
+  text.map((each) => JSON.stringify(each)),
+  text,
+);
+const method = fc.oneof(
+  { weight: 5, arbitrary: fc.constantFrom("Raft.requestVote", "Raft.appendEntries", "Raft.start", "KVServer.get") },
+  { weight: 1, arbitrary: text.map((each) => `Raft.${each}`) },
+);
+const left = fc.constant(undefined);
+
+/** The fields of each kind. */
+const FORMS: Readonly<Record<string, fc.Arbitrary<Field>[]>> = {
+  send: [number, number, method, json],
+  answer: [number, json],
+  arm: [number, number.map((each) => each * 1_000)],
+  disarm: [number],
+  save: [text, fc.oneof(text, left)],
+  apply: [number, json],
+  applySnapshot: [number, number, text],
+  started: [number, number, flag],
+  state: [number, flag],
+  log: [fc.constantFrom("log", "error", "shout"), text],
+  throw: [fc.constantFrom("throw", "rejection", "misuse", "contract", "todo", "endless"), text, text, left, left],
+  todo: [text],
+  done: [number, fc.oneof(text, left)],
+};
+
+const anyForged = fc
+  .constantFrom(...Object.keys(FORMS))
+  .chain((kind) => fc.tuple(...FORMS[kind]).map((fields) => encode([kind, ...fields])));
+
+/** A realm of which one answer, counted over the whole run, isn't its own. */
+function forgedRealm(realm: Mailbox, isNow: () => boolean, { forged, edits }: Case): Mailbox {
+  return {
+    deliver: (nowUs, event) => realm.deliver(nowUs, event),
+    collect: () => {
+      const effects = realm.collect();
+      if (!isNow()) return effects;
+      return (realm as Realm).read(mangled(effects.map(encode).join("") + forged, edits));
+    },
+  };
+}
+
+export const effects: Boundary<Case> = {
+  name: "effects",
+  weight: 2,
+  cases: fc.record({
+    test: fc.constantFrom(...SHORT),
+    turn: fc.nat({ max: 200 }),
+    forged: fc.array(anyForged, { maxLength: 3 }).map((each) => each.join("")),
+    edits: fc.oneof(fc.constant<Edit[]>([]), anyEdits),
+  }),
+  judge(input, folder) {
+    const [lab, scenario] = input.test.split("/");
+    let turns = 0;
+    const isNow = (): boolean => turns++ === input.turn;
+    return play({ lab, scenario, seed: 1, edits: "" }, folder, (realm) => forgedRealm(realm, isNow, input));
+  },
+};

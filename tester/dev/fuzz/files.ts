@@ -1,0 +1,111 @@
+/** Files that commands read, and what a child says: JSON and CSV that somebody else has written. */
+import { createHash } from "node:crypto";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import fc from "fast-check";
+import { readExpected } from "../../cli/student/failure/expect";
+import { contextFrom, filledGradebook } from "../../cli/instructor/grade/formats";
+import { gradesFileIn } from "../../cli/instructor/grade/grades-file";
+import { merge } from "../../cli/instructor/merge";
+import { say } from "../../cli/say";
+import { classFiles, FORMAT_NAMES } from "../../grade/formats/formats";
+import { FULL_GRADE, MIXED_GRADE, provenanceWith, UNJUDGED_GRADE } from "../../grade/grade.fixture";
+import { writeWholeFile } from "../../base/whole-file";
+import { resultsOf } from "../../report/results";
+import { FAILED, FAILED_RESULT, suiteWith } from "../../run/result.fixture";
+import { Distrusted, sightingFrom } from "../../run/child/trusted";
+import { shown } from "../../base/text/shown";
+import type { Boundary } from "./boundary";
+import { anyEdits, mangled, type Edit } from "./mangle";
+import { messageOf, read } from "./play";
+
+const GRADES = [FULL_GRADE, MIXED_GRADE, UNJUDGED_GRADE];
+const PROVENANCE = provenanceWith(GRADES.map(({ submission }) => submission));
+const RESULTS = resultsOf(suiteWith([FAILED_RESULT]), {
+  kit: { version: "0", hash: "k", nodeMajor: 20 },
+  verdict: "fail",
+  exitCode: 1,
+  seeds: { choice: "quick", base: 1 },
+});
+const CANVAS = `Student,ID,SIS Login ID,Section,Raft (17)
+    Points Possible,,,,100
+Ada,1,ada,A,
+"Hopper, Grace",2,grace,A,7
+`;
+const RUN = { lab: "2a", scenario: "lone-server", seed: 1, edits: "" };
+
+/** Each reader, and what it reads where nobody has changed it. */
+const READERS = {
+  grades: {
+    text: () => JSON.stringify({ format: "raftlab/grades/1", provenance: PROVENANCE, grades: GRADES }, null, 2),
+    read(text: string, folder: string): void {
+      const [before, out] = [join(folder, "before"), join(folder, "out")];
+      mkdirSync(before);
+      writeFileSync(join(before, "grades.json"), text);
+      merge([before], { out });
+      const context = contextFrom({ labs: [], runsAll: false }, { hiddenTests: "visible" }, {});
+      for (const format of FORMAT_NAMES)
+        for (const { name, text } of classFiles(format, gradesFileIn(out).grades, context))
+          writeWholeFile(join(out, format, name), text);
+    },
+  },
+  canvas: {
+    text: () => CANVAS,
+    read(text: string, folder: string): void {
+      writeFileSync(join(folder, "book.csv"), text);
+      const { csv, notes } = filledGradebook(join(folder, "book.csv"), GRADES, {});
+      writeFileSync(join(folder, "gradebook.csv"), csv);
+      for (const note of notes) say(shown(note));
+    },
+  },
+  results: {
+    text: () => JSON.stringify(RESULTS, null, 2),
+    read(text: string, folder: string): void {
+      writeFileSync(join(folder, "results.json"), text);
+      say(shown(JSON.stringify(readExpected([join(folder, "results.json")], FAILED.token))));
+    },
+  },
+  message: { text: () => messageOf(RUN), read: readMessage },
+  trace: {
+    text: async () => JSON.parse(await messageOf(RUN)).reply.trace as string,
+    /** A child that forges a trace knows how to hash it. */
+    async read(trace: string, folder: string): Promise<void> {
+      const { reply, ...rest } = JSON.parse(await messageOf(RUN));
+      const traceHash = createHash("sha256").update(trace).digest("hex");
+      const outcome = { ...reply.outcome, traceHash };
+      readMessage(JSON.stringify({ ...rest, reply: { ...reply, outcome, trace } }), folder);
+    },
+  },
+  sighting: {
+    text: () => JSON.stringify({ server: 1, atUs: 1_000, frames: ["raft.ts:1:1"], goesOn: true }),
+    read: (text: string): void => say(shown(JSON.stringify(sightingFrom(text) ?? "nonsense"))),
+  },
+};
+
+/** As the pool does: what isn't believed is the child's failure. */
+function readMessage(text: string, folder: string): void {
+  try {
+    read(text, RUN, folder);
+  } catch (error) {
+    if (!(error instanceof Distrusted)) throw error;
+    say(shown(error.message));
+  }
+}
+
+interface Case {
+  what: keyof typeof READERS;
+  edits: Edit[];
+}
+
+export const files: Boundary<Case> = {
+  name: "files",
+  weight: 11,
+  cases: fc.record({
+    what: fc.constantFrom("grades", "canvas", "results", "message", "trace", "sighting"),
+    edits: anyEdits,
+  }),
+  async judge({ what, edits }, folder) {
+    const { text, read } = READERS[what];
+    await read(mangled(await text(), edits), folder);
+  },
+};

@@ -1,0 +1,74 @@
+/** Journals with which a grading or a search goes on: cut off, edited, or of another day. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import fc from "fast-check";
+import { say } from "../../cli/say";
+import { Journal as SearchJournal, type Searched } from "../../search/journal";
+import { Journal, type Ground } from "../../grade/execute/journal";
+import { planLabs } from "../../grade/plan";
+import type { Unit } from "../../grade/result";
+import { FAILED_TEST, labWith, REJECTED_LAB, testWith } from "../../grade/grade.fixture";
+import { line } from "../../base/text/shown";
+import type { Boundary } from "./boundary";
+import { anyEdits, mangled, type Edit } from "./mangle";
+
+interface Case {
+  whose: "grade" | "explore";
+  edits: Edit[];
+}
+
+function unitOf(submission: string, groundHash: string, result: Unit["result"]): Unit {
+  const cost = { cpuMs: 12, wallMs: 30, attempts: 1 };
+  return { submission, submissionHash: "s1", groundHash, result, cost };
+}
+
+const UNITS = [
+  unitOf("ada", "g1", labWith([testWith()])),
+  unitOf("bob", "of another kit", labWith([testWith({ scenario: "churn" }), FAILED_TEST])),
+  unitOf("eve", "of another kit", REJECTED_LAB),
+];
+const [plan] = planLabs([{ lab: "2a", name: "initial-election", title: "", points: 20 }], { count: 100 }, "all");
+const GROUND: Ground = { plans: new Map([["g1", plan]]), labs: ["2a", "3a"] };
+
+const SEARCHED: Searched = {
+  lab: "2a",
+  servers: 3,
+  seed: 1,
+  deviations: 2,
+  within: 100,
+  random: 0,
+  depth: 3,
+  kit: "k",
+  submission: "s",
+};
+const LINES = {
+  grade: UNITS,
+  explore: [SEARCHED, { edits: "l0-1.3" }, { edits: "e0.1,h1-0.2" }],
+};
+
+/** What is written now must be there the next time, whatever stood there before. */
+function goOn(whose: Case["whose"], file: string): void {
+  if (whose === "grade") {
+    const journal = new Journal(file, GROUND);
+    journal.add(UNITS[0]);
+    const { size } = new Journal(file, GROUND);
+    if (size !== journal.size) throw new Error(`${size} units are read of ${journal.size}`);
+    return say(line`${size}`);
+  }
+  new SearchJournal(file, SEARCHED).done("x0.7");
+  const journal = new SearchJournal(file, SEARCHED);
+  if (!journal.isDone("x0.7")) throw new Error("what was searched isn't known any more");
+  say(line`${journal.size}`);
+}
+
+export const journals: Boundary<Case> = {
+  name: "journals",
+  weight: 14,
+  cases: fc.record({ whose: fc.constantFrom("grade", "explore"), edits: anyEdits }),
+  judge({ whose, edits }, folder) {
+    const file = join(folder, "journal.jsonl");
+    const whole = LINES[whose].map((each) => `${JSON.stringify(each)}\n`).join("");
+    writeFileSync(file, mangled(whole, edits));
+    goOn(whose, file);
+  },
+};

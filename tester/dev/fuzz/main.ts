@@ -1,0 +1,116 @@
+/**
+ * `make fuzz`: so many cases of a seed, spread over all boundaries or at one of them. It goes on where it was given up, as
+ * long as the kit is the same. `node fuzz.js judge SEED BOUNDARY` is the process that judges.
+ */
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
+import { Socket } from "node:net";
+import { join } from "node:path";
+import { interruptSignal } from "../../cli/interrupt";
+import { say, sayAside } from "../../cli/say";
+import { writeWholeFile } from "../../base/whole-file";
+import { kitRoot } from "../../base/kit-root";
+import { progressOn } from "../../report/terminal/progress";
+import { builtFile } from "../../run/kit";
+import { readLines } from "../../base/lines";
+import { EXIT } from "../../run/outcome";
+import { line, shown, shownLine } from "../../base/text/shown";
+import { Draws, type Drawn } from "./boundaries";
+import { judge } from "./boundary";
+import { CASES_FD, CaseProcess, type Answer } from "./case-process";
+import { keep } from "./corpus";
+
+/** CPU time of a case, both times together. Honest ones take less than one second. */
+const LIMIT_MS = 20_000;
+/** Cases between two notes of how far it is. */
+const NOTED_EVERY = 100;
+/** Characters that are shown of what a case was told. */
+const TOLD_MAX = 2_000;
+
+/** How far a seed's cases have come. */
+interface CaseProgress {
+  /** Hash of the built kit: for another one all begins anew. */
+  kit: string;
+  done: number;
+  findings: number;
+  /** Of all that was told so far, hex: two runs were the same exactly when these are. */
+  digest: string;
+}
+
+function hashOf(...texts: readonly (string | Buffer)[]): string {
+  const hash = createHash("sha256");
+  for (const text of texts) hash.update(text);
+  return hash.digest("hex");
+}
+
+/** Where it goes on; at the beginning with FRESH. */
+function stageIn(file: string): CaseProgress {
+  const kit = hashOf(...(["fuzz.js", "cli.js", "child.js", "inside.js"] as const).map((name) => builtFile(name)));
+  const fresh = { kit, done: 0, findings: 0, digest: "" };
+  if (process.env.FRESH || !existsSync(file)) return fresh;
+  const before = JSON.parse(readFileSync(file, "utf8")) as CaseProgress;
+  return before.kit === kit ? before : fresh;
+}
+
+async function campaign(seed: number, total: number, only: string): Promise<number> {
+  const file = join(kitRoot(), ".raftlab", "fuzz", `${seed}${only}.json`);
+  const stage = stageIn(file);
+  const note = (): void => writeWholeFile(file, `${JSON.stringify(stage)}\n`);
+  if (stage.done > 0) say(line`Going on after ${stage.done} cases (FRESH=1 begins anew).`);
+  const draws = new Draws(seed, only);
+  const judging = new CaseProcess([__filename, "judge", String(seed), only], LIMIT_MS);
+  const signal = interruptSignal();
+  signal.addEventListener("abort", () => judging.end());
+  const progress = progressOn(process.stderr, "cases");
+  while (stage.done < total) {
+    const answer = await judging.judge(stage.done);
+    if (signal.aborted) break;
+    if (answer.finding !== undefined) {
+      progress.clear();
+      stage.findings++;
+      tell(stage.done, draws.case(stage.done), answer);
+    }
+    stage.digest = hashOf(stage.digest, answer.hash);
+    if (++stage.done % NOTED_EVERY === 0) note();
+    progress.update(stage.done, total);
+  }
+  judging.end();
+  progress.clear();
+  note();
+  const { done, findings, digest } = stage;
+  say(
+    line`${done} cases of seed ${seed}, ${findings} findings. Hash of all that was told: ${shownLine(digest.slice(0, 16))}`,
+  );
+  if (findings > 0) return EXIT.fail;
+  return done < total ? EXIT.unknown : EXIT.pass;
+}
+
+function tell(number: number, drawn: Drawn, answer: Answer): void {
+  const what = line`Case ${number}, ${shownLine(drawn.boundary.name)}: ${shown(answer.finding!)}`;
+  sayAside(line`${what} (${shownLine(keep(drawn, answer))})`);
+  sayAside(shown((answer.told ?? "").slice(-TOLD_MAX)));
+}
+
+function judgeWhatIsAsked(draws: Draws): void {
+  const parent = new Socket({ fd: CASES_FD, readable: true, writable: true });
+  const hear = async (number: string): Promise<void> => {
+    const { boundary, input } = draws.case(Number(number));
+    const { told, finding } = await judge(boundary, input);
+    const answer: Answer = { hash: hashOf(told), ...(finding !== undefined && { finding, told }) };
+    parent.write(`${JSON.stringify(answer)}\n`);
+  };
+  readLines(
+    parent,
+    Infinity,
+    (text) => void hear(text),
+    () => undefined,
+  );
+  parent.on("close", () => process.exit());
+}
+
+const [, , task, seed, boundary] = process.argv;
+if (task === "judge") judgeWhatIsAsked(new Draws(Number(seed), boundary));
+else {
+  const { SEED, CASES, ONLY = "" } = process.env;
+  void campaign(Number(SEED || 1), Number(CASES || 100_000), ONLY).then((code) => process.exit(code));
+}

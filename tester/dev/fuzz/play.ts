@@ -1,0 +1,96 @@
+/** Runs for the fuzzer: one run as a child does it, read and told as its parent does. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { pageParts } from "../../report/page-parts";
+import { print, say } from "../../cli/say";
+import type { Role } from "../../submission/compiler/compile";
+import { kitRoot } from "../../base/kit-root";
+import { LoadedProgram } from "../../engine/realm/realm";
+import { logText } from "../../report/log";
+import { paintFor } from "../../report/terminal/paint";
+import { TerminalReport } from "../../report/terminal/terminal";
+import { compile } from "../../run/gate/compile";
+import { findScenario, labPart } from "../../course/registry";
+import { runOnce, type MailboxWrapper } from "../../run/run";
+import { resultWith, suiteWith } from "../../run/result.fixture";
+import { tokenOf, type RunName } from "../../course/token";
+import type { SuiteResult } from "../../run/result";
+import { messageFrom } from "../../run/child/trusted";
+import { line, shown } from "../../base/text/shown";
+import { Trace } from "../../engine/trace/trace";
+
+/** Short tests of every lab, with all kinds of effects in them. */
+export const SHORT = [
+  "2a/lone-server",
+  "2a/initial-election",
+  "2b/lone-server",
+  "2b/leader-failure",
+  "2b/basic-agreement",
+  "2c/truncation-outlives-crash",
+  "2c/vote-outlives-crash",
+  "2d/lone-server",
+  "3a/kill",
+  "3b/kill",
+] as const;
+
+const loaded = new Map<Role, Promise<LoadedProgram>>();
+
+/** A right program where the private folder is there; else one that does a bit of everything, or nothing. */
+function folderFor(role: Role): string {
+  const reference = join(kitRoot(), "solutions-private", "reference");
+  if (existsSync(reference)) return reference;
+  return join(kitRoot(), role === "raft" ? "tester/run/determinism/gossip" : "starter");
+}
+
+async function load(role: Role): Promise<LoadedProgram> {
+  const compiled = await compile(folderFor(role), role);
+  if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
+  return new LoadedProgram(compiled.program);
+}
+
+/** What a child answers that has done the run; `around` stands between its host and its realms. */
+async function answerOf(run: RunName, around?: MailboxWrapper): Promise<string> {
+  const { role } = labPart(run.lab);
+  if (!loaded.has(role)) loaded.set(role, load(role));
+  const scenario = findScenario(run.lab, run.scenario)!;
+  const { outcome, trace } = await runOnce(await loaded.get(role)!, scenario, run.seed, run.edits, { around });
+  return JSON.stringify({
+    kind: "reply",
+    reply: { outcome: { ...outcome, cpuMs: 0 }, trace: trace.jsonl() },
+    residentMb: 1,
+  });
+}
+
+/** Does a run, and tells of it. */
+export async function play(run: RunName, folder: string, around?: MailboxWrapper): Promise<void> {
+  read(await answerOf(run, around), run, folder);
+}
+
+const answers = new Map<string, Promise<string>>();
+
+/** A child's honest answer, made once. */
+export function messageOf(run: RunName): Promise<string> {
+  const token = tokenOf(run);
+  if (!answers.has(token)) answers.set(token, answerOf(run));
+  return answers.get(token)!;
+}
+
+/** Reads a child's message as its parent does, and tells what it says. @throws Distrusted */
+export function read(message: string, run: RunName, folder: string): void {
+  const answer = messageFrom(message, { ...run, trace: "always" });
+  if (answer.kind !== "reply") return say(shown(answer.text));
+  const { outcome, trace } = answer.reply;
+  const { lab, scenario, verdict } = outcome;
+  report(suiteWith([resultWith([outcome], { lab, scenario, verdict, trace })]), folder);
+  if (trace !== undefined) print(line`${logText(Trace.parse(trace).events, [outcome.token])}`);
+}
+
+/** Tells of a suite as `raftlab test` does, but for how long it took. */
+export function report(suite: SuiteResult, folder: string): void {
+  if (suite.fault !== undefined) throw new Error(suite.fault);
+  const failures = { folder, parts: () => pageParts("timeline-page") };
+  const told = new TerminalReport({ write: print, paint: paintFor(false), impl: "starter", verbose: true, failures });
+  if (suite.problems.length > 0) told.problems(suite.problems);
+  for (const result of suite.scenarios) told.scenario({ ...result, wallMs: 0 });
+  told.end({ ...suite, wallMs: 0 });
+}

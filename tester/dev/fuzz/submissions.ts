@@ -1,0 +1,73 @@
+/** Submissions that an editor, a merge or a bad idea has spoiled: through the gate, and a few of them through a run. */
+import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import fc from "fast-check";
+import { print } from "../../cli/say";
+import { candidateOf } from "../../grade/intake/candidates";
+import { kitRoot } from "../../base/kit-root";
+import { paintFor } from "../../report/terminal/paint";
+import { problemsText } from "../../report/problems";
+import { compileIn } from "../../run/gate/compile-in-child";
+import { UNCONFINED } from "../../run/sandbox/sandbox";
+import { runSuite } from "../../run/suite";
+import { LONE } from "../../run/toy.fixture";
+import { shown } from "../../base/text/shown";
+import type { Boundary } from "./boundary";
+import { anyEdits, mangled, type Edit } from "./mangle";
+import { report } from "./play";
+
+/** Changes alone are kept of a submission, and no line of its text: it may be a right one. */
+interface Case {
+  base: string;
+  file: string;
+  edits: Edit[];
+  encoding: "utf8" | "utf16le" | "latin1";
+  mark: "" | "\ufeff";
+}
+
+const cases: fc.Arbitrary<Case> = fc.record({
+  base: fc.constantFrom("starter", "tester/run/determinism/gossip", "solutions-private/reference"),
+  file: fc.constantFrom("raft.ts", "raft.ts", "raft.ts", "server.ts"),
+  edits: anyEdits,
+  encoding: fc.constantFrom("utf8", "utf8", "utf8", "utf8", "utf8", "utf8", "utf16le", "latin1"),
+  mark: fc.constantFrom("", "", "", "\ufeff"),
+});
+
+/** What a grader takes of the spoiled folder; `undefined` where it takes nothing. */
+function staged({ base, file, edits, encoding, mark }: Case, folder: string): string | undefined {
+  const [source, handedIn, impl] = [join(kitRoot(), base), join(folder, "ada"), join(folder, "staged")];
+  cpSync(existsSync(source) ? source : join(kitRoot(), "starter"), handedIn, { recursive: true });
+  const path = join(handedIn, file);
+  const text = existsSync(path) ? readFileSync(path, "utf8") : "";
+  writeFileSync(path, Buffer.from(mark + mangled(text, edits), encoding));
+  const { problem, fault } = candidateOf("ada", handedIn, impl);
+  if (fault !== undefined) throw new Error(fault);
+  if (problem === undefined) return impl;
+  print(shown(problem));
+  return undefined;
+}
+
+export const sources: Boundary<Case> = {
+  name: "sources",
+  weight: 1,
+  cases,
+  async judge(input, folder) {
+    const impl = staged(input, folder);
+    if (impl === undefined) return;
+    const compiled = await compileIn({ kind: "none" }, impl, input.file === "raft.ts" ? "raft" : "kv");
+    print(compiled.ok ? shown(compiled.program.hash) : problemsText(compiled.problems, impl, paintFor(false)));
+  },
+};
+
+export const submissions: Boundary<Case> = {
+  name: "submissions",
+  weight: 0.05,
+  cases,
+  async judge(input, folder) {
+    const impl = staged(input, folder);
+    if (impl === undefined) return;
+    const seeds = { kind: "range", first: 1, last: 1 } as const;
+    const rest = { base: 1, jobs: 1, keepGoing: false, confinement: UNCONFINED };
+    report(await runSuite({ impl, scenarios: [LONE], seeds, ...rest }), folder);
+  },
+};

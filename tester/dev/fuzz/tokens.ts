@@ -1,0 +1,53 @@
+/** Replay tokens: typed by hand, cut off by a terminal, or with edits that no shrinker would write. */
+import fc from "fast-check";
+import { chooseRun } from "../../cli/choose";
+import type { Boundary } from "./boundary";
+import { anyEdits, mangled } from "./mangle";
+import { play, SHORT } from "./play";
+
+const number = fc
+  .oneof(
+    { weight: 12, arbitrary: fc.nat({ max: 30 }) },
+    { weight: 1, arbitrary: fc.constantFrom(999, 1_000_000_000, 1_000_000_001, 4_294_967_296, "007") },
+  )
+  .map(String);
+
+/** What stands behind each letter; `#` is a number. */
+const FORMS = [
+  "f#",
+  "c#",
+  "w#",
+  "f#-#",
+  "c#-#",
+  "w#-#",
+  "w#.#",
+  "s#",
+  "k#",
+  "k#-#",
+  "m",
+  "m#-#.#",
+  "m#-#.#-#",
+  "l#-#.#",
+  "h#-#.#",
+  "d#-#.#",
+  "x#.#",
+  "e#.#",
+  "p#.#.#",
+  "q#",
+  "#",
+];
+
+const anyPart = fc
+  .tuple(fc.constantFrom(...FORMS), fc.array(number, { minLength: 4, maxLength: 4 }))
+  .map(([form, [...numbers]]) => form.replace(/#/g, () => numbers.pop()!));
+
+export const tokens: Boundary<string> = {
+  name: "tokens",
+  weight: 4,
+  cases: fc
+    .tuple(fc.constantFrom(...SHORT), number, fc.array(anyPart, { maxLength: 5 }), fc.oneof(fc.constant([]), anyEdits))
+    .map(([test, seed, parts, edits]) =>
+      mangled(`${test}/${seed}${parts.length > 0 ? "+" : ""}${parts.join()}`, edits),
+    ),
+  judge: (token, folder) => play(chooseRun(token).run, folder),
+};

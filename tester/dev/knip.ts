@@ -1,0 +1,24 @@
+/** What `make lint` calls dead: files that no entry reaches, exports that no other file imports, packages that nothing uses. */
+import { OUTPUTS } from "../base/outputs";
+
+export default {
+  entry: [
+    ...Object.values(OUTPUTS).map(({ entry }) => entry),
+    "tester/build/{build,lab-scripts,serve-site}.ts",
+    // What without-node.ts puts in the place of other files.
+    "tester/playground/{pool,node/*}.ts",
+    "{labs,tester,solutions-private}/**/*.test.ts",
+  ],
+  // Submissions are read as text, and so are files that test the realm's types.
+  project: [
+    "{labs,tester,solutions-private}/**/*.ts",
+    "!**/{raft,server,client,replica}.ts",
+    "!solutions-private/hostile/*/**",
+    "!tester/{run/bad-submissions,submission/type-check/required-classes.ts}/**",
+  ],
+  include: ["files", "dependencies", "exports", "types"],
+  // cli.ts loads a command by `require`, so that others cost it nothing.
+  ignoreIssues: { "tester/cli/*.ts": ["exports"] },
+  // The first is run by name, without-node.ts puts the second in esbuild's place, and tests load the others with `loadEsm`.
+  ignoreDependencies: ["jest-junit", "esbuild-wasm", "@actions/workflow-parser", "syllable"],
+};

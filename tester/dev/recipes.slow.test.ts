@@ -1,0 +1,326 @@
+/** The recipes of docs/recipes: read by those who define what they are written in, and run on a class of two. */
+import { execFile, execFileSync } from "node:child_process";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { zipSync } from "fflate";
+import { parse } from "yaml";
+import * as z from "zod";
+import { loadEsm } from "./docs/esm.fixture";
+import { kitRoot } from "../base/kit-root";
+
+jest.setTimeout(180_000);
+
+const textOf = (file: string): string => readFileSync(join(kitRoot(), "docs", "recipes", file), "utf8");
+
+let folder: string;
+beforeAll(() => (folder = mkdtempSync(join(tmpdir(), "recipes-"))));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** What bash says of a script that it only reads; nothing where all is well. */
+function scriptErrors(script: string): string {
+  try {
+    execFileSync("bash", ["-n"], { input: script, stdio: "pipe" });
+    return "";
+  } catch (error) {
+    return String((error as { stderr: Buffer }).stderr);
+  }
+}
+
+/** GitHub's own parser of workflows. */
+interface WorkflowParser {
+  parseWorkflow(
+    file: { name: string; content: string },
+    trace: object,
+  ): { context: { errors: { getErrors(): { message: string }[] } } };
+  NoOperationTraceWriter: new () => object;
+}
+
+let parser: WorkflowParser;
+beforeAll(() => (parser = loadEsm("@actions/workflow-parser")));
+
+/** What GitHub has against a workflow. */
+function errorsOf(content: string): string[] {
+  const { context } = parser.parseWorkflow({ name: "grade.yml", content }, new parser.NoOperationTraceWriter());
+  return context.errors.getErrors().map(({ message }) => message);
+}
+
+test("the kit's own workflow is valid, covers each system and Node, and names scripts that exist", () => {
+  const text = readFileSync(join(kitRoot(), ".github", "workflows", "systems.yml"), "utf8");
+  expect(errorsOf(text)).toEqual([]);
+  const { jobs } = parse(text) as { jobs: { systems: { strategy: { matrix: object } } } };
+  expect(jobs.systems.strategy.matrix).toEqual({
+    os: ["ubuntu-latest", "windows-latest", "macos-latest"],
+    node: [20, 22, 24, 26],
+  });
+  const { scripts } = JSON.parse(readFileSync(join(kitRoot(), "package.json"), "utf8"));
+  const named = [...text.matchAll(/npm run ([\w-]+)/g)].map(([, name]) => name);
+  expect(named).toEqual(["build", "demo", "systems"]);
+  for (const name of named) expect(scripts).toHaveProperty([name]);
+});
+
+test("the recipes and the dev container have the Node of .nvmrc", () => {
+  const major = readFileSync(join(kitRoot(), ".nvmrc"), "utf8").trim();
+  const texts = ["Dockerfile", "kubernetes-job.yaml", "../../.devcontainer/devcontainer.json"].map(textOf);
+  expect(texts.map((text) => /node:(\d+)-/.exec(text)![1])).toEqual([major, major, major]);
+});
+
+describe("github-matrix.yml", () => {
+  const text = textOf("github-matrix.yml");
+
+  test("GitHub's parser finds nothing", () => expect(errorsOf(text)).toEqual([]));
+
+  test.each([
+    ["a key that there is none of", ["runs-on:", "run-on:"], /Unexpected value 'run-on'/],
+    [
+      "a context that there is none of",
+      ["matrix.shard }}/", "matrixx.shard }}/"],
+      /Unrecognized named-value: 'matrixx'/,
+    ],
+    ["an indent", ["\n    steps:", "\n  steps:"], /./],
+  ])("spoiled by %s, it does", (_what, [from, to], message) => {
+    expect(text).toContain(from);
+    expect(errorsOf(text.replace(from, to)).join()).toMatch(message);
+  });
+
+  test("its scripts are bash, and its numbers are 1 to 8", () => {
+    interface Jobs {
+      jobs: Record<string, { strategy?: { matrix: { shard: number[] } }; steps: { run?: string }[] }>;
+    }
+    const { jobs } = parse(text) as Jobs;
+    const scripts = Object.values(jobs).flatMap(({ steps }) => steps.flatMap(({ run }) => run ?? []));
+    expect(scripts.map((run) => scriptErrors(run.replace(/\$\{\{.*?\}\}/g, "1")))).toEqual(scripts.map(() => ""));
+    expect(jobs.grade.strategy!.matrix.shard).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
+  });
+});
+
+/** Of a Job what the recipe uses of it, after the API's reference (batch/v1 Job, core/v1 PodSpec): closed, so that a misspelt field shows. */
+const name = z.string().regex(/^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/);
+const quantity = z.string().regex(/^\d+(\.\d+)?(m|[kMGT]i?)?$/);
+const resources = z.strictObject({ cpu: quantity, memory: quantity }).partial();
+const containerSchema = z.strictObject({
+  name,
+  image: z.string(),
+  workingDir: z.string().startsWith("/"),
+  env: z.array(
+    z.union([
+      z.strictObject({ name: z.string(), value: z.string() }),
+      z.strictObject({
+        name: z.string(),
+        valueFrom: z.strictObject({ secretKeyRef: z.strictObject({ name, key: z.string() }) }),
+      }),
+    ]),
+  ),
+  command: z.array(z.string()),
+  resources: z.strictObject({ requests: resources, limits: resources }),
+  volumeMounts: z.array(z.strictObject({ name, mountPath: z.string().startsWith("/") })),
+});
+const jobSchema = z.strictObject({
+  apiVersion: z.literal("batch/v1"),
+  kind: z.literal("Job"),
+  metadata: z.strictObject({ name }),
+  spec: z.strictObject({
+    completionMode: z.enum(["Indexed", "NonIndexed"]),
+    completions: z.number().int().positive(),
+    parallelism: z.number().int().positive(),
+    backoffLimit: z.number().int().nonnegative(),
+    template: z.strictObject({
+      spec: z.strictObject({
+        restartPolicy: z.enum(["Never", "OnFailure"]),
+        automountServiceAccountToken: z.boolean(),
+        containers: z.array(containerSchema).min(1),
+        volumes: z.array(z.strictObject({ name, persistentVolumeClaim: z.strictObject({ claimName: name }) })),
+      }),
+    }),
+  }),
+});
+
+describe("kubernetes-job.yaml", () => {
+  const text = textOf("kubernetes-job.yaml");
+
+  test("is a Job", () => expect(jobSchema.safeParse(parse(text)).error?.issues).toBeUndefined());
+
+  test.each([
+    ["a misspelt field", ["completionMode", "completionMod"]],
+    ["a number for a text", [`value: "8"`, "value: 8"]],
+    ["what a Job may not have", ["restartPolicy: Never", "restartPolicy: Always"]],
+  ])("spoiled by %s, it isn't", (_what, [from, to]) => {
+    expect(text).toContain(from);
+    expect(jobSchema.safeParse(parse(text.replace(from, to))).success).toBe(false);
+  });
+
+  test("as many completions as it says shards, and its script is bash", () => {
+    const { spec } = jobSchema.parse(parse(text));
+    const [{ env, command }] = spec.template.spec.containers;
+    expect(env).toContainEqual({ name: "SHARDS", value: String(spec.completions) });
+    expect(command.slice(0, 2)).toEqual(["bash", "-c"]);
+    expect(scriptErrors(command[2])).toBe("");
+  });
+});
+
+describe.each(["slurm-array.sh", "slurm-merge.sh"])("%s", (file) => {
+  test("is bash, and options of sbatch before its first command", () => {
+    expect(scriptErrors(textOf(file))).toBe("");
+    const head = textOf(file).split(/^[^#\n]/m)[0];
+    expect(head.match(/^#SBATCH --[a-z-]+=\S+$/gm)?.length).toBe(textOf(file).match(/#SBATCH/g)!.length);
+    const count = /^SHARDS=(\d+)$/m.exec(textOf(file))?.[1];
+    expect(/--array=1-(\d+)$/m.exec(head)?.[1]).toBe(count);
+  });
+
+  test("spoiled by a bracket that is missing, it isn't", () => {
+    expect(scriptErrors(textOf(file).replace("KIT:-kit}", "KIT:-kit"))).toContain("unexpected EOF");
+  });
+});
+
+/** The command of one shard, counted from 1, as its system would run it. */
+const SYSTEMS: readonly [string, (shard: number) => { script: string; env: object; out: string }][] = [
+  [
+    "GitHub",
+    (shard) => {
+      const steps = (parse(textOf("github-matrix.yml")) as { jobs: { grade: { steps: { run?: string }[] } } }).jobs
+        .grade.steps;
+      const { run } = steps.find((step) => step.run?.includes("--shard"))!;
+      const script = run!
+        .replace("${{ matrix.shard }}", String(shard))
+        .replace("${{ strategy.job-total }}", "8")
+        // Not every machine that runs this test has it, and without it the answers of type checks are kept.
+        .replace("--sandbox strict", "--sandbox none")
+        .replace("--out grades", `--out github/shard-${shard}`);
+      return { script, env: {}, out: "github" };
+    },
+  ],
+  [
+    "Slurm",
+    (shard) => ({
+      script: textOf("slurm-array.sh"),
+      env: { SLURM_ARRAY_TASK_ID: String(shard), SLURM_CPUS_PER_TASK: "1", SHARDS_DIR: "slurm" },
+      out: "slurm",
+    }),
+  ],
+  [
+    "Kubernetes",
+    (shard) => ({
+      script: jobSchema.parse(parse(textOf("kubernetes-job.yaml"))).spec.template.spec.containers[0].command[2],
+      env: { JOB_COMPLETION_INDEX: String(shard - 1), SHARDS: "8" },
+      out: "shards",
+    }),
+  ],
+];
+
+describe("run on a class of two", () => {
+  const run = async (script: string, env: object): Promise<void> => {
+    await promisify(execFile)("bash", ["-c", script], { cwd: folder, env: { ...process.env, ...env } });
+  };
+  const cli = "node kit/.raftlab/cli.js";
+
+  beforeAll(async () => {
+    symlinkSync(kitRoot(), join(folder, "kit"));
+    for (const student of ["ada", "zoe"]) mkdirSync(join(folder, "class", student), { recursive: true });
+    writeFileSync(join(folder, "class", "ada", "raft.ts"), "export class Raft {}\n");
+    await run(`${cli} grade class --out whole`, {});
+  });
+
+  test.each(SYSTEMS)("%s: its shards, merged, are the class graded as a whole", async (_system, shardOf) => {
+    const { out } = shardOf(1);
+    // The last has nobody to grade, and says so.
+    for (const shard of [1, 2, 8]) await run(shardOf(shard).script, shardOf(shard).env);
+    expect(readdirSync(join(folder, out))).toHaveLength(3);
+    await run(textOf("slurm-merge.sh"), { SHARDS_DIR: out, GRADES: `merged-${out}` });
+    const csvOf = (name: string): string => readFileSync(join(folder, name, "grades.csv"), "utf8");
+    expect(csvOf(`merged-${out}`)).toBe(csvOf("whole"));
+    expect(csvOf("whole").split("\n")).toHaveLength(4);
+
+    // A runner that was lost leaves nothing behind.
+    rmSync(join(folder, out, readdirSync(join(folder, out)).sort()[1]), { recursive: true });
+    const lost = run(textOf("slurm-merge.sh"), { SHARDS_DIR: out, GRADES: `lost-${out}` });
+    await expect(lost).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining("No grades of zoe: ") });
+    expect(existsSync(join(folder, `lost-${out}`))).toBe(false);
+  });
+});
+
+describe("on platforms that grade one submission", () => {
+  const kit = kitRoot();
+  /** A right answer to the one test that is run here. */
+  const raft = readFileSync(join(kit, "tester", "run", "bad-submissions", "todo-in-2b", "raft.ts"));
+  const runIn = (cwd: string, file: string, args: readonly string[], env: object) =>
+    promisify(execFile)(file, [...args], { cwd, env: { ...process.env, KIT: kit, ...env } });
+  /** A script as a course would have it, with one test in place of a lab part. */
+  const script = (file: string): string => {
+    const text = textOf(file);
+    expect(text).toMatch(/"?--labs"?,? "?2a"?/);
+    return text.replace(/(--labs"?,? "?)2a/, "$12a/lone-server");
+  };
+  const place = (...parts: string[]): string => {
+    const path = join(folder, ...parts);
+    mkdirSync(path, { recursive: true });
+    return path;
+  };
+
+  test("PrairieLearn: its question names the script, which reads and writes where PrairieLearn does", async () => {
+    const { externalGradingOptions: options } = JSON.parse(textOf("prairielearn-info.json"));
+    expect(options.entrypoint).toBe(`/grade/serverFilesCourse/${options.serverFilesCourse[0]}prairielearn-run.sh`);
+    const grade = place("grade");
+    writeFileSync(join(place("grade", "student"), "raft.ts"), raft);
+    await runIn(grade, "bash", ["-c", script("prairielearn-run.sh")], { GRADE_ROOT: grade });
+    const results = JSON.parse(readFileSync(join(grade, "results", "results.json"), "utf8"));
+    expect(results).toMatchObject({ gradable: true, score: 1 });
+  });
+
+  test("Autolab: make, in a folder with the hand-in, prints the scores last", async () => {
+    const job = place("autolab");
+    writeFileSync(join(job, "Makefile"), script("autolab-Makefile"));
+    writeFileSync(join(job, "handin.zip"), zipSync({ "raft.ts": raft }));
+    const { stdout } = await runIn(job, "make", [], {});
+    expect(JSON.parse(stdout.trimEnd().split("\n").at(-1)!)).toEqual({ scores: { "2a": expect.any(Number) } });
+  });
+
+  test("Classroom 50: python, in the student's repository, writes result.json", async () => {
+    const repository = place("classroom50");
+    writeFileSync(join(place("classroom50", "starter"), "raft.ts"), raft);
+    const env = { CLASSROOM: "systems", ASSIGNMENT: "raft", USERNAME: "ada", SUBMISSION_TAG: "submit/1" };
+    await runIn(repository, "python3", ["-c", script("classroom50-autograder.py")], env);
+    const result = JSON.parse(readFileSync(join(repository, "result.json"), "utf8"));
+    expect(result).toMatchObject({ schema: "classroom50/result/v1", owner: "ada", submission: "submit/1" });
+    expect(result.score).toBe(result["max-score"]);
+  });
+
+  test("GitHub, in a student's own repository: a workflow whose scripts a handout has", () => {
+    const text = textOf("github-student.yml");
+    expect(errorsOf(text)).toEqual([]);
+    const { jobs } = parse(text) as { jobs: { test: { steps: { run?: string }[] } } };
+    const scripts = jobs.test.steps.flatMap(({ run }) => run ?? []);
+    expect(scripts.map(scriptErrors)).toEqual(scripts.map(() => ""));
+    const { scripts: known } = JSON.parse(readFileSync(join(kit, "package.json"), "utf8"));
+    const named = scripts.flatMap((run) =>
+      [...run.matchAll(/npm run (?:--silent )?([\w-]+)/g)].map(([, name]) => name),
+    );
+    expect(named).toEqual(["submit-check", "test-2a"]);
+    for (const name of named) expect(known).toHaveProperty([name]);
+  });
+
+  test("Classroom 50: a grader that fails leaves an error, and no score", async () => {
+    const broken = place("broken-kit", ".raftlab");
+    writeFileSync(join(broken, "cli.js"), `require("fs").writeFileSync("result.json", "{}"); process.exitCode = 3;`);
+    const repository = place("classroom50-broken");
+    const run = runIn(repository, "python3", ["-c", script("classroom50-autograder.py")], { KIT: join(broken, "..") });
+    await expect(run).rejects.toMatchObject({ code: 3 });
+    expect(readdirSync(repository)).toEqual([]);
+  });
+
+  test("the image has what Classroom 50 calls, and nothing private", () => {
+    const installed = /apt-get install (.*)/.exec(textOf("Dockerfile"))![1].split(" ");
+    expect(installed).toEqual(expect.arrayContaining(["ca-certificates", "curl", "gh", "git", "python3"]));
+    const ignored = textOf("Dockerfile.dockerignore").split("\n");
+    expect(ignored).toEqual(expect.arrayContaining(["solutions-private", "grades", ".git"]));
+  });
+});

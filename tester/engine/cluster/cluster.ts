@@ -1,0 +1,568 @@
+import { wordsOf, type Message, type Selector } from "../net/message";
+import type { Capture, Hold, Network } from "../net/network";
+import type { Edits } from "../trace/edits";
+import type { NetworkProfile } from "../net/profile";
+import { endOfEvent } from "../../base/platform/end-of-event";
+import type { Mailbox } from "../realm/mailbox";
+import { Randomness, type Stream } from "../sim/random";
+import { Simulator, type RunClock } from "../sim/simulator";
+import type { DemandName, FaultVerb, NodeId, Role } from "../trace/event";
+import { nameOf } from "../trace/event";
+import type { Recorder } from "../trace/trace";
+import { REAL_BOOT_MS, REAL_PATIENCE } from "./bounds";
+import { Clerk } from "./clerk";
+import type { Differences } from "./differences";
+import { healthyMajority, canDecide, majorityOf } from "./health";
+import { Host, type Hosting, type HostOptions, type Request, type Started } from "./host";
+import type { CrashPlan } from "./process";
+import type { Server } from "./server";
+import { Snapshotter, type Below } from "./snapshotter";
+import type { Storm } from "./storm";
+import { Waiting } from "./waiting";
+
+/** Servers boot up to this far apart, drawn (docs/students/interface.md#time). */
+const BOOT_WITHIN_MS = 100;
+
+/** A server that has lost its memory has time for its recovery before a story goes on, ms: a change of leader, and slack. */
+const RECOVERY_WITHIN_MS = 2_000;
+
+/** What a scenario says about its cluster. */
+export interface ClusterSetting {
+  /** Size of the cluster. */
+  servers: number;
+  network: NetworkProfile;
+  /** Servers boot up to this far apart, where that is to be less than the 100 ms of the interface. */
+  bootWithinMs?: number | undefined;
+  /** Timers fire on time, where they may otherwise be up to 1 ms late. */
+  isPunctual?: true | undefined;
+  /** The tester is the service above Raft, and hands each server a snapshot after so many entries. */
+  snapshotEvery?: number | undefined;
+  /** At least so long are these snapshots, for programs that send them in pieces. */
+  snapshotBytes?: number | undefined;
+  /** The `maxRaftState` of a key/value service's servers, bytes; none by default. */
+  maxRaftState?: number | undefined;
+}
+
+/** Real time and real servers, in place of simulated ones. */
+interface RealWorld {
+  clock: RunClock;
+  host: (options: HostOptions) => Hosting;
+}
+
+/** What a cluster is made from. */
+export interface ClusterOptions extends ClusterSetting {
+  seed: number;
+  /** What the servers run; `kv` makes {@link Cluster.clerk} work. */
+  role: Role;
+  unreachableMaxMs: number;
+  /** Where the protocol isn't held to what Raft owes. */
+  differences?: Differences | undefined;
+  /** What this run does without, or otherwise. */
+  edits: Edits;
+  record: Recorder;
+  /** A fresh realm of the submission. */
+  realm: () => Mailbox;
+  watch?: { server: number; atUs: number } | undefined;
+  /** Told which of its Raft's fields a server has changed in an event. */
+  inspected?: HostOptions["inspected"];
+  real?: RealWorld | undefined;
+}
+
+/**
+ * Servers, network and disk as one thing that a scenario commands. Every verb takes effect at the present virtual
+ * instant; the scenario goes on between two events, never in the middle of one.
+ */
+export class Cluster {
+  readonly sim: RunClock;
+  /** The scenario's own choices. */
+  readonly dice: Stream;
+  private readonly randomness: Randomness;
+  private readonly host: Hosting;
+  private readonly waiting: Waiting;
+  private readonly snapshotter: Snapshotter | undefined;
+  private commandNumber = 0;
+  /** Of servers that have had all that a recovery takes, the incarnation. */
+  private readonly recovered = new Map<NodeId, number>();
+
+  constructor(private readonly options: ClusterOptions) {
+    const {
+      seed,
+      servers,
+      network,
+      record,
+      realm,
+      role,
+      unreachableMaxMs,
+      maxRaftState = -1,
+      edits,
+      isPunctual,
+    } = options;
+    const { watch, inspected, real } = options;
+    this.sim = real?.clock ?? new Simulator();
+    this.randomness = new Randomness(seed);
+    this.dice = this.randomness.stream("scenario");
+    this.waiting = new Waiting(this.sim);
+    this.snapshotter = this.newSnapshotter();
+    const { sim, snapshotter: stateMachine } = this;
+    const afterEvent = (): void | Promise<void> => this.waiting.look();
+    const world = {
+      sim,
+      record,
+      randomness: this.randomness,
+      servers,
+      network,
+      unreachableMaxMs,
+      edits,
+      watch,
+      inspected,
+    };
+    const mayCrash = (id: NodeId): boolean => this.isDispensable(id);
+    const hosted = { ...world, mayCrash, isPunctual, realm, role, maxRaftState, stateMachine, afterEvent };
+    this.host = real?.host(hosted) ?? new Host(hosted);
+  }
+
+  private newSnapshotter(): Snapshotter | undefined {
+    const { snapshotEvery, snapshotBytes } = this.options;
+    if (snapshotEvery === undefined) return undefined;
+    const below: Below = {
+      randomness: this.randomness,
+      later: ({ id, incarnation }, delayUs, action) => {
+        this.sim.after(delayUs, () => {
+          const server = this.server(id);
+          if (server.isRunning && server.incarnation === incarnation) return action();
+        });
+      },
+      snapshot: (id, index, text) => this.host.snapshot(id, index, text),
+    };
+    return new Snapshotter(snapshotEvery, below, snapshotBytes);
+  }
+
+  // ---- the run ----
+
+  /** Boots every server, each at a drawn instant; resolves when all are up. */
+  async bootAll(): Promise<void> {
+    const { bootWithinMs = BOOT_WITHIN_MS } = this.options;
+    const dice = this.randomness.stream("boot");
+    for (const { id } of this.host.servers) this.sim.at(dice.int(0, bootWithinMs * 1_000), () => this.host.boot(id));
+    const isThere = ({ id, isUp }: Readonly<Server>): boolean => isUp || this.edits.isAbsent(id);
+    await this.until(() => this.host.servers.every(isThere), bootWithinMs + this.bootMs);
+  }
+
+  /** How long a boot may take, ms: no time at all in a simulation. */
+  private get bootMs(): number {
+    return this.options.real === undefined ? 0 : REAL_BOOT_MS;
+  }
+
+  /** Limits on what the servers owe are so many times longer. */
+  get patience(): number {
+    return this.options.real === undefined ? 1 : REAL_PATIENCE;
+  }
+
+  /** Ends the run: nothing happens any more. */
+  stop(): void {
+    this.host.stop();
+  }
+
+  /** As {@link Host.storm}, with the lines that made it. */
+  get storm(): (Storm & { frames: string[] }) | undefined {
+    const storm = this.host.storm();
+    return storm && { ...storm, frames: this.busyFrames(storm.server) };
+  }
+
+  /** As {@link Host.busyFrames}. */
+  busyFrames(id: NodeId): string[] {
+    return this.host.busyFrames(id);
+  }
+
+  /** Requests sent so far, in the whole cluster. */
+  get rpcs(): number {
+    return this.host.calls.rpcs;
+  }
+
+  /** Bytes of requests and replies so far. */
+  get bytes(): number {
+    return this.host.calls.bytes;
+  }
+
+  get nowMs(): number {
+    return this.sim.nowUs / 1_000;
+  }
+
+  // ---- time and words ----
+
+  /** Lets `ms` of virtual time pass, or what the run's edits leave of this wait. */
+  async sleep(ms: number): Promise<void> {
+    await this.waiting.sleep(Math.round(this.edits.nextWaitMs(ms) * 1_000));
+  }
+
+  /** How long the story has slept so far, ms. It has waited for the servers the rest of the time. */
+  get sleptMs(): number {
+    return this.waiting.sleptUs / 1_000;
+  }
+
+  /** As {@link until}, where time passes for its own sake: a wait of which the run's edits may leave less, or nothing. */
+  untilOver(condition: () => boolean, forMs: number): Promise<boolean> {
+    const leftMs = this.edits.nextWaitMs(forMs);
+    return leftMs === 0 ? Promise.resolve(false) : this.until(condition, leftMs);
+  }
+
+  /** Waits until a condition holds after some event; `false` when it hasn't after `withinMs`. */
+  until(condition: () => boolean, withinMs: number): Promise<boolean> {
+    return this.waiting.until(condition, Math.round(withinMs * 1_000));
+  }
+
+  /** Says in the trace what comes next, in a reader's words. */
+  step(text: string): void {
+    this.options.record({ kind: "step", text });
+  }
+
+  /** A demand that isn't met: the run fails here. The words of each demand live in checks/. */
+  unmet(demand: DemandName, servers: readonly NodeId[], expected: string, got: string): void {
+    this.options.record({ kind: "unmet", demand, servers: [...servers], expected, got });
+  }
+
+  /** `S0` for 0, `S0, S2` for several. */
+  name(...servers: readonly NodeId[]): string {
+    if (servers.some((server) => server === undefined)) throw new Error("this story names a server that isn't there");
+    return servers.map((server) => nameOf(server, this.size)).join(", ");
+  }
+
+  // ---- who is there ----
+
+  get size(): number {
+    return this.options.servers;
+  }
+
+  get majority(): number {
+    return majorityOf(this.size);
+  }
+
+  get servers(): readonly NodeId[] {
+    return this.host.servers.map(({ id }) => id);
+  }
+
+  /** All servers but these, in order. */
+  except(...servers: readonly NodeId[]): NodeId[] {
+    return this.servers.filter((id) => !servers.includes(id));
+  }
+
+  server(id: NodeId): Readonly<Server> {
+    return this.host.servers[id];
+  }
+
+  /** The run's edits. */
+  get edits(): Edits {
+    return this.options.edits;
+  }
+
+  /** Whether a server may still crash, or messages are held back, for which the story has plans. */
+  get hasPlans(): boolean {
+    return this.network.isHolding || this.host.servers.some(({ crashPlan }) => crashPlan !== undefined);
+  }
+
+  /** Whether this node reaches a majority of the servers in both directions: itself counts, where it is one that runs. */
+  reachesMajority(node: NodeId): boolean {
+    const { links } = this.network;
+    const reached = this.servers.filter(
+      (id) => this.server(id).isRunning && links.isOpen(node, id) && links.isOpen(id, node),
+    );
+    return this.canDecide(reached);
+  }
+
+  /** Whether these servers can decide something without the others. */
+  canDecide(members: readonly NodeId[]): boolean {
+    return canDecide(members, this.size, this.differences);
+  }
+
+  /** The servers that owe progress now; see health.ts. */
+  healthy(): NodeId[] | undefined {
+    return healthyMajority(this.host.servers, this.network.links, this.differences);
+  }
+
+  /** Whether messages may get lost by the dice. */
+  get isLossy(): boolean {
+    return this.network.profile.losePpm > 0;
+  }
+
+  /** The server among `members` that claims the highest term's leadership, or `undefined`. */
+  claimant(members: readonly NodeId[] = this.servers): NodeId | undefined {
+    let best: Readonly<Server> | undefined;
+    for (const id of members) {
+      const server = this.server(id);
+      if (server.isRunning && server.isLeader && (best === undefined || server.term > best.term)) best = server;
+    }
+    return best?.id;
+  }
+
+  /** The servers that have applied index `index`, in order. */
+  appliedBy(index: number): NodeId[] {
+    return this.servers.filter((id) => this.server(id).applied >= index);
+  }
+
+  /** The command, as JSON, that a server's state has from an index: applied by itself, or covered by its snapshot. */
+  commandAt(id: NodeId, index: number): string | undefined {
+    const { commands, restored } = this.server(id);
+    return commands.get(index) ?? (index <= restored ? this.snapshotter?.commandAt(index) : undefined);
+  }
+
+  /** Where the protocol isn't held to what Raft owes. */
+  get differences(): Differences {
+    return this.options.differences ?? {};
+  }
+
+  /**
+   * Whether a server has what it knew before its last crash: always, where it is on the disk. Elsewhere it shows once the
+   * server applies entries again, up to where it had been.
+   */
+  remembers(id: NodeId): boolean {
+    const { isUp, incarnation, commands, applied, appliedBefore } = this.server(id);
+    if (this.differences.forgets === undefined || incarnation === 0) return true;
+    if (isUp && this.recovered.get(id) === incarnation) return true;
+    return isUp && (incarnation === 1 || (commands.size > 0 && applied >= appliedBefore));
+  }
+
+  /** Whether enough servers remember without this one. */
+  private isDispensable(id: NodeId): boolean {
+    if (this.differences.forgets === undefined) return true;
+    return this.except(id).filter((other) => this.remembers(other)).length >= this.majority;
+  }
+
+  /** All servers, in groups that may crash at once. */
+  get crashGroups(): readonly (readonly NodeId[])[] {
+    return this.differences.forgets === undefined ? [this.servers] : this.servers.map((id) => [id]);
+  }
+
+  // ---- commands ----
+
+  /** Commands that leaders have taken so far: no log is longer, so none has to be backed up over further. */
+  accepted = 0;
+
+  /** A command that no one has used in this run: `label 7`, padded to `sizeBytes` where that is given. */
+  command(label: string, sizeBytes = 0): string {
+    return `${label} ${++this.commandNumber}`.padEnd(sizeBytes, ".");
+  }
+
+  /**
+   * Calls `start` at a server, as an event of its own; `undefined` when it isn't running, or the run's edits leave the
+   * command out.
+   */
+  start(id: NodeId, command: unknown): Promise<Started | undefined> {
+    return this.edits.next("command") === undefined ? Promise.resolve(undefined) : this.startAgain(id, command);
+  }
+
+  /** Calls `start` once more, for a command that is being tried: it counts once. */
+  startAgain(id: NodeId, command: unknown): Promise<Started | undefined> {
+    if (!this.server(id).isRunning) return Promise.resolve(undefined);
+    return this.asEvent(async () => {
+      const started = this.server(id).isRunning ? await this.host.start(id, JSON.stringify(command)) : undefined;
+      if (started?.isLeader === true) this.accepted++;
+      return started;
+    });
+  }
+
+  /** A new clerk of the k/v service. It reaches every server, unless it is partitioned or disconnected as they are. */
+  clerk(): Promise<Clerk> {
+    return this.asEvent(
+      async () =>
+        new Clerk(
+          await this.host.bootClerk(),
+          () => this.nowMs,
+          (...asked) => this.operate(...asked),
+        ),
+    );
+  }
+
+  /** Runs a node's code for the scenario, as an event of its own. Otherwise the simulator would begin the next one meanwhile. */
+  private asEvent<Result>(action: () => Promise<Result>): Promise<Result> {
+    return new Promise((resolve) => {
+      this.sim.after(0, async () => {
+        resolve(await action());
+        await endOfEvent();
+      });
+    });
+  }
+
+  /** An operation that the run's edits leave out is answered as if it had been there, by nothing. */
+  private operate(clerk: NodeId, request: Request, answered: (value: string | undefined) => void): void {
+    if (this.edits.next("command", clerk) === undefined) return answered("");
+    this.sim.after(0, () => this.host.operate(clerk, request, (value) => this.waiting.resume(() => answered(value))));
+  }
+
+  // ---- faults of the network ----
+
+  get network(): Network {
+    return this.host.calls.network;
+  }
+
+  /** A random schedule draws its next fault. A search may branch off here, with other draws. */
+  beginRandomFault(): void {
+    const { number, draw } = this.edits.nextRandomFault(this.sim.nowUs);
+    if (draw !== undefined) this.dice.restart(number, draw);
+  }
+
+  /** Does an injury under the next number, unless the run's edits leave it out. */
+  private injure(act: (fault: number) => void): void {
+    const fault = this.edits.next("fault");
+    if (fault !== undefined) act(fault);
+  }
+
+  private fault(verb: FaultVerb, text: string, fault = 0): void {
+    this.options.record({ kind: "fault", verb, fault, text });
+  }
+
+  /** Cuts all links of these servers, in both directions. */
+  disconnect(...servers: readonly NodeId[]): void {
+    this.injure((fault) => {
+      for (const server of servers) this.network.links.disconnect(server);
+      this.fault("disconnect", `disconnect ${this.name(...servers)}`, fault);
+    });
+  }
+
+  /** Undoes {@link disconnect}; cuts and partitions stay. */
+  reconnect(...servers: readonly NodeId[]): void {
+    for (const server of servers) this.network.links.reconnect(server);
+    this.fault("reconnect", `reconnect ${this.name(...servers)}`);
+  }
+
+  /** Splits the servers into groups that don't reach each other. Replaces an earlier partition. */
+  partition(...groups: readonly (readonly NodeId[])[]): void {
+    this.injure((fault) => {
+      this.network.links.partition(groups);
+      this.fault("partition", `partition ${groups.map((group) => `{${this.name(...group)}}`).join(" | ")}`, fault);
+    });
+  }
+
+  /** Opens every link. */
+  heal(): void {
+    this.network.links.heal();
+    this.fault("heal", "heal all links");
+  }
+
+  /** In lab 2d the service makes a snapshot whenever it likes: a server's does so now, up to an index or of all. */
+  async snapshot(id: NodeId, index?: number): Promise<void> {
+    const server = this.server(id);
+    await this.asEvent(async () => server.isRunning && this.snapshotter?.handDown(server, index));
+  }
+
+  /** Cuts one direction of one link. */
+  cut(from: NodeId, to: NodeId): void {
+    this.injure((fault) => {
+      this.network.links.cut(from, to);
+      this.fault("cut", `cut ${this.name(from)} → ${this.name(to)}`, fault);
+    });
+  }
+
+  mend(from: NodeId, to: NodeId): void {
+    this.network.links.mend(from, to);
+    this.fault("mend", `mend ${this.name(from)} → ${this.name(to)}`);
+  }
+
+  /** Another profile from now on, for messages sent from now on. */
+  become(profile: NetworkProfile): void {
+    this.network.profile = profile;
+    this.fault("network", `the network becomes ${profile.name}`);
+  }
+
+  /** Catches matching messages at the instant at which they would arrive. */
+  hold(selector: Selector): Hold {
+    let hold: Hold = { selector, caught: [] };
+    this.injure((fault) => {
+      this.fault("hold", `hold ${this.words(selector)}`, fault);
+      hold = this.network.hold(selector);
+    });
+    return hold;
+  }
+
+  /** Lets pass what is sent from now on; what was sent before waits for the release. */
+  close(hold: Hold): void {
+    this.network.close(hold);
+  }
+
+  /** Lets what was held arrive in a burst; in the order of arrival unless another is given. */
+  release(hold: Hold, order?: (caught: Message[]) => Message[]): void {
+    this.fault("release", `release ${hold.caught.length} ${this.words(hold.selector)}`);
+    this.network.release(hold, order);
+  }
+
+  /** Remembers matching messages as they are sent. */
+  capture(selector: Selector): Capture {
+    return this.network.capture(selector);
+  }
+
+  /**
+   * Delivers captured requests again and again, `everyMs`, until `done` says so or `forMs` have passed: what a network
+   * may do that duplicates and delays. A right Raft is not moved by an old message, however often it comes.
+   */
+  async echo(requests: readonly Message[], everyMs: number, forMs: number, done: () => boolean): Promise<void> {
+    const fault = this.edits.next("fault");
+    if (fault === undefined) return;
+    this.fault("echo", `deliver ${requests.length} old requests again every ${everyMs} ms`, fault);
+    for (let passedMs = 0; passedMs < forMs; passedMs += everyMs) {
+      for (const request of requests) this.network.repeat(request);
+      if (await this.until(done, everyMs)) return;
+    }
+  }
+
+  private words(selector: Selector): string {
+    return wordsOf(selector, (node) => this.name(node));
+  }
+
+  // ---- faults of servers ----
+
+  /** A crash between two events: all but the disk is gone. */
+  crash(id: NodeId): void {
+    if (!this.server(id).isUp) return;
+    this.injure(() => {
+      if (this.isDispensable(id)) this.host.crash(id);
+      else this.step(`${this.name(id)} doesn't crash: too few servers would remember the log`);
+    });
+  }
+
+  /** A crash within one of the server's next events, its boot included, when `plan` says so; engine/faults/crash.ts has some. */
+  crashWithin(id: NodeId, plan: CrashPlan): void {
+    const within: CrashPlan = (effects) => (this.isDispensable(id) ? plan(effects) : undefined);
+    this.injure(() => (this.host.servers[id].crashPlan = within));
+  }
+
+  /** Calls off crashes that were planned and haven't come. */
+  callOffCrashes(): void {
+    for (const server of this.host.servers) server.crashPlan = undefined;
+  }
+
+  /**
+   * A new realm over what the server had saved; resolves when it is up, and remembers or has had time for that. Nothing
+   * happens to one that is up.
+   */
+  async restart(...servers: readonly NodeId[]): Promise<void> {
+    this.name(...servers);
+    for (const id of servers) this.sim.after(0, () => (this.server(id).isUp ? undefined : this.host.boot(id)));
+    await this.until(() => servers.every((id) => this.server(id).isUp), Math.max(1, this.bootMs));
+    if (this.differences.forgets === undefined) return;
+    const isWhole = (): boolean => this.healthy()?.length === this.size;
+    const withinMs = isWhole() ? 2 * RECOVERY_WITHIN_MS : RECOVERY_WITHIN_MS;
+    if (await this.until(() => servers.every((id) => this.remembers(id)), withinMs)) return;
+    // One that has nothing to apply doesn't show it: among healthy servers it has recovered all the same, unless its
+    // messages were held back.
+    if (isWhole() && !this.network.isHolding)
+      for (const id of servers) this.recovered.set(id, this.server(id).incarnation);
+  }
+
+  pause(id: NodeId): void {
+    if (this.server(id).isRunning) this.injure(() => this.host.pause(id));
+  }
+
+  resume(id: NodeId): void {
+    if (this.server(id).paused) this.host.resume(id);
+  }
+
+  /** Calls `kill()` on servers that run. */
+  kill(...servers: readonly NodeId[]): void {
+    for (const id of servers) this.sim.after(0, () => (this.server(id).isRunning ? this.host.kill(id) : undefined));
+  }
+
+  /** Counts messages that match, from now on: the requests that a server sends while nothing is asked of it, say. */
+  count(selector: Selector): () => number {
+    const capture = this.network.capture(selector);
+    return () => capture.seen.length;
+  }
+}

@@ -1,0 +1,346 @@
+import type { Disk } from "./disk";
+import { utf8Bytes } from "../../base/platform/utf8";
+import { brief } from "../trace/brief";
+import { canonical, canonicalOf } from "../trace/canonical";
+import type { ScenarioPart } from "../trace/edits";
+import type { DemandName, JsonText, NodeId } from "../trace/event";
+import {
+  AGREE_UNDER_LOSS_WITHIN_MS,
+  AGREE_WITHIN_MS,
+  BACKUP_PER_ENTRY_MS,
+  LEADER_UNDER_LOSS_WITHIN_MS,
+  LEADER_WITHIN_MS,
+  SETTLE_MS,
+} from "./bounds";
+import type { Cluster } from "./cluster";
+import { HALF } from "./differences";
+import type { Started } from "./host";
+
+/** Who must have applied a command for it to count as agreed on. */
+type Quorum =
+  /** every server that is healthy now */
+  | "everyone"
+  /** more than half of the cluster */
+  | "majority";
+
+/** What `agree` may be told beside its label. */
+export interface AgreeOptions {
+  by?: Quorum;
+  /** Pads the command to this size. */
+  sizeBytes?: number | undefined;
+  /** The command itself, where its value matters; it must be unlike all others of the run. */
+  command?: unknown;
+}
+
+/** An answer of `start` that took the command. */
+function ifTaken(started: Started | undefined): Started | undefined {
+  return started?.isLeader === true ? started : undefined;
+}
+
+/** What a scenario demands of a cluster: liveness, in bounds that every correct Raft keeps (bounds.ts). */
+export class Demands {
+  constructor(private readonly cluster: Cluster) {}
+
+  /** Whether the run's edits have left something out so far on which a demand of this kind rests: it isn't made then. */
+  isWaived(...parts: readonly ScenarioPart[]): boolean {
+    const { edits } = this.cluster;
+    return edits.hasTaken(...parts) || (edits.changesNodes && parts.includes("fault"));
+  }
+
+  /** The healthy majority. A scenario that demands progress without one is wrong, whatever the submission does. */
+  owing(): NodeId[] {
+    const { cluster } = this;
+    // A story that edits have bent may demand it too soon: while something is held back that it means to let go.
+    if (cluster.edits.bendsStory && cluster.hasPlans) throw new Error("this story demands progress too soon");
+    const members = cluster.healthy();
+    if (members === undefined) throw new Error("this scenario demands progress while no majority is healthy");
+    if (cluster.isLossy && members.length <= cluster.majority && cluster.size > 1) {
+      throw new Error("this scenario demands progress under loss of a bare majority");
+    }
+    if (!cluster.canDecide(members.filter((id) => cluster.remembers(id))))
+      throw new Error("this scenario demands progress while too few healthy servers remember the log");
+    if (cluster.network.isClogged(members))
+      throw new Error("this scenario demands progress while it holds messages up");
+    return members;
+  }
+
+  /** A leader among the healthy majority (Raft §5.2), at the first instant at which there is one. */
+  async leader(): Promise<NodeId> {
+    const { cluster } = this;
+    const members = this.owing();
+    const withinMs = this.leaderWithinMs();
+    const found = await cluster.until(() => cluster.claimant(members) !== undefined, withinMs);
+    const whose = members.length < cluster.majority ? ` of ${HALF}` : "";
+    if (!found)
+      cluster.unmet("leader", members, `a leader${whose} within ${withinMs} ms`, `none: ${this.terms(members)}`);
+    return cluster.claimant(members)!;
+  }
+
+  /** A leader whose term every healthy server has, and keeps: no needless election during `forMs` (Raft §5.2). */
+  async calm(forMs: number): Promise<NodeId> {
+    const { cluster } = this;
+    await this.leader();
+    await cluster.sleep(SETTLE_MS);
+    const members = this.owing();
+    const leader = await this.leader();
+    const term = cluster.server(leader).term;
+    const isAstray = (id: NodeId): boolean => cluster.server(id).term !== term;
+    const astray = cluster.differences.ownTerms === undefined ? members.filter(isAstray) : [];
+    if (astray.length > 0 && !this.isWaived("command", "wait")) {
+      const expected = `all servers in ${cluster.name(leader)}'s term ${term}, ${SETTLE_MS} ms after there is a leader`;
+      cluster.unmet("same-term", astray, expected, this.terms(members));
+    }
+    await this.keeps(leader, forMs);
+    return leader;
+  }
+
+  /** A leader stays leader of its term for `forMs`: nobody has a reason to hold an election. */
+  async keeps(leader: NodeId, forMs: number): Promise<void> {
+    const { cluster } = this;
+    const { term } = cluster.server(leader);
+    const moved = (): boolean => {
+      const server = cluster.server(leader);
+      return !server.isLeader || server.term !== term;
+    };
+    if (cluster.edits.bendsStory) this.owing();
+    if ((await cluster.untilOver(moved, forMs)) && !this.isWaived("command", "wait")) {
+      const expected = `${cluster.name(leader)} still leads term ${term}, because all links and servers are fine`;
+      cluster.unmet("calm", [leader], expected, this.terms(cluster.servers));
+    }
+  }
+
+  /** Half of an even cluster, where it can decide something on its own: it owes what a majority owes. */
+  private owingHalf(): NodeId[] {
+    const members = this.cluster.healthy() ?? [];
+    return members.length < this.cluster.majority ? members : [];
+  }
+
+  /** None of these servers becomes leader for `forMs`: there is no majority to elect them. Who leads now may go on. */
+  async noLeader(among: readonly NodeId[], forMs: number): Promise<void> {
+    const { cluster } = this;
+    if (this.owingHalf().some((id) => among.includes(id))) return void (await this.leader());
+    const leads = (id: NodeId): string => `${id} ${cluster.server(id).isLeader} ${cluster.server(id).term}`;
+    const before = new Set(among.map(leads));
+    const elected = (): NodeId | undefined => among.find((id) => cluster.server(id).isLeader && !before.has(leads(id)));
+    const isFair = !cluster.edits.bendsStory || !among.some((id) => cluster.reachesMajority(id));
+    if ((await cluster.untilOver(() => elected() !== undefined, forMs)) && isFair) {
+      const id = elected()!;
+      const expected = `no new leader among ${cluster.name(...among)}, because they aren't a majority`;
+      cluster.unmet("no-leader-without-majority", [id], expected, this.terms(among));
+    }
+  }
+
+  /** Submits a new command until it is agreed on; the index at which it was. */
+  async agree(label: string, options: AgreeOptions = {}): Promise<number> {
+    const { cluster } = this;
+    const members = this.owing();
+    const command = options.command ?? cluster.command(label, options.sizeBytes);
+    const needed = options.by === "majority" ? cluster.majority : members.length;
+    if (cluster.edits.next("command") === undefined) return cluster.accepted;
+    cluster.step(`agree on ${JSON.stringify(label)}, by ${options.by ?? "everyone"}`);
+    const limitMs = this.agreeWithinMs();
+    const endsAtMs = cluster.nowMs + limitMs;
+    // Whole microseconds: a remainder that rounds to nothing would make this loop stand still in time.
+    const leftUs = (): number => Math.round((endsAtMs - cluster.nowMs) * 1_000);
+    const attempts: Started[] = [];
+    // Once, and not after each event.
+    const wanted = canonicalOf(command);
+    const agreed = (): Started | undefined =>
+      attempts.find(({ index }) => this.holders(members, index, wanted).length >= needed);
+    while (leftUs() > 0) {
+      const leader = cluster.claimant(members);
+      const term = leader === undefined ? undefined : cluster.server(leader).term;
+      const attempt = leader === undefined ? undefined : await this.tryAgainAt(leader, command);
+      if (attempt !== undefined) attempts.push(attempt);
+      const done = (): boolean => agreed() !== undefined || this.isLost(members, leader, term, attempt);
+      await cluster.until(done, leftUs() / 1_000);
+      const found = agreed();
+      if (found !== undefined) return found.index;
+    }
+    return this.disagreed(members, command, needed, attempts, limitMs);
+  }
+
+  /** Every healthy server applies everything up to `index`, unless `isExcused` comes true first. */
+  async applied(index: number, isExcused = (): boolean => false): Promise<void> {
+    const { cluster } = this;
+    const members = this.owing();
+    const limitMs = this.agreeWithinMs();
+    const behind = (): NodeId[] => members.filter((id) => cluster.server(id).applied < index);
+    if (this.isWaived("command")) return;
+    if (await cluster.until(() => behind().length === 0 || isExcused(), limitMs)) return;
+    const expected = `${cluster.name(...members)} apply everything up to index ${index} within ${limitMs} ms`;
+    cluster.unmet("agreement", behind(), expected, this.progress(members));
+  }
+
+  /**
+   * Every healthy server applies what a leader took, without a further command. An election ends this demand: the next leader
+   * commits older entries only with one of its own (Raft §5.4.2).
+   */
+  async appliedWhileLeading(leader: NodeId, taken: Started | undefined): Promise<void> {
+    if (taken === undefined) return;
+    const server = this.cluster.server(leader);
+    await this.applied(taken.index, () => !server.isLeader || server.term !== taken.term);
+  }
+
+  /** Nothing at or above `index` may be applied by anyone for `forMs`: no majority can hold it. */
+  async notCommitted(index: number, forMs: number): Promise<void> {
+    const { cluster } = this;
+    if (this.owingHalf().length > 0) return void (await this.agree(`by ${HALF}`));
+    const isApplied = await cluster.untilOver(() => cluster.appliedBy(index).length > 0, forMs);
+    // A leader elsewhere may have filled the place.
+    const isOwed = cluster.differences.noOps === undefined || cluster.healthy() === undefined;
+    if (isApplied && isOwed && !this.isWaived("fault", "command", "wait")) {
+      const expected = `nobody applies index ${index}, because no majority can have stored it`;
+      cluster.unmet("no-commit-without-majority", cluster.appliedBy(index), expected, this.progress(cluster.servers));
+    }
+  }
+
+  /** The index of a command is the one where it must stand. */
+  at(expected: number, got: number): void {
+    const isOwed = this.cluster.differences.noOps === undefined;
+    if (got !== expected && isOwed && !this.isWaived("fault", "command", "wait"))
+      this.cluster.unmet("index-of-start", [], `index ${expected}`, `index ${got}`);
+  }
+
+  /** Every healthy server has applied this command at this index. */
+  holds(index: number, command: unknown): void {
+    const { cluster } = this;
+    const wanted = canonicalOf(command);
+    const without = this.owing().filter((id) => this.holders([id], index, wanted).length === 0);
+    if (without.length === 0 || this.isWaived("command")) return;
+    const got = without.map((id) => `${cluster.name(id)} has ${cluster.commandAt(id, index) ?? "nothing"} there`);
+    cluster.unmet(
+      "agreement",
+      without,
+      `${brief(JSON.stringify(command))} at index ${index}, where start took it`,
+      got.join(", "),
+    );
+  }
+
+  /** At most `limit` of what `count` counts. */
+  atMost(limit: number, count: number, what: string, why: string): void {
+    if (count <= limit || this.isWaived("fault", "command", "wait")) return;
+    this.cluster.unmet("traffic", [], `at most ${limit} ${what}: ${why}`, `${count} ${what}`);
+  }
+
+  /** At least `limit` of what `count` counts. */
+  atLeast(limit: number, count: number, what: string, why: string): void {
+    if (count >= limit || this.isWaived("fault", "command", "wait")) return;
+    this.cluster.unmet("traffic", [], `at least ${limit} ${what}: ${why}`, `${count} ${what}`);
+  }
+
+  /** What every healthy server has saved beside its snapshot is small: at a quiet moment, when it has had its chance. */
+  smallState(limitBytes: number, why: string): void {
+    this.small("state-size", ({ state }) => state, limitBytes, `at most ${limitBytes} bytes of Raft state: ${why}`);
+  }
+
+  /** Every healthy server's snapshot is small: it is the service's state, and not how it came about. */
+  smallSnapshot(limitBytes: number, why: string): void {
+    const expected = `a snapshot of at most ${limitBytes} bytes: ${why}`;
+    this.small("snapshot-size", ({ snapshot }) => snapshot, limitBytes, expected);
+  }
+
+  private small(
+    demand: DemandName,
+    of: (disk: Disk) => string | undefined,
+    limitBytes: number,
+    expected: string,
+  ): void {
+    const sizeOf = (id: NodeId): number => utf8Bytes(of(this.cluster.server(id).disk) ?? "");
+    const large = this.owing().filter((id) => sizeOf(id) > limitBytes);
+    const got = large.map((id) => `${this.cluster.name(id)} has ${sizeOf(id)} bytes`).join(", ");
+    if (large.length > 0 && !this.isWaived("fault", "command", "wait"))
+      this.cluster.unmet(demand, large, expected, got);
+  }
+
+  /** Nobody has saved a snapshot: nobody was asked to. */
+  noSnapshot(): void {
+    const { cluster } = this;
+    const eager = cluster.servers.filter((id) => cluster.server(id).disk.snapshot !== undefined);
+    if (eager.length > 0)
+      cluster.unmet("no-snapshot", eager, "no snapshot, because maxRaftState is -1", "a saved snapshot");
+  }
+
+  /** Calls `start`; `undefined` where the server didn't take the command. */
+  async tryAt(id: NodeId, command: unknown): Promise<Started | undefined> {
+    return ifTaken(await this.cluster.start(id, command));
+  }
+
+  private async tryAgainAt(id: NodeId, command: unknown): Promise<Started | undefined> {
+    return ifTaken(await this.cluster.startAgain(id, command));
+  }
+
+  private agreeWithinMs(): number {
+    const { accepted, isLossy, patience } = this.cluster;
+    const commitMs = isLossy ? AGREE_UNDER_LOSS_WITHIN_MS : AGREE_WITHIN_MS;
+    return this.leaderWithinMs() + patience * (commitMs + accepted * BACKUP_PER_ENTRY_MS);
+  }
+
+  /** Where leaders take turns, as many times longer as servers may be away, and once. */
+  private leaderWithinMs(): number {
+    const { isLossy, differences, size, majority, patience } = this.cluster;
+    const attempts = differences.takesTurns === undefined ? 1 : size - majority + 1;
+    return patience * attempts * (isLossy ? LEADER_UNDER_LOSS_WITHIN_MS : LEADER_WITHIN_MS);
+  }
+
+  /** An attempt is lost when its leader no longer leads that term; without one, when a leader shows up. */
+  private isLost(
+    members: readonly NodeId[],
+    leader: NodeId | undefined,
+    askedInTerm: number | undefined,
+    attempt: Started | undefined,
+  ): boolean {
+    const { cluster } = this;
+    const claimant = cluster.claimant(members);
+    // A leader that was deposed at the instant when it was asked may be the next leader, too.
+    if (attempt === undefined)
+      return claimant !== undefined && (claimant !== leader || cluster.server(claimant).term !== askedInTerm);
+    const { isLeader, term } = cluster.server(leader!);
+    return !isLeader || term !== attempt.term || claimant !== leader;
+  }
+
+  /** Those that have applied the command at this index. @param wanted it as canonical JSON */
+  private holders(members: readonly NodeId[], index: number, wanted: JsonText): NodeId[] {
+    return members.filter((id) => {
+      const applied = this.cluster.commandAt(id, index);
+      return applied !== undefined && canonical(applied) === wanted;
+    });
+  }
+
+  private disagreed(
+    members: readonly NodeId[],
+    command: unknown,
+    needed: number,
+    attempts: readonly Started[],
+    limitMs: number,
+  ): number {
+    const { cluster } = this;
+    const whom = needed === members.length ? cluster.name(...members) : `${needed} of ${cluster.name(...members)}`;
+    const expected = `${whom} apply ${brief(JSON.stringify(command))} within ${limitMs} ms`;
+    const taken = attempts.map(({ index, term }) => `index ${index} in term ${term}`).join(", then at ");
+    const start = taken === "" ? "no leader took the command" : `start took it at ${taken}`;
+    const wanted = canonicalOf(command);
+    const behind = members.filter((id) => !attempts.some((a) => this.holders([id], a.index, wanted).length > 0));
+    cluster.unmet("agreement", behind, expected, `${start}; ${this.progress(members)}`);
+    return 0;
+  }
+
+  private terms(servers: readonly NodeId[]): string {
+    const one = (id: NodeId): string => {
+      const { term, isLeader, isUp } = this.cluster.server(id);
+      return `${this.cluster.name(id)} ${isUp ? `${isLeader ? "leads" : "is in"} term ${term}` : "is down"}`;
+    };
+    return servers.map(one).join(", ");
+  }
+
+  /** Who leads, and how far everybody has come: what a liveness demand that isn't met shows. */
+  standing(servers: readonly NodeId[]): string {
+    return `${this.terms(servers)}; ${this.progress(servers)}`;
+  }
+
+  private progress(servers: readonly NodeId[]): string {
+    const one = (id: NodeId): string =>
+      `${this.cluster.name(id)} applied up to index ${this.cluster.server(id).applied}`;
+    return servers.map(one).join(", ");
+  }
+}

@@ -1,0 +1,451 @@
+import { Calls, type Nodes } from "../net/calls";
+import type { Edits } from "../trace/edits";
+import type { NetworkProfile } from "../net/profile";
+import { endOfEvent } from "../../base/platform/end-of-event";
+import { utf8Bytes } from "../../base/platform/utf8";
+import { isDeed, misuse, type Boot, type Effect, type EventIn, type Mailbox } from "../realm/mailbox";
+import { thrownOf } from "../realm/thrown";
+import type { Randomness, Stream } from "../sim/random";
+import type { RunClock } from "../sim/simulator";
+import type { JsonText, NodeId, OperationKind, Role } from "../trace/event";
+import type { Recorder } from "../trace/trace";
+import { Budget } from "./budget";
+import { Process } from "./process";
+import { breachOf, type Position } from "./rights";
+import { Server } from "./server";
+import { stormIn, type Storm } from "./storm";
+
+/** Timers fire up to this late, drawn (docs/students/interface.md#time). */
+const TIMER_LATENESS_MAX_US = 1_000;
+
+/** No timer is shorter. */
+const TIMER_MIN_US = 1_000;
+
+/** How long a server is down that an edit lets crash, µs. */
+const EDITED_DOWN_US = 50_000;
+
+/** What the host needs to know of the run that it carries. */
+export interface HostOptions {
+  sim: RunClock;
+  record: Recorder;
+  randomness: Randomness;
+  servers: number;
+  network: NetworkProfile;
+  /** How long the caller of a dead or cut-off server may wait for the news: 6,999 ms in lab 2, 99 in lab 3. */
+  unreachableMaxMs: number;
+  edits: Edits;
+  /** Whether an edit of the run may crash a server now: not where too few others would know what it knows. */
+  mayCrash: (server: NodeId) => boolean;
+  /** Timers fire on time. */
+  isPunctual?: true | undefined;
+  /** A fresh realm. */
+  realm: () => Mailbox;
+  /** What the servers run: raft.ts alone, or server.ts. */
+  role: Role;
+  /** The servers' `maxRaftState` in lab 3; −1: no bound. */
+  maxRaftState: number;
+  /** What stands above Raft where that is the tester's own: lab 2d. */
+  stateMachine?: StateMachine | undefined;
+  /** Called when all that an event caused has been done. */
+  afterEvent: () => void | Promise<void>;
+  /** Told before each event which server is about to run: what a watchdog names when it never comes back. */
+  watch?: { server: number; atUs: number } | undefined;
+  /** Told after each event of a server which of its Raft's fields have changed, as JSON (engine/realm/mailbox.ts). */
+  inspected?: ((server: NodeId, fields: JsonText, printedAt?: string[]) => void) | undefined;
+}
+
+/** A service above Raft: learns what each server applies, and knows which state a boot begins with. */
+export interface StateMachine {
+  /** The last entry that a snapshot covers. */
+  indexOf(snapshot: string): number;
+  applied(server: Server, index: number, command: JsonText): void;
+}
+
+/** What a clerk is asked for. */
+export interface Request {
+  op: OperationKind;
+  key: string;
+  /** What is put or appended. */
+  value?: string;
+}
+
+/** An answer of `start`, as the server gave it. */
+export interface Started {
+  index: number;
+  term: number;
+  isLeader: boolean;
+}
+
+/** A clerk's operation that is under way, and what to do with its answer. */
+interface Operation {
+  clerk: NodeId;
+  answered: (value: string | undefined) => void;
+}
+
+/** What a cluster asks of whatever runs its servers: realms in this process, or processes of their own. */
+export type Hosting = Omit<Host, "incarnation" | "request" | "settle" | "held">;
+
+/** How the sentence begins about an effect that no code can make through the interface. */
+const UNEARNED = "this server handed the tester an effect that the interface doesn't allow";
+
+/** Runs the servers and the clerks: hands events to their realms, and does to network, disk and clock what comes back. */
+export class Host implements Nodes {
+  readonly servers: readonly Server[];
+  readonly calls: Calls;
+  /** Their nodes follow those of the servers. */
+  private readonly clerks: Process[] = [];
+  private readonly budgets: Budget[];
+  /** Operations under way, by number. */
+  private readonly operations = new Map<number, Operation>();
+  private operationNumber = 0;
+  private readonly lateness: Stream;
+  private lastStarted: Started | undefined;
+  /** The seconds in which a command was given. */
+  private readonly commanded = new Set<number>();
+  private stopped = false;
+
+  constructor(private readonly options: HostOptions) {
+    const { sim, record, randomness, network, unreachableMaxMs, edits } = options;
+    this.servers = Array.from({ length: options.servers }, (_, id) => new Server(id));
+    this.budgets = this.servers.map(({ id }) => new Budget(id, record));
+    this.lateness = randomness.stream("late", 0, 0, 0);
+    this.calls = new Calls(sim, record, this, randomness, network, unreachableMaxMs * 1_000, edits);
+  }
+
+  /** Nothing happens any more: effects not yet done are dropped. */
+  stop(): void {
+    this.stopped = true;
+    this.options.sim.stop();
+  }
+
+  /** A server that was busy without a command. A k/v server gets its commands from clerks at any time, so it is none. */
+  storm(): Storm | undefined {
+    if (this.options.role !== "raft") return undefined;
+    const busy = this.servers.map(({ id }) => this.budgets[id].busy);
+    return stormIn(busy, this.commanded);
+  }
+
+  /** The lines that kept a server busy last, innermost first; none where it is down, or wasn't busy. */
+  busyFrames(id: NodeId): string[] {
+    return this.process(id).realm?.busyFrames?.() ?? [];
+  }
+
+  /** Boots a server that is down, over what its disk holds. */
+  async boot(id: NodeId): Promise<void> {
+    if (this.options.edits.isAbsent(id)) return;
+    const server = this.servers[id];
+    const { role, maxRaftState, stateMachine } = this.options;
+    const { state, snapshot } = server.disk;
+    if (stateMachine !== undefined && snapshot !== undefined) {
+      server.restored = server.applied = stateMachine.indexOf(snapshot);
+    }
+    await this.bootProcess(server, { role, me: id, maxRaftState, state, snapshot });
+  }
+
+  /** A new clerk, up at once unless the run's edits leave it out; its node. */
+  async bootClerk(): Promise<NodeId> {
+    const clerk = new Process(this.servers.length + this.clerks.length);
+    this.clerks.push(clerk);
+    this.budgets.push(new Budget(clerk.id, this.options.record));
+    if (this.options.edits.bootsClerk(clerk.id))
+      await this.bootProcess(clerk, { role: "clerk", me: -1, maxRaftState: -1 });
+    return clerk.id;
+  }
+
+  private async bootProcess(process: Process, told: Omit<Boot, "servers" | "dice">): Promise<void> {
+    const { randomness, servers, realm, record } = this.options;
+    const incarnation = ++process.incarnation;
+    process.realm = realm();
+    record({ kind: "boot", server: process.id, incarnation });
+    const dice = randomness.dice(process.id, incarnation);
+    const boot: Boot = { ...told, servers, dice, isInspected: this.options.inspected && true };
+    await this.turn(process, ["boot", JSON.stringify(boot)]);
+  }
+
+  private process(node: NodeId): Process {
+    return this.servers[node] ?? this.clerks[node - this.servers.length];
+  }
+
+  /** A crash between two events, or after `kept` effects of one that had `kept + cut`. Never calls `kill`. */
+  crash(id: NodeId, kept = 0, cut = 0): void {
+    const server = this.servers[id];
+    const { incarnation } = server;
+    for (const timer of server.timers.values()) this.options.sim.cancel(timer);
+    server.clear();
+    this.calls.forget(id);
+    this.options.record({ kind: "crash", server: id, incarnation, kept, cut });
+  }
+
+  pause(id: NodeId): void {
+    this.servers[id].paused = true;
+    this.options.record({ kind: "pause", server: id });
+  }
+
+  /**
+   * Messages first, in order of arrival, then overdue timers by due time
+   * (docs/students/interface.md#crash-restart-pause-kill).
+   */
+  resume(id: NodeId): void {
+    const server = this.servers[id];
+    server.paused = false;
+    this.options.record({ kind: "resume", server: id });
+    for (const event of server.inbox.splice(0)) this.soon(server, () => this.turn(server, event));
+    for (const timer of server.overdue.splice(0)) this.soon(server, () => this.fire(server, timer));
+  }
+
+  async kill(id: NodeId): Promise<void> {
+    const server = this.servers[id];
+    server.killed = true;
+    this.options.record({ kind: "kill", server: id });
+    await this.turn(server, ["kill"]);
+  }
+
+  /** Calls `start`, an event of its own. `undefined` when the server crashed in it. */
+  async start(id: NodeId, command: JsonText): Promise<Started | undefined> {
+    this.lastStarted = undefined;
+    this.commanded.add(Math.floor(this.options.sim.nowUs / 1_000_000));
+    this.options.record({ kind: "start", server: id, command });
+    await this.turn(this.servers[id], ["start", command]);
+    return this.lastStarted;
+  }
+
+  /** The service hands a snapshot down, an event of its own. */
+  async snapshot(id: NodeId, index: number, snapshot: string): Promise<void> {
+    this.options.record({ kind: "snapshot", server: id, index, snapshot });
+    await this.turn(this.servers[id], ["snapshot", index, snapshot]);
+  }
+
+  /** A clerk begins an operation, an event of its own; `answered` hears what a get read once it returns. */
+  async operate(clerk: NodeId, request: Request, answered: (value: string | undefined) => void): Promise<void> {
+    const operation = ++this.operationNumber;
+    this.operations.set(operation, { clerk, answered });
+    this.options.record({ kind: "invoke", server: clerk, operation, ...request });
+    await this.turn(this.process(clerk), ["operation", operation, request.op, request.key, request.value]);
+  }
+
+  incarnation(node: NodeId): number | undefined {
+    const { realm, incarnation } = this.process(node);
+    return realm === undefined ? undefined : incarnation;
+  }
+
+  request(node: NodeId, request: number, method: string, args: JsonText): void {
+    this.receive(this.process(node), ["request", request, method, args]);
+  }
+
+  settle(node: NodeId, call: number, reply: JsonText | undefined): void {
+    const server = this.process(node);
+    const own = server.calls.get(call);
+    server.calls.delete(call);
+    if (own === undefined) throw new Error(`call ${call} settles at S${node}, which never sent it`);
+    this.receive(server, reply === undefined ? ["noreply", own] : ["reply", own, reply]);
+  }
+
+  held(): void | Promise<void> {
+    return this.options.afterEvent();
+  }
+
+  private receive(server: Process, event: EventIn): void {
+    if (server.paused) server.inbox.push(event);
+    else this.soon(server, () => this.turn(server, event));
+  }
+
+  /** Does something at this server next, as an event of its own, if the same incarnation is still up then. */
+  private soon(server: Process, action: () => Promise<void>): void {
+    const { incarnation } = server;
+    this.options.sim.after(0, () => {
+      if (server.isUp && server.incarnation === incarnation) return action();
+    });
+  }
+
+  private async fire(server: Process, timer: number): Promise<void> {
+    if (!server.timers.has(timer)) return;
+    if (server.paused) {
+      server.overdue.push(timer);
+      return;
+    }
+    server.timers.delete(timer);
+    this.options.record({ kind: "fire", server: server.id, timer });
+    await this.turn(server, ["fire", timer]);
+  }
+
+  /** One event of one server: in, run, out, effects. */
+  private async turn(server: Process, event: EventIn): Promise<void> {
+    const { realm } = server;
+    if (realm === undefined || this.stopped) return;
+    if (server.paused) {
+      server.inbox.push(event);
+      return;
+    }
+    const { sim, watch } = this.options;
+    if (watch !== undefined) {
+      watch.atUs = sim.nowUs;
+      watch.server = server.id;
+    }
+    this.budgets[server.id].spend("events", 1, sim.nowUs);
+    if (this.stopped) return;
+    realm.deliver(sim.nowUs, event);
+    await (realm.hasOwnMicrotasks ?? endOfEvent());
+    const effects = realm.collect();
+    if (effects.length > 0) this.perform(server, event, effects);
+    if (this.options.inspected !== undefined && server.realm === realm) this.inspect(server.id, realm);
+    const pending = this.options.afterEvent();
+    if (pending !== undefined) await pending;
+  }
+
+  private inspect(id: NodeId, realm: Mailbox): void {
+    const fields = realm.inspect?.() ?? "";
+    const printedAt = realm.printedAt?.() ?? [];
+    if (printedAt.length > 0) this.options.inspected!(id, fields || "{}", printedAt);
+    else if (fields !== "") this.options.inspected!(id, fields);
+  }
+
+  private perform(server: Process, event: EventIn, effects: readonly Effect[]): void {
+    const keep = server.crashPlan?.(effects) ?? this.editedCrash(server, effects);
+    const count = Math.min(keep ?? effects.length, effects.length);
+    const position = this.positionOf(server, event);
+    for (let i = 0; i < count && !this.stopped; i++) {
+      const breach = breachOf(effects, i, position);
+      this.effect(server, breach === undefined ? effects[i] : misuse(`${UNEARNED}: it ${breach}`));
+    }
+    if (keep !== undefined && !this.stopped) this.crash(server.id, count, effects.length - count);
+  }
+
+  /** Where the run's edits let a server crash among these effects; it comes back by itself. Clerks never crash. */
+  private editedCrash(server: Process, effects: readonly Effect[]): number | undefined {
+    const { edits, sim } = this.options;
+    if (!edits.hasCrashes || this.servers[server.id] === undefined) return undefined;
+    let { deeds } = server;
+    for (const [i, effect] of effects.entries()) {
+      if (!isDeed(effect) || !edits.takeCrash(server.id, ++deeds) || !this.options.mayCrash(server.id)) continue;
+      sim.after(EDITED_DOWN_US, () => (server.isUp ? undefined : this.boot(server.id)));
+      return i;
+    }
+    return undefined;
+  }
+
+  private positionOf(process: Process, event: EventIn): Position {
+    const { servers, calls } = this;
+    const isServer = process.id < servers.length;
+    return { process, isServer, servers: servers.length, calls, event, isOperating: this.isOperating };
+  }
+
+  private readonly isOperating = (clerk: NodeId, operation: number): boolean =>
+    this.operations.get(operation)?.clerk === clerk;
+
+  /** Does one effect, which is within its server's rights. */
+  private effect(process: Process, effect: Effect): void {
+    const { id } = process;
+    const server = this.servers[id];
+    const { record, sim } = this.options;
+    const budget = this.budgets[id];
+    budget.spend("effects", 1, sim.nowUs);
+    if (this.options.edits.hasCrashes && isDeed(effect)) process.deeds++;
+    switch (effect[0]) {
+      case "send":
+        return this.send(process, effect);
+      case "answer":
+        budget.spend("bytes", effect[2].length, sim.nowUs);
+        return this.calls.answer(effect[1], effect[2]);
+      case "arm":
+        return this.arm(process, effect[1], effect[2]);
+      case "disarm":
+        return this.disarm(process, effect[1]);
+      case "save":
+        return this.save(server, effect[1], effect[2]);
+      case "apply":
+        return this.apply(server, effect[1], effect[2]);
+      case "applySnapshot":
+        return this.applySnapshot(server, effect[1], effect[2], effect[3]);
+      case "started":
+        return this.started(id, { index: effect[1], term: effect[2], isLeader: effect[3] });
+      case "state":
+        return this.state(server, effect[1], effect[2]);
+      case "done":
+        return this.done(id, effect[1], effect[2]);
+      case "log":
+        return this.log(id, effect[1], effect[2]);
+      case "throw":
+        return record({ kind: "throw", server: id, error: thrownOf(effect) });
+    }
+  }
+
+  private log(id: NodeId, level: string, text: string): void {
+    const { record, sim } = this.options;
+    this.budgets[id].spend("logs", 1, sim.nowUs);
+    this.budgets[id].spend("logBytes", text.length, sim.nowUs);
+    record({ kind: "log", server: id, level, text });
+  }
+
+  private started(id: NodeId, started: Started): void {
+    this.lastStarted = started;
+    this.options.record({ kind: "started", server: id, ...started });
+  }
+
+  private state(server: Server, term: number, isLeader: boolean): void {
+    server.term = term;
+    server.isLeader = isLeader;
+    this.options.record({ kind: "state", server: server.id, term, isLeader });
+  }
+
+  private done(clerk: NodeId, operation: number, value: string | undefined): void {
+    this.options.record({ kind: "ok", server: clerk, operation, value });
+    this.operations.get(operation)?.answered(value);
+    this.operations.delete(operation);
+  }
+
+  private send(server: Process, [, own, to, method, args]: Extract<Effect, ["send", ...unknown[]]>): void {
+    const { nowUs } = this.options.sim;
+    server.lastCall = own;
+    this.budgets[server.id].spend("calls", 1, nowUs);
+    this.budgets[server.id].spend("bytes", args.length, nowUs);
+    server.calls.set(this.calls.send(server.id, server.incarnation, to, method, args), own);
+  }
+
+  private arm(server: Process, timer: number, delayUs: number): void {
+    const { sim, record } = this.options;
+    server.lastTimer = timer;
+    this.budgets[server.id].spend("timers", 1, sim.nowUs);
+    record({ kind: "arm", server: server.id, timer, delayUs });
+    const late = this.lateness
+      .restart(server.id, server.incarnation, timer)
+      .int(0, this.options.isPunctual ? 0 : TIMER_LATENESS_MAX_US);
+    const isEarly = this.options.edits.isEarly(server.id, ++server.timersSet);
+    const dueUs = isEarly ? TIMER_MIN_US : delayUs + late;
+    server.timers.set(
+      timer,
+      sim.after(dueUs, () => this.fire(server, timer)),
+    );
+  }
+
+  private disarm(server: Process, timer: number): void {
+    const scheduled = server.timers.get(timer);
+    if (scheduled === undefined) return;
+    server.timers.delete(timer);
+    this.options.sim.cancel(scheduled);
+    this.options.record({ kind: "disarm", server: server.id, timer });
+  }
+
+  private save(server: Server, state: string, snapshot: string | undefined): void {
+    server.disk.save(state, snapshot);
+    this.options.record({
+      kind: "save",
+      server: server.id,
+      state,
+      sizeBytes: utf8Bytes(state),
+      snapshot,
+      snapshotBytes: snapshot === undefined ? undefined : utf8Bytes(snapshot),
+    });
+  }
+
+  private apply(server: Server, index: number, command: JsonText): void {
+    server.applied = index;
+    server.commands.set(index, command);
+    this.options.record({ kind: "apply", server: server.id, index, command });
+    this.options.stateMachine?.applied(server, index, command);
+  }
+
+  private applySnapshot(server: Server, index: number, term: number, snapshot: string): void {
+    server.applied = server.restored = index;
+    this.options.record({ kind: "applySnapshot", server: server.id, index, term, snapshot });
+  }
+}

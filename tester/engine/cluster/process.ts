@@ -1,0 +1,62 @@
+/** One process of a cluster: a server or a clerk, with its realm. */
+import type { Effect, EventIn, Mailbox } from "../realm/mailbox";
+import type { Scheduled } from "../sim/simulator";
+import type { NodeId } from "../trace/event";
+
+export type { Effect } from "../realm/mailbox";
+
+/** The host's side of what runs in a realm of its own: a server, or a clerk. */
+export class Process {
+  /** 0 before the first boot; one more with each boot. */
+  incarnation = 0;
+  /** The realm that is up; `undefined` while the process is down. */
+  realm: Mailbox | undefined;
+  paused = false;
+  /** In the whole run: timers set, and what others or the disk could see of it (sent, saved, answered, applied). */
+  timersSet = 0;
+  deeds = 0;
+
+  /** Timers that are set, by the realm's own numbers. */
+  readonly timers = new Map<number, Scheduled>();
+  /** While paused: events in order of arrival, then timers in order of their due time. */
+  readonly inbox: EventIn[] = [];
+  readonly overdue: number[] = [];
+  /** The realm's call numbers, by the run's. */
+  readonly calls = new Map<number, number>();
+  /** The highest numbers that the realm gave to a timer and to a call: each is used once. */
+  lastTimer = 0;
+  lastCall = 0;
+
+  /** Decides at each event whether it crashes there: how many of its effects happen, or `undefined`. */
+  crashPlan: CrashPlan | undefined;
+
+  constructor(readonly id: NodeId) {}
+
+  get isUp(): boolean {
+    return this.realm !== undefined;
+  }
+
+  /** Up and handling events. */
+  get isRunning(): boolean {
+    return this.isUp && !this.paused;
+  }
+
+  /** Forgets all that a crash takes. */
+  clear(): void {
+    this.realm = undefined;
+    this.paused = false;
+    this.crashPlan = undefined;
+    this.timers.clear();
+    this.inbox.length = 0;
+    this.overdue.length = 0;
+    this.calls.clear();
+    this.lastTimer = 0;
+    this.lastCall = 0;
+  }
+}
+
+/**
+ * Asked at each event of a server, with the event's effects (engine/realm/mailbox.ts): how many
+ * of them happen before the server crashes, or `undefined` to let the event pass.
+ */
+export type CrashPlan = (effects: readonly Effect[]) => number | undefined;

@@ -1,0 +1,70 @@
+/** What a scenario waits for: a time or a condition. */
+import { endOfEvent } from "../../base/platform/end-of-event";
+import type { Clock } from "../sim/simulator";
+
+interface Waiter {
+  condition: () => boolean;
+  resolve: (met: boolean) => void;
+}
+
+/** Lets a scenario wait for an instant, or for a condition that is looked at after every event. */
+export class Waiting {
+  private waiters: Waiter[] = [];
+  /** Whether the scenario has something to do before the next event. */
+  private woken = false;
+  /** Time that the scenario has let pass for its own sake, µs. The rest is what it waited for the servers. */
+  sleptUs = 0;
+
+  constructor(private readonly sim: Clock) {}
+
+  /** Resolves `true` at the first event after which `condition` holds (at once, if it does), `false` after `withinUs`. */
+  until(condition: () => boolean, withinUs: number): Promise<boolean> {
+    if (condition()) return Promise.resolve(true);
+    return new Promise((resolve) => {
+      const waiter = { condition, resolve };
+      this.waiters.push(waiter);
+      this.sim.after(withinUs, () => {
+        this.end(waiter, false);
+        return this.wake();
+      });
+    });
+  }
+
+  /** Resolves after a delay. */
+  sleep(delayUs: number): Promise<void> {
+    this.sleptUs += delayUs;
+    return new Promise((resolve) => {
+      this.sim.after(delayUs, () => {
+        this.woken = true;
+        resolve();
+        return this.wake();
+      });
+    });
+  }
+
+  /** Resolves something that the scenario waits for: it goes on once the event under way is over. */
+  resume(resolve: () => void): void {
+    this.woken = true;
+    resolve();
+  }
+
+  /** Looks at the conditions; called after every event. A scenario that has waited for one goes on before the next. */
+  look(): void | Promise<void> {
+    if (this.waiters.length > 0) for (const waiter of [...this.waiters]) if (waiter.condition()) this.end(waiter, true);
+    return this.wake();
+  }
+
+  /** Lets the scenario act, if it has been woken. */
+  private wake(): void | Promise<void> {
+    if (!this.woken) return;
+    this.woken = false;
+    return endOfEvent();
+  }
+
+  private end(waiter: Waiter, met: boolean): void {
+    if (!this.waiters.includes(waiter)) return;
+    this.waiters = this.waiters.filter((other) => other !== waiter);
+    this.woken = true;
+    waiter.resolve(met);
+  }
+}

@@ -1,0 +1,111 @@
+/**
+ * The seam between a submission and whatever world runs it: texts in, texts out.
+ *
+ * The host hands in one event; the realm runs and drains its microtasks; the host then collects the ordered list of
+ * effects. Both cross as text (wire.ts). No object crosses.
+ */
+
+import type { Dice } from "../sim/random";
+import type { JsonText, Thrown } from "../trace/event";
+
+/** What a fresh realm is told when it boots (as JSON, field of the `boot` event). */
+export interface Boot {
+  /** `raft` runs raft.ts alone (labs 2a–2d), `kv` server.ts, `clerk` client.ts. */
+  role: "raft" | "kv" | "clerk";
+  /** Number of servers in the cluster. */
+  servers: number;
+  /** This server's number; −1 for a clerk. */
+  me: number;
+  /** What `Math.random` and `crypto` draw from: a function of (seed, node, incarnation). */
+  dice: Dice;
+  /** `maxRaftState` of lab 3; −1: no bound. */
+  maxRaftState: number;
+  /** Somebody will look at its fields: {@link Mailbox.inspect}. Changes nothing else. */
+  isInspected?: true | undefined;
+  /** What the disk holds. */
+  state?: string | undefined;
+  snapshot?: string | undefined;
+}
+
+/**
+ * Events.
+ *
+ * A request for a method that the submission hasn't is a `throw` of how "misuse" whose text lacks its subject, as only
+ * the host knows the caller: `called "Raft.x", but class Raft has no public method x`.
+ */
+export type EventIn =
+  | [kind: "boot", boot: JsonText]
+  /** `id` is chosen by the host, and unique in the run. */
+  | [kind: "request", id: number, method: string, args: JsonText]
+  /** `call` is the number that the realm gave to its call. */
+  | [kind: "reply", call: number, reply: JsonText]
+  | [kind: "noreply", call: number]
+  | [kind: "fire", timer: number]
+  | [kind: "start", command: JsonText]
+  | [kind: "snapshot", index: number, snapshot: string]
+  | [kind: "kill"]
+  | [kind: "operation", id: number, op: "get" | "put" | "append", key: string, value: string | undefined];
+
+/** How an error came about. */
+export type ThrownHow = Thrown["how"];
+
+/** Effects, in the order in which they were done. */
+export type Effect =
+  /** `call` and `timer` count from 1 within a realm. */
+  | [kind: "send", call: number, to: number, method: string, args: JsonText]
+  | [kind: "answer", request: number, reply: JsonText]
+  | [kind: "arm", timer: number, delayUs: number]
+  | [kind: "disarm", timer: number]
+  /** Without a snapshot the one saved before stays. */
+  | [kind: "save", state: string, snapshot: string | undefined]
+  | [kind: "apply", index: number, command: JsonText]
+  | [kind: "applySnapshot", index: number, term: number, snapshot: string]
+  /** Index and term count only when `isLeader`; −1 where they are no integers. */
+  | [kind: "started", index: number, term: number, isLeader: boolean]
+  | [kind: "state", term: number, isLeader: boolean]
+  | [kind: "log", level: "log" | "info" | "warn" | "error" | "debug", text: string]
+  /** `frames` are lines; `lab` and `what` are a todo's. */
+  | [kind: "throw", how: ThrownHow, text: string, frames: string, lab: string | undefined, what: string | undefined]
+  /** A clerk's operation has returned; `value` is what a get read. */
+  | [kind: "done", operation: number, value: string | undefined];
+
+/** One booted realm, as its host sees it. */
+export interface Mailbox {
+  /** Its microtasks have all run when `deliver` returns, so the host needn't wait for them. */
+  readonly hasOwnMicrotasks?: true;
+  /** Hands in one event. Returns at once; the realm's microtasks run before the next {@link collect} (see base/platform/end-of-event.ts). */
+  deliver(nowUs: number, event: EventIn): void;
+  /** The effects since the last collection, in order. Asks `getState` and adds `state` when it changed. */
+  collect(): Effect[];
+  /**
+   * Its replica's own data fields, those that its protocol names, that have changed since the last call, as JSON; `""` for none. Runs
+   * none of the submission's code. Beside the list of effects: no run depends on it.
+   */
+  inspect?(): string;
+  /** Of a realm that is inspected: where each line was printed since the last call, `raft.ts:12:3`, or "". */
+  printedAt?(): string[];
+  /** Where the submission set a timer or sent a call in its last busy second, innermost first; none if there was no such second. */
+  busyFrames?(): string[];
+}
+
+/** A submission's program, as an engine has loaded it for the realms of many runs. */
+export interface Bootable {
+  readonly program: {
+    /** Name of the protocol that it was compiled for. */
+    readonly protocol: string;
+    /** It is an exercise in finding a bug: nobody explains its failures. */
+    readonly isHunt?: true | undefined;
+  };
+  /** A fresh realm with the program in it, not yet booted. */
+  realm(): Mailbox;
+}
+
+/** An effect that others or the disk can see: a crash before it, and before any other, comes to something else. */
+export function isDeed([kind]: Effect): boolean {
+  return kind === "send" || kind === "save" || kind === "answer" || kind === "apply" || kind === "applySnapshot";
+}
+
+/** An effect that the interface doesn't know is the submission's own failure. */
+export function misuse(text: string): Effect {
+  return ["throw", "misuse", text, "", undefined, undefined];
+}

@@ -1,0 +1,33 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { compile } from "../../submission/compiler/compile";
+import { kitRoot } from "../../base/kit-root";
+import { DEMANDING, LoneServer, throwsIn } from "./lone-server.fixture";
+import { findTypeErrors } from "../../submission/type-check/type-errors";
+
+const starter = join(kitRoot(), "starter");
+
+test.each(["raft", "kv"] as const)("the starter has no type error (%s)", (role) => {
+  expect(findTypeErrors(starter, role, DEMANDING.replica, kitRoot())).toEqual({
+    diagnostics: [],
+    contract: [],
+    warnings: [],
+  });
+});
+
+test.each(["raft", "kv"] as const)("its first failure is a gap of lab 2a (%s)", async (role) => {
+  const compiled = await compile(starter, role, DEMANDING);
+  if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
+  const effects = await new LoneServer(compiled.program).boot({ role });
+  expect(throwsIn(effects)).toMatchObject([{ how: "todo", todo: { lab: "2a" } }]);
+  expect(effects).toHaveLength(1);
+});
+
+test.each(["vr", "px"])("the starter of %s has the same service and clerk", (protocol) => {
+  const read = (...path: string[]): string => readFileSync(join(starter, ...path), "utf8");
+  // Types are checked for all starters at once, so only one of them may tell call about its classes.
+  const [service] = read("server.ts").split("\n/** Tells `peers[i].call`");
+  const renamed = service!.replace(/\bRaft\b/g, "Replica").replace(/\braft\b/g, "replica");
+  expect(read(protocol, "server.ts")).toBe(renamed);
+  expect(read(protocol, "client.ts")).toBe(read("client.ts"));
+});

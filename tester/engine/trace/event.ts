@@ -1,0 +1,195 @@
+/**
+ * What a trace is made of: everything that happened in one run, in order, one event a line.
+ *
+ * Nodes are numbers: a cluster of n servers has 0…n−1, and clerks follow from n on. Instants are virtual, in integer
+ * microseconds from the start of the run. Fields of type {@link JsonText} hold JSON as it crossed the mailbox, unparsed.
+ */
+
+import { fixed, line, type Shown } from "../../base/text/shown";
+
+/** The version of the format, which the first event of every trace names. older-formats.ts reads format 1. */
+export const TRACE_FORMAT = 2;
+
+/** JSON, as text. */
+export type JsonText = string;
+
+/** A server's or a clerk's number. */
+export type NodeId = number;
+
+/** What a submission is run as: its Raft alone, or a key/value service with clerks. */
+export type Role = "raft" | "kv";
+
+/** What a scenario sets for its servers, so that a trace's reader needn't know the scenario. */
+interface RunFacts {
+  /** The tester hands each server a snapshot after so many entries. */
+  snapshotEvery?: number | undefined;
+  /** The `maxRaftState` of a key/value service's servers, bytes; no bound if absent. */
+  maxRaftState?: number | undefined;
+  /** A student hunts the bug in this program, so nobody explains the run. */
+  isHunt?: true | undefined;
+}
+
+/** Which half of a call a message is. */
+export type Part = "request" | "reply";
+
+/** Why a message didn't arrive. */
+export type LossReason =
+  /** the network's dice */
+  | "lost"
+  /** the link was cut at the instant of delivery */
+  | "cut"
+  /** the receiver was down, or another incarnation */
+  | "down"
+  /** the call had already been settled: a second reply, or one after the deadline */
+  | "late";
+
+/** A submission's own error: a throw, an unhandled rejection, a misuse of the interface, an unwritten stub. */
+export interface Thrown {
+  /** `contract`: a missing export or member, an answer of the wrong shape. */
+  how: "throw" | "rejection" | "misuse" | "contract" | "todo" | "endless" | "busy-wait";
+  /** The error's name and message, `TypeError: x is not a function`. */
+  text: string;
+  /** The student's own frames, innermost first: `at Raft.start (raft.ts:12:3)`. */
+  frames: string[];
+  /** For `todo`. */
+  todo?: { lab: string; what: string };
+}
+
+/** The place of the innermost of a student's frames: `raft.ts:12:3`. */
+export function placeIn(frames: readonly string[]): string | undefined {
+  return /([\w./-]+\.ts:\d+:\d+)\)?$/.exec(frames[0] ?? "")?.[1];
+}
+
+/** Whether an event never came to its end: `text` is the loop's first line then, or "" where functions call each other. */
+export function isEndless({ how }: Thrown): boolean {
+  return how === "endless" || how === "busy-wait";
+}
+
+/** Faults of the network that harm it at once, as a scenario calls them. */
+export const NETWORK_FAULTS = ["disconnect", "partition", "cut", "echo"] as const;
+/** These, their cures, and what only prepares a fault. */
+export const FAULT_VERBS = [...NETWORK_FAULTS, "reconnect", "heal", "mend", "hold", "release", "network"] as const;
+export type FaultVerb = (typeof FAULT_VERBS)[number];
+
+/** What a scenario can demand of a cluster. laws/demands.ts has the words. */
+export const DEMAND_NAMES = [
+  "leader",
+  "same-term",
+  "calm",
+  "no-leader-without-majority",
+  "no-commit-without-majority",
+  "agreement",
+  "traffic",
+  "index-of-start",
+  "state-size",
+  "snapshot-size",
+  "no-snapshot",
+  "operation",
+  "no-answer-without-majority",
+  "longest-wait",
+  "operation-speed",
+  "end",
+] as const;
+export type DemandName = (typeof DEMAND_NAMES)[number];
+
+/** What a clerk can be asked for. */
+export type OperationKind = "get" | "put" | "append";
+
+/** What an event says, apart from its number and instant. */
+export type Happening =
+  /**
+   * First event of every trace: what the run is a function of, apart from the submission. `shows`: what it has to have
+   * shown by its end; laws/points.ts has the words.
+   */
+  | {
+      kind: "run";
+      format: typeof TRACE_FORMAT;
+      lab: string;
+      scenario: string;
+      seed: number;
+      edits: string;
+      servers: number;
+      shows?: readonly string[];
+      /** The protocol that the servers speak, by its name. */
+      protocol: string;
+      role: Role;
+      facts: RunFacts;
+    }
+  /** The scenario's own words for what it does next. */
+  | { kind: "step"; text: string }
+  | { kind: "boot"; server: NodeId; incarnation: number }
+  /** `kept` of the `kept + cut` effects of the event in which the crash fell happened; 0 and 0 between events. */
+  | { kind: "crash"; server: NodeId; incarnation: number; kept: number; cut: number }
+  | { kind: "pause"; server: NodeId }
+  | { kind: "resume"; server: NodeId }
+  | { kind: "kill"; server: NodeId }
+  /** A change of the network. `fault` numbers the injuries of a run from 1, pauses and crashes included; 0 for a cure. */
+  | { kind: "fault"; verb: FaultVerb; fault: number; text: string }
+  /** A call leaves its caller. */
+  | { kind: "send"; server: NodeId; to: NodeId; call: number; method: string; args: JsonText }
+  /** A message didn't arrive. */
+  | { kind: "lose"; call: number; part: Part; from: NodeId; to: NodeId; why: LossReason }
+  /** A message is caught by a hold. */
+  | { kind: "held"; call: number; part: Part; from: NodeId; to: NodeId }
+  /** A request reaches its handler. `copy` is 0, or the number of the duplicate. */
+  | { kind: "deliver"; server: NodeId; from: NodeId; call: number; copy: number }
+  /** The handler answers. */
+  | { kind: "answer"; server: NodeId; to: NodeId; call: number; reply: JsonText }
+  /** The reply reaches the caller. */
+  | { kind: "return"; server: NodeId; from: NodeId; call: number }
+  /** The call settles `undefined` at the caller. */
+  | { kind: "noreply"; server: NodeId; to: NodeId; call: number }
+  | { kind: "arm"; server: NodeId; timer: number; delayUs: number }
+  | { kind: "disarm"; server: NodeId; timer: number }
+  | { kind: "fire"; server: NodeId; timer: number }
+  /** The tester calls `start`; `started` is the answer. */
+  | { kind: "start"; server: NodeId; command: JsonText }
+  | { kind: "started"; server: NodeId; index: number; term: number; isLeader: boolean }
+  | { kind: "apply"; server: NodeId; index: number; command: JsonText }
+  | { kind: "applySnapshot"; server: NodeId; index: number; term: number; snapshot: string }
+  /** `sizeBytes` and `snapshotBytes` are UTF-8; `snapshot` only where this save carried one. */
+  | {
+      kind: "save";
+      server: NodeId;
+      state: string;
+      sizeBytes: number;
+      snapshot?: string | undefined;
+      snapshotBytes?: number | undefined;
+    }
+  /** What `getState` says now, when it differs from before. */
+  | { kind: "state"; server: NodeId; term: number; isLeader: boolean }
+  | { kind: "log"; server: NodeId; level: string; text: string }
+  | { kind: "throw"; server: NodeId; error: Thrown }
+  /** The tester, as the service above Raft, hands a snapshot down: all entries up to and including `index`. */
+  | { kind: "snapshot"; server: NodeId; index: number; snapshot: string }
+  /** A clerk (its node) begins an operation; `value` is what is put or appended. Operations count from 1 in a run. */
+  | { kind: "invoke"; server: NodeId; operation: number; op: OperationKind; key: string; value?: string | undefined }
+  /** The clerk's operation returns; `value` is what a get read. One that never returns may still take effect. */
+  | { kind: "ok"; server: NodeId; operation: number; value?: string | undefined }
+  /** A deterministic budget ran out. */
+  | { kind: "overrun"; server: NodeId; budget: string; limit: number; unit: string; hint: string }
+  /** A demand of the scenario was not met. The law's words live in checks/. */
+  | { kind: "unmet"; demand: DemandName; servers: NodeId[]; expected: string; got: string }
+  /** Last event: the scenario has ended by itself. */
+  | { kind: "end" };
+
+/** One event of a trace. `n` counts from 0 without gaps. */
+export type TraceEvent = { n: number; atUs: number } & Happening;
+
+/** The events of one kind. */
+export type EventOf<K extends Happening["kind"]> = Extract<TraceEvent, { kind: K }>;
+
+/** The name under which a node is shown: S0, S1, …; clerks C0, C1, …. */
+export function nameOf(node: NodeId, servers: number): Shown {
+  return node < servers ? line`S${node}` : line`C${node - servers}`;
+}
+
+/** `requestVote` of `Raft.requestVote`. */
+export function methodName(method: string): string {
+  return method.slice(method.indexOf(".") + 1);
+}
+
+/** An instant as people read it: `1.204 s`. */
+export function secondsOf(us: number): Shown {
+  return line`${fixed(us / 1_000_000, 3)} s`;
+}

@@ -1,0 +1,63 @@
+import type { NodeId } from "../engine/trace/event";
+
+/**
+ * A protocol has rules where the tester has laws: a law says what must never be seen; a rule says what a server must do so
+ * that it isn't.
+ */
+export interface Rule {
+  /** The rule itself, as one would say it of a server. */
+  words: string;
+  /** Where it stands. */
+  source: string;
+}
+
+/** An entry of a protocol's table of rules. */
+export function rule(source: string, words: string): Rule {
+  return { words, source };
+}
+
+/** A rule that a server broke, and the event at which it shows. */
+export interface Broken extends Rule {
+  /** The rule's name in its protocol. */
+  rule: string;
+  servers: NodeId[];
+  /** Number and virtual instant of the event. */
+  n: number;
+  atUs: number;
+  /** One sentence, with the message or the state that shows it: `S2, having voted for S1 in term 3, votes for S0`. */
+  what: string;
+  /** It fits how the run ended; what a server did wrong wasn't seen for certain. */
+  isHint?: true | undefined;
+}
+
+/** An event that matters, in words. */
+export interface StoryLine {
+  n: number;
+  atUs: number;
+  text: string;
+}
+
+/** For liveness: what a server was waiting for when the run ended, and since when. */
+export interface Waiting {
+  server: NodeId;
+  sinceUs: number;
+  text: string;
+}
+
+/** What a broken run comes from, as far as its trace shows it. Never a verdict. */
+export interface Explanation {
+  /** The rules broken, the likeliest origin of the violation first; none where the trace shows none. */
+  broken: Broken[];
+  /** At most twelve events that led to the violation, in order. */
+  story: StoryLine[];
+  /** One for each server where progress was owed; else empty. */
+  waiting: Waiting[];
+  /** What the submission's own message shapes keep from view, a sentence each. */
+  hidden: string[];
+}
+
+/** An explanation, and where a student reads on. */
+export interface Diagnosis extends Explanation {
+  /** The section of the handouts to read again: `labs/2a/README.md, «Hints»`; `""` for none. */
+  readAgain: string;
+}

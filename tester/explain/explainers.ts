@@ -1,0 +1,63 @@
+/** Finds the explainer of a run's protocol. An explainer says why a run failed, and never whether it did. */
+import type { Violation } from "../laws/violation";
+import type { Broken, Explanation } from "./diagnosis";
+import { viewOf } from "./run-view";
+import { storyOf } from "./story";
+import type { TraceEvent } from "../engine/trace/event";
+import { familyOf } from "../protocols/family";
+import { dialects, protocolIn } from "../protocols/protocols";
+import * as px from "./px/diagnose";
+import * as raft from "./raft/diagnose";
+import type { Dialect } from "../protocols/raft/dialects/dialect";
+import * as vr from "./vr/diagnose";
+
+/** Both functions are pure, so they also work on a trace that was read from a file. */
+interface Explainer {
+  /** Explains a failed run. The trace ends at the violation. */
+  diagnose(events: readonly TraceEvent[], violation: Violation): Explanation;
+  /** Lists the rules that a run broke, whatever its verdict. A correct program breaks none. */
+  brokenRules(events: readonly TraceEvent[]): Broken[];
+}
+
+const EXPLAINERS: Readonly<Partial<Record<string, Explainer>>> = { raft, vr, px };
+
+/** For a protocol without an explainer: it tells what happened, and names no rule. */
+const PLAIN: Explainer = {
+  diagnose: (events, violation) => ({
+    broken: [],
+    story: storyOf(viewOf(events), undefined, violation),
+    waiting: [],
+    hidden: [],
+  }),
+  brokenRules: () => [],
+};
+
+/** Leaves out the rules that the dialect doesn't owe. */
+function inDialect(explainer: Explainer, { changed, without }: Dialect): Explainer {
+  const isOwed = ({ rule }: Broken): boolean => !without.includes(rule);
+  return {
+    diagnose: (events, violation) => {
+      const found = explainer.diagnose(events, violation);
+      // A breach of the changed rule explains itself. The paper's rules would only mislead.
+      return { ...found, broken: violation.law === changed ? [] : found.broken.filter(isOwed) };
+    },
+    brokenRules: (events) => explainer.brokenRules(events).filter(isOwed),
+  };
+}
+
+function explainerOf(events: readonly TraceEvent[]): Explainer {
+  const { name } = protocolIn(events);
+  const explainer = EXPLAINERS[familyOf(name)] ?? PLAIN;
+  const dialect = dialects.find((each) => each.name === name);
+  return dialect === undefined ? explainer : inDialect(explainer, dialect);
+}
+
+/** Lists the rules of its own protocol that a run broke. */
+export function brokenRules(events: readonly TraceEvent[]): Broken[] {
+  return explainerOf(events).brokenRules(events);
+}
+
+/** Explains a failed run in the terms of its own protocol. */
+export function diagnose(events: readonly TraceEvent[], violation: Violation): Explanation {
+  return explainerOf(events).diagnose(events, violation);
+}

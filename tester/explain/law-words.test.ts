@@ -1,0 +1,44 @@
+import { DEMANDS } from "../laws/demands";
+import { judge } from "../laws/law";
+import { lawsWith } from "../laws/laws";
+import type { EventOf, TraceEvent } from "../engine/trace/event";
+import { runEvent } from "../engine/trace/run-event.fixture";
+import { wordsOfLaw } from "./law-words";
+import { lawsOf, protocolOf, protocols } from "../protocols/protocols";
+
+const own = protocols.filter(({ lawWords }) => lawWords !== undefined);
+
+test.each(own)("$title has words for laws and demands that there are", ({ laws, lawWords }) => {
+  const known = new Set([...lawsWith(laws).map(({ name }) => name), ...Object.keys(DEMANDS)]);
+  expect(Object.keys(lawWords!).filter((name) => !known.has(name))).toEqual([]);
+});
+
+test.each(own)("no law of $title says that it stands in Raft's paper", (protocol) => {
+  const general = Object.keys(DEMANDS).map((name) => ({ ...wordsOfLaw(name), ...protocol.lawWords![name], name }));
+  const raft = [...lawsOf(protocol), ...general].filter(({ source }) => source.includes("Raft"));
+  expect(raft.map(({ name }) => name)).toEqual([]);
+});
+
+test("a law is told in the words of the run's protocol, and in no others that a run brings", () => {
+  const { title, often } = wordsOfLaw("one-leader-a-term");
+  const said = { title: "At most one primary in each view", source: "VR §4", often: "x" };
+  expect(wordsOfLaw("one-leader-a-term", said)).toMatchObject({
+    source: "VR §4",
+    often: expect.stringMatching(/^a replica/),
+  });
+  expect(wordsOfLaw("one-leader-a-term", { ...said, title: "x" })).toMatchObject({ title, often });
+});
+
+test.each([
+  ["vr", "S1 goes back from view 7 to view 5.", "a view of at least 7"],
+  ["px", "S1 goes back from ballot 7 to ballot 5.", "a ballot of at least 7"],
+  ["raft", "S1 goes back from term 7 to term 5.", "a term of at least 7"],
+])("%s: a broken law speaks of the protocol's own numbers", (name, what, expected) => {
+  const run = { n: 0, atUs: 0, ...runEvent({ servers: 3 }) } as EventOf<"run">;
+  const laws = lawsOf(protocolOf(name)).filter((law) => law.name === "terms-never-go-back");
+  const look = judge(laws, run);
+  const states = [7, 5].map((term, i): TraceEvent => {
+    return { n: i + 1, atUs: i, kind: "state", server: 1, term, isLeader: false };
+  });
+  expect(states.map(look)).toEqual([undefined, expect.objectContaining({ what, expected })]);
+});

@@ -1,0 +1,35 @@
+import { DEMANDS } from "../laws/demands";
+import type { Law } from "../laws/law";
+import { lawsOf, protocols } from "../protocols/protocols";
+
+/** What is said of a law, whatever broke it. */
+export type LawWords = Pick<Law, "title" | "source" | "often">;
+
+/** What is demanded of the program itself, beside what the laws see in a trace. */
+const OF_PROGRAMS: { readonly [name: string]: LawWords } = {
+  "same-run-same-events": {
+    title: "The same run always has the same result",
+    source: "",
+    often: "code that measures how deep it can recurse, or that goes on after a stack overflow.",
+  },
+};
+
+/** Of all protocols. Of two with one name the first protocol's counts. */
+const everyLaw: readonly Law[] = protocols.flatMap(lawsOf);
+
+const WORDS = new Map<string, LawWords>([...Object.entries(OF_PROGRAMS), ...Object.entries(DEMANDS)]);
+
+const UNNAMED: LawWords = { title: "A law was broken", source: "", often: "" };
+
+/**
+ * The words of a law, or of a scenario's demand, by its name: the kit's own, and nothing that came out of a run.
+ * @param said the words that a run brought, to tell which protocol's they are
+ */
+export function wordsOfLaw(name: string, said?: LawWords): LawWords {
+  const { title, source, often } = WORDS.get(name) ?? everyLaw.find((law) => law.name === name) ?? UNNAMED;
+  const general = { title, source, often };
+  const own = protocols.flatMap(({ lawWords }) => {
+    return lawWords !== undefined && Object.hasOwn(lawWords, name) ? { ...general, ...lawWords[name] } : [];
+  });
+  return own.find((words) => words.title === said?.title && words.source === said.source) ?? general;
+}

@@ -1,0 +1,56 @@
+/** How runs of a protocol are drawn: what is known of its servers, and what its messages are called. */
+import type { JsonText, NodeId, Part } from "../engine/trace/event";
+import type { Numbers } from "../engine/trace/numbers";
+import type { Known, ServerState } from "./server-state";
+import type { Servers } from "./servers";
+
+/** One thing that is known of a server. */
+export interface Fact {
+  name: string;
+  text: Known<string>;
+  /** Its name on a server's card, where there is little room; absent for what stands in the list of changes alone. */
+  short?: string;
+}
+
+/** A message, as far as its label depends on it. */
+export interface Labelled {
+  /** Of the call that it belongs to: `Raft.requestVote`. */
+  method: string;
+  part: Part;
+  json: JsonText;
+}
+
+export interface Picture<S extends ServerState = ServerState> {
+  /** The protocol's name. */
+  protocol: string;
+  /** What it calls the numbers of the interface, if not as the interface does. */
+  numbers?: Numbers;
+  /** Servers before a run, to be shown its events. */
+  servers(count: number): Servers<S>;
+  /** What is known of a server, in the order in which it is listed. `nameOf` says how nodes are called. */
+  factsOf(state: S, nameOf: (node: NodeId) => string): Fact[];
+  /** Whether the entries of its servers' logs can be shown. */
+  hasLogs?: true;
+  /** A last line on its card, for what only some servers have. */
+  lineOf(state: S): string | undefined;
+  /** A message in a few characters. */
+  labelOf(message: Labelled): string;
+}
+
+/** The same knowledge in words. */
+export function inWords<T>({ value, isInferred }: Known<T>, say: (value: T) => string = String): Known<string> {
+  return value === undefined ? {} : { value: say(value), ...(isInferred && { isInferred }) };
+}
+
+/** The end of a log: `to 7, last term 2`. */
+export function logWords({ value }: ServerState["log"]): Known<string> {
+  if (value === undefined) return {};
+  const { first, length, entries } = value;
+  if (length === 0) return { value: first === 1 ? "empty" : `snapshot to ${first - 1}` };
+  return { value: `to ${first + length - 1}, last term ${entries[length - 1].term ?? "?"}` };
+}
+
+/** The beginning of a message's JSON. */
+export function briefJson(json: JsonText, most = 30): string {
+  return json.length <= most ? json : `${json.slice(0, most - 1)}…`;
+}

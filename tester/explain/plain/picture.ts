@@ -1,0 +1,18 @@
+/** How a run of any protocol is drawn: what the interface shows of servers, and messages as they are. */
+import { methodName } from "../../engine/trace/event";
+import { briefJson, inWords, type Picture } from "../picture";
+import { BLANK_STATE } from "../server-state";
+import { Servers } from "../servers";
+
+export const picture: Picture = {
+  protocol: "plain",
+  servers: (count) => new Servers(count, BLANK_STATE),
+  factsOf: ({ role, term, lastApplied }) => [
+    { name: "role", text: inWords(role) },
+    { name: "term", short: "term", text: inWords(term) },
+    { name: "applied", short: "applied", text: inWords(lastApplied) },
+  ],
+  lineOf: () => undefined,
+  labelOf: ({ method, part, json }) =>
+    part === "reply" ? `→ ${briefJson(json)}` : `${methodName(method)} ${briefJson(json)}`,
+};

@@ -1,0 +1,35 @@
+/** How a run of Multi-Paxos is drawn: ballots and slots, and messages by what they carry. */
+import { methodName } from "../../engine/trace/event";
+import { fieldsOf } from "../../engine/trace/json-text";
+import { briefJson, inWords, type Labelled, type Picture } from "../picture";
+import { BLANK_STATE } from "../server-state";
+import { Servers } from "../servers";
+import { numbers } from "../../protocols/px/numbers";
+
+export const picture: Picture = {
+  protocol: "px",
+  numbers,
+  servers: (count) => new Servers(count, BLANK_STATE),
+  factsOf: ({ role, term, lastApplied }) => [
+    { name: "role", text: inWords(role, (value) => (value === "leader" ? "leader" : "acceptor")) },
+    { name: "ballot", short: "ballot", text: inWords(term) },
+    { name: "applied", short: "applied", text: inWords(lastApplied) },
+  ],
+  lineOf: () => undefined,
+  labelOf,
+};
+
+/** `prepare b7`, `promises b7`, `accept b7 +2`, `accepts`. */
+function labelOf({ method, part, json }: Labelled): string {
+  const { ballot, promised, promise, proposals } = fieldsOf(json);
+  if (!method.startsWith("Replica."))
+    return part === "reply" ? `→ ${briefJson(json)}` : `${methodName(method)} ${briefJson(json)}`;
+  if (part === "reply") {
+    if (typeof promised !== "number") return `→ ${briefJson(json)}`;
+    if (method !== "Replica.prepare") return `promised b${promised}`;
+    return promise === undefined ? `refuses: b${promised}` : `promises b${promised}`;
+  }
+  if (typeof ballot !== "number") return `${methodName(method)} ${briefJson(json)}`;
+  if (!Array.isArray(proposals)) return `${methodName(method)} b${ballot}`;
+  return proposals.length === 0 ? `heartbeat b${ballot}` : `accept b${ballot} +${proposals.length}`;
+}

@@ -1,0 +1,292 @@
+/**
+ * Goes through a run of Multi-Paxos and notes each rule that a server breaks for certain. All of it is read from messages
+ * and from what the interface shows. A program whose messages have other shapes than the starter's isn't judged.
+ */
+import { canonical } from "../../engine/trace/canonical";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import { Findings } from "../finding";
+import { Acceptor } from "./acceptor";
+import { Candidacy } from "./candidacy";
+import { replyOf, requestOf, type Promised, type Reply, type Request } from "../../protocols/px/message";
+import type { RuleName } from "./rule";
+
+interface Call {
+  send: EventOf<"send">;
+  request: Request;
+  /** More than one where the network repeated the request: any of them may be the one that returned. */
+  answers: Reply[];
+}
+
+/** One server, as far as the run has shown it. */
+interface Seen {
+  incarnation: number;
+  acceptor: Acceptor;
+  candidacy?: Candidacy;
+  /** The ballot by which it leads, as `getState` says. */
+  leads?: number | undefined;
+  /** Somebody has told it that the slots up to this one are decided, in any of its lives: it may have saved that. */
+  decided: number;
+}
+
+export class Watch {
+  readonly findings: Findings<RuleName>;
+  readonly calls = new Map<number, Call>();
+  /** Who is known to have accepted a command with one ballot for a slot: `12 3`. */
+  private readonly acceptors = new Map<string, Set<NodeId>>();
+  /** What was applied first at each slot, and by whom. */
+  private readonly applied = new Map<number, EventOf<"apply">>();
+  /** What each leader's proposals were refused for last: an acceptor has promised a higher ballot. */
+  readonly refused = new Map<NodeId, { ballot: number; higher: number }>();
+  /** Calls of the replicas that can't be read. */
+  unread = 0;
+  private readonly seen: Seen[];
+  /** What was proposed with a ballot for a slot: `12 3`. */
+  private readonly proposals = new Map<string, string>();
+  /** The last slots of the service's snapshots. */
+  private readonly snapshots = new Set<number>();
+
+  constructor(readonly servers: number) {
+    this.findings = new Findings(servers);
+    this.seen = Array.from({ length: servers }, () => ({ incarnation: 0, acceptor: new Acceptor(), decided: 0 }));
+  }
+
+  see(event: TraceEvent): void {
+    if (!("server" in event) || event.server >= this.servers) return;
+    const { kind, server } = event;
+    if (kind === "boot") {
+      Object.assign(this.seen[server], { incarnation: event.incarnation, leads: undefined, candidacy: undefined });
+    }
+    if (kind === "snapshot") this.snapshots.add(event.index);
+    if (kind === "send") this.send(event);
+    if (kind === "deliver") this.deliver(event);
+    if (kind === "answer") this.answer(event);
+    if (kind === "return") this.return(event);
+    if (kind === "state") this.state(event);
+    if (kind === "apply") this.apply(event);
+  }
+
+  private send(event: EventOf<"send">): void {
+    if (event.to >= this.servers || !event.method.startsWith("Replica.")) return;
+    const request = requestOf(event);
+    if (request === undefined) return void this.unread++;
+    this.calls.set(event.call, { send: event, request, answers: [] });
+    const { candidacy, acceptor } = this.seen[event.server];
+    if (request.kind === "prepare" && candidacy?.ballot !== request.ballot) {
+      this.seen[event.server].candidacy = new Candidacy(request.ballot, this.servers, acceptor);
+    }
+    if (request.kind === "accept") this.proposes(event, request);
+  }
+
+  private deliver({ server, call }: EventOf<"deliver">): void {
+    const request = this.calls.get(call)?.request;
+    const seen = this.seen[server];
+    if (request?.kind === "accept") seen.decided = Math.max(seen.decided, request.decided ?? Infinity);
+    if (request?.kind === "decide") seen.decided = Math.max(seen.decided, lastOf(request));
+  }
+
+  private proposes(event: EventOf<"send">, { ballot, proposals }: Request & { kind: "accept" }): void {
+    const { server } = event;
+    const { acceptor, candidacy } = this.seen[server];
+    const who = this.findings.name(server);
+    for (const { slot, command } of proposals) {
+      const key = `${ballot} ${slot}`;
+      const before = this.proposals.get(key);
+      if (before !== undefined && before !== command) {
+        const what = `${who} proposes two commands for slot ${slot} with ballot ${ballot}: first ${before}, then ${command}`;
+        this.findings.add("one-command-for-ballot-and-slot", event, [server], what, { index: slot });
+      }
+      if (before !== undefined) continue;
+      this.proposals.set(key, command);
+      if (candidacy?.ballot === ballot) this.takesOver(event, candidacy, slot, command);
+      acceptor.proposed.set(slot, ballot);
+    }
+  }
+
+  /** The first proposal for a slot: a command that may be decided there must be proposed again. */
+  private takesOver(event: EventOf<"send">, candidacy: Candidacy, slot: number, command: string): void {
+    const { server } = event;
+    const who = this.findings.name(server);
+    const proposal = `${who} proposes ${command} for slot ${slot} with ballot ${candidacy.ballot}`;
+    const owed = candidacy.owedAt(slot);
+    if (owed.length > 0 && !owed.includes(command)) {
+      this.findings.add(
+        "highest-ballot-wins",
+        event,
+        [server],
+        `${proposal}, and the promises told it of ${owed[0]} there`,
+        {
+          index: slot,
+        },
+      );
+    }
+    const own = candidacy.ownAt(slot);
+    if (own === undefined || own.command === command) return;
+    const isForgotten = own.incarnation !== this.seen[server].incarnation;
+    const what = `${proposal}, and it had accepted ${own.command} there with ballot ${own.ballot}${isForgotten ? ", before it crashed" : ""}`;
+    this.findings.add(isForgotten ? "saved-before-answered" : "highest-ballot-wins", event, [server], what, {
+      index: slot,
+    });
+  }
+
+  private answer(event: EventOf<"answer">): void {
+    const call = this.calls.get(event.call);
+    const reply = call && replyOf(event.reply);
+    if (call === undefined || reply === undefined) return;
+    call.answers.push(reply);
+    const { request } = call;
+    const { acceptor, incarnation } = this.seen[event.server];
+    if (request.kind === "prepare") {
+      if (reply.promise === undefined) return;
+      this.promises(event, call.send.server, request, reply.promise);
+      acceptor.promises(request.ballot, incarnation);
+    } else if (reply.promised <= request.ballot) {
+      if (request.kind === "accept") {
+        this.accepts(event, request.ballot);
+        acceptor.accepts(request.ballot, request.proposals, incarnation);
+      }
+    }
+  }
+
+  /** A promise: its ballot must be the highest so far, and it must tell what was accepted. */
+  private promises(
+    event: EventOf<"answer">,
+    candidate: NodeId,
+    { ballot, from }: Request & { kind: "prepare" },
+    told: Promised,
+  ): void {
+    const { server } = event;
+    const { acceptor, incarnation } = this.seen[server];
+    const [who, whom] = [this.findings.name(server), this.findings.name(candidate)];
+    if (acceptor.promised.ballot > ballot) {
+      const rule =
+        acceptor.promised.incarnation === incarnation ? "promise-only-higher-ballots" : "saved-before-answered";
+      const what = `${who}, which has promised ballot ${acceptor.promised.ballot}, promises ballot ${ballot} to ${whom}`;
+      this.findings.add(rule, event, [server], what, { term: ballot });
+    }
+    const other = acceptor.promisedTo.get(ballot);
+    if (other !== undefined && other !== candidate) {
+      const what = `${whom} and ${this.findings.name(other)} both run for leader with ballot ${ballot}, and ${who} promises it to both`;
+      this.findings.add("ballots-are-unique", event, [candidate, other], what, { term: ballot });
+    }
+    acceptor.promisedTo.set(ballot, candidate);
+    const omitted = acceptor.omittedIn(told, from);
+    if (omitted === undefined) return;
+    const rule = omitted.incarnation === incarnation ? "promise-tells-what-was-accepted" : "saved-before-answered";
+    const what = `${who} promises ballot ${ballot} to ${whom}, and doesn't tell that it has accepted ${omitted.command} for slot ${omitted.slot} with ballot ${omitted.ballot}`;
+    this.findings.add(rule, event, [server], what, { index: omitted.slot });
+  }
+
+  private accepts(event: EventOf<"answer">, ballot: number): void {
+    const { server } = event;
+    const { acceptor, incarnation } = this.seen[server];
+    if (acceptor.promised.ballot <= ballot) return;
+    const isSameLife = acceptor.promised.incarnation === incarnation;
+    const rule = isSameLife ? "accept-at-the-promise-or-above" : "saved-before-answered";
+    const what = `${this.findings.name(server)}, which has promised ballot ${acceptor.promised.ballot}, accepts ballot ${ballot}`;
+    this.findings.add(rule, event, [server], what, { term: ballot });
+  }
+
+  private return(event: EventOf<"return">): void {
+    const call = this.calls.get(event.call);
+    if (call?.request.kind === "accept") return this.accepted(event, call, call.request);
+    const promise = call?.answers.find((each) => each.promise !== undefined)?.promise;
+    if (call?.request.kind !== "prepare" || promise === undefined) return;
+    const seen = this.seen[event.server];
+    seen.decided = Math.max(seen.decided, ...call.answers.map((each) => (each.promise ? lastOf(each.promise) : 0)));
+    const { candidacy } = seen;
+    if (candidacy?.ballot === call.request.ballot) candidacy.hear(event.from, promise, call.answers.length === 1);
+  }
+
+  /** An answer to a proposal reaches its leader. */
+  private accepted({ from }: EventOf<"return">, call: Call, { ballot, proposals }: Request & { kind: "accept" }): void {
+    if (!call.answers.some(({ promised }) => promised <= ballot)) {
+      this.refused.set(call.send.server, { ballot, higher: Math.max(...call.answers.map(({ promised }) => promised)) });
+      return;
+    }
+    for (const { slot } of proposals) this.acceptorsOf(ballot, slot).add(from);
+  }
+
+  private acceptorsOf(ballot: number, slot: number): Set<NodeId> {
+    const key = `${ballot} ${slot}`;
+    const known = this.acceptors.get(key) ?? new Set<NodeId>();
+    this.acceptors.set(key, known);
+    return known;
+  }
+
+  private apply(event: EventOf<"apply">): void {
+    const { server, index: slot } = event;
+    const command = canonical(event.command);
+    const { leads, acceptor, incarnation, decided } = this.seen[server];
+    const isTold = slot <= decided || leads !== undefined || this.servers === 1 || this.hasMajority(event);
+    if (!isTold && this.unread === 0) {
+      const what = `${this.findings.name(server)} applies slot ${slot}, and nobody has told it that this is decided`;
+      this.findings.add("only-decided-is-applied", event, [server], what, { index: slot });
+    }
+    if (leads !== undefined && this.proposals.get(`${leads} ${slot}`) === command) {
+      const others = this.acceptorsOf(leads, slot).size;
+      const needed = Math.floor(this.servers / 2);
+      // With one answer less it must have counted itself, so it has accepted the command as well.
+      if (others === needed) acceptor.accepts(leads, [{ slot, command }], incarnation);
+      if (others < needed) this.decidesAlone(event, leads, others + 1);
+    }
+    const first = this.applied.get(slot);
+    if (first === undefined) this.applied.set(slot, event);
+    else if (canonical(first.command) !== command) this.differ(first, event);
+  }
+
+  private decidesAlone(event: EventOf<"apply">, ballot: number, acceptors: number): void {
+    const { server, index } = event;
+    const what = `${this.findings.name(server)} treats slot ${index} as decided, but only ${acceptors} of ${this.servers} servers have accepted its command with ballot ${ballot}`;
+    this.findings.add("majority-decides", event, [server], what, { index });
+  }
+
+  /** Two servers have applied different commands: at fault is the one whose command no majority has accepted. */
+  private differ(first: EventOf<"apply">, second: EventOf<"apply">): void {
+    const [isFirst, isSecond] = [first, second].map((event) => this.hasMajority(event));
+    if (isFirst === isSecond) return;
+    const { server, index, command, n, atUs } = isFirst ? second : first;
+    const place = this.placeOf(canonical(command));
+    if (place > index && place < Infinity) {
+      const isForgotten = this.snapshots.has(place - 1);
+      const rule = isForgotten ? "decisions-reach-everybody" : "applied-once-in-order";
+      const what = `${this.findings.name(server)} applies the command of slot ${place} at slot ${index}`;
+      const why = isForgotten ? `: it lacks the snapshot up to slot ${place - 1}` : "";
+      return this.findings.add(rule, { n, atUs }, [server], `${what}${why}`, { index });
+    }
+    const what = `${this.findings.name(server)} applies ${command} at slot ${index}, and no majority has accepted that with one ballot`;
+    this.findings.add("only-decided-is-applied", { n, atUs }, [server], what, { index });
+  }
+
+  /** The first slot for which anybody has proposed a command. */
+  private placeOf(command: string): number {
+    const slots = [...this.proposals].flatMap(([key, proposed]) =>
+      proposed === command ? [Number(key.split(" ")[1])] : [],
+    );
+    return Math.min(...slots);
+  }
+
+  /** Whether a majority is known to have accepted this command with one ballot; whoever proposes it accepts it. */
+  private hasMajority({ index, command }: EventOf<"apply">): boolean {
+    return [...this.proposals].some(([key, proposed]) => {
+      const isIt = key.endsWith(` ${index}`) && proposed === canonical(command);
+      return isIt && (this.acceptors.get(key)?.size ?? 0) + 1 > this.servers / 2;
+    });
+  }
+
+  private state(event: EventOf<"state">): void {
+    const { server, term, isLeader } = event;
+    const seen = this.seen[server];
+    const isNew = isLeader && seen.leads !== term;
+    seen.leads = isLeader ? term : undefined;
+    if (!isNew || this.unread > 0) return;
+    const promisers = seen.candidacy?.ballot === term ? seen.candidacy.promisers : 1;
+    if (promisers > this.servers / 2) return;
+    const what = `${this.findings.name(server)} leads with ballot ${term}, which ${promisers} of ${this.servers} servers have promised`;
+    this.findings.add("majority-promises", event, [server], what, { term });
+  }
+}
+
+/** The last slot that a message tells the decision of. */
+function lastOf({ decided, snapshot }: Pick<Promised, "decided" | "snapshot">): number {
+  return Math.max(snapshot, ...decided.map(({ slot }) => slot));
+}

@@ -1,0 +1,68 @@
+/** What a follower confirms beyond what its leader has sent it (Raft Figure 2, matchIndex). */
+import type { EventOf, NodeId } from "../../engine/trace/event";
+import { endOf } from "./message";
+import type { World } from "./world";
+
+export interface Claim {
+  at: EventOf<"answer">;
+  /** Number of the event with which it reached the leader. */
+  heard: number;
+  term: number;
+  /** What it says that it has, and the end of the message that it answers. */
+  upTo: number;
+  sent: number;
+}
+
+/** Those of a run, found once. */
+const found = new WeakMap<World, Claim[]>();
+
+function claimsIn(world: World): Claim[] {
+  const returned = new Map<number, number>();
+  for (const event of world.events) if (event.kind === "return") returned.set(event.call, event.n);
+  return world.events.flatMap((at) => {
+    const heard = at.kind === "answer" ? returned.get(at.call) : undefined;
+    if (at.kind !== "answer" || heard === undefined) return [];
+    const request = world.requestOf(at);
+    const [sent, { yes, upTo }] = [endOf(request), world.replyOf(at)];
+    if (request === undefined || sent === undefined || upTo === undefined || upTo <= sent || yes === false) return [];
+    return [{ at, heard, term: request.term, upTo, sent }];
+  });
+}
+
+/** The last answer by which a follower had told its leader before event `n` that it has an index which it wasn't sent. */
+export function claimOf(
+  world: World,
+  { leader, term, follower, index }: { leader: NodeId; term: number; follower: NodeId; index: number },
+  n = Infinity,
+): Claim | undefined {
+  const all = found.get(world) ?? claimsIn(world);
+  found.set(world, all);
+  return all
+    .filter(({ at, heard, upTo, sent, ...claim }) => {
+      const isTheirs = at.server === follower && at.to === leader && claim.term === term;
+      return isTheirs && heard <= n && upTo >= index && sent < index;
+    })
+    .at(-1);
+}
+
+/**
+ * Whether the next entries that the leader sends begin after what it was told; `undefined` where it sends none. If they don't, the
+ * number may mean something else.
+ */
+export function isBelieved(world: World, { at: { server, to }, heard, upTo }: Claim): boolean | undefined {
+  for (let n = heard; n < world.events.length; n++) {
+    const event = world.events[n];
+    if (event.kind !== "send" || event.server !== to || event.to !== server) continue;
+    const request = world.requestOf(event);
+    if (request?.kind === "append") return request.prevLogIndex >= upTo;
+  }
+  return undefined;
+}
+
+/** Whether a follower has told `leader`, or any server, that it has the entries up to an index. */
+export function hasConfirmed(world: World, follower: NodeId, index: number, leader?: NodeId): boolean {
+  return [...world.calls.values()].some(({ send, request, reply }) => {
+    const isTheirs = send.to === follower && (leader === undefined || send.server === leader);
+    return isTheirs && request?.kind === "append" && reply?.yes === true && endOf(request)! >= index;
+  });
+}

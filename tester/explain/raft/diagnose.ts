@@ -1,0 +1,114 @@
+import type { Violation } from "../../laws/violation";
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
+import { DETECTORS } from "./detectors";
+import type { Broken, Explanation } from "../diagnosis";
+import { brokenFrom } from "../finding";
+import { Findings, type Finding } from "./findings";
+import { hiddenIn } from "./hidden";
+import { Past } from "../past";
+import { isAboutProgress, ranked } from "../ranking";
+import { messageWordsIn } from "./message-words";
+import { originsOf } from "./origins";
+import { RULES, type RuleName } from "./rule";
+import { storyOf } from "../story";
+import { suspicions } from "./suspicion";
+import { waitingAt } from "./waiting";
+import { World } from "./world";
+
+/** Most rules that a diagnosis names. */
+const BROKEN_MAX = 6;
+
+/** What a failed run of Raft comes from. */
+export function diagnose(events: readonly TraceEvent[], violation: Violation): Explanation {
+  const { world, findings } = look(events);
+  const certain = findings.all.filter((finding) => matters(finding, world, violation));
+  const found = [...originsOf(certain, world, violation), ...suspicions(world, findings, violation)];
+  const isOfElections = mayComeOfElections(events, violation);
+  const likely = isOfElections ? found : found.filter(({ rule }) => !OF_ELECTION_TIMES.includes(rule));
+  const broken = ranked(likely, new Past(world, violation)).slice(0, BROKEN_MAX);
+  return {
+    broken: broken.map(plain),
+    story: storyOf(world, broken[0], violation, messageWordsIn(world)),
+    waiting: waitingAt(world, violation),
+    hidden: hiddenIn(world),
+  };
+}
+
+/** The rules broken in a run, whatever it ended with: none in a right program's. In the order of the trace. */
+export function brokenRules(events: readonly TraceEvent[]): Broken[] {
+  const { findings } = look(events);
+  const certain = findings.all.filter(({ isHint, provenBy }) => isHint !== true && provenBy === undefined);
+  return certain.filter((finding) => isFelt(finding, events)).map(plain);
+}
+
+/** Rules that matter only to a server that crashes afterwards. */
+const OF_CRASHES: readonly RuleName[] = ["saved-before-answered"];
+
+/** Rules about when elections come. */
+const OF_ELECTION_TIMES: readonly RuleName[] = [
+  "timer-reset-by-the-right-things",
+  "heartbeats-keep-the-peace",
+  "timeouts-differ",
+  "candidate-tries-again",
+];
+/** Longer than it takes a healthy majority to elect a leader. */
+const ELECTION_US = 5_000_000;
+/** Rules whose breach costs time: it makes nothing wrong that a law of safety would see. */
+const OF_TIME: readonly RuleName[] = [...OF_ELECTION_TIMES, "requests-are-answered", "next-index-backs-up"];
+
+/** Whether a breach can have led to the violation. */
+function matters(finding: Finding, { events }: World, violation: Violation): boolean {
+  const { rule, n, provenBy } = finding;
+  if (provenBy !== undefined && (provenBy !== violation.law || n !== violation.n)) return false;
+  if (OF_TIME.includes(rule)) return isAboutProgress(violation) || violation.law === "submission";
+  return isFelt(finding, events);
+}
+
+/** Laws that a leader's work breaks, rather than its election. */
+const OF_LEADERS_WORK: readonly string[] = ["agreement", "operation", "longest-wait", "end"];
+
+/**
+ * Whether elections at another time could have kept a violation away. That isn't so for an error in the code, nor where
+ * commands weren't served although somebody had led for some time and nobody changed term or role.
+ */
+function mayComeOfElections(events: readonly TraceEvent[], violation: Violation): boolean {
+  const { law } = violation;
+  return law !== "submission" && !(OF_LEADERS_WORK.includes(law) && isSteady(events, violation));
+}
+
+/** Whether somebody led, and nobody changed term or role, for as long as an election may take before a violation. */
+function isSteady(events: readonly TraceEvent[], { atUs }: Violation): boolean {
+  const states = new Map<NodeId, boolean>();
+  for (const event of events) {
+    if (event.kind === "crash") states.delete(event.server);
+    if (event.kind !== "state") continue;
+    if (event.atUs > atUs - ELECTION_US) return false;
+    states.set(event.server, event.isLeader);
+  }
+  return [...states.values()].includes(true);
+}
+
+/** Whether it has come to something, if it matters only after a crash. */
+function isFelt({ rule, servers, n, isMissed: isKnown }: Finding, events: readonly TraceEvent[]): boolean {
+  return !OF_CRASHES.includes(rule) || isKnown === true || isMissed(events, servers[0], n);
+}
+
+/** Whether a server crashes before it saves anew: what it hadn't saved is gone then. */
+function isMissed(events: readonly TraceEvent[], server: NodeId, n: number): boolean {
+  for (let i = n + 1; i < events.length; i++) {
+    const event = events[i];
+    if ((event.kind === "save" || event.kind === "crash") && event.server === server) return event.kind === "crash";
+  }
+  return false;
+}
+
+function look(events: readonly TraceEvent[]): { world: World; findings: Findings } {
+  const world = new World(events);
+  const findings = new Findings(world.servers);
+  world.show(DETECTORS.map((detector) => detector(findings, world.servers)));
+  return { world, findings };
+}
+
+function plain(finding: Finding): Broken {
+  return brokenFrom(RULES, finding);
+}

@@ -1,0 +1,50 @@
+/** What Raft's messages say, as a story tells it. */
+import type { MessageWords } from "../../engine/trace/teller";
+import type { RaftRequest } from "./message";
+import type { World } from "./world";
+
+export const messageWordsIn = (world: World): MessageWords => ({
+  request(send, who, whom) {
+    const request = world.requestOf(send);
+    if (request?.kind === "vote") {
+      const log = request.log && `, its log ends at index ${request.log.index} (term ${request.log.term})`;
+      const asks = isProbe(world, send) ? `asks ${whom} whether it would vote for it` : `asks ${whom} for its vote`;
+      return `${who} ${asks} in term ${request.term}${log ?? ""}`;
+    }
+    if (request?.kind === "append") return `${who}, in term ${request.term}, sends ${whom} ${appendWords(request)}`;
+    if (request?.kind === "install") {
+      return `${who}, in term ${request.term}, sends ${whom} a snapshot up to index ${request.lastIncludedIndex}`;
+    }
+    // What can't be read whole may be a heartbeat, or carry entries.
+    return undefined;
+  },
+
+  reply(answer, send, who, whom) {
+    const request = send && world.requestOf(send);
+    const { yes, term } = world.replyOf(answer);
+    const inTerm = term === undefined ? "" : ` in term ${term}`;
+    if (yes === undefined) return undefined;
+    if (request?.kind === "vote" && isProbe(world, answer)) {
+      return `${who} ${yes ? "would" : "wouldn't"} vote for ${whom}`;
+    }
+    if (request?.kind === "vote") {
+      return yes ? `${who} votes for ${whom}${inTerm}` : `${who} refuses ${whom} its vote${inTerm}`;
+    }
+    if (request?.kind !== "append") return undefined;
+    const end = request.prevLogIndex + request.entries.length;
+    return yes
+      ? `${who} answers ${whom} success up to index ${end}${inTerm}`
+      : `${who} refuses what ${whom} sends after index ${request.prevLogIndex}${inTerm}`;
+  },
+});
+
+function isProbe({ calls }: World, { call }: { call: number }): boolean {
+  return calls.get(call)?.isProbe === true;
+}
+
+function appendWords(request: RaftRequest & { kind: "append" }): string {
+  const { prevLogIndex: prev, prevLogTerm, entries, leaderCommit } = request;
+  const range = entries.length === 1 ? `entry ${prev + 1}` : `entries ${prev + 1} to ${prev + entries.length}`;
+  const what = entries.length === 0 ? "an AppendEntries without entries" : range;
+  return `${what}, after index ${prev} (term ${prevLogTerm})${typeof leaderCommit === "number" ? `, leaderCommit ${leaderCommit}` : ""}`;
+}

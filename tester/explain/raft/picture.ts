@@ -1,0 +1,51 @@
+/** How a run of Raft is drawn: Figure 2's state, and messages by what they carry. */
+import { methodName } from "../../engine/trace/event";
+import { fieldsOf } from "../../engine/trace/json-text";
+import { briefJson, inWords, logWords, type Labelled, type Picture } from "../picture";
+import { raftServers, type RaftState } from "./servers";
+
+export const picture: Picture<RaftState> = {
+  protocol: "raft",
+  hasLogs: true,
+  servers: raftServers,
+  factsOf(state, nameOf) {
+    const vote = inWords(state.votedFor, (node) => (node === null ? "–" : nameOf(node)));
+    return [
+      { name: "role", text: inWords(state.role) },
+      { name: "term", short: "term", text: inWords(state.term) },
+      { name: "voted for", short: "vote", text: vote },
+      { name: "log", text: logWords(state.log) },
+      { name: "commit", short: "commit", text: inWords(state.commitIndex) },
+      { name: "applied", short: "applied", text: inWords(state.lastApplied) },
+      { name: "next", text: inWords(state.nextIndex) },
+      { name: "match", text: inWords(state.matchIndex) },
+    ];
+  },
+  lineOf({ role, nextIndex, matchIndex }) {
+    if (role.value !== "leader" || nextIndex.value === undefined) return undefined;
+    return `next ${nextIndex.value}  match ${matchIndex.value ?? "?"}`;
+  },
+  labelOf,
+};
+
+function term(fields: { [name: string]: unknown }): string {
+  return typeof fields.term === "number" ? ` t${fields.term}` : "";
+}
+
+/** `RequestVote t3`, `granted t3`; by its method where it has other fields than Figure 2's. */
+function labelOf({ method, part, json }: Labelled): string {
+  const name = methodName(method);
+  const fields = fieldsOf(json);
+  if (part === "reply") {
+    if (typeof fields.voteGranted === "boolean") return (fields.voteGranted ? "granted" : "refused") + term(fields);
+    if (typeof fields.success === "boolean") return (fields.success ? "success" : "refused") + term(fields);
+    if (method.startsWith("Raft.")) return `reply${term(fields)}`;
+    return `→ ${briefJson(json)}`;
+  }
+  if (Array.isArray(fields.entries) && typeof fields.term === "number") {
+    return fields.entries.length === 0
+      ? `heartbeat${term(fields)}`
+      : `${name}${term(fields)} +${fields.entries.length}`;
+  }
+  return method.startsWith("Raft.") ? name + term(fields) : `${name} ${briefJson(json)}`;
+}

@@ -1,0 +1,136 @@
+/** Reads messages that acknowledge entries some time after these came as the answers to the messages that brought them. */
+import type { EventOf, TraceEvent } from "../../../engine/trace/event";
+import { parseJson } from "../../../engine/trace/json-text";
+import { isTurn, turnsOf } from "../../../engine/trace/turns";
+import type { Evidence } from "./evidence";
+import { isInteger, scalarsIn } from "./json";
+import { endOf } from "../message";
+import type { Messages } from "./messages";
+import { answeredBy, NOTHING } from "./one-way";
+
+/** Share of a form's messages that a reading must explain: a wrong program may contradict it now and then. */
+const MOST = 0.8;
+
+/** A message that may acknowledge something to the leader of its sender's term. */
+interface Candidate {
+  form: string;
+  /** Its whole numbers by their paths. */
+  numbers: ReadonlyMap<string, number>;
+  /** For those that are the end of a message which the leader has sent: its call. */
+  ends: ReadonlyMap<string, number>;
+  /** The message that ends last. */
+  last: { end: number; call: number };
+}
+
+/** Where a form tells up to which index its sender has the leader's entries. */
+interface Reading {
+  form: string;
+  path: string;
+}
+
+/**
+ * The trace with each acknowledgement in place of the empty reply to the last message that ends at the same index. It is one
+ * if its number is always such an end, and if leaders commit up to there when it reaches them.
+ */
+export function withAcknowledgements(
+  events: readonly TraceEvent[],
+  servers: number,
+  messages: Messages,
+  evidence: Evidence,
+): readonly TraceEvent[] {
+  const candidates = candidatesIn(events, servers, messages, evidence);
+  if (candidates.size === 0) return events;
+  const readings = readingsOf(events, candidates);
+  const answered = new Map<number, number>();
+  for (const [call, { form, numbers, ends, last }] of candidates) {
+    const path = readings.find((reading) => reading.form === form)?.path;
+    if (path === undefined) continue;
+    // Some followers say that they have more than they were sent.
+    const isBeyond = (numbers.get(path) ?? 0) > last.end;
+    const request = isBeyond ? last.call : ends.get(path);
+    if (request !== undefined) answered.set(call, request);
+  }
+  return answered.size === 0 ? events : answeredBy(events, answered, (call) => messages.formOf(call)!);
+}
+
+function candidatesIn(
+  events: readonly TraceEvent[],
+  servers: number,
+  messages: Messages,
+  evidence: Evidence,
+): ReadonlyMap<number, Candidate> {
+  const replied = new Set(
+    events.flatMap((event) => (event.kind === "answer" && event.reply !== NOTHING ? [event.call] : [])),
+  );
+  /** What each follower has got in the newest term, and hasn't replied to: `leader follower` → end → call. */
+  const sent = new Map<string, { term: number; ends: Map<number, number> }>();
+  const candidates = new Map<number, Candidate>();
+  for (const event of events) {
+    const request = event.kind === "deliver" ? messages.requestOf(event.call) : undefined;
+    const end = endOf(request);
+    if (event.kind === "deliver" && request !== undefined && end !== undefined) {
+      const link = `${event.from} ${event.server}`;
+      const known = sent.get(link);
+      const own = known !== undefined && known.term >= request.term ? known : { term: request.term, ends: new Map() };
+      sent.set(link, own);
+      if (own.term === request.term && !replied.has(event.call)) own.ends.set(end, event.call);
+    }
+    if (event.kind !== "send" || event.server >= servers || messages.requestOf(event.call) !== undefined) continue;
+    const own = sent.get(`${event.to} ${event.server}`);
+    if (own === undefined || own.ends.size === 0 || own.term !== evidence.termOfEvent(event.n)) continue;
+    candidates.set(event.call, candidateOf(event, messages.formOf(event.call)!, own.ends));
+  }
+  return candidates;
+}
+
+function candidateOf({ args }: EventOf<"send">, form: string, ends: ReadonlyMap<number, number>): Candidate {
+  const numbers = [...scalarsIn(parseJson(args))].filter((each): each is [string, number] => isInteger(each[1]));
+  const fitting = numbers.flatMap(([path, value]) => {
+    const call = ends.get(value);
+    return call === undefined ? [] : [[path, call] as const];
+  });
+  const end = Math.max(...ends.keys());
+  return { form, numbers: new Map(numbers), ends: new Map(fitting), last: { end, call: ends.get(end)! } };
+}
+
+function readingsOf(events: readonly TraceEvent[], candidates: ReadonlyMap<number, Candidate>): Reading[] {
+  const commits = commitsOn(events, candidates);
+  const forms = [...new Set([...candidates.values()].map(({ form }) => form))];
+  return forms.flatMap((form) => {
+    const own = [...candidates.values()].filter((each) => each.form === form);
+    const paths = [...new Set(own.flatMap(({ ends }) => [...ends.keys()]))];
+    const path = paths.find((each) => {
+      const fitting = own.filter(({ ends }) => ends.has(each));
+      const isSeveral = new Set(fitting.map(({ numbers }) => numbers.get(each))).size > 1;
+      return (
+        isSeveral && fitting.length >= MOST * own.length && areCommitted(commits, candidates, { form, path: each })
+      );
+    });
+    return path === undefined ? [] : [{ form, path }];
+  });
+}
+
+/** The highest index that a server applies on each of these messages. */
+function commitsOn(
+  events: readonly TraceEvent[],
+  candidates: ReadonlyMap<number, Candidate>,
+): ReadonlyMap<number, number> {
+  const commits = new Map<number, number>();
+  for (const item of turnsOf(events)) {
+    if (!isTurn(item) || item.trigger.kind !== "deliver" || !candidates.has(item.trigger.call)) continue;
+    const indices = item.effects.flatMap((each) => (each.kind === "apply" ? each.index : []));
+    if (indices.length > 0) commits.set(item.trigger.call, Math.max(...indices));
+  }
+  return commits;
+}
+
+/** Whether leaders commit on messages of this form, and mostly no more than these say. */
+function areCommitted(
+  commits: ReadonlyMap<number, number>,
+  candidates: ReadonlyMap<number, Candidate>,
+  { form, path }: Reading,
+): boolean {
+  const own = [...commits].filter(([call]) => candidates.get(call)!.form === form);
+  const explained = own.filter(([call, index]) => index <= (candidates.get(call)!.numbers.get(path) ?? -1));
+  return explained.length > 0 && explained.length >= MOST * own.length;
+}

@@ -1,0 +1,137 @@
+import { parseJson } from "../../../engine/trace/json-text";
+import type { SeenEntry } from "../message";
+import type { Evidence } from "./evidence";
+import { commonest, isInteger, isObject, valueAt, type List } from "./json";
+
+/** Names of an entry's fields, where nothing in the run shows which one is the command or the term. */
+const COMMAND = /^(command|cmd|data|value|payload|op|operation|entry)$/i;
+const TERM = /^(.*term|t)$/i;
+
+/** Shares of the evidence that a reading must explain: a wrong program may contradict it now and then. */
+const MOST = 0.8;
+
+/** How a program writes an entry: the paths of its fields, or positions in a tuple. */
+export interface EntryShape {
+  command: string;
+  term: string;
+  /** Commands are written as JSON text, or in a way that can't be read: then nobody can compare them. */
+  code?: "text" | "unknown" | undefined;
+}
+
+/** Its own fields, and then those of the objects in them: a command may stand in a wrapper. */
+function fieldsOf(item: unknown): [name: string, value: unknown][] {
+  if (typeof item !== "object" || item === null) return [];
+  const own = Object.entries(item) as [string, unknown][];
+  const nested = own.flatMap(([name, value]) =>
+    isObject(value)
+      ? Object.entries(value).map(([inner, each]) => [`${name}.${inner}`, each] as [string, unknown])
+      : [],
+  );
+  return [...own, ...nested];
+}
+
+/** Learns it from lists that may hold entries. `undefined` where terms and commands don't stand side by side. */
+export function entryShapeOf(lists: readonly List[], evidence: Evidence): EntryShape | undefined {
+  const items = lists.flatMap((list) => list.items.map(([, item]) => item));
+  const plain = provenBy(items, evidence, (value) => value);
+  const proven = plain.length > 0 ? plain : provenBy(items, evidence, decoded);
+  const names = new Set(items.flatMap((item) => fieldsOf(item).map(([name]) => name)));
+  const command =
+    commonest(proven.map(({ name }) => name))?.value ??
+    [...names].find((name) => COMMAND.test(name)) ??
+    startedIn(items, names, evidence);
+  if (command === undefined) return undefined;
+  const isTerm = (name: string): boolean => {
+    const told = proven.flatMap(({ item, command: value, index }) => {
+      const term = index === undefined ? undefined : evidence.termOf(value, index);
+      return term === undefined ? [] : [valueAt(item, name) === term];
+    });
+    return told.length === 0 ? TERM.test(name) : told.filter(Boolean).length >= MOST * told.length;
+  };
+  const others = [...names].filter((name) => name !== command);
+  const sole = others.length === 1 && proven.length === 0 ? others[0] : undefined;
+  // A field of that very name is the term even where a program gets it wrong.
+  const named = others.find((name) => TERM.test(name) && isTerm(name)) ?? others.find((name) => /^term$/i.test(name));
+  const term = named ?? others.find(isTerm) ?? sole;
+  if (term === undefined) return undefined;
+  const isRead =
+    plain.length > 0 || !evidence.knowsCommands || startedIn(items, new Set([command]), evidence) !== undefined;
+  return { command, term, code: isRead ? undefined : proven.length > 0 ? "text" : "unknown" };
+}
+
+interface Proven {
+  item: unknown;
+  /** The field that holds the command. */
+  name: string;
+  index: number | undefined;
+  command: unknown;
+}
+
+/** Items in which some field holds a command that was started, if it is read so. */
+function provenBy(items: readonly unknown[], evidence: Evidence, read: (value: unknown) => unknown): Proven[] {
+  return items.flatMap((item) => {
+    const found = fieldsOf(item).find(([, value]) => evidence.isCommand(read(value)));
+    const command = found && read(found[1]);
+    return found === undefined ? [] : [{ item, name: found[0], index: evidence.indexOf(command), command }];
+  });
+}
+
+/** A text that holds JSON, as its value. */
+function decoded(value: unknown): unknown {
+  return typeof value === "string" ? parseJson(value) : undefined;
+}
+
+/** The command of an entry; `undefined` where it can't be read. */
+export function commandOf(item: unknown, { command, code }: EntryShape): unknown {
+  const value = valueAt(item, command);
+  if (code === "unknown") return undefined;
+  return code === "text" ? decoded(value) : value;
+}
+
+/** The field that holds nothing but what servers were asked to take, and more than one of it. */
+function startedIn(items: readonly unknown[], names: ReadonlySet<string>, evidence: Evidence): string | undefined {
+  const found = [...names].filter((name) => {
+    const values = items.map((item) => valueAt(item, name));
+    return (
+      values.every((value) => evidence.wasStarted(value)) &&
+      new Set(values.map((value) => JSON.stringify(value))).size > 1
+    );
+  });
+  return found.length === 1 ? found[0] : undefined;
+}
+
+/** An entry of that shape; `undefined` for what is none. */
+export function entryOf(item: unknown, shape: EntryShape): SeenEntry | undefined {
+  if (typeof item !== "object" || item === null) return undefined;
+  const [own, value] = [valueAt(item, shape.term), commandOf(item, shape)];
+  if (!isInteger(own) || own < 0) return undefined;
+  return { term: own, command: value === undefined ? undefined : JSON.stringify(value) };
+}
+
+/** What to add to a position of this list for the index there, as its commands show it; `undefined` where none does. */
+export function shiftOf({ items }: List, shape: EntryShape, evidence: Evidence): number | undefined {
+  const shifts = items.flatMap(([position, item]) => {
+    const index = evidence.indexOf(commandOf(item, shape));
+    return index === undefined ? [] : [index - position];
+  });
+  return commonest(shifts)?.value;
+}
+
+/**
+ * Whether commands stand where the run shows them, in most of these rows of entries: the last test of a reading, whatever
+ * it was found by. A wrong program may put some at a wrong index.
+ */
+export function isBorneOut(
+  rows: readonly { first: number; entries: readonly SeenEntry[] }[],
+  evidence: Evidence,
+): boolean {
+  let [right, wrong] = [0, 0];
+  for (const { first, entries } of rows) {
+    for (const [i, { command }] of entries.entries()) {
+      const index = command === undefined ? undefined : evidence.indexOf(parseJson(command));
+      if (index === first + i) right++;
+      else if (index !== undefined) wrong++;
+    }
+  }
+  return right >= wrong;
+}

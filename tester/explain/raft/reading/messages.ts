@@ -1,0 +1,202 @@
+/** Reads what the servers of one run send each other, whatever its parts are called. */
+import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
+import { parseJson } from "../../../engine/trace/json-text";
+import type { LogEnd, RaftRequest, SeenEntry } from "../message";
+import type { Saved } from "../saved";
+import { entryOf } from "./entries";
+import type { Evidence } from "./evidence";
+import { Forms } from "./forms";
+import { Ids } from "./ids";
+import { isInteger, isObject, listsIn, nameAt, rowOf, scalarsIn, valueAt } from "./json";
+import { RequestReader, type Sample, type Shape } from "./request-reader";
+
+export class Messages {
+  private readonly shapes = new Map<string, Shape>();
+  private readonly requests = new Map<number, RaftRequest>();
+  private readonly forms = new Map<number, string>();
+  private readonly formsOfLeaders = new Set<string>();
+  readonly ids: Ids;
+  /** Some entries can't be read, though others of the same form can: what followers have acknowledged is unknown. */
+  hasGaps = false;
+
+  /** @param read what a saved state holds */
+  constructor(
+    events: readonly TraceEvent[],
+    servers: number,
+    private readonly evidence: Evidence,
+    read: (state: string) => Saved | undefined,
+  ) {
+    const samples = samplesOf(events, servers, read);
+    const forms = new Forms(samples);
+    const byForm = new Map<string, Sample[]>();
+    for (const sample of samples) {
+      const form = forms.formOf(sample.send.method, sample.root);
+      this.forms.set(sample.send.call, form);
+      if (evidence.ledAt(sample.send.n)) this.formsOfLeaders.add(form);
+      const own = byForm.get(form) ?? [];
+      if (own.push(sample) === 1) byForm.set(form, own);
+    }
+    const readers = [...byForm].map(([form, own]) => [form, new RequestReader(form, own, evidence)] as const);
+    for (const [form, reader] of readers) this.learn(form, reader.shape());
+    const known = [...this.shapes.values()].map(({ term }) => nameAt(term))[0] ?? commonTermName(readers);
+    for (const [form, reader] of readers) if (!this.shapes.has(form)) this.learn(form, reader.shape(known));
+    this.countFromOne(readers);
+    this.ids = new Ids(this.candidates(byForm));
+    for (const { send, root } of samples) {
+      const request = this.read(send, root);
+      if (request !== undefined) this.requests.set(send.call, request);
+    }
+  }
+
+  private learn(form: string, shape: Shape | undefined): void {
+    if (shape !== undefined) this.shapes.set(form, shape);
+  }
+
+  /** All forms of a program count alike: from 1, from 0, or with an entry that isn't a command before all others. */
+  private countFromOne(readers: readonly (readonly [form: string, reader: RequestReader])[]): void {
+    const own = readers.flatMap(([form, reader]) => {
+      const shape = this.shapes.get(form);
+      return shape === undefined ? [] : [{ reader, shape }];
+    });
+    const proven = own.flatMap(({ reader, shape }) => reader.wireShift(shape) ?? []);
+    const filledAt = Math.min(
+      this.evidence.firstCommandAt,
+      ...own.map(({ reader, shape }) => reader.firstEntryAt(shape)),
+    );
+    const ofEmptyLogs = own.flatMap(({ reader, shape }) => reader.emptyEndBefore(filledAt, shape) ?? []);
+    // An empty log ends at index 0, whatever a wrong program says of its entries.
+    const shift = ofEmptyLogs.length > 0 ? 0 - Math.min(...ofEmptyLogs) : (proven[0] ?? 0);
+    for (const { reader, shape } of own) {
+      shape.shift = shift;
+      shape.commitShift = reader.commitShift(shape.commit, shift);
+    }
+  }
+
+  private candidates(byForm: ReadonlyMap<string, readonly Sample[]>): [id: unknown, node: NodeId][] {
+    return [...this.shapes].flatMap(([form, { kind, candidate }]) => {
+      if (kind !== "vote" || candidate === undefined) return [];
+      return byForm.get(form)!.map(({ root, send }): [unknown, NodeId] => [valueAt(root, candidate), send.server]);
+    });
+  }
+
+  /** A request as Figure 2 has it, by its call; `undefined` for another message, and for one that can't be read. */
+  requestOf(call: number): RaftRequest | undefined {
+    return this.requests.get(call);
+  }
+
+  /** A name for all messages that ask for the same, in the same fields. */
+  formOf(call: number): string | undefined {
+    return this.forms.get(call);
+  }
+
+  /** Whether messages of some kind say what is committed. */
+  private get tellsCommits(): boolean {
+    return [...this.shapes.values()].some(({ commit }) => typeof commit === "string");
+  }
+
+  /** Whether leaders send messages of this kind, too. What they never send can bring no entries. */
+  isOfLeaders(call: number): boolean {
+    return this.formsOfLeaders.has(this.forms.get(call)!);
+  }
+
+  /** Whether it holds a command, a snapshot, or anything that isn't a plain value. */
+  private isLoaded(root: unknown): boolean {
+    const isFilled = (value: unknown): boolean =>
+      typeof value === "object" && value !== null && Object.keys(value).length > 0;
+    const { snapshotTexts } = this.evidence;
+    return Object.values(root as object).some((value) => {
+      return isFilled(value) || this.evidence.isCommand(value) || snapshotTexts.has(value as string);
+    });
+  }
+
+  private read({ call, server }: EventOf<"send">, root: unknown): RaftRequest | undefined {
+    const shape = this.shapes.get(this.forms.get(call)!);
+    const term = shape && valueAt(root, shape.term);
+    if (shape === undefined || !isInteger(term)) return undefined;
+    const at = (path: string | undefined): number | undefined => {
+      const value = path === undefined ? undefined : valueAt(root, path);
+      return isInteger(value) ? value : undefined;
+    };
+    const commitIn = ({ commit, commitShift }: Shape): number | null | undefined => {
+      // Some other message must tell it.
+      if (commit === null) return this.tellsCommits ? null : undefined;
+      const told = at(commit);
+      return told === undefined ? undefined : Math.max(0, told + commitShift);
+    };
+    const index = at(shape.index);
+    const indexTerm = at(shape.indexTerm);
+    switch (shape.kind) {
+      case "heartbeat":
+        return { kind: "heartbeat", term, isLoaded: this.isLoaded(root), leaderCommit: commitIn(shape) };
+      case "vote": {
+        const asked = shape.candidate === undefined ? server : this.ids.nodeOf(valueAt(root, shape.candidate));
+        const log = index === undefined || indexTerm === undefined ? undefined : lastOf(index + shape.shift, indexTerm);
+        return { kind: "vote", term, candidate: asked ?? server, log };
+      }
+      case "install": {
+        if (index === undefined || indexTerm === undefined) return undefined;
+        const texts = [...scalarsIn(root).values()].filter((value) => typeof value === "string");
+        return { kind: "install", term, lastIncludedIndex: index + shape.shift, lastIncludedTerm: indexTerm, texts };
+      }
+      case "append": {
+        const { entries: path, entry } = shape;
+        const isBare = path === undefined || lacksList(root, path);
+        const entries = isBare ? [] : rowOf(root, path)?.items.map(([, item]) => entryOf(item, entry!));
+        if (index === undefined || indexTerm === undefined || entries === undefined || entries.includes(undefined)) {
+          this.hasGaps = true;
+          return { kind: "heartbeat", term, isLoaded: this.isLoaded(root) };
+        }
+        return {
+          kind: "append",
+          term,
+          prevLogIndex: index + shape.shift,
+          prevLogTerm: Math.max(0, indexTerm),
+          entries: entries as SeenEntry[],
+          leaderCommit: commitIn(shape),
+        };
+      }
+    }
+  }
+}
+
+/** Where a run has one term only, several numbers may be it: then it is the one that requests of all forms have. */
+function commonTermName(readers: readonly (readonly [form: string, reader: RequestReader])[]): string | undefined {
+  const [first = [], ...others] = readers.map(([, reader]) => reader.termNames());
+  const common = [...new Set(first)].filter((name) => others.every((names) => names.includes(name)));
+  return others.length > 0 && common.length === 1 ? common[0] : undefined;
+}
+
+/** Whether a message leaves the list out, and has no other: many heartbeats do. */
+function lacksList(root: unknown, path: string): boolean {
+  return isObject(root) && (valueAt(root, path) ?? undefined) === undefined && listsIn(root).length === 0;
+}
+
+function lastOf(index: number, term: number): LogEnd {
+  return { index, term: Math.max(0, term) };
+}
+
+/** What servers send each other, with what each had saved last. */
+function samplesOf(
+  events: readonly TraceEvent[],
+  servers: number,
+  read: (state: string) => Saved | undefined,
+): Sample[] {
+  const disks = new Map<NodeId, Sample["disk"]>();
+  return events.flatMap((event) => {
+    if (event.kind === "save")
+      disks.set(
+        event.server,
+        once(() => read(event.state)),
+      );
+    if (event.kind !== "send" || event.server >= servers) return [];
+    return [{ send: event, root: parseJson(event.args), disk: disks.get(event.server) ?? nothing }];
+  });
+}
+
+const nothing = (): undefined => undefined;
+
+/** Most states are never looked at, and some often. */
+function once<T>(work: () => T): () => T {
+  let done: { value: T } | undefined;
+  return () => (done ??= { value: work() }).value;
+}

@@ -1,0 +1,388 @@
+/** Messages in shapes of a program's own are read by what came of them. */
+import type { TraceEvent } from "../../../engine/trace/event";
+import { brokenRules } from "../diagnose";
+import { TraceBuilder } from "../trace-builder.fixture";
+import { World } from "../world";
+
+/** A candidate asks some others, who answer so, and is elected. */
+function elect(stage: TraceBuilder, candidate: number, term: number, replies: ReadonlyMap<number, object>): void {
+  stage.fire(candidate);
+  const calls = [...replies].map(([to, reply]) => ({ call: ask(stage, candidate, to, term), to, reply }));
+  stage.state(candidate, term);
+  for (const { call, to, reply } of calls) {
+    stage.deliver(call);
+    stage.answer(call, reply);
+    stage.state(to, term);
+  }
+  stage.return(calls[0].call);
+  stage.state(candidate, term, "leader");
+}
+
+function ask(stage: TraceBuilder, who: number, to: number, epoch: number): number {
+  return stage.send(who, to, "Raft.deliver", { kind: "ballot", epoch, who, tail: { i: 0, e: 0 } });
+}
+
+test.each([
+  ["numbers", (epoch: number, isYes: boolean) => ({ epoch, ok: isYes ? 1 : 0 })],
+  ["words", (epoch: number, isYes: boolean) => ({ epoch, verdict: isYes ? "yours" : "taken" })],
+  ["arrays", (epoch: number, isYes: boolean) => [epoch, isYes]],
+])("a second vote, told in %s", (_, reply) => {
+  const stage = new TraceBuilder();
+  elect(
+    stage,
+    0,
+    1,
+    new Map([
+      [1, reply(1, true)],
+      [2, reply(1, false)],
+    ]),
+  );
+  elect(stage, 1, 2, new Map([[0, reply(2, true)]]));
+  stage.fire(2);
+  const second = ask(stage, 2, 0, 2);
+  stage.state(2, 2);
+  stage.deliver(second);
+  stage.answer(second, reply(2, true));
+  expect(brokenRules(stage.events).map(({ rule, what }) => [rule, what])).toEqual([
+    ["one-vote-a-term", "S0, having voted for S1 in term 2, votes for S2"],
+  ]);
+});
+
+test("copies of a request that were answered differently don't say what an answer means", () => {
+  const stage = new TraceBuilder();
+  stage.fire(1);
+  const call = ask(stage, 1, 0, 1);
+  stage.state(1, 1);
+  stage.deliver(call);
+  stage.answer(call, { epoch: 1, verdict: "yours" });
+  stage.state(0, 1);
+  stage.deliver(call);
+  stage.answer(call, { epoch: 1, verdict: "taken" });
+  stage.return(call);
+  stage.state(1, 1, "leader");
+  stage.fire(2);
+  const second = ask(stage, 2, 0, 1);
+  stage.state(2, 1);
+  stage.deliver(second);
+  stage.answer(second, { epoch: 1, verdict: "taken" });
+  expect(brokenRules(stage.events)).toEqual([]);
+});
+
+test("ids 0 and 1 in answers aren't a no and a yes", () => {
+  const stage = new TraceBuilder();
+  const reply = (from: number): object => ({ epoch: 1, from });
+  elect(
+    stage,
+    2,
+    1,
+    new Map([
+      [1, reply(1)],
+      [0, reply(0)],
+    ]),
+  );
+  const world = new World(stage.events);
+  const answers = stage.events.filter((event) => event.kind === "answer");
+  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([undefined, undefined]);
+});
+
+test("a log that is saved as a Map, with a sentinel at index 0, holds what its leader sends", () => {
+  const stage = new TraceBuilder();
+  const [first, second] = [1, 2].map((index) => ({ t: 1, cmd: `command ${index}` }));
+  const state = JSON.stringify({
+    epoch: 1,
+    ballot: 0,
+    log: [
+      [0, { t: 0, cmd: null }],
+      [1, first],
+      [2, second],
+    ],
+  });
+  stage.state(0, 1, "leader");
+  for (const [i, { cmd }] of [first, second].entries()) {
+    stage.record({ kind: "start", server: 0, command: JSON.stringify(cmd) });
+    stage.record({ kind: "save", server: 0, state, sizeBytes: state.length });
+    stage.record({ kind: "started", server: 0, index: i + 1, term: 1, isLeader: true });
+  }
+  for (const after of [0, 1]) {
+    stage.fire(0);
+    const lines = [first, second].slice(after);
+    stage.call(0, 1, "Raft.feed", { epoch: 1, who: 0, after, afterEpoch: after, lines, safe: 0 });
+  }
+  expect(brokenRules(stage.events).map(({ what }) => what)).toEqual([]);
+});
+
+test("a heartbeat that leaves its entries out has none; one whose entries can't be read may have some", () => {
+  const stage = new TraceBuilder();
+  stage.state(0, 1, "leader");
+  const place = { term: 1, leaderId: 0, prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
+  const entry = { term: 1, command: "the first" };
+  for (const more of [{ entries: [entry] }, {}, { entries: [entry, "nothing known"] }]) {
+    stage.fire(0);
+    stage.call(0, 1, "Raft.appendEntries", { ...place, ...more });
+  }
+  const world = new World(stage.events);
+  expect([0, 1, 2].map((call) => world.requestOf({ call }))).toMatchObject([
+    { kind: "append", entries: [{ term: 1 }] },
+    { kind: "append", entries: [] },
+    { kind: "heartbeat", isLoaded: true },
+  ]);
+});
+
+test("an answer says what a follower has, whatever that is called and where it counts from", () => {
+  for (const above of [0, 1]) {
+    const stage = new TraceBuilder();
+    stage.state(0, 1, "leader");
+    const calls = [1, 2, 3].map((end) => {
+      stage.fire(0);
+      const call = stage.appendEntries(0, 1, 1, [0, 0], Array<number>(end).fill(1));
+      stage.answer(call, { term: 1, success: true, place: end + above });
+      return call;
+    });
+    const world = new World(stage.events);
+    expect(calls.map((call) => world.replyOf({ call, reply: `{"success":true,"place":${9 + above}}` }).upTo)).toEqual([
+      9, 9, 9,
+    ]);
+  }
+});
+
+test("an answer may say for whom its server has voted: ids 0 and 1 aren't a no and a yes", () => {
+  const stage = new TraceBuilder();
+  const asks = (candidate: number, to: number, term: number, vote: number, wins: boolean): void => {
+    stage.fire(candidate);
+    const call = stage.send(candidate, to, "Raft.requestVote", { term, candidateId: candidate });
+    stage.state(candidate, term);
+    stage.deliver(call);
+    stage.answer(call, { term, vote });
+    stage.state(to, term);
+    stage.return(call);
+    if (wins) stage.state(candidate, term, "leader");
+  };
+  asks(0, 1, 1, 0, true);
+  asks(1, 2, 3, 1, true);
+  asks(2, 0, 3, 1, false);
+  const world = new World(stage.events);
+  const answers = stage.events.filter((event) => event.kind === "answer");
+  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([true, true, false]);
+});
+
+test("positions may count an entry that every log begins with, and messages name both servers", () => {
+  const stage = new TraceBuilder();
+  const send = (to: number, type: string, body: object): number =>
+    stage.send(0, to, "Raft.deliver", { src: "n0", dest: `n${to}`, body: { type, term: 1, ...body } });
+  stage.fire(0);
+  const votes = [1, 2].map((to) => send(to, "request_vote", { last_log_index: 1, last_log_term: 0 }));
+  stage.state(0, 1, "leader");
+  const place = { prev_log_index: 1, prev_log_term: 0 };
+  const heartbeats = [1, 2].map((to) => send(to, "append_entries", { ...place, entries: [], leader_commit: 0 }));
+  expect([...votes, ...heartbeats].map((call) => new World(stage.events).requestOf({ call }))).toMatchObject([
+    { kind: "vote", log: { index: 0 } },
+    { kind: "vote", log: { index: 0 } },
+    { kind: "append", prevLogIndex: 0, leaderCommit: 0 },
+    { kind: "append", prevLogIndex: 0, leaderCommit: 0 },
+  ]);
+  stage.record({ kind: "start", server: 0, command: '"the first"' });
+  stage.record({ kind: "started", server: 0, index: 1, term: 1, isLeader: true });
+  stage.apply(0, 1, "the first");
+  const entries = [{ term: 1, op: "the first" }];
+  const call = send(1, "append_entries", { ...place, entries, leader_commit: 2 });
+  expect(new World(stage.events).requestOf({ call })).toMatchObject({ prevLogIndex: 0, leaderCommit: 1 });
+});
+
+/** What was saved last. */
+function savedIn(events: readonly TraceEvent[]): string {
+  return events.flatMap((event) => (event.kind === "save" ? event.state : [])).at(-1)!;
+}
+
+test("a message's kind may stand in two words, and a state may hold JSON once more", () => {
+  const stage = new TraceBuilder();
+  const send = (from: number, to: number, procedure: string, callType: string, body: object): number =>
+    stage.send(from, to, "Raft.receive", { endpoint: `n${from}`, message: { callType, procedure, ...body } });
+  const state = JSON.stringify({ currentTerm: "1", votedFor: "n0", log: JSON.stringify([{ command: null, term: 0 }]) });
+  stage.fire(0);
+  stage.record({ kind: "save", server: 0, state, sizeBytes: state.length });
+  const ask = { arguments: { term: 1, candidateId: "n0", lastLogIndex: 0, lastLogTerm: 0 } };
+  const calls = [1, 2].map((to) => send(0, to, "vote", "request", ask));
+  stage.state(0, 1);
+  for (const [i, call] of calls.entries()) {
+    stage.deliver(call);
+    send(i + 1, 0, "vote", "response", { results: { term: 1, voteGranted: true } });
+    stage.answer(call, {});
+    stage.state(i + 1, 1);
+  }
+  const world = new World(stage.events);
+  expect(world.requestOf({ call: calls[0] })).toMatchObject({ kind: "vote", candidate: 0, log: { index: 0 } });
+  expect(world.read(savedIn(world.events))).toMatchObject({ term: 1, votedFor: 0, entries: [] });
+});
+
+test("the number of the own server in a saved state is no vote", () => {
+  const stage = new TraceBuilder();
+  const save = (server: number, currentTerm: number): void => {
+    const state = JSON.stringify({ ID: server, currentTerm, logs: [] });
+    stage.record({ kind: "save", server, state, sizeBytes: state.length });
+  };
+  for (const candidate of [0, 1]) {
+    stage.fire(candidate);
+    save(candidate, candidate + 1);
+    stage.requestVote(candidate, 2, candidate + 1);
+    stage.state(candidate, candidate + 1);
+    save(2, candidate + 1);
+    stage.state(2, candidate + 1);
+  }
+  expect(new World(stage.events).read(savedIn(stage.events))).toMatchObject({ term: 2, votedFor: undefined });
+});
+
+test("a message's kind may be a number, and equal numbers are told apart by their names", () => {
+  const stage = new TraceBuilder();
+  const send = (to: number, MsgType: number, Term: number, body: object): number =>
+    stage.send(0, to, "Raft.step", { MsgType, From: 1, To: to + 1, Term, ...body });
+  const votes = [0, 1].flatMap((last) => {
+    stage.save(0, last, { log: last === 0 ? [] : [1] });
+    stage.fire(0);
+    const calls = [1, 2].map((to) => send(to, 5, last + 1, { LogTerm: last, Index: last }));
+    stage.state(0, last + 1);
+    return calls;
+  });
+  stage.fire(0);
+  stage.state(0, 2, "leader");
+  stage.fire(0);
+  const [heartbeat] = [1, 2].map((to) => send(to, 8, 2, { Commit: 1 }));
+  const world = new World(stage.events);
+  expect(world.requestOf({ call: votes[3] })).toMatchObject({ kind: "vote", log: { index: 1, term: 1 } });
+  expect(world.requestOf({ call: heartbeat })).toMatchObject({ kind: "heartbeat", leaderCommit: 1 });
+});
+
+test("a number that tells a yes from a no says neither in the answer of a server in a later term", () => {
+  const stage = new TraceBuilder();
+  stage.state(0, 1, "leader");
+  stage.fire(0);
+  const refused = stage.appendEntries(0, 1, 1, [1, 1], []);
+  stage.answer(refused, { term: 1, has: null, retryAt: 1 });
+  stage.return(refused);
+  const accepted = stage.appendEntries(0, 1, 1, [0, 0], [1]);
+  stage.answer(accepted, { term: 1, has: 1, retryAt: 0 });
+  stage.return(accepted);
+  stage.apply(0, 1);
+  stage.state(2, 2);
+  stage.fire(0);
+  const late = stage.appendEntries(0, 2, 1, [0, 0], [1]);
+  stage.answer(late, { term: 2, has: null, retryAt: 0 });
+  const world = new World(stage.events);
+  const answers = stage.events.filter((event) => event.kind === "answer");
+  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([false, true, undefined]);
+});
+
+test.each([
+  [{ term: 2 }, { who: 1, base: 10, baseTerm: 2, data: "up to 10" }],
+  [{ mandato: 2 }, { lider: 1, hasta: 10, mandatoHasta: 2, datos: "up to 10" }],
+])("a sender's number isn't taken for the term at a snapshot's end, though it would fit", (heartbeat, install) => {
+  const stage = new TraceBuilder(3, "2d");
+  for (const [server, term] of [
+    [0, 1],
+    [1, 2],
+  ]) {
+    stage.state(server, term, "leader");
+    stage.record({ kind: "start", server, command: `"command of ${term}"` });
+    stage.record({ kind: "started", server, index: 10, term, isLeader: true });
+  }
+  stage.record({ kind: "snapshot", server: 1, index: 10, snapshot: "up to 10" });
+  stage.fire(1);
+  stage.call(1, 2, "Raft.beat", heartbeat);
+  const call = stage.call(1, 2, "Raft.install", { ...heartbeat, ...install });
+  expect(new World(stage.events).requestOf({ call })).toMatchObject({ lastIncludedIndex: 10, lastIncludedTerm: 2 });
+});
+
+test("a snapshot ends where the service made it, though the sender's number is the end of another", () => {
+  const stage = new TraceBuilder(3, "2d");
+  stage.state(1, 2, "leader");
+  for (const index of [1, 10]) stage.record({ kind: "snapshot", server: 1, index, snapshot: `up to ${index}` });
+  stage.fire(1);
+  stage.call(1, 2, "Raft.latido", { mandato: 2 });
+  const copy = { mandato: 2, lider: 1, hasta: 10, mandatoHasta: 1, datos: "up to 10" };
+  const call = stage.call(1, 2, "Raft.copia", copy);
+  expect(new World(stage.events).requestOf({ call })).toMatchObject({ lastIncludedIndex: 10, lastIncludedTerm: 1 });
+});
+
+test("where a follower says up to where it has the log, null is a no", () => {
+  const stage = new TraceBuilder();
+  stage.state(0, 1, "leader");
+  for (const [i, has] of [null, 2, null, null, 6].entries()) {
+    stage.fire(0);
+    const call = stage.appendEntries(0, 1, 1, [i, 1], has === null ? [] : Array<number>(has - i).fill(1));
+    stage.answer(call, { term: 1, has, goOnAt: has === null ? 5 + i : 0 });
+  }
+  const world = new World(stage.events);
+  const answers = stage.events.filter((event) => event.kind === "answer");
+  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([false, true, false, false, true]);
+});
+
+test("in answers about entries 0 may be an index, and no refusal", () => {
+  const stage = new TraceBuilder();
+  stage.state(0, 1, "leader");
+  for (const end of [0, 1]) {
+    stage.fire(0);
+    const call = stage.appendEntries(0, 1, 1, [0, 0], Array<number>(end).fill(1));
+    stage.answer(call, { term: 1, place: end });
+    stage.return(call);
+    if (end > 0) stage.apply(0, end);
+  }
+  const world = new World(stage.events);
+  const answers = stage.events.filter((event) => event.kind === "answer");
+  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([true, true]);
+});
+
+test("a term isn't taken for the place where a follower's log ends, though it counts alike", () => {
+  const stage = new TraceBuilder(7);
+  for (const term of [2, 3, 4]) {
+    stage.fire(0);
+    stage.state(0, term, "leader");
+    const call = stage.appendEntries(0, 1, term, [0, 0], Array<number>(term - 1).fill(1));
+    stage.answer(call, { term, hint: "none" });
+  }
+  const world = new World(stage.events);
+  const answers = stage.events.filter((event) => event.kind === "answer");
+  expect(answers.map((answer) => world.replyOf(answer).upTo)).toEqual([undefined, undefined, undefined]);
+});
+
+test("a number that is a no stays one in the answer of a server in a later term", () => {
+  const stage = new TraceBuilder();
+  const ask = (term: number, to: number, given: number, told = term): void => {
+    stage.fire(0);
+    const call = stage.requestVote(0, to, term);
+    stage.state(0, term);
+    stage.answer(call, { term: told, given });
+    stage.state(to, told);
+    stage.return(call);
+    if (given === 1) stage.state(0, term, "leader");
+  };
+  ask(1, 1, 1);
+  ask(2, 2, 1);
+  ask(3, 1, 0, 5);
+  const world = new World(stage.events);
+  const answers = stage.events.filter((event) => event.kind === "answer");
+  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([true, true, false]);
+});
+
+test("a kind may be a word with a mark after it", () => {
+  const stage = new TraceBuilder();
+  const base = { kind: "log?", epoch: 1, after: { at: 0, epoch: 0 } };
+  const vote = stage.send(1, 0, "Raft.handle", { kind: "vote?", epoch: 1, who: 1, tail: { at: 0, epoch: 0 } });
+  stage.state(1, 1, "leader");
+  const beat = stage.send(1, 0, "Raft.handle", { ...base, items: [] });
+  const world = new World(stage.events);
+  expect([vote, beat].map((call) => world.requestOf({ call })?.kind)).toEqual(["vote", "heartbeat"]);
+});
+
+test("in a run of one term, it is the number that all requests have", () => {
+  const stage = new TraceBuilder();
+  stage.fire(1);
+  const vote = stage.send(1, 0, "Raft.pedirVoto", { mandato: 1, candidato: 1, ultimoIndice: 0, ultimoMandato: 0 });
+  stage.state(1, 1);
+  stage.fire(1);
+  const beat = stage.send(1, 0, "Raft.latido", { lider: 1, mandato: 1 });
+  stage.state(1, 1, "leader");
+  const world = new World(stage.events);
+  expect([vote, beat].map((call) => world.requestOf({ call }))).toMatchObject([
+    { kind: "vote", term: 1 },
+    { kind: "heartbeat", term: 1 },
+  ]);
+});

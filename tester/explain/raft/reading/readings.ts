@@ -1,0 +1,54 @@
+/** How the program of one run writes what it sends and saves, as the run itself shows it. */
+import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
+import { isTurn, turnsOf, type Turn } from "../../../engine/trace/turns";
+import { withAcknowledgements } from "./acknowledgements";
+import { Evidence } from "./evidence";
+import { Messages } from "./messages";
+import { withAnswers } from "./one-way";
+import { Replies } from "./replies";
+import { SavedStates } from "./saves";
+import { withNumbers } from "./text-numbers";
+import { together } from "./together";
+
+export interface Readings {
+  /** The trace as if all servers used calls with replies. */
+  events: readonly TraceEvent[];
+  /** Answers are messages of their own: a refusal may be silence, and what comes late is heard, too. */
+  isOneWay: boolean;
+  items: readonly (Turn | TraceEvent)[];
+  evidence: Evidence;
+  savesNothing: boolean;
+  savedStates: SavedStates;
+  messages: Messages;
+  replies: Replies;
+}
+
+export function readingsOf(trace: readonly TraceEvent[], servers: number): Readings {
+  const numbered = withNumbers(trace);
+  const events = withAnswers(numbered, servers);
+  const readings = learn(events, servers);
+  const acknowledged = withAcknowledgements(events, servers, readings.messages, readings.evidence);
+  const isOneWay = acknowledged !== numbered;
+  return { ...(acknowledged === events ? readings : learn(acknowledged, servers)), isOneWay };
+}
+
+function learn(events: readonly TraceEvent[], servers: number): Omit<Readings, "isOneWay"> {
+  const items = together(turnsOf(events));
+  const evidence = new Evidence(events, items.filter(isTurn));
+  const saves = events.filter((event): event is EventOf<"save"> => event.kind === "save");
+  const savedStates = new SavedStates(saves, evidence);
+  const messages = new Messages(events, servers, evidence, (state) => savedStates.read(state));
+  savedStates.learnVotes(votesIn(items, messages), messages.ids);
+  const replies = new Replies(events, messages, evidence);
+  return { events, items, evidence, savesNothing: saves.length === 0, savedStates, messages, replies };
+}
+
+/** Saves that a server made as it stood for election: each with its own name as it tells it. */
+function votesIn(items: Readings["items"], messages: Messages): { state: string; candidate: NodeId }[] {
+  return items.flatMap((item) => {
+    if (!isTurn(item)) return [];
+    const save = item.effects.filter((each) => each.kind === "save").at(-1);
+    const stands = item.effects.some((each) => each.kind === "send" && messages.requestOf(each.call)?.kind === "vote");
+    return save?.kind === "save" && stands ? [{ state: save.state, candidate: item.server }] : [];
+  });
+}

@@ -1,0 +1,291 @@
+import type { EventOf, NodeId } from "../../../engine/trace/event";
+import { bytesOf } from "../../../base/text/base64";
+import { parseJson } from "../../../engine/trace/json-text";
+import type { SeenEntry } from "../message";
+import type { Saved } from "../saved";
+import { entryOf, entryShapeOf, isBorneOut, type EntryShape } from "./entries";
+import type { Evidence } from "./evidence";
+import type { Ids } from "./ids";
+import { linesOf } from "./lines";
+import { namedLikeTerm } from "./own-word";
+import { BASE, EARLY, Placing, shiftIn, type Misplaced, type Place, type Sample } from "./placing";
+import { isInteger, isObject, listOf, listsIn, nameAt, scalarsIn, valueAt, type List } from "./json";
+
+/** Saves from which shapes are learned: so many, spread over the run. */
+const SAMPLES = 200;
+/** Share of the evidence that a reading must explain: a wrong program may contradict it now and then. */
+const MOST = 0.8;
+
+const OWN_TERM = /^(current_?term|term)$/i;
+const OTHER_TERM = /last|snap|incl|base|prev|log/i;
+const VOTE = /vote|voting/i;
+const LOG = /^(log|logs|entries|log_?entries)$/i;
+const BASE_TERM = /(incl|snap|base|last|offset|start).*term/i;
+
+/** How a program's saved states are read. */
+interface Shape {
+  term: string;
+  /** `undefined` where no vote is saved; `"?"` where something is saved that may be one. */
+  vote: string | undefined;
+  /** Absent where no server was ever asked to take a command: then every log is empty. */
+  log?: LogShape | undefined;
+}
+
+interface LogShape {
+  path: string;
+  entry: EntryShape;
+  place: Place;
+  /** The first item stands for what lies before the log: index 0, or the last that a snapshot covers. */
+  hasSentinel: boolean;
+  baseTerm: string | undefined;
+}
+
+const UNKNOWN = "?";
+
+const BASE64 = /^(?:[A-Za-z0-9+/]{4})+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
+
+/** What a saved state holds: JSON or lines, in base64 or plain. Its parts may be JSON once more. */
+function rootOf(state: string): unknown {
+  const text = BASE64.test(state) ? new TextDecoder().decode(bytesOf(state)) : state;
+  const root = parseJson(text) ?? linesOf(text);
+  if (!isObject(root)) return root;
+  const packed = Object.entries(root).filter(([, part]) => typeof part === "string" && /^[[{]/.test(part));
+  const parts = packed.map(([name, part]) => [name, parseJson(part as string) ?? part] as const);
+  return parts.length === 0 ? root : { ...root, ...Object.fromEntries(parts) };
+}
+
+function samplesOf(saves: readonly EventOf<"save">[], evidence: Evidence): Sample[] {
+  const every = Math.ceil(saves.length / SAMPLES);
+  return saves.flatMap(({ n, server, state }, i) => {
+    if (i % every !== 0 && i < saves.length - 5) return [];
+    const root = rootOf(state);
+    return typeof root === "object" && root !== null ? [{ server, n, root, term: evidence.termOfEvent(n) }] : [];
+  });
+}
+
+/** Where the server's own term stands. */
+function termPathOf(samples: readonly Sample[]): string | undefined {
+  const paths = [...new Set(samples.flatMap(({ root }) => [...scalarsIn(root).keys()]))];
+  const share = (path: string): number => {
+    const known = samples.filter(({ term }) => term !== undefined);
+    return known.filter(({ root, term }) => valueAt(root, path) === term).length / Math.max(1, known.length);
+  };
+  const named = paths.find((path) => OWN_TERM.test(nameAt(path)));
+  if (named !== undefined) return named;
+  const likely = paths.filter((path) => /term|epoch/i.test(nameAt(path)) && !OTHER_TERM.test(nameAt(path)));
+  // A vote for server 1 looks like term 1 most of the time: what explains most is the term.
+  const most = Math.max(MOST, ...paths.map(share));
+  const fitting = [...likely, ...paths].filter((path) => share(path) >= most);
+  return fitting.find((path) => hasSeveral(samples, path)) ?? (new Set(fitting).size === 1 ? fitting[0] : undefined);
+}
+
+function hasSeveral(samples: readonly Sample[], path: string): boolean {
+  return new Set(samples.map(({ root }) => valueAt(root, path))).size > 1;
+}
+
+/** The list that holds most commands, or is called a log. */
+function logPathOf(samples: readonly Sample[], evidence: Evidence): string | undefined {
+  const hits = new Map<string, number>();
+  for (const { root } of samples) {
+    for (const { path, items } of listsIn(root)) {
+      const isKnown = ([, item]: readonly [number, unknown]): boolean =>
+        typeof item === "object" && item !== null && Object.values(item).some((value) => evidence.isCommand(value));
+      hits.set(path, (hits.get(path) ?? 0) + items.filter(isKnown).length);
+    }
+  }
+  const [best] = [...hits].sort((a, b) => b[1] - a[1]);
+  if (best !== undefined && best[1] > 0) return best[0];
+  return [...hits.keys()].find((path) => LOG.test(nameAt(path)));
+}
+
+function shapeOf(
+  samples: readonly Sample[],
+  evidence: Evidence,
+  term: string | undefined,
+  found: Entries | undefined,
+): Shape | undefined {
+  const log = logShapeOf(samples, evidence, term, found);
+  if (term === undefined || (log === undefined && evidence.hasCommands)) return undefined;
+  const scalars = scalarPaths(samples);
+  const named = scalars.find((path) => VOTE.test(nameAt(path)));
+  const explained = [term, log?.place.path, log?.baseTerm];
+  const isExplained = scalars.every((path) => explained.includes(path) || BASE.test(nameAt(path)));
+  // Votes may stand in a list of their own, by terms.
+  const hasMore = samples.some(({ root }) => listsIn(root).some(({ path }) => path !== log?.path));
+  return { term, vote: named ?? (isExplained && !hasMore ? undefined : UNKNOWN), log };
+}
+
+function scalarPaths(samples: readonly Sample[]): string[] {
+  return [...new Set(samples.flatMap(({ root }) => [...scalarsIn(root).keys()]))];
+}
+
+/** The log's entries, wherever they stand. */
+interface Entries {
+  path: string;
+  lists: readonly List[];
+  entry: EntryShape;
+  placing: Placing;
+  /** What to add to a position while there is no snapshot. */
+  add: number | undefined;
+}
+
+function entriesIn(samples: readonly Sample[], evidence: Evidence): Entries | undefined {
+  const path = logPathOf(samples, evidence);
+  if (path === undefined) return undefined;
+  const lists = samples.flatMap(({ root }) => listOf(root, path) ?? []);
+  const isEmpty = lists.every(({ items }) => items.length === 0);
+  const entry = isEmpty ? { command: "command", term: "term" } : entryShapeOf(lists, evidence);
+  if (entry === undefined) return undefined;
+  const placing = new Placing(samples, path, entry, evidence);
+  return { path, lists, entry, placing, add: placing.first() };
+}
+
+function logShapeOf(
+  samples: readonly Sample[],
+  evidence: Evidence,
+  term: string | undefined,
+  found: Entries | undefined,
+): LogShape | undefined {
+  const place = found?.add === undefined ? undefined : found.placing.place(found.add);
+  if (found?.add === undefined || place === undefined) return undefined;
+  const { path, lists, entry, add } = found;
+  const others = scalarPaths(samples).filter((each) => each !== term && !VOTE.test(nameAt(each)));
+  const baseTerm =
+    others.find((each) => BASE_TERM.test(each)) ??
+    others.find((each) => each !== place.path && isTermBefore(each, samples, path, place, evidence)) ??
+    namedLikeTerm(term, others);
+  return { path, entry, place, hasSentinel: add === 0 && beginsWithSentinel(lists, evidence), baseTerm };
+}
+
+/** Whether a number is the term of the entry right before the log, wherever that is known. */
+function isTermBefore(
+  path: string,
+  samples: readonly Sample[],
+  log: string,
+  place: Place,
+  evidence: Evidence,
+): boolean {
+  const told = samples.flatMap(({ root }) => {
+    const list = listOf(root, log);
+    const first = list && (list.items[0]?.[0] ?? 0) + shiftIn(root, list, place);
+    return first === undefined || first < 2 ? [] : (evidence.hasTerm(first - 1, valueAt(root, path)) ?? []);
+  });
+  return told.length > 0 && told.every((isRight) => isRight);
+}
+
+/**
+ * Whether lists whose positions are indices begin before their first entry. One with keys of its own may begin with the
+ * last entry of a snapshot, or with the one after that.
+ */
+function beginsWithSentinel(lists: readonly List[], { snapshots }: Evidence): boolean {
+  const firsts = lists.flatMap(({ isKeyed, items }) => (items.length === 0 ? [] : [{ isKeyed, first: items[0][0] }]));
+  const cut = snapshots.size === 0 ? [] : firsts.filter(({ isKeyed, first }) => isKeyed && first > 0);
+  if (cut.length > 0) return cut.filter(({ first }) => snapshots.has(first)).length >= MOST * cut.length;
+  return firsts.some(({ first }) => first === 0);
+}
+
+/** Whether no position is left out or stands in another place than its own. */
+function isGapless({ items }: List): boolean {
+  return items.every(([position], i) => position === items[0][0] + i);
+}
+
+/** Reads what the servers of one run save, whatever its parts are called. */
+export class SavedStates {
+  private readonly samples: readonly Sample[];
+  private readonly shape: Shape | undefined;
+  /** Term and log are there, and nobody can tell where in the log its entries stand. */
+  readonly isUnplaced: boolean;
+  readonly misplaced: Misplaced | undefined;
+  private ids: Ids | undefined;
+
+  constructor(saves: readonly EventOf<"save">[], evidence: Evidence) {
+    const samples = (this.samples = samplesOf(saves, evidence));
+    const [term, found] = [termPathOf(samples), entriesIn(samples, evidence)];
+    const shape = shapeOf(samples, evidence, term, found);
+    const log = shape?.log;
+    const rows = log === undefined ? [] : samples.flatMap(({ root }) => logIn(root, log) ?? []);
+    const placed = rows.map(({ base, entries }) => ({ first: base + 1, entries }));
+    const telling = log?.place.path === undefined ? placed.slice(0, EARLY) : placed;
+    this.shape = isBorneOut(telling, evidence) ? shape : undefined;
+    const isUnread = this.shape === undefined && found !== undefined;
+    this.isUnplaced = isUnread && term !== undefined;
+    this.misplaced = isUnread && found.add !== undefined ? found.placing.misplaced(found.add) : undefined;
+  }
+
+  /**
+   * Votes can be read from now on. Where no field has a usual name, it is the one in which candidates saved their own.
+   *
+   * @param candidacies what servers saved as they stood for election
+   */
+  learnVotes(candidacies: readonly { state: string; candidate: NodeId }[], ids: Ids): void {
+    this.ids = ids;
+    if (this.shape?.vote !== UNKNOWN) return;
+    const roots = candidacies.map(({ state, candidate }) => ({ root: rootOf(state), candidate }));
+    const paths = [...new Set(roots.flatMap(({ root }) => [...scalarsIn(root).keys()]))];
+    const isVote = (path: string): boolean => {
+      const own = roots.filter(({ root, candidate }) => ids.nodeOf(valueAt(root, path)) === candidate);
+      return own.length >= MOST * roots.length && new Set(own.map(({ candidate }) => candidate)).size > 1;
+    };
+    // Who votes for others, too, saves their names: what is always the own name is no vote.
+    const isOwnName = (path: string): boolean =>
+      this.samples.every(({ root, server }) => ids.nodeOf(valueAt(root, path)) === server);
+    const { term } = this.shape;
+    this.shape.vote = paths.find((path) => path !== term && isVote(path) && !isOwnName(path)) ?? UNKNOWN;
+  }
+
+  /** Whether a state holds a number besides those that are read which may say up to where entries are committed. */
+  mayTellCommit(state: string, index: number): boolean {
+    const { shape } = this;
+    const known = [shape?.term, shape?.vote, shape?.log?.baseTerm, shape?.log?.place.path];
+    // It may count from 0.
+    return [...scalarsIn(rootOf(state))].some(
+      ([path, value]) => !known.includes(path) && isInteger(value) && value >= index - 1 && value > 0,
+    );
+  }
+
+  /** @returns `undefined` for a state that can't be read */
+  read(state: string): Saved | undefined {
+    const { shape } = this;
+    const root = shape && rootOf(state);
+    const term = shape && valueAt(root, shape.term);
+    if (shape === undefined || !isInteger(term)) return undefined;
+    const log = shape.log === undefined ? NO_LOG : logIn(root, shape.log);
+    return log && { term, votedFor: this.voteIn(root), ...log };
+  }
+
+  private voteIn(root: unknown): NodeId | null | undefined {
+    const { vote } = this.shape!;
+    if (vote === UNKNOWN) return undefined;
+    return vote === undefined ? null : this.ids?.nodeOf(valueAt(root, vote));
+  }
+}
+
+type SavedLog = Omit<Saved, "term" | "votedFor">;
+
+const NO_LOG: SavedLog = { entries: [], base: 0, baseTerm: 0 };
+
+function logIn(root: unknown, { path, entry, place, hasSentinel, baseTerm }: LogShape): SavedLog | undefined {
+  const list = listOf(root, path);
+  if (list === undefined || !isGapless(list)) return undefined;
+  const shift = shiftIn(root, list, place);
+  const isStanding = hasSentinel && list.items.length > 0;
+  const items = isStanding ? list.items.slice(1) : list.items.filter(([position]) => position + shift > 0);
+  const entries = items.map(([, item]) => entryOf(item, entry));
+  if (!isInteger(shift) || !isWhole(entries)) return undefined;
+  const first = firstIn(root, list, shift);
+  const base = Math.max(0, isStanding ? first : first - 1);
+  const sentinel = isStanding ? entryOf(list.items[0][1], entry)?.term : undefined;
+  const termBefore = base === 0 ? 0 : (sentinel ?? valueAt(root, baseTerm ?? UNKNOWN));
+  return isInteger(termBefore) ? { entries, base, baseTerm: termBefore } : undefined;
+}
+
+/** The index of the log's first item. An empty object says nothing of it: the snapshot's own number does. */
+function firstIn(root: unknown, { items, isKeyed }: List, shift: number): number {
+  if (items.length > 0 || !isKeyed) return (items[0]?.[0] ?? 0) + shift;
+  const named = [...scalarsIn(root)].find(([path]) => BASE.test(nameAt(path)));
+  return 1 + (isInteger(named?.[1]) ? named[1] : 0);
+}
+
+function isWhole(entries: readonly (SeenEntry | undefined)[]): entries is SeenEntry[] {
+  return !entries.includes(undefined);
+}

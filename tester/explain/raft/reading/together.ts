@@ -1,0 +1,36 @@
+import type { TraceEvent } from "../../../engine/trace/event";
+import { isTurn, type Trigger, type Turn } from "../../../engine/trace/turns";
+
+const WAKES: readonly Trigger["kind"][] = ["deliver", "return", "noreply", "fire"];
+
+/**
+ * What reaches a server at one instant, before it does anything on it, as one turn: which effect belongs to which of them doesn't
+ * show. It is told as what a server finds when it wakes from a pause.
+ */
+export function together(items: readonly (Turn | TraceEvent)[]): readonly (Turn | TraceEvent)[] {
+  const last = new Map<number, { turn: Turn; at: number }>();
+  const joined: (Turn | TraceEvent | undefined)[] = [...items];
+  items.forEach((item, at) => {
+    if (!isTurn(item)) return;
+    const { server, trigger } = item;
+    const before = last.get(server);
+    let turn = item;
+    if (before !== undefined && isOneWith(before.turn, trigger)) {
+      const waited = before.turn.waited.length > 0 ? before.turn.waited : [before.turn.trigger];
+      turn = { ...item, trigger: { ...placeOf(trigger), kind: "resume" }, waited: [...waited, trigger] };
+      joined[before.at] = undefined;
+      joined[at] = turn;
+    }
+    last.set(server, { turn, at });
+  });
+  return joined.filter((item) => item !== undefined);
+}
+
+function placeOf({ n, atUs, server }: Trigger): { n: number; atUs: number; server: number } {
+  return { n, atUs, server };
+}
+
+function isOneWith({ trigger, waited, effects }: Turn, next: Trigger): boolean {
+  const isWake = WAKES.includes(trigger.kind) || (trigger.kind === "resume" && waited.length > 0);
+  return isWake && effects.length === 0 && trigger.atUs === next.atUs && WAKES.includes(next.kind);
+}

@@ -1,0 +1,203 @@
+/**
+ * The rules that a program can break, each a rule of Figure 2 or of the sections beside it, by the name under which
+ * a diagnosis names it.
+ */
+import { rule, type Rule } from "../diagnosis";
+
+export const RULES = {
+  // Elections
+  "one-vote-a-term": rule("Raft §5.2, Figure 2 (RequestVote 2)", "a server votes for at most one candidate in a term"),
+  "vote-kept-in-its-term": rule("Raft §5.1, §5.2", "a server that steps down but stays in its term keeps its vote"),
+  "vote-survives-a-crash": rule(
+    "Raft §5.2, Figure 2 (votedFor)",
+    "a server's vote counts until its term is over, after a restart too: it is saved, read back, and looked at before the next vote",
+  ),
+  "vote-for-up-to-date-logs": rule(
+    "Raft §5.4.1, Figure 2 (RequestVote 2)",
+    "a server votes only for a candidate whose log is at least as up to date as its own",
+  ),
+  "vote-where-it-is-free": rule(
+    "Raft §5.2, Figure 2 (RequestVote 2)",
+    "a server that hasn't voted in a term votes for a candidate whose log is up to date",
+  ),
+  "request-vote-tells-the-own-log": rule(
+    "Raft §5.4.1, Figure 2 (RequestVote)",
+    "a candidate's request has the index and the term of its last log entry",
+  ),
+  "majority-elects": rule(
+    "Raft §5.2, Figure 2 (Candidates)",
+    "a candidate becomes leader when a majority of all servers has voted for it in this term, and not before",
+  ),
+  "stale-replies-ignored": rule(
+    "Raft §5.1, Figure 2",
+    "a reply counts only if the server still has the term and the role in which it sent the request",
+  ),
+  "higher-term-adopted": rule(
+    "Raft §5.1, Figure 2 (All Servers)",
+    "a server that sees a higher term adopts it, and becomes a follower that hasn't voted yet",
+  ),
+  "lower-term-refused": rule(
+    "Raft §5.1, Figure 2 (AppendEntries 1, RequestVote 1)",
+    "a server refuses requests from a lower term",
+  ),
+  "terms-only-grow": rule("Raft §5.1, Figure 2 (currentTerm)", "a server's term never goes back"),
+  "candidate-tries-again": rule(
+    "Raft §5.2, Figure 2 (Followers, Candidates)",
+    "when its election timer expires, a server starts an election in a new term, and keeps trying until there is a leader",
+  ),
+  "timeouts-differ": rule("Raft §5.2", "each election timeout is drawn at random"),
+  "timer-reset-by-the-right-things": rule(
+    "Raft §5.2, Figure 2 (Followers)",
+    "only the current leader and a granted vote reset the election timer",
+  ),
+  "heartbeats-keep-the-peace": rule(
+    "Raft §5.2, Figure 2 (Leaders)",
+    "a leader's heartbeats reach every follower often enough, and each one resets the follower's timer",
+  ),
+  "candidate-yields": rule(
+    "Raft §5.2, Figure 2 (Candidates)",
+    "a candidate that hears from the leader of its term becomes a follower",
+  ),
+  "leader-steps-down": rule(
+    "Raft §5.1, Figure 2 (All Servers)",
+    "a leader that learns of a higher term becomes a follower",
+  ),
+  "leader-leads-on": rule(
+    "Raft §5.2, Figure 2 (Leaders)",
+    "a leader stays leader until it learns of a higher term, and no election timer of its own ends that",
+  ),
+
+  // The log
+  "append-tells-the-own-log": rule(
+    "Raft §5.3, Figure 2 (AppendEntries)",
+    "AppendEntries has entries from the leader's own log, and the index and the term of the entry before them",
+  ),
+  "previous-entry-checked": rule(
+    "Raft §5.3, Figure 2 (AppendEntries 2)",
+    "a follower accepts entries only if its log has the entry before them, with the same term",
+  ),
+  "refusal-changes-nothing": rule(
+    "Raft §5.3, Figure 2 (AppendEntries 1, 2)",
+    "a refused AppendEntries changes neither the log nor the commit index",
+  ),
+  "conflicts-removed": rule(
+    "Raft §5.3, Figure 2 (AppendEntries 3)",
+    "if an entry conflicts with a new one, the follower removes it and all entries after it",
+  ),
+  "matching-entries-kept": rule(
+    "Raft §5.3, Figure 2 (AppendEntries 3)",
+    "a follower removes nothing unless there is a conflict, so a late message can't shorten its log",
+  ),
+  "entries-stored-as-sent": rule(
+    "Raft §5.3, Figure 2 (AppendEntries 4)",
+    "a follower stores new entries as they were sent, with their term and command",
+  ),
+  "commit-to-the-last-new-entry": rule(
+    "Raft §5.3, Figure 2 (AppendEntries 5)",
+    "a follower commits up to leaderCommit, but not past the last new entry",
+  ),
+  "majority-commits": rule(
+    "Raft §5.3, Figure 2 (Leaders)",
+    "an entry is committed when a majority of all servers stores it, and not before",
+  ),
+  "own-term-commits": rule("Raft §5.4.2, Figure 8", "a leader counts copies only for entries from its own term"),
+  "commit-index-only-grows": rule("Raft Figure 2 (commitIndex)", "commitIndex never goes back"),
+  "commit-told-to-followers": rule(
+    "Raft §5.3, Figure 2 (AppendEntries)",
+    "followers learn what is committed from the next AppendEntries, which may be a heartbeat",
+  ),
+  "match-index-is-acknowledged": rule(
+    "Raft Figure 2 (matchIndex)",
+    "a follower confirms the entries that it was sent, and matchIndex is what it has confirmed, not what a log has got since",
+  ),
+  "next-index-backs-up": rule(
+    "Raft §5.3, Figure 2 (Leaders)",
+    "a leader sends entries again until the follower has stored them, and nextIndex goes back if the follower refuses because of its log",
+  ),
+  "sends-in-measure": rule(
+    "Raft §5.3",
+    "a server doesn't send the same thing again and again without need or without a pause",
+  ),
+  "applied-once-in-order": rule(
+    "Raft §5.3, Figure 2 (All Servers)",
+    "every server applies every committed entry once, in the order of the log",
+  ),
+  "start-keeps-its-word": rule(
+    "Raft §5.3",
+    "start takes a command only on the leader, and returns the index and the term that the command gets",
+  ),
+  "command-stays-as-taken": rule(
+    "Raft §5.3",
+    "a command stays as it was when start took it: whoever changes the object later changes the log",
+  ),
+  "log-holds-commands-alone": rule(
+    "Raft §5.3",
+    "Raft passes up only commands that clients started, and no entries of its own",
+  ),
+
+  // Persistence
+  "saved-before-answered": rule(
+    "Raft §5.6, Figure 2 (Persistent state)",
+    "a server saves its term, vote and log before it sends a message that depends on them",
+  ),
+  "restored-as-saved": rule(
+    "Raft §5.6, Figure 2 (Persistent state)",
+    "after a restart, a server goes on with the term, vote and log that it saved, and applies the entries after its snapshot again",
+  ),
+
+  // Snapshots
+  "old-snapshots-ignored": rule(
+    "Raft §7, Figure 13",
+    "a snapshot changes nothing if all its entries were already applied",
+  ),
+  "snapshot-replaces-its-prefix": rule(
+    "Raft §7, Figure 13 (6, 7)",
+    "a snapshot replaces the entries that it covers, and later entries stay only if they fit it",
+  ),
+  "positions-count-the-snapshot": rule(
+    "Raft §7",
+    "indices and terms continue from the last entry that the snapshot covers",
+  ),
+  "snapshot-saved-with-its-state": rule(
+    "Raft §7",
+    "a server saves a snapshot and the state that belongs to it together",
+  ),
+  "snapshot-sent-where-entries-are-gone": rule(
+    "Raft §7, Figure 13",
+    "a follower that needs dropped entries gets the snapshot, and then the entries after it",
+  ),
+  "log-cut-at-the-snapshot": rule("Raft §7", "the log drops the entries that a snapshot covers"),
+
+  // The k/v service
+  "operation-executed-once": rule("Raft §8", "an operation is executed once, no matter how often its clerk asks"),
+  "answered-when-applied": rule(
+    "Raft §8",
+    "an operation is answered after it has been applied, and only by the server that started it",
+  ),
+  "reads-see-all-writes": rule("Raft §8", "a read sees every write that was answered before it began"),
+  "operations-mean-what-they-say": rule(
+    "Raft §8",
+    "a get returns the value, a put replaces it, an append adds to it, and a key that was never written is empty",
+  ),
+  "state-from-the-log-alone": rule(
+    "Raft §2, Figure 1",
+    "the service's state follows from the log: every server executes every operation in the same way",
+  ),
+  "waiters-woken": rule("Raft §8", "a server answers its waiting requests when it loses leadership"),
+  "clerk-tries-on": rule("Raft §8", "a clerk tries one server after another until one has answered its operation"),
+  "snapshot-holds-the-service": rule(
+    "Raft §7, §8",
+    "a snapshot holds the whole state of the service, with the table of duplicates, and is read at boot and when it arrives",
+  ),
+  "snapshot-when-asked-for": rule(
+    "Raft §7",
+    "every server cuts its log when it gets close to maxRaftState, and never if there is no limit",
+  ),
+
+  // The program itself
+  "requests-are-answered": rule("", "a handler answers every request, and its answer says yes or no"),
+  "no-error": rule("", "no error escapes from a handler, a timer or a promise"),
+  "silent-when-killed": rule("", "after kill(), a server sends, saves and applies nothing"),
+} satisfies Record<string, Rule>;
+
+export type RuleName = keyof typeof RULES;

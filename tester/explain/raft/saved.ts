@@ -1,0 +1,36 @@
+import type { NodeId } from "../../engine/trace/event";
+import type { LogEnd, SeenEntry } from "./message";
+
+/** A saved state as Figure 2 has it (reading/saves.ts). */
+export interface Saved {
+  term: number;
+  /** `null` for no vote; `undefined` where that can't be read. */
+  votedFor: NodeId | null | undefined;
+  /** The entries after `base`. */
+  entries: SeenEntry[];
+  /** Index and term of the last entry that the snapshot covers; 0 for none. */
+  base: number;
+  baseTerm: number;
+}
+
+/** Nothing saved: what a server begins with. */
+export const NOTHING: Saved = { term: 0, votedFor: null, entries: [], base: 0, baseTerm: 0 };
+
+export function lastIndex({ base, entries }: Saved): number {
+  return base + entries.length;
+}
+
+/** The term of an entry; `undefined` where the log hasn't got it, or the snapshot covers it. */
+export function termOfEntry({ base, baseTerm, entries }: Saved, index: number): number | undefined {
+  return index === base ? baseTerm : entries[index - base - 1]?.term;
+}
+
+export function lastTerm(saved: Saved): number {
+  return termOfEntry(saved, lastIndex(saved))!;
+}
+
+/** Whether a log may count as at least as up to date as this one (Raft §5.4.1). */
+export function reachesAsFar(saved: Saved, { index, term }: LogEnd): boolean {
+  const own = lastTerm(saved);
+  return term === own ? index >= lastIndex(saved) : term > own;
+}

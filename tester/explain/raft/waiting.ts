@@ -1,0 +1,103 @@
+import type { Violation } from "../../laws/violation";
+import { brief } from "../../engine/trace/brief";
+import { nameOf, type EventOf, type NodeId } from "../../engine/trace/event";
+import type { Waiting } from "../diagnosis";
+import { isAboutProgress } from "../ranking";
+import type { Seen, World } from "./world";
+
+/**
+ * What each server was waiting for at the end of a run in which progress was owed, and since when. What stands after the
+ * semicolon was so at the end, and not since then.
+ */
+export function waitingAt(world: World, violation: Violation): Waiting[] {
+  if (
+    !isAboutProgress(violation) ||
+    ["traffic", "state-size", "snapshot-size", "index-of-start"].includes(violation.law)
+  ) {
+    return [];
+  }
+  const servers = [...world.seen.values()].filter(({ id }) => id < world.servers).sort((a, b) => a.id - b.id);
+  return [...servers.map((server) => waitingOf(server, world)), ...clerksIn(world)];
+}
+
+/** Clerks whose operation isn't answered, and what they were told last. */
+function clerksIn(world: World): Waiting[] {
+  const open = new Map<number, EventOf<"invoke">>();
+  for (const event of world.events) {
+    if (event.kind === "invoke") open.set(event.operation, event);
+    if (event.kind === "ok") open.delete(event.operation);
+  }
+  return [...open.values()].flatMap(({ n, server, atUs, op, key }) => {
+    const calls = [...world.calls.values()].filter(({ send }) => send.server === server && send.n > n);
+    const last = calls.filter(({ isReturned }) => isReturned).at(-1);
+    if (last === undefined) return [];
+    const to = nameOf(last.send.to, world.servers);
+    const text = `waits for its ${op} of ${JSON.stringify(key)}; has asked ${calls.length} times, and was told last by ${to}: ${brief(last.answer!.reply)}`;
+    return [{ server, sinceUs: atUs, text }];
+  });
+}
+
+function waitingOf(server: Seen, world: World): Waiting {
+  const { id, term, isLeader, isUp } = server;
+  if (!isUp) return { server: id, sinceUs: lastAt(world, id, "crash"), text: "is down" };
+  const now = `; now in term ${term}, applied up to index ${appliedBy(server)}`;
+  if (isLeader) {
+    const text = `leads term ${term}; applied up to index ${appliedBy(server)}${unanswered(server, world)}`;
+    return { server: id, sinceUs: lastAt(world, id, "state"), text };
+  }
+  const heard = lastAppend(world, id);
+  const asked = lastVote(world, server);
+  const led = world.events.filter((event) => event.kind === "state" && event.server === id && event.isLeader).at(-1);
+  if (led !== undefined && led.atUs > Math.max(asked?.atUs ?? -1, heard?.atUs ?? -1)) {
+    const text = `was elected for term ${(led as EventOf<"state">).term} then, doesn't lead any more, and has heard from no leader since${now}`;
+    return { server: id, sinceUs: led.atUs, text };
+  }
+  if (asked !== undefined && asked.atUs > (heard?.atUs ?? -1)) {
+    const stands = `is a candidate of term ${term}`;
+    const stood = `has heard from no leader; it stood for election in term ${asked.term} then, and is now in term ${term}`;
+    return { server: id, sinceUs: asked.atUs, text: asked.term === term ? stands : stood };
+  }
+  if (heard === undefined)
+    return { server: id, sinceUs: lastAt(world, id, "boot"), text: `has heard from no leader${now}` };
+  const leader = nameOf(heard.from, world.servers);
+  return { server: id, sinceUs: heard.atUs, text: `waits for the next message of ${leader}${now}` };
+}
+
+/** What it has applied, by a snapshot that it began with, too. */
+function appliedBy({ applied, booted }: Seen): number {
+  return Math.max(applied, booted?.base ?? 0);
+}
+
+function lastAt(world: World, id: NodeId, kind: "crash" | "state" | "boot"): number {
+  return world.events.filter((event) => event.kind === kind && event.server === id).at(-1)?.atUs ?? 0;
+}
+
+function lastAppend(world: World, id: NodeId): { atUs: number; from: NodeId } | undefined {
+  let last: { atUs: number; from: NodeId } | undefined;
+  for (const { request, send, delivery, isByLeader } of world.calls.values()) {
+    const isLater = delivery !== undefined && delivery.at.atUs >= (last?.atUs ?? 0);
+    if (isLater && send.to === id && request?.kind !== "vote" && (request !== undefined || isByLeader))
+      last = { atUs: delivery.at.atUs, from: send.server };
+  }
+  return last;
+}
+
+/** Its last election in this life: whoever restarts is a follower. */
+function lastVote(world: World, { id, incarnation }: Seen): { atUs: number; term: number } | undefined {
+  let last: { atUs: number; term: number } | undefined;
+  for (const { request, send, isProbe, incarnation: life } of world.calls.values()) {
+    const isOwn = send.server === id && life === incarnation && !isProbe;
+    if (isOwn && request?.kind === "vote") last = { atUs: send.atUs, term: request.term };
+  }
+  return last;
+}
+
+/** Who hasn't answered the last message that a leader has sent it. */
+function unanswered({ id, incarnation }: Seen, world: World): string {
+  const open = new Map<NodeId, boolean>();
+  for (const { send, isSettled, incarnation: life } of world.calls.values()) {
+    if (send.server === id && life === incarnation && send.to !== id) open.set(send.to, isSettled !== true);
+  }
+  const names = [...open].flatMap(([peer, isOpen]) => (isOpen ? nameOf(peer, world.servers) : []));
+  return names.length === 0 ? "" : `, no answer to its last message from ${names.sort().join(", ")}`;
+}

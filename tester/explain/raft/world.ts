@@ -1,0 +1,448 @@
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import { endOf, mayCarryMore, type RaftReply, type RaftRequest } from "./message";
+import type { Misplaced } from "./reading/placing";
+import { readingsOf, type Readings } from "./reading/readings";
+import { lastIndex, NOTHING, type Saved } from "./saved";
+import { ToldLog } from "./told-log";
+import { isTurn, type Trigger, type Turn } from "../../engine/trace/turns";
+
+/** What a server was at one instant. */
+export interface Standing {
+  /** As getState showed it. */
+  term: number;
+  isLeader: boolean;
+  /** What lies on its disk; `undefined` where that can't be read. */
+  disk: Saved | undefined;
+}
+
+/** A call, and what became of it. */
+export interface SeenCall {
+  send: EventOf<"send">;
+  request: RaftRequest | undefined;
+  /** It asks what would be, in a term that its sender hasn't entered. */
+  isProbe: boolean;
+  /** Whether its sender led: then it is a sign of life, whatever it says. */
+  isByLeader: boolean;
+  /** The sender's life that sent it, and the last entry that its snapshot covered then. */
+  incarnation: number;
+  base: number;
+  answer?: EventOf<"answer">;
+  /** What its sender was told. Nothing can be read of it where copies of the request were answered differently. */
+  reply?: RaftReply;
+  isSettled?: true;
+  /** Whether its answer reached its sender. */
+  isReturned?: true;
+  /** When it reached its handler, and what the server was then; `isMerged`: it came in a pause, with others maybe. */
+  delivery?: Delivery;
+}
+
+interface Delivery {
+  at: EventOf<"deliver">;
+  incarnation: number;
+  before: Standing;
+  isMerged: boolean;
+  /** Whether the server's disk showed its log then. */
+  isSettled: boolean;
+  /** How many requests the server had been handed in this life, this one included. */
+  number: number;
+}
+
+/** One server or clerk, as the trace has shown it so far. */
+export interface Seen extends Standing {
+  id: NodeId;
+  incarnation: number;
+  isUp: boolean;
+  /** The disk at the last boot, and whether anything was saved since. */
+  booted: Saved | undefined;
+  hasSaved: boolean;
+  /** Highest index applied in this life. */
+  applied: number;
+  /** Requests that it was handed in this life. */
+  heard: number;
+  /** What may have changed its log, and isn't on its disk for all that shows: calls to be answered yet. */
+  pending: Set<number>;
+  /** The last command that it has taken and that no save has shown, and how often it has saved since. */
+  taken: { index: number; saves: number } | undefined;
+  /** Lowest prevLogIndex of the entries that it was sent in this life: from there on its log may have been cut. */
+  cutAfter: number;
+  /** Last save, and the snapshot on disk. */
+  save?: EventOf<"save">;
+  snapshot?: string;
+  /** Nobody saves anything in this run, as in many programs before lab 2C: what a log holds is unknown. */
+  savesNothing: boolean;
+  /** The tester has called `kill`. */
+  isKilled: boolean;
+  /** It was sent something in this life that can't be read, or not whole: what it knows of commits is unknown. */
+  hasUnread: boolean;
+  /** The last term in which it led and was sent such a message, which may have acknowledged something. */
+  unreadReign: number;
+  /** The last term in which it didn't lead and was sent such a message, which may have been a vote. */
+  unreadCandidacy: number;
+  /** Its log by its own words. */
+  told: ToldLog;
+  /** Terms in which it stood for election in this life. */
+  stood: Set<number>;
+  /** Terms that it has led in this life. */
+  led: Set<number>;
+}
+
+/** Whether its disk shows its log: nothing else is under way that it may have in memory alone. */
+export function isSettled({ pending, taken, savesNothing }: Seen, but?: number): boolean {
+  return (
+    !savesNothing &&
+    taken === undefined &&
+    (pending.size === 0 || (pending.size === 1 && but !== undefined && pending.has(but)))
+  );
+}
+
+/** Whether an answer was given in the turn in which its request came. */
+export function isOfTurn({ trigger, waited }: Turn, { call }: EventOf<"answer">): boolean {
+  return [trigger, ...waited].some((each) => each.kind === "deliver" && each.call === call);
+}
+
+/** Whether a call was answered before the server was handed another request: what its disk showed is what it judged by. */
+export function isAnsweredAlone({ delivery }: SeenCall, { heard, incarnation }: Seen): boolean {
+  return delivery !== undefined && delivery.incarnation === incarnation && delivery.number === heard;
+}
+
+/** A turn in its world: what detectors look at. */
+export interface Scene {
+  world: World;
+  turn: Turn;
+  /** The server, up to the effect that is looked at. */
+  now: Seen;
+  before: Standing;
+  /** Of a `deliver`, a `return` or a `noreply`. */
+  call: SeenCall | undefined;
+}
+
+/** Looks for breaches of a rule or a family of rules. */
+export interface Detector {
+  /** Something that is no turn: a crash, a fault. */
+  event?(event: TraceEvent, world: World): void;
+  begin?(scene: Scene): void;
+  /** Before the effect counts in `scene.now`. */
+  effect?(effect: TraceEvent, scene: Scene): void;
+  /** All that the turn did counts. */
+  end?(scene: Scene): void;
+  /** The trace has ended. */
+  close?(world: World): void;
+}
+
+/** The run as its trace shows it, turn by turn. */
+export class World {
+  readonly run: EventOf<"run">;
+  readonly seen = new Map<NodeId, Seen>();
+  readonly calls = new Map<number, SeenCall>();
+  readonly items: readonly (Turn | TraceEvent)[];
+  /** Whether votes and successes are told in replies that can be read; while none is seen, they may be. */
+  hasVotes = true;
+  hasSuccesses = true;
+  /** Some entries can't be read, and so nobody knows what a success confirms. */
+  hasGaps = false;
+  /** Which of Figure 2's requests can be read in this run. */
+  readonly sees = { vote: false, append: false };
+  /** Requests of Figure 2 that were sent at all, and saves that could be read or not. */
+  requests = 0;
+  saves = { read: 0, unread: 0 };
+
+  readonly events: readonly TraceEvent[];
+  private readonly readings: Readings;
+  /** The newest text that was read: servers' saves are read by several detectors, one after the other. */
+  private newest: { state: string; saved: Saved | undefined } | undefined;
+
+  constructor(trace: readonly TraceEvent[]) {
+    this.run = trace[0] as EventOf<"run">;
+    this.readings = readingsOf(trace, this.servers);
+    this.events = this.readings.events;
+    this.items = this.readings.items;
+    this.learnShapes();
+  }
+
+  /** A saved state, where it can be read. */
+  read(state: string): Saved | undefined {
+    if (this.newest?.state !== state) this.newest = { state, saved: this.readings.savedStates.read(state) };
+    return this.newest.saved;
+  }
+
+  /** A log on a disk that was cut at another index than its state says. */
+  get misplaced(): Misplaced | undefined {
+    return this.readings.savedStates.misplaced;
+  }
+
+  /** Whether saved states have a term and a log, and nobody can tell at which indices. */
+  get isUnplaced(): boolean {
+    return this.readings.savedStates.isUnplaced;
+  }
+
+  /** Whether a saved state may say that entries up to an index are committed. */
+  mayTellCommit(state: string, index: number): boolean {
+    return this.readings.savedStates.mayTellCommit(state, index);
+  }
+
+  /** What a call of one server to another asks for; `undefined` for another message, and for what can't be read. */
+  requestOf({ call }: Pick<EventOf<"send">, "call">): RaftRequest | undefined {
+    return this.readings.messages.requestOf(call);
+  }
+
+  /** What an answer to such a call says; nothing where that can't be read. */
+  replyOf(answer: Pick<EventOf<"answer">, "call" | "reply">): RaftReply {
+    return this.readings.replies.read(answer);
+  }
+
+  /** Whether answers are messages of their own: a refusal may be silence, and what comes late is heard, too. */
+  get isOneWay(): boolean {
+    return this.readings.isOneWay;
+  }
+
+  get servers(): number {
+    return this.run.servers;
+  }
+
+  get majority(): number {
+    return Math.floor(this.servers / 2) + 1;
+  }
+
+  /** How far a server and the best of the others are a majority, if these are the others' indices; 0 for nowhere. */
+  reachedWith(others: readonly number[]): number {
+    return [...others].sort((a, b) => b - a)[this.majority - 2] ?? 0;
+  }
+
+  server(id: NodeId): Seen {
+    let seen = this.seen.get(id);
+    if (seen === undefined) {
+      seen = {
+        id,
+        incarnation: 0,
+        isUp: false,
+        term: 0,
+        isLeader: false,
+        disk: NOTHING,
+        booted: NOTHING,
+        hasSaved: false,
+        applied: 0,
+        stood: new Set(),
+        led: new Set(),
+        heard: 0,
+        pending: new Set(),
+        taken: undefined,
+        cutAfter: Infinity,
+        hasUnread: false,
+        isKilled: false,
+        unreadReign: -1,
+        unreadCandidacy: -1,
+        savesNothing: this.readings.savesNothing,
+        told: new ToldLog(),
+      };
+      this.seen.set(id, seen);
+    }
+    return seen;
+  }
+
+  /** Shows the whole trace to the detectors, once. */
+  show(detectors: readonly Detector[]): void {
+    for (const item of this.items) {
+      if (isTurn(item)) this.play(item, detectors);
+      else {
+        for (const each of detectors) each.event?.(item, this);
+        if (item.kind === "crash") this.server(item.server).isUp = false;
+      }
+    }
+    for (const each of detectors) each.close?.(this);
+  }
+
+  private play(turn: Turn, all: readonly Detector[]): void {
+    const now = this.server(turn.server);
+    const { trigger } = turn;
+    // What a killed server does breaks a law of its own, and no rule of Raft.
+    now.isKilled ||= trigger.kind === "kill";
+    const detectors = now.isKilled ? [] : all;
+    if (trigger.kind === "boot") this.boot(now, trigger);
+    const call = this.callOf(trigger);
+    const before = { term: now.term, isLeader: now.isLeader, disk: now.disk };
+    this.takeRequest(trigger, call, now, before, false);
+    const scene: Scene = { world: this, turn, now, before, call };
+    for (const each of detectors) each.begin?.(scene);
+    for (const waited of turn.waited) this.takeUp(waited, scene, detectors);
+    for (const effect of turn.effects) {
+      for (const each of detectors) each.effect?.(effect, scene);
+      this.take(effect, now, turn);
+    }
+    this.doubtEntries(turn, now);
+    this.tellProbes(turn, now);
+    for (const each of detectors) each.end?.(scene);
+  }
+
+  private callOf(trigger: Trigger): SeenCall | undefined {
+    const call = "call" in trigger ? this.calls.get(trigger.call) : undefined;
+    if (call !== undefined && trigger.kind !== "deliver") call.isSettled = true;
+    if (call !== undefined && trigger.kind === "return") call.isReturned = true;
+    return call;
+  }
+
+  /** Something that came in a pause. */
+  private takeUp(trigger: Trigger, scene: Scene, detectors: readonly Detector[]): void {
+    const call = this.callOf(trigger);
+    const { now, before, turn } = scene;
+    this.takeRequest(trigger, call, now, before, true);
+    for (const each of detectors) each.begin?.({ ...scene, call, turn: { ...turn, trigger } });
+  }
+
+  private takeRequest(
+    trigger: Trigger,
+    call: SeenCall | undefined,
+    now: Seen,
+    before: Standing,
+    isMerged: boolean,
+  ): void {
+    if (trigger.kind !== "deliver" || call === undefined) return;
+    call.delivery = {
+      at: trigger,
+      incarnation: now.incarnation,
+      before,
+      isMerged,
+      isSettled: isSettled(now),
+      number: ++now.heard,
+    };
+    const { request, send } = call;
+    // What a message of the submission's own shape may do is unknown. It may be an answer that travels alone.
+    const isUnknown = mayCarryMore(request) && send.server < this.servers;
+    if (isUnknown) now[now.isLeader ? "unreadReign" : "unreadCandidacy"] = now.term;
+    const isUnread = isUnknown && this.readings.messages.isOfLeaders(send.call);
+    if (isUnread) now.cutAfter = -1;
+    if (isUnread || request?.kind === "install") now.told.forget();
+    const isOfLeader = request?.kind === "append" || request?.kind === "heartbeat";
+    now.hasUnread ||= isUnread || (isOfLeader && request.leaderCommit === undefined);
+    if (request?.kind === "append" && request.entries.length > 0) {
+      now.cutAfter = Math.min(now.cutAfter, request.prevLogIndex);
+    }
+    if (isUnread || request?.kind === "append" || request?.kind === "install") now.pending.add(trigger.call);
+  }
+
+  private boot(now: Seen, { incarnation }: EventOf<"boot">): void {
+    if (incarnation > 1) now.told.forget();
+    Object.assign(now, { incarnation, isUp: true, term: now.disk?.term ?? 0, isLeader: false, applied: 0 });
+    Object.assign(now, { booted: now.disk, hasSaved: false, stood: new Set(), led: new Set() });
+    Object.assign(now, { heard: 0, pending: new Set(), taken: undefined, cutAfter: Infinity, hasUnread: false });
+  }
+
+  private take(effect: TraceEvent, now: Seen, turn: Turn): void {
+    const { trigger } = turn;
+    switch (effect.kind) {
+      case "send": {
+        const request = this.readings.messages.requestOf(effect.call);
+        if (request !== undefined) this.requests++;
+        if (request?.kind === "append") now.told.send(request);
+        this.calls.set(effect.call, {
+          send: effect,
+          request,
+          isProbe: false,
+          isByLeader: this.readings.evidence.ledAt(effect.n),
+          incarnation: now.incarnation,
+          base: now.disk?.base ?? 0,
+        });
+        return;
+      }
+      case "answer": {
+        const call = this.calls.get(effect.call);
+        if (call !== undefined && (call.isSettled !== true || this.isOneWay)) {
+          const isAlone = call.answer === undefined || call.answer.reply === effect.reply;
+          call.reply = isAlone ? this.replyOf(effect) : {};
+          call.answer = effect;
+        }
+        if (call?.request?.kind === "append") this.hearConfirmed(call, effect, now, isOfTurn(turn, effect));
+        this.settle(effect, now);
+        return;
+      }
+      case "started":
+        if (effect.isLeader) now.told.start(effect.index, effect.term);
+        if (effect.isLeader && (now.save?.n ?? 0) < trigger.n) now.taken = { index: effect.index, saves: 0 };
+        return;
+      case "save":
+        now.disk = this.read(effect.state);
+        now.save = effect;
+        now.hasSaved = true;
+        // The first save may have been under way already.
+        if (now.taken !== undefined && (++now.taken.saves > 1 || lastIndex(now.disk ?? NOTHING) >= now.taken.index))
+          now.taken = undefined;
+        this.saves[now.disk === undefined ? "unread" : "read"]++;
+        if (effect.snapshot !== undefined) now.snapshot = effect.snapshot;
+        return;
+      case "state":
+        now.term = effect.term;
+        now.isLeader = effect.isLeader;
+        if (effect.isLeader) now.led.add(effect.term);
+        return;
+      case "apply":
+      case "applySnapshot":
+        now.applied = Math.max(now.applied, effect.index);
+        return;
+      default:
+        return;
+    }
+  }
+
+  /** An answer confirms what came before it, too: not every message must have one. */
+  private settle(answer: EventOf<"answer">, { pending }: Seen): void {
+    pending.delete(answer.call);
+    const end = endOf(this.requestOf(answer));
+    if (end === undefined || pending.size === 0 || this.replyOf(answer).yes !== true) return;
+    const { request, send } = this.calls.get(answer.call)!;
+    for (const call of pending) {
+      const other = this.calls.get(call);
+      const isCovered = other?.send.server === send.server && other.request?.term === request!.term;
+      if (isCovered && (endOf(other.request) ?? Infinity) <= end) pending.delete(call);
+    }
+  }
+
+  /** What a follower holds after its answer; one that comes later than the turn of the request says nothing for certain. */
+  private hearConfirmed(
+    { request, delivery }: SeenCall,
+    answer: EventOf<"answer">,
+    { told }: Seen,
+    isAtOnce: boolean,
+  ): void {
+    const { yes } = this.replyOf(answer);
+    if (request?.kind !== "append") return;
+    if (yes === false) return told.refuse(request);
+    if (yes === true && isAtOnce && delivery !== undefined && delivery.before.term <= request.term) told.take(request);
+    else told.forget();
+  }
+
+  /** Entries that aren't answered in their turn may have changed the log all the same: some answers can't be read. */
+  private doubtEntries({ trigger, waited }: Turn, { told }: Seen): void {
+    const calls = [trigger, ...waited].map((each) => (each.kind === "deliver" ? this.calls.get(each.call) : undefined));
+    const isOpen = calls.some((call) => {
+      return call?.request?.kind === "append" && call.request.entries.length > 0 && call.answer === undefined;
+    });
+    if (isOpen) told.forget();
+  }
+
+  /** A request in a term that its sender hasn't entered by the end of its turn is a question beforehand. */
+  private tellProbes({ effects, isCut }: Turn, now: Seen): void {
+    for (const effect of effects) {
+      if (effect.kind !== "send") continue;
+      const call = this.calls.get(effect.call)!;
+      const { request } = call;
+      if (request === undefined) continue;
+      const term = isCut ? Math.max(now.term, now.disk?.term ?? 0) : now.term;
+      call.isProbe = request.term > term || (request.kind === "vote" && request.candidate !== now.id);
+      if (request.kind === "vote" && !call.isProbe) now.stood.add(request.term);
+    }
+  }
+
+  /** Whether votes and successes can be seen in this run. */
+  private learnShapes(): void {
+    const read = { vote: { yes: 0, no: 0 }, append: { yes: 0, no: 0 } };
+    for (const event of this.events) {
+      if (event.kind !== "send" && event.kind !== "answer") continue;
+      const kind = this.readings.messages.requestOf(event.call)?.kind;
+      if (kind !== "vote" && kind !== "append") continue;
+      this.sees[kind] = true;
+      if (event.kind === "answer") read[kind][this.replyOf(event).yes === undefined ? "no" : "yes"]++;
+    }
+    this.hasVotes = read.vote.no <= read.vote.yes;
+    this.hasGaps = this.readings.messages.hasGaps;
+    this.hasSuccesses = read.append.no <= read.append.yes && !this.hasGaps;
+  }
+}

@@ -1,0 +1,96 @@
+/** Goes through a run, event by event, and knows of each server what the interface shows. A protocol adds what it knows. */
+import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
+import type { Inspected } from "../engine/trace/inspected";
+import { fieldsOf } from "../engine/trace/json-text";
+import { inferred, type ServerState } from "./server-state";
+
+export class Servers<S extends ServerState = ServerState> {
+  states: S[];
+  private readonly disconnected = new Set<NodeId>();
+  private readonly cuts = new Map<string, readonly [NodeId, NodeId]>();
+  private groups: readonly (readonly NodeId[])[] = [];
+
+  constructor(
+    private readonly servers: number,
+    readonly blank: S,
+  ) {
+    this.states = Array.from({ length: servers }, () => blank);
+  }
+
+  /** Takes the next event, and then what the servers were seen to remember after it. */
+  take(event: TraceEvent, told: readonly Inspected[]): void {
+    if (event.kind === "fault") this.fault(event);
+    else if ("server" in event && event.server < this.servers) this.ofServer(event.server, event);
+    for (const { server, fields } of told) this.tell(server, fieldsOf(fields));
+  }
+
+  protected change(server: NodeId, change: Partial<S>): void {
+    this.states[server] = { ...this.states[server], ...change };
+  }
+
+  protected ofServer(id: NodeId, event: TraceEvent & { server: NodeId }): void {
+    switch (event.kind) {
+      case "boot":
+        return this.boot(id, event.incarnation);
+      case "crash":
+        return this.known(id, { isUp: false, isPaused: false });
+      case "pause":
+        return this.known(id, { isPaused: true });
+      case "resume":
+        return this.known(id, { isPaused: false });
+      case "state": {
+        const { term, isLeader } = event;
+        const role = isLeader ? ({ value: "leader" } as const) : inferred("follower" as const);
+        return this.known(id, { term: { value: term }, role });
+      }
+      case "apply":
+      case "applySnapshot":
+        return this.known(id, { lastApplied: { value: event.index }, commitIndex: inferred(event.index) });
+      default:
+        return;
+    }
+  }
+
+  protected boot(id: NodeId, _incarnation: number): void {
+    this.states[id] = { ...this.blank, isUp: true, isCut: this.states[id].isCut };
+  }
+
+  /** Its own fields that have changed. */
+  protected tell(_id: NodeId, _told: { [name: string]: unknown }): void {}
+
+  /** A change of what every protocol's servers have. */
+  private known(id: NodeId, change: Partial<ServerState>): void {
+    this.change(id, change as Partial<S>);
+  }
+
+  /** Links as the words of faults tell of them (cluster.ts). */
+  private fault({ verb, text }: EventOf<"fault">): void {
+    const nodes = nodesIn(text);
+    if (verb === "disconnect") nodes.forEach((node) => this.disconnected.add(node));
+    if (verb === "reconnect") nodes.forEach((node) => this.disconnected.delete(node));
+    // Cut off from a clerk alone it still has its cluster.
+    if (verb === "cut" && nodes.length === 2) this.cuts.set(text.slice("cut ".length), [nodes[0], nodes[1]]);
+    if (verb === "mend") this.cuts.delete(text.slice("mend ".length));
+    if (verb === "partition") this.groups = (text.match(/\{[^}]*\}/g) ?? []).map(nodesIn);
+    if (verb === "heal") {
+      this.disconnected.clear();
+      this.cuts.clear();
+      this.groups = [];
+    }
+    this.states.forEach((state, id) => {
+      const isCut = this.isCut(id);
+      if (state.isCut !== isCut) this.known(id, { isCut });
+    });
+  }
+
+  /** Of two groups it is the smaller one that is cut off; of two as large both are. */
+  private isCut(id: NodeId): boolean {
+    if (this.disconnected.has(id) || [...this.cuts.values()].some((pair) => pair.includes(id))) return true;
+    const own = this.groups.find((group) => group.includes(id));
+    return own !== undefined && this.groups.some((group) => group !== own && group.length >= own.length);
+  }
+}
+
+function nodesIn(text: string): NodeId[] {
+  return [...text.matchAll(/S(\d+)/g)].map((found) => Number(found[1]));
+}

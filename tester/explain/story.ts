@@ -1,0 +1,118 @@
+import type { Violation } from "../laws/violation";
+import { Teller, type MessageWords } from "../engine/trace/teller";
+import { isTurn, type Turn } from "../engine/trace/turns";
+import type { StoryLine } from "./diagnosis";
+import type { Finding } from "./finding";
+import type { RunView } from "./run-view";
+
+/** Most lines of a story. */
+const LINES_MAX = 12;
+/** Faults that concern nobody: `release 0 requests from S2`, `disconnect `. */
+const IDLE = /^release 0 | $/;
+/** How far one walk goes back, in messages. */
+const STEPS_MAX = 4;
+
+/**
+ * The few events that led to a violation, in order and in words: found by walking back from it, and from the rule broken
+ * first, along the messages (an effect ← what its server was handling ← who sent it), with what made the leaders and the
+ * entries that they speak of, and the injuries of those servers.
+ */
+export function storyOf(
+  run: RunView,
+  first: Finding | undefined,
+  violation: Violation,
+  words?: MessageWords,
+): StoryLine[] {
+  const story = new StoryBuilder(run, words);
+  const end = Math.min(violation.n, run.events.length - 1);
+  if (first !== undefined) story.mark(first.n, 0, first.what);
+  if (first?.earlier !== undefined) story.mark(first.earlier, 1);
+  story.mark(end, 1);
+  if (first !== undefined) story.walk(first.n, 2);
+  story.walk(end, 3);
+  story.addLeaders(first?.term, first?.n ?? end);
+  story.addEntry(first?.index, first?.n ?? end);
+  story.addInjuries([...new Set([...(first?.servers ?? []), ...violation.servers])], end);
+  return story.lines();
+}
+
+class StoryBuilder {
+  /** Event → how much it matters (0: most), and its own words where it has some. */
+  private readonly marks = new Map<number, { weight: number; text?: string | undefined }>();
+  private readonly turnOf = new Map<number, Turn>();
+  private readonly teller: Teller;
+
+  constructor(
+    private readonly run: RunView,
+    words?: MessageWords,
+  ) {
+    this.teller = new Teller(run.events, run.servers, words);
+    for (const item of run.items) if (isTurn(item)) for (const { n } of item.effects) this.turnOf.set(n, item);
+  }
+
+  mark(n: number, weight: number, text?: string): void {
+    const known = this.marks.get(n);
+    if (known === undefined || weight < known.weight) this.marks.set(n, { weight, text: text ?? known?.text });
+  }
+
+  /** Back along the messages, up to the first that nobody's message caused. */
+  walk(from: number, weight: number): void {
+    let n: number | undefined = from;
+    for (let step = 0; n !== undefined && step < STEPS_MAX; step++) {
+      n = this.causeOf(n);
+      if (n !== undefined) this.mark(n, weight + step);
+    }
+  }
+
+  private causeOf(n: number): number | undefined {
+    const event = this.run.events[n];
+    const trigger = event.kind === "deliver" || event.kind === "return" ? event : this.turnOf.get(n)?.trigger;
+    if (trigger === undefined) return undefined;
+    if (trigger.kind === "deliver") return this.run.calls.get(trigger.call)?.send.n;
+    if (trigger.kind === "return") return this.run.calls.get(trigger.call)?.answer?.n;
+    return trigger.kind === "boot" || trigger.kind === "start" ? trigger.n : undefined;
+  }
+
+  /** Who became leader in a term, and the votes for it. */
+  addLeaders(term: number | undefined, until: number): void {
+    for (const event of this.run.events.slice(0, until + 1)) {
+      if (event.kind === "state" && event.isLeader && (term === undefined || event.term === term))
+        this.mark(event.n, 5);
+    }
+  }
+
+  /** Where an entry was taken, and who had applied it. */
+  addEntry(index: number | undefined, until: number): void {
+    if (index === undefined) return;
+    for (const event of this.run.events.slice(0, until + 1)) {
+      if (event.kind === "started" && event.isLeader && event.index === index) this.mark(event.n, 4);
+      if (event.kind === "apply" && event.index === index) this.mark(event.n, 6);
+    }
+  }
+
+  /** The last injuries: of these servers, of all whose messages are told, and of the network. */
+  addInjuries(violators: readonly number[], until: number): void {
+    const told = [...this.marks.keys()].map((n) => this.run.events[n]);
+    const servers = [...violators, ...told.flatMap((event) => (event.kind === "answer" ? [event.server] : []))];
+    for (const event of this.run.events.slice(0, until + 1)) {
+      const isNetwork = event.kind === "fault" && event.verb !== "network" && !IDLE.test(event.text);
+      const isInjury = ["crash", "pause", "resume", "kill"].includes(event.kind);
+      const isRestart = event.kind === "boot" && event.incarnation > 1;
+      const isTheirs = (isInjury || isRestart) && servers.includes((event as { server: number }).server);
+      if (isTheirs) this.mark(event.n, 5);
+      else if ((event.kind === "snapshot" || event.kind === "applySnapshot") && violators.includes(event.server))
+        this.mark(event.n, 6);
+      else if (isNetwork) this.mark(event.n, 7);
+    }
+  }
+
+  /** The weightiest, of equals the latest, in order. */
+  lines(): StoryLine[] {
+    const told = [...this.marks].flatMap(([n, { weight, text }]) => {
+      const line = text ?? this.teller.sentence(this.run.events[n]);
+      return line === undefined ? [] : [{ n, weight, line }];
+    });
+    const kept = told.sort((a, b) => a.weight - b.weight || b.n - a.n).slice(0, LINES_MAX);
+    return kept.sort((a, b) => a.n - b.n).map(({ n, line }) => ({ n, atUs: this.run.events[n].atUs, text: line }));
+  }
+}

@@ -1,0 +1,75 @@
+/** How a run of Viewstamped Replication is drawn: status, view, op-number and commit-number, and messages by their names. */
+import { methodName } from "../../engine/trace/event";
+import { fieldsOf } from "../../engine/trace/json-text";
+import { briefJson, inWords, type Labelled, type Picture } from "../picture";
+import { messageOf, replyOf } from "../../protocols/vr/message";
+import { BLANK_STATE, type Known, type ServerState } from "../server-state";
+import { Servers } from "../servers";
+import { numbers } from "../../protocols/vr/numbers";
+
+interface VrState extends ServerState {
+  status: Known<string>;
+  opNumber: Known<number>;
+}
+
+type Fields = { [name: string]: unknown };
+
+/** The first of these fields that holds a number. */
+function numberIn(fields: Fields, ...names: string[]): number | undefined {
+  return names.map((name) => fields[name]).find((value): value is number => typeof value === "number");
+}
+
+/** Reads a replica's own fields where they have the paper's names. */
+class VrServers extends Servers<VrState> {
+  private readonly fields: Fields[] = [];
+
+  protected override boot(id: number, incarnation: number): void {
+    super.boot(id, incarnation);
+    this.fields[id] = {};
+  }
+
+  protected override tell(id: number, told: Fields): void {
+    const { log, ...others } = told;
+    const fields = Object.assign((this.fields[id] ??= {}), others);
+    // Of a list that has changed come the number of members that stay, and the new ones.
+    if (Array.isArray(log)) fields.length = (log[0] as number) + log.length - 1;
+    const length = numberIn(fields, "length");
+    const base = numberIn(fields, "checkpointNumber", "checkpointOp") ?? 0;
+    const opNumber = numberIn(fields, "opNumber") ?? (length === undefined ? undefined : base + length);
+    const commitNumber = numberIn(fields, "commitNumber");
+    this.change(id, {
+      ...(typeof fields.status === "string" && { status: { value: fields.status } }),
+      ...(opNumber !== undefined && { opNumber: { value: opNumber } }),
+      ...(commitNumber !== undefined && { commitIndex: { value: commitNumber } }),
+    });
+  }
+}
+
+export const picture: Picture<VrState> = {
+  protocol: "vr",
+  numbers,
+  servers: (count) => new VrServers(count, { ...BLANK_STATE, status: {}, opNumber: {} }),
+  factsOf: ({ role, status, term, opNumber, commitIndex, lastApplied }) => [
+    { name: "role", text: inWords(role, (value) => (value === "leader" ? "primary" : "backup")) },
+    { name: "status", short: "status", text: inWords(status) },
+    { name: "view", short: "view", text: inWords(term) },
+    { name: "op-number", short: "op", text: inWords(opNumber) },
+    { name: "commit-number", short: "commit", text: inWords(commitIndex) },
+    { name: "executed", text: inWords(lastApplied) },
+  ],
+  lineOf: () => undefined,
+  labelOf,
+};
+
+/** `prepare v2 #7`, `ok v2 #7`, `startViewChange v3`. */
+function labelOf({ method, part, json }: Labelled): string {
+  const message = messageOf(method, json);
+  if (message === undefined)
+    return part === "reply" ? `→ ${briefJson(json)}` : `${methodName(method)} ${briefJson(json)}`;
+  const { view, opNumber } = part === "reply" ? (replyOf(json) ?? {}) : message;
+  const where = (view === undefined ? "" : ` v${view}`) + (opNumber === undefined ? "" : ` #${opNumber}`);
+  if (part === "request") return `${methodName(method)}${where}`;
+  return json === "null"
+    ? "no answer"
+    : `${message.name === "recovery" || "log" in fieldsOf(json) ? "state" : "ok"}${where}`;
+}

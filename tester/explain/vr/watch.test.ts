@@ -1,0 +1,120 @@
+import type { Happening } from "../../engine/trace/event";
+import { runEvent } from "../../engine/trace/run-event.fixture";
+import { Trace } from "../../engine/trace/trace";
+import { brokenRules } from "./diagnose";
+import { picture } from "./picture";
+
+/** The rules that a run of three replicas breaks. */
+function brokenIn(...happenings: Happening[]): string[] {
+  const trace = new Trace();
+  const boots = [0, 1, 2].map((server): Happening => ({ kind: "boot", server, incarnation: 1 }));
+  for (const each of [runEvent({ protocol: "vr", servers: 3 }), ...boots, ...happenings]) trace.record(0, each);
+  return brokenRules(trace.events).map(({ rule }) => rule);
+}
+
+const asks = (server: number, view: number, call: number): Happening => {
+  const args = JSON.stringify({ view, replica: server });
+  return { kind: "send", server, to: 0, call, method: "Replica.startViewChange", args };
+};
+
+/** Replica 2 is sent an operation of view 0, and answers PrepareOK. */
+const prepared = (call: number): Happening[] => [
+  { kind: "send", server: 0, to: 2, call, method: "Replica.prepare", args: '{"view":0,"opNumber":1}' },
+  { kind: "answer", server: 2, to: 0, call, reply: '{"view":0,"opNumber":1}' },
+];
+
+test("a view's primary follows from its number", () => {
+  expect(brokenIn({ kind: "state", server: 0, term: 0, isLeader: true })).toEqual([]);
+  expect(brokenIn({ kind: "state", server: 2, term: 0, isLeader: true })).toEqual(["primary-by-turns"]);
+});
+
+test("who has asked for a view answers nothing of an earlier one, and a crash changes nothing about that", () => {
+  const crash: Happening[] = [
+    { kind: "crash", server: 2, incarnation: 1, kept: 0, cut: 0 },
+    { kind: "boot", server: 2, incarnation: 2 },
+  ];
+  expect(brokenIn(...prepared(1), asks(2, 1, 2))).toEqual([]);
+  expect(brokenIn(asks(2, 1, 1), ...prepared(2))).toEqual(["old-view-is-over"]);
+  expect(brokenIn(asks(2, 1, 1), ...crash, ...prepared(2))).toEqual(["view-outlives-a-crash"]);
+});
+
+/** Replica 1 sends its log for a view. */
+const sendsLog = (to: number, view: number, call: number): Happening => {
+  const args = JSON.stringify({ view, replica: 1, lastNormalView: 0, opNumber: 0, commitNumber: 0 });
+  return { kind: "send", server: 1, to, call, method: "Replica.doViewChange", args };
+};
+
+test("a log that goes to another replica than the view's primary, and one that goes to everybody", () => {
+  const asked = [asks(0, 3, 1), asks(2, 3, 2)].map((each) => ({ ...each, to: 1 }) as Happening);
+  const heard: Happening[] = [0, 2].map((from, i) => ({ kind: "deliver", server: 1, from, call: i + 1, copy: 0 }));
+  expect(brokenIn(...asked, ...heard, sendsLog(2, 3, 3), sendsLog(2, 3, 4))).toEqual(["primary-by-turns"]);
+  expect(brokenIn(...asked, ...heard, sendsLog(2, 3, 3), sendsLog(0, 3, 4), sendsLog(2, 3, 5))).toEqual([]);
+});
+
+/** Replica 2 restarts, hears one answer to its Recovery, and asks for view 2. */
+const recoversWith = (from: number): string[] =>
+  brokenIn(
+    { kind: "crash", server: 2, incarnation: 1, kept: 0, cut: 0 },
+    { kind: "boot", server: 2, incarnation: 2 },
+    { kind: "send", server: 2, to: from, call: 1, method: "Replica.recovery", args: '{"nonce":7}' },
+    { kind: "answer", server: from, to: 2, call: 1, reply: '{"nonce":7,"view":0}' },
+    { kind: "return", server: 2, from, call: 1 },
+    asks(2, 2, 2),
+  );
+
+test("who recovers takes no part before a primary has answered, and needs f + 1 answers then", () => {
+  expect(recoversWith(1)).toEqual(["recovering-takes-no-part"]);
+  expect(recoversWith(0)).toEqual(["recovery-hears-the-primary"]);
+});
+
+/** Replica 1 is told for view 1 that operations up to 3 are committed, and executes one as its primary. */
+const executesFirst = (index: number, before: number[]): string[] => {
+  const args = JSON.stringify({ view: 1, replica: 2, lastNormalView: 0, opNumber: 4, commitNumber: 3 });
+  const executed = before.map((each): Happening => ({ kind: "apply", server: 1, index: each, command: `"${each}"` }));
+  return brokenIn(
+    { kind: "send", server: 0, to: 1, call: 1, method: "Replica.commit", args: '{"view":0,"commitNumber":9}' },
+    { kind: "deliver", server: 1, from: 0, call: 1, copy: 0 },
+    ...executed,
+    ...([0, 2] as const).map((from, i): Happening => ({ ...asks(from, 1, 2 + i), to: 1 }) as Happening),
+    ...([0, 2] as const).map((from, i): Happening => ({ kind: "deliver", server: 1, from, call: 2 + i, copy: 0 })),
+    { kind: "send", server: 2, to: 1, call: 4, method: "Replica.doViewChange", args },
+    { kind: "deliver", server: 1, from: 2, call: 4, copy: 0 },
+    { kind: "apply", server: 1, index, command: `"${index}"` },
+  ).filter((rule) => rule !== "start-view-change-first");
+};
+
+test("a new primary that leaves out what is committed, and one that executes it again", () => {
+  expect(executesFirst(3, [1, 2])).toEqual([]);
+  expect(executesFirst(4, [1])).toEqual(["new-primary-executes"]);
+  expect(executesFirst(4, [1, 2, 3, 4, 5])).toEqual(["highest-commit-number"]);
+});
+
+test("who answers Recovery in the middle of a view change, and who has heard in a pause that the view has begun", () => {
+  const recovery: Happening[] = [
+    { kind: "send", server: 0, to: 2, call: 9, method: "Replica.recovery", args: '{"nonce":7}' },
+    { kind: "deliver", server: 2, from: 0, call: 9, copy: 0 },
+    { kind: "answer", server: 2, to: 0, call: 9, reply: '{"nonce":7,"view":1}' },
+  ];
+  const begun: Happening[] = [
+    { kind: "pause", server: 2 },
+    { kind: "send", server: 1, to: 2, call: 1, method: "Replica.startView", args: '{"view":1,"opNumber":0}' },
+    { kind: "deliver", server: 2, from: 1, call: 1, copy: 0 },
+    { kind: "resume", server: 2 },
+  ];
+  expect(brokenIn(asks(2, 1, 2), ...recovery)).toEqual(["answered-in-status-normal"]);
+  expect(brokenIn(...begun, asks(2, 1, 2), ...recovery)).toEqual([]);
+});
+
+test("messages are drawn with view and op-number, and replicas with what they remember", () => {
+  const method = "Replica.prepare";
+  expect(picture.labelOf({ method, part: "request", json: '{"view":2,"opNumber":7}' })).toBe("prepare v2 #7");
+  expect(picture.labelOf({ method, part: "reply", json: "null" })).toBe("no answer");
+  const servers = picture.servers(1);
+  const boot = new Trace().record(0, { kind: "boot", server: 0, incarnation: 1 });
+  const fields = '{"status":"view-change","checkpointNumber":10,"log":[0,"a","b"],"commitNumber":11}';
+  servers.take(boot, [{ n: 0, server: 0, fields }]);
+  const facts = picture.factsOf(servers.states[0], String).map(({ name, text }) => [name, text.value]);
+  expect(facts).toContainEqual(["status", "view-change"]);
+  expect(facts).toContainEqual(["op-number", "12"]);
+  expect(facts).toContainEqual(["commit-number", "11"]);
+});

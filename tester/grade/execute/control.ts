@@ -1,0 +1,108 @@
+/** The control run: a program with a known trace goes the whole way of a submission, and so shows that the machine can grade. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { CONTROL_FILES, CONTROL_PROTOCOL, CONTROL_TRACE_HASH } from "../../run/control/program";
+import { CONTROL_REQUEST } from "../../run/control/scenario";
+import { KitFault, MachineFault } from "../../base/fault";
+import { freshRuns } from "../../run/fresh-runs";
+import { GATE_CPU_LIMIT_MS } from "../../run/gate/gate-child";
+import { isOutOfTime } from "../../run/gate/gate-step";
+import { makeFolder } from "../../base/made-folder";
+import type { Confinement } from "../../run/sandbox/sandbox";
+import { gate } from "../../run/suite";
+import type { Program } from "../../engine/realm/program";
+import { stage } from "../intake/staging";
+import { collectSubmission, hashOf } from "../intake/submission";
+
+/** The conditions of a control run: those of the submissions. */
+export interface ControlConditions {
+  confinement: Confinement;
+  signal: AbortSignal;
+  /** The folder in which submissions are staged. The control is staged there too, and leaves nothing behind. */
+  staging: string;
+  /** It is the witness for a time limit, so it must have time to spare. */
+  isAboutTime?: boolean;
+}
+
+/**
+ * The share of the gate's time that a witness for a time limit may use. Correct programs need up to twice the control's time,
+ * so on a slower machine than this allows, one of them could be the next to run out of time.
+ */
+const WITNESS_SHARE = 1 / 2;
+
+/** Of what a process says as it breaks down, so many characters go into the sentence. */
+const CAUSE_MAX = 200;
+
+/** The control went wrong. The message completes "the control program …". */
+class ControlFailure extends Error {}
+
+/**
+ * Runs the control.
+ * @returns why it failed, as a clause that completes "the control program …"; `undefined` if it passed or was given up
+ * @throws Error of the system's, such as a full disk
+ */
+export async function runControl(conditions: ControlConditions): Promise<string | undefined> {
+  makeFolder(conditions.staging);
+  const scratch = mkdtempSync(join(conditions.staging, ".control-"));
+  try {
+    await run(await compiled(staged(scratch), conditions), conditions);
+    return undefined;
+  } catch (error) {
+    if (conditions.signal.aborted) return undefined;
+    if (error instanceof ControlFailure) return error.message;
+    if (error instanceof KitFault) return `broke down (${causeIn(error.message)})`;
+    throw error;
+  } finally {
+    rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
+  }
+}
+
+/** What a command that grades says when its control failed. */
+export function controlFault(failure: string): MachineFault {
+  const advice = "run npx raftlab doctor, and then the same command again";
+  return new MachineFault(`Nobody gets a grade, because a control program that is correct ${failure}: ${advice}.`);
+}
+
+/** The grader's own copy of a submission's files, and their hash. */
+interface Staged {
+  impl: string;
+  hash: string;
+}
+
+function staged(scratch: string): Staged {
+  const [handedIn, impl] = [join(scratch, "handed-in"), join(scratch, "staged")];
+  const written = Object.entries(CONTROL_FILES).map(([name, text]) => ({ name, text }));
+  stage(written, handedIn);
+  const { files, fault, problem = fault } = collectSubmission(handedIn, CONTROL_PROTOCOL);
+  if (problem !== undefined) throw new ControlFailure(`can't be copied here (${causeIn(problem)})`);
+  stage(files, impl);
+  return { impl, hash: hashOf(files) };
+}
+
+async function compiled({ impl, hash }: Staged, conditions: ControlConditions): Promise<Program> {
+  const { confinement, signal, isAboutTime } = conditions;
+  const cpuLimitMs = GATE_CPU_LIMIT_MS * (isAboutTime ? WITNESS_SHARE : 1);
+  const gated = await gate(impl, "raft", confinement, { protocol: CONTROL_PROTOCOL, seal: hash, signal, cpuLimitMs });
+  if ("program" in gated) return gated.program;
+  if (!gated.problems.some(isOutOfTime))
+    throw new ControlFailure(`doesn't compile here (${causeIn(gated.problems[0].text)})`);
+  throw new ControlFailure("compiles too slowly here (the machine may be too busy for so many --jobs)");
+}
+
+async function run(program: Program, { confinement, signal }: ControlConditions): Promise<void> {
+  const [{ verdict, violation, reason, traceHash }] = await freshRuns(program, confinement, signal)([CONTROL_REQUEST]);
+  if (verdict !== "pass")
+    throw new ControlFailure(`fails its run here (${causeIn(violation?.what ?? reason ?? verdict)})`);
+  if (traceHash !== CONTROL_TRACE_HASH) throw new ControlFailure(`has another trace here (${traceHash.slice(0, 12)})`);
+}
+
+/** One line without a full stop. Of what Node prints about an uncaught error, it keeps the line that names the error. */
+function causeIn(text: string): string {
+  const [first, ...rest] = text.trim().split(/\s*\n\s*/);
+  const detail = rest.find((line) => /^\w*Error\b/.test(line)) ?? rest[0];
+  const parts = detail === undefined ? [first] : [first, detail];
+  return parts
+    .map((part) => part.replace(/[.:]$/, ""))
+    .join(": ")
+    .slice(0, CAUSE_MAX);
+}

@@ -1,0 +1,16 @@
+import { Worker } from "node:worker_threads";
+import { FAILED, resultWith } from "../../run/result.fixture";
+import { failureOf } from "./failure";
+import { failureInThread } from "./failure-threads";
+
+test("long traces are explained outside the main thread, each in the same words", async () => {
+  const results = [1, 2].map((seed) => {
+    const shown = { ...FAILED, seed, token: `2a/re-election/${seed}` };
+    return resultWith([shown], { verdict: "fail", shown, trace: "\n".repeat(100_000) });
+  });
+  const heard = jest.spyOn(Worker.prototype, "emit");
+  const explained = await Promise.all(results.map((result) => failureInThread(result, "starter")));
+  for (const failure of explained) expect(heard).toHaveBeenCalledWith("message", failure);
+  heard.mockRestore();
+  expect(explained).toEqual(results.map((result) => failureOf(result, "starter")));
+});

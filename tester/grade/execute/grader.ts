@@ -1,0 +1,139 @@
+import { createHash } from "node:crypto";
+import pLimit from "p-limit";
+import type { KitIdentity } from "../../run/result";
+import type { Journal } from "./journal";
+import { failedNeeds, planFor, planHash, type LabPlan, type Plan } from "../plan";
+import type { Grade, LabGrade, Unit } from "../result";
+import { faultGrade, ungraded, withoutGrade } from "./unit";
+
+/** `2A and 2B` */
+function inTitles(labs: readonly string[]): string {
+  return labs.map((lab) => lab.toUpperCase()).join(" and ");
+}
+
+/** A submission, ready to be run. */
+export interface Candidate {
+  name: string;
+  /** SHA-256 of the files that were taken, hex. */
+  hash: string;
+  /** Folder that holds these files and nothing else. */
+  impl: string;
+  /** The dialect of Raft that its student has, where each has one of their own. */
+  dialect?: string | undefined;
+  /** What was said of its files. */
+  notes: string[];
+  /** Why nothing of it can be graded, in a sentence. */
+  problem?: string | undefined;
+  /** Where the machine is to blame for that: what to do, in a sentence. It has no grade then. */
+  fault?: string | undefined;
+}
+
+/** What a lab part came to. */
+export type Done = Pick<Unit, "result" | "cost">;
+
+/** In place of a key: run it, whatever is known. */
+export const ANEW = "";
+
+/** How a class is graded: nothing of this changes a grade. */
+export interface Means {
+  kit: KitIdentity;
+  journal: Journal;
+  /** Submissions at a time. */
+  atOnce: number;
+  /** Whether what the journal has of this submission counts. */
+  counts: (name: string, lab: LabGrade) => boolean;
+  /**
+   * Grades one lab part, here or elsewhere; `undefined` when it was given up. `key` names all that it is a function of, or is
+   * {@link ANEW}.
+   */
+  execute(candidate: Candidate, lab: LabPlan, key: string): Promise<Done | undefined>;
+  signal: AbortSignal;
+  /** A lab part is done, now or by the journal. */
+  done(unit: Unit, isOld: boolean): void;
+}
+
+/**
+ * Grades every candidate, the labs of each one after the other, as later ones may not be worth running.
+ * @returns the grades in the order of the candidates; of one that was given up, `undefined`
+ */
+export function gradeAll(
+  candidates: readonly Candidate[],
+  plan: Plan,
+  means: Means,
+): Promise<readonly (Grade | undefined)[]> {
+  const limit = pLimit(means.atOnce);
+  return Promise.all(candidates.map((candidate) => limit(() => new Grading(candidate, plan, means).run())));
+}
+
+/** How many lab parts an earlier run of the command has graded, which count still. */
+export function doneBefore(
+  candidates: readonly Candidate[],
+  { labs }: Plan,
+  { kit, journal, counts }: Pick<Means, "kit" | "journal" | "counts">,
+): number {
+  const known = candidates.flatMap((candidate) => {
+    const key = { submission: candidate.name, submissionHash: candidate.hash };
+    const grounds = labs.map((lab) => ({ lab: lab.lab, groundHash: groundHashOf(kit, planFor(candidate, lab)) }));
+    return grounds.flatMap((ground) => journal.get({ ...key, ...ground }) ?? []);
+  });
+  return known.filter(({ submission, result }) => counts(submission, result)).length;
+}
+
+/** One submission under way. */
+class Grading {
+  /** The share of its points that each lab has earned. */
+  private readonly earned = new Map<string, number>();
+  /** Labs that the machine kept from being graded. */
+  private readonly faults = new Set<string>();
+
+  constructor(
+    private readonly candidate: Candidate,
+    private readonly plan: Plan,
+    private readonly means: Means,
+  ) {}
+
+  async run(): Promise<Grade | undefined> {
+    const { name: submission, hash: submissionHash, notes } = this.candidate;
+    const labs: LabGrade[] = [];
+    for (const lab of this.plan.labs.map((each) => planFor(this.candidate, each))) {
+      const result = await this.lab(lab);
+      if (result === undefined) return undefined;
+      labs.push(result);
+      this.earned.set(lab.lab, result.points === 0 ? 1 : result.earned / result.points);
+      if (result.status === "fault") this.faults.add(lab.lab);
+    }
+    return { submission, submissionHash, notes, labs };
+  }
+
+  private async lab(lab: LabPlan): Promise<LabGrade | undefined> {
+    const { journal, counts, signal, done, kit } = this.means;
+    const needs = failedNeeds(lab.lab, this.plan, this.earned);
+    const without = needs.filter((need) => this.faults.has(need));
+    if (without.length > 0) return faultGrade(lab, `Lab ${inTitles(without)} has no grade, and this one builds on it.`);
+    if (needs.length > 0) return ungraded(lab, "not-run", `Lab ${inTitles(needs)} failed, and this one builds on it.`);
+    const { name: submission, hash: submissionHash } = this.candidate;
+    const groundHash = groundHashOf(kit, lab);
+    const known = journal.get({ submission, submissionHash, groundHash, lab: lab.lab });
+    const { fault } = this.candidate;
+    // The hash of files that couldn't be read is that of no files, and tests never ran on those.
+    const isOfTheseFiles = fault === undefined || known?.result.status === "graded";
+    if (known !== undefined && isOfTheseFiles && counts(submission, known.result)) {
+      done(known, true);
+      return known.result;
+    }
+    if (signal.aborted) return undefined;
+    const key = `${submission}\n${submissionHash}\n${groundHash}`;
+    const graded = fault === undefined ? await this.means.execute(this.candidate, lab, key) : withoutGrade(lab, fault);
+    if (graded === undefined) return undefined;
+    const unit = journal.add({ submission, submissionHash, groundHash, ...graded });
+    done(unit, false);
+    return unit.result;
+  }
+}
+
+/** SHA-256 of all that a lab's result depends on besides the submission, hex. */
+export function groundHashOf({ version, hash, nodeMajor }: KitIdentity, lab: LabPlan): string {
+  return createHash("sha256")
+    .update(`${version}\n${hash}\n${nodeMajor}\n${planHash(lab)}`)
+    .digest("hex");
+}

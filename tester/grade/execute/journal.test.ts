@@ -1,0 +1,194 @@
+import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Journal, type Ground } from "./journal";
+import { planLabs } from "../plan";
+import type { Unit } from "../result";
+import { FAULT_LAB, labWith, LOST_TEST, REJECTED_LAB, testWith, UNKNOWN_TEST } from "../grade.fixture";
+
+let folder: string;
+beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "journal-"))));
+afterEach(() => rmSync(folder, { recursive: true }));
+const file = (): string => join(folder, "journal.jsonl");
+
+const UNIT: Unit = {
+  submission: "ada",
+  submissionHash: "s1",
+  groundHash: "g1",
+  result: labWith([testWith()]),
+  cost: { cpuMs: 12, wallMs: 30, attempts: 1 },
+};
+const KEY = { submission: "ada", submissionHash: "s1", groundHash: "g1", lab: "2a" };
+
+test("gives back what was written, for the same submission, files, ground and lab alone", () => {
+  new Journal(file()).add(UNIT);
+  const journal = new Journal(file());
+  expect(journal.get(KEY)).toEqual(UNIT);
+  expect(journal.get({ ...KEY, submissionHash: "s2" })).toBeUndefined();
+  expect(journal.get({ ...KEY, groundHash: "g2" })).toBeUndefined();
+  expect(journal.get({ ...KEY, lab: "2b" })).toBeUndefined();
+});
+
+test("a line that was cut off in the middle counts as not written, at every byte", () => {
+  new Journal(file()).add(UNIT);
+  const whole = readFileSync(file());
+  const second = JSON.stringify({ ...UNIT, submission: "bob" }) + "\n";
+  for (let kept = 0; kept < second.length; kept += 7) {
+    writeFileSync(file(), whole);
+    appendFileSync(file(), second.slice(0, kept));
+    const journal = new Journal(file());
+    expect(journal.size).toBe(1);
+    journal.add({ ...UNIT, submission: "eve" });
+    expect(new Journal(file()).size).toBe(2);
+  }
+});
+
+test("of two lines of one part the later counts", () => {
+  const journal = new Journal(file());
+  journal.add(UNIT);
+  journal.add({ ...UNIT, result: labWith([testWith({ earned: 0, verdict: "fail" })]) });
+  expect(new Journal(file()).get(KEY)?.result.earned).toBe(0);
+  expect(new Journal(file()).size).toBe(1);
+});
+
+/** A line as somebody might have changed it: the text of {@link UNIT} with other values of some fields. */
+function tampered(changes: Record<string, unknown>): string {
+  const unit = JSON.parse(JSON.stringify(UNIT)) as Fields;
+  for (const [path, value] of Object.entries(changes)) {
+    const names = path.split(".");
+    const last = names.pop()!;
+    let owner = unit;
+    for (const name of names) owner = owner[name] as Fields;
+    owner[last] = value;
+  }
+  return `${JSON.stringify(unit)}\n`;
+}
+
+type Fields = Record<string, unknown>;
+
+const TEST = "result.tests.0";
+
+test.each([
+  ["more points than the test has", { [`${TEST}.earned`]: 21 }, "result.tests.0: 21 points of 20"],
+  [
+    "more points than its seeds earned",
+    { [`${TEST}.verdict`]: "fail", [`${TEST}.seedsPassed`]: 50 },
+    "more points than its",
+  ],
+  ["negative points", { [`${TEST}.earned`]: -1 }, "result.tests.0.earned: "],
+  ["points that are none", { [`${TEST}.earned`]: null }, "result.tests.0.earned: "],
+  ["points as a text", { "result.earned": "20" }, "result.earned: "],
+  [
+    "a lab with more than its tests",
+    { "result.earned": 40, "result.points": 40 },
+    "result: 40 points to be had, which aren't",
+  ],
+  [
+    "a lab that has earned more than its tests",
+    { "result.earned": 30 },
+    "result: 30 points, which aren't those of its",
+  ],
+  ["more seeds passed than run", { [`${TEST}.seedsRun`]: 99 }, "100 seeds passed of 99 that were run of 100"],
+  ["more seeds run than planned", { [`${TEST}.seedsRun`]: 101 }, "100 seeds passed of 101 that were run of 100"],
+  ["a pass of fewer points", { [`${TEST}.earned`]: 19, "result.earned": 19 }, "passed, but not in whole"],
+  ["a rejected lab with points", { "result.status": "rejected" }, "result: rejected, with points or tests"],
+  [
+    "a test twice",
+    { "result.tests": [testWith(), testWith()], "result.points": 40, "result.earned": 40 },
+    "a test twice",
+  ],
+  ["a verdict that is none", { [`${TEST}.verdict`]: "full marks" }, "result.tests.0.verdict: "],
+])("%s: refused in a sentence that names the line", (_what, changes, objection) => {
+  new Journal(file()).add(UNIT);
+  appendFileSync(file(), tampered(changes));
+  const place = `${file()}, line 2 is no graded unit (`;
+  expect(() => new Journal(file())).toThrow(objection);
+  expect(() => new Journal(file())).toThrow(place);
+  expect(() => new Journal(file())).toThrow("): mend or remove that line, or grade into another folder.");
+});
+
+test.each([labWith([LOST_TEST]), labWith([UNKNOWN_TEST]), REJECTED_LAB, FAULT_LAB])(
+  "what we write ourselves is read",
+  (result) => {
+    new Journal(file()).add({ ...UNIT, result });
+    expect(new Journal(file()).size).toBe(1);
+  },
+);
+
+describe("with the plan of this grading", () => {
+  const scenario = { lab: "2a", name: "initial-election", title: "initial election", points: 20 };
+  const groundWith = (credit: "all" | "fraction", seeds = 100): Ground => {
+    const [plan] = planLabs([scenario], { count: seeds }, credit);
+    return { plans: new Map([["g1", plan]]), labs: ["2a"] };
+  };
+  const read = (line: string, ground = groundWith("all")) => {
+    writeFileSync(file(), line);
+    return new Journal(file(), ground);
+  };
+
+  test("a line of this plan is read, and one of another kit too", () => {
+    expect(read(tampered({})).size).toBe(1);
+    expect(read(tampered({ groundHash: "g0", [`${TEST}.scenario`]: "of-old" })).size).toBe(1);
+  });
+
+  test.each([
+    ["a lab that isn't there", { "result.lab": "9z", groundHash: "g0" }, "there is no lab 9z"],
+    ["a test that isn't there", { [`${TEST}.scenario`]: "of-old" }, "there is no test 2a/of-old"],
+    [
+      "a test with more points than it has",
+      { [`${TEST}.points`]: 90, [`${TEST}.earned`]: 90, "result.points": 90, "result.earned": 90 },
+      "90 points to be had, and there are 20",
+    ],
+    [
+      "a rejected lab of more points",
+      { "result.status": "rejected", "result.tests": [], "result.earned": 0, "result.points": 90 },
+      "90 points",
+    ],
+    [
+      "no tests",
+      { "result.tests": [], "result.points": 0, "result.earned": 0 },
+      "0 points to be had, and there are 20",
+    ],
+    [
+      "other seeds",
+      { [`${TEST}.seedsPlanned`]: 4, [`${TEST}.seedsRun`]: 4, [`${TEST}.seedsPassed`]: 4 },
+      "4 seeds, and there are 100",
+    ],
+    [
+      "a share where all seeds must pass",
+      { [`${TEST}.verdict`]: "fail", [`${TEST}.seedsPassed`]: 50, [`${TEST}.earned`]: 10, "result.earned": 10 },
+      "10 points, which its seeds haven't earned",
+    ],
+  ])("%s: refused", (_what, changes, objection) => {
+    expect(() => read(tampered(changes))).toThrow(objection);
+  });
+
+  test("a share counts where it is given", () => {
+    const half = {
+      [`${TEST}.verdict`]: "fail",
+      [`${TEST}.seedsPassed`]: 50,
+      [`${TEST}.earned`]: 10,
+      "result.earned": 10,
+    };
+    expect(read(tampered(half), groundWith("fraction")).size).toBe(1);
+  });
+});
+
+test("what a full disk takes of a line is cut off, and nothing more is written", () => {
+  const journal = new Journal(file());
+  journal.add(UNIT);
+  const whole = readFileSync(file(), "utf8");
+  rmSync(file());
+  mkdirSync(file());
+  expect(() => journal.add(UNIT)).toThrow(/EISDIR/);
+  rmSync(file(), { recursive: true });
+  writeFileSync(file(), whole);
+  expect(() => journal.add({ ...UNIT, submission: "bob" })).toThrow(/EISDIR/);
+  expect(readFileSync(file(), "utf8")).toBe(whole);
+});
+
+test("a whole line that is none of ours is said, with its place, and nothing is lost", () => {
+  writeFileSync(file(), `{"submission":"ada"}\n`);
+  expect(() => new Journal(file())).toThrow(/journal\.jsonl, line 1 is no graded unit/);
+  expect(readFileSync(file(), "utf8")).toBe(`{"submission":"ada"}\n`);
+});

@@ -1,0 +1,118 @@
+/** Grades lab parts on this machine. */
+import { tmpdir } from "node:os";
+import { dirname } from "node:path";
+import { Pool } from "../../run/child/pool";
+import { labPart, protocolOfLab } from "../../course/registry";
+import { faultText, gate, type Gated } from "../../run/suite";
+import type { Program } from "../../engine/realm/program";
+import type { Candidate, Done } from "./grader";
+import { planHash, type LabPlan } from "../plan";
+import type { LabGrade } from "../result";
+import { faultGrade, runUnit, ungraded, type UnitConditions } from "./unit";
+import { WaitingPools } from "./waiting-pools";
+import { doubtAboutProblems, Witness } from "./witness";
+
+type LabPart = ReturnType<typeof labPart>;
+
+/** Programs that are kept: far more than are graded at a time, and few enough for a worker that runs for days. */
+const GATES_KEPT = 64;
+/** Results that are kept: those of a class. */
+const RESULTS_KEPT = 2_000;
+
+const NO_COST: Done["cost"] = { cpuMs: 0, wallMs: 0, attempts: 1 };
+
+/** Neither the machine nor its clock had a say in it. */
+function isFinal({ status, tests }: LabGrade): boolean {
+  return status === "graded" && tests.every(({ verdict }) => verdict !== "unknown");
+}
+
+function keepNewest(kept: Map<string, unknown>, most: number): void {
+  for (const oldest of kept.keys()) if (kept.size > most) kept.delete(oldest);
+}
+
+/** Grades lab parts in children of this process. A submission is compiled and checked once a role. */
+export class LocalExecutor {
+  private readonly gates = new Map<string, Promise<Gated>>();
+  /** By program and plan, which are all that a verdict depends on. */
+  private readonly results = new Map<string, LabGrade>();
+
+  private readonly pools: WaitingPools;
+  private readonly witness: Witness;
+
+  /** To be closed at the end: children wait for the next lab part. */
+  constructor(private readonly conditions: UnitConditions) {
+    this.pools = new WaitingPools((program) => new Pool(program, conditions.jobs, conditions.confinement));
+    this.witness = new Witness(conditions);
+  }
+
+  /**
+   * Makes sure that this machine can grade, by a control run in `staging`. {@link execute} does so by itself.
+   * @throws MachineFault
+   */
+  check(staging = tmpdir()): Promise<void> {
+    return this.witness.check(staging);
+  }
+
+  close(): void {
+    this.pools.close();
+  }
+
+  /**
+   * @param runsOnce what is known of the same program counts: members of a group hand in the same files
+   * @returns `undefined` when it was given up
+   * @throws MachineFault when a control run fails, before the first lab part or as the witness of any
+   */
+  async execute(candidate: Candidate, lab: LabPlan, runsOnce = false): Promise<Done | undefined> {
+    await this.check(dirname(candidate.impl));
+    const done = await this.grade(candidate, lab, runsOnce);
+    // The witness of another lab part may have failed meanwhile.
+    await this.check(dirname(candidate.impl));
+    return done;
+  }
+
+  private async grade(candidate: Candidate, lab: LabPlan, runsOnce: boolean): Promise<Done | undefined> {
+    const gated = await this.passed(candidate, lab);
+    if (this.conditions.signal.aborted) return undefined;
+    if (!("program" in gated)) return { result: gated, cost: NO_COST };
+    const key = `${gated.program.hash} ${planHash(lab)}`;
+    const known = runsOnce ? this.results.get(key) : undefined;
+    if (known !== undefined) return { result: known, cost: NO_COST };
+    const done = await runUnit(candidate.impl, gated.program, lab, this.conditions, this.pools);
+    if (done?.doubt !== undefined) await this.witness.vouch(done.doubt, dirname(candidate.impl));
+    // A witness that was given up has vouched for nothing.
+    if (done === undefined || this.conditions.signal.aborted) return undefined;
+    const { result, cost } = done;
+    if (isFinal(result)) this.results.set(key, result);
+    keepNewest(this.results, RESULTS_KEPT);
+    return { result, cost };
+  }
+
+  /** The program; or the grade of what can't be run. What goes wrong here is nobody's grade, and ends nobody else's. */
+  private async passed(candidate: Candidate, lab: LabPlan): Promise<{ program: Program } | LabGrade> {
+    if (candidate.problem !== undefined) return ungraded(lab, "rejected", candidate.problem);
+    try {
+      const gated = await this.gate(candidate, labPart(lab.lab), lab.protocol ?? protocolOfLab(lab.lab));
+      if ("program" in gated) return gated;
+      return ungraded(lab, "rejected", "The code has errors: no test counts.", gated.problems);
+    } catch (error) {
+      return faultGrade(lab, faultText(error));
+    }
+  }
+
+  /** What didn't work isn't kept: the machine may be well again by the next time. */
+  private gate(candidate: Candidate, { role }: LabPart, protocol: string): Promise<Gated> {
+    const key = `${role} ${protocol} ${candidate.hash}`;
+    const known = this.gates.get(key) ?? this.witnessed(candidate, role, protocol);
+    this.gates.set(key, known);
+    known.catch(() => this.gates.delete(key));
+    keepNewest(this.gates, GATES_KEPT);
+    return known;
+  }
+
+  private async witnessed({ impl, hash }: Candidate, role: LabPart["role"], protocol: string): Promise<Gated> {
+    const { confinement, signal } = this.conditions;
+    const gated = await gate(impl, role, confinement, { protocol, seal: hash, signal });
+    if ("problems" in gated) await this.witness.vouch(doubtAboutProblems(gated.problems), dirname(impl));
+    return gated;
+  }
+}

@@ -1,0 +1,26 @@
+import type { LabPlan, PlannedTest } from "../plan";
+import { rounded, type LabGrade, type TestGrade } from "../result";
+
+/** Why a result can't be one of this plan's, in a clause: what is read back from a file, or comes from another machine. */
+export function planObjection(result: LabGrade, plan: LabPlan): string | undefined {
+  if (result.lab !== plan.lab) return `lab ${result.lab} in place of ${plan.lab}`;
+  const points = plan.tests.reduce((sum, test) => sum + test.points, 0);
+  if (result.points !== points) return `${result.points} points to be had, and there are ${points}`;
+  if (result.status !== "graded") return undefined;
+  const planned = new Map(plan.tests.map((test) => [test.name, test]));
+  const strange = result.tests.find(({ scenario }) => !planned.has(scenario));
+  if (strange !== undefined) return `there is no test ${plan.lab}/${strange.scenario}`;
+  if (result.tests.length !== plan.tests.length) return "tests are missing";
+  for (const test of result.tests) {
+    const objection = testObjection(test, planned.get(test.scenario)!, plan);
+    if (objection !== undefined) return `${plan.lab}/${test.scenario}: ${objection}`;
+  }
+  return undefined;
+}
+
+function testObjection(test: TestGrade, { points, seeds }: PlannedTest, { credit }: LabPlan): string | undefined {
+  if (test.points !== points) return `${test.points} points to be had, and there are ${points}`;
+  if (test.seedsPlanned !== seeds.length) return `${test.seedsPlanned} seeds, and there are ${seeds.length}`;
+  const share = test.verdict === "pass" ? 1 : credit === "fraction" ? test.seedsPassed / seeds.length : 0;
+  return test.earned === rounded(points * share) ? undefined : `${test.earned} points, which its seeds haven't earned`;
+}

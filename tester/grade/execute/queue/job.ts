@@ -1,0 +1,17 @@
+/** What the grader and the workers of a queue agree on: its name, and what a job holds. */
+import type { KitIdentity } from "../../../run/result";
+import type { LabPlan } from "../../plan";
+
+/** What a worker needs to grade a lab part. */
+export interface GradingJob {
+  submission: string;
+  hash: string;
+  files: { name: string; text: string }[];
+  problem?: string | undefined;
+  lab: LabPlan;
+}
+
+/** Workers of another kit or another Node would come to other traces: they never see these jobs. */
+export function queueName({ hash, nodeMajor }: KitIdentity): string {
+  return `raftlab-${hash.slice(0, 16)}-node${nodeMajor}`;
+}

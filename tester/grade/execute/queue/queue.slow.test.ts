@@ -1,0 +1,206 @@
+/** Graders and workers in this process, with a real redis-server on loopback. A stand-in grades, so that nothing takes long. */
+import type { ChildProcess } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Redis } from "ioredis";
+import { ended, freePort, HAS_REDIS, startRedis, until } from "../../../cli/instructor/grade/redis.fixture";
+import { MachineFault } from "../../../base/fault";
+import { candidateOf } from "../../intake/candidates";
+import type { Candidate, Done } from "../grader";
+import type { LabPlan } from "../../plan";
+import { ungraded } from "../unit";
+import { queueAddress, type QueueAddress } from "./address";
+import { QueueExecutor } from "./executor";
+import { work } from "./worker";
+
+jest.setTimeout(25_000);
+
+const withRedis = HAS_REDIS ? test : test.skip;
+
+const PASSWORD = "s3cret-of-redis";
+const KIT = { version: "1", hash: "0".repeat(64), nodeMajor: 24 };
+const LAB: LabPlan = { lab: "2a", credit: "all", tests: [] };
+const folder = mkdtempSync(join(tmpdir(), "queue-"));
+
+let candidate: Candidate;
+let port: number;
+let server: ChildProcess;
+let told: string[];
+let cleanups: (() => unknown)[];
+
+const address = (password = PASSWORD): QueueAddress => queueAddress(`redis://:${password}@127.0.0.1:${port}`);
+const tell = (sentence: string): void => void told.push(sentence);
+const doneFor = (name: string): Done => ({
+  result: ungraded(LAB, "rejected", `This is the result of ${name}.`),
+  cost: { cpuMs: 0, wallMs: 0, attempts: 1 },
+});
+
+interface Grader {
+  grade(name: string): Promise<Done | undefined>;
+  stop(): void;
+}
+
+async function startGrader(): Promise<Grader> {
+  const stopped = new AbortController();
+  const queue = await QueueExecutor.open(address(), KIT, stopped.signal, tell);
+  cleanups.push(() => queue.close());
+  return { grade: (name) => queue.execute({ ...candidate, name }, LAB, name), stop: () => stopped.abort() };
+}
+
+type Grade = (name: string, signal: AbortSignal) => Promise<Done | undefined>;
+
+function startWorker(
+  grade: Grade = async (name) => doneFor(name),
+  { atOnce = 1, check = (): Promise<void> => Promise.resolve() } = {},
+): { end: Promise<void>; stop(): void } {
+  const stopped = new AbortController();
+  const executorFor = (signal: AbortSignal) => ({
+    execute: ({ name }: Candidate) => grade(name, signal),
+    check,
+    close: () => undefined,
+  });
+  const end = work(address(), { kit: KIT, atOnce, executorFor, signal: stopped.signal, tell });
+  cleanups.push(() => (stopped.abort(), end.catch(() => undefined)));
+  return { end, stop: () => stopped.abort() };
+}
+
+/** Sends one command to the server. */
+async function ask(...[command, ...args]: string[]): Promise<unknown> {
+  const redis = new Redis(address().url);
+  return redis.call(command, ...args).finally(() => redis.disconnect());
+}
+
+const keyOf = (state: string): string => `bull:raftlab-${"0".repeat(16)}-node24:${state}`;
+const untilThere = (command: "llen" | "zcard", state: string, count: number): Promise<void> =>
+  until(async () => (await ask(command, keyOf(state))) === count);
+
+async function restartEmpty(): Promise<void> {
+  await ended(server, "SIGKILL");
+  server = await startRedis(port, undefined, PASSWORD);
+}
+
+beforeAll(() => {
+  writeFileSync(join(folder, "raft.ts"), "export class Raft {}\n");
+  candidate = candidateOf("ada", folder, join(folder, "staged"));
+});
+beforeEach(async () => {
+  [told, cleanups, port] = [[], [], await freePort()];
+  if (HAS_REDIS) server = await startRedis(port, undefined, PASSWORD);
+});
+afterEach(async () => {
+  await Promise.all(cleanups.map((cleanup) => cleanup()));
+  if (HAS_REDIS) await ended(server, "SIGKILL");
+  expect(told.filter((sentence) => sentence.includes(PASSWORD))).toEqual([]);
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+withRedis(
+  "Redis loses its data three times, each while a job runs and others wait, and every result comes",
+  async () => {
+    const names = ["ada", "bob", "cyd", "dan"];
+    const deadly = new Set(names.slice(0, 3));
+    startWorker(async (name) => {
+      if (deadly.delete(name)) await restartEmpty();
+      return doneFor(name);
+    });
+    const grader = await startGrader();
+    expect(await Promise.all(names.map(grader.grade))).toEqual(names.map(doneFor));
+    expect(deadly.size).toBe(0);
+    expect(told).toContain(`Redis at redis://127.0.0.1:${port} has gone. The command waits for it.`);
+    expect(told).toContain(`Redis at redis://127.0.0.1:${port} is back.`);
+  },
+);
+
+withRedis("a worker that gets a lost job again while it is still at it grades it once", async () => {
+  let gradings = 0;
+  startWorker(
+    async (name) => {
+      if (++gradings === 1) await ask("flushall");
+      await untilThere("llen", "active", 1);
+      return doneFor(name);
+    },
+    { atOnce: 2 },
+  );
+  expect(await (await startGrader()).grade("ada")).toEqual(doneFor("ada"));
+  expect(gradings).toBe(1);
+});
+
+withRedis("a result is found behind 120 newer ones of another grader, and isn't graded again", async () => {
+  const stopped = await startGrader();
+  void stopped.grade("ada");
+  for (let i = 0; i < 120; i++) void stopped.grade(`other-${i}`);
+  await untilThere("llen", "wait", 121);
+  stopped.stop();
+  const worker = startWorker();
+  await untilThere("zcard", "completed", 121);
+  worker.stop();
+  await worker.end;
+  expect(await (await startGrader()).grade("ada")).toEqual(doneFor("ada"));
+  await untilThere("zcard", "completed", 120);
+});
+
+withRedis(
+  "a job that fails three times is a fault, and one that failed for an earlier grader is tried anew",
+  async () => {
+    const stopped = await startGrader();
+    void stopped.grade("ada");
+    await untilThere("llen", "wait", 1);
+    stopped.stop();
+    let failures = 0;
+    startWorker(() => Promise.reject(new Error(`failure ${++failures}`)));
+    await untilThere("zcard", "failed", 1);
+    const done = await (await startGrader()).grade("ada");
+    expect(done!.result).toMatchObject({ status: "fault", because: "failure 6" });
+  },
+);
+
+withRedis("workers whose machines fail hand the job back and end, and it costs the job no attempt", async () => {
+  const graded = (await startGrader()).grade("ada");
+  const fault = new MachineFault("This machine can't grade.");
+  for (let i = 0; i < 3; i++) await expect(startWorker(() => Promise.reject(fault)).end).rejects.toBe(fault);
+  expect(await ask("llen", keyOf("wait"))).toBe(1);
+  startWorker();
+  expect(await graded).toEqual(doneFor("ada"));
+});
+
+withRedis("a worker whose first control run fails takes no job", async () => {
+  void (await startGrader()).grade("ada");
+  await untilThere("llen", "wait", 1);
+  const fault = new MachineFault("This machine can't grade.");
+  const grade = jest.fn();
+  await expect(startWorker(grade, { check: () => Promise.reject(fault) }).end).rejects.toBe(fault);
+  expect(grade).not.toHaveBeenCalled();
+});
+
+withRedis("a worker that is told to end hands its job back at once", async () => {
+  void (await startGrader()).grade("ada");
+  const worker = startWorker(
+    (_, signal) => new Promise((resolve) => signal.addEventListener("abort", () => resolve(undefined))),
+  );
+  await untilThere("llen", "active", 1);
+  worker.stop();
+  await worker.end;
+  expect(await ask("llen", keyOf("wait"))).toBe(1);
+});
+
+withRedis("a Redis without memory is named once, and the grading goes on when it has some", async () => {
+  const grader = await startGrader();
+  await ask("config", "set", "maxmemory", "1");
+  const graded = grader.grade("ada");
+  await until(() => told.some((sentence) => sentence.includes("answers: OOM")));
+  await ask("config", "set", "maxmemory", "0");
+  startWorker();
+  expect(await graded).toEqual(doneFor("ada"));
+  expect(told.filter((sentence) => sentence.includes("OOM"))).toHaveLength(1);
+});
+
+withRedis("a wrong password, a missing one and a missing Redis are a sentence each", async () => {
+  const open = (at: QueueAddress) => QueueExecutor.open(at, KIT, new AbortController().signal, tell);
+  const plain = `redis://127.0.0.1:${port}`;
+  await expect(open(address("wrong"))).rejects.toThrow(`Redis at ${plain} refuses the password.`);
+  await expect(open(queueAddress(plain))).rejects.toThrow(`Redis at ${plain} needs a password`);
+  await (await open(queueAddress(`redis://default@127.0.0.1:${port}`, PASSWORD))).close();
+  await ended(server, "SIGKILL");
+  await expect(open(address())).rejects.toThrow(`There is no Redis at ${plain} (ECONNREFUSED).`);
+});

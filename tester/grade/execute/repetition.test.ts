@@ -1,0 +1,103 @@
+import type { RunRequest } from "../../run/message";
+import type { RunOutcome } from "../../run/outcome";
+import { outcomeWith, resultWith, VIOLATION } from "../../run/result.fixture";
+import type { ScenarioResult } from "../../run/result";
+import type { LabPlan } from "../plan";
+import type { FreshRuns } from "../../run/fresh-runs";
+import { asMachinesMatter, NOTE, REPEATED_RUNS, repeatSome } from "./repetition";
+import { FAILED_TEST, testWith } from "../grade.fixture";
+
+const SEEDS = Array.from({ length: 30 }, (_, i) => i + 1);
+const NAMES = ["a", "b", "c", "d"];
+const PLAN: LabPlan = {
+  lab: "2a",
+  tests: NAMES.map((name) => ({ lab: "2a", name, title: name, points: 25, seeds: SEEDS })),
+  credit: "all",
+};
+
+function runOf(scenario: string, seed: number): RunOutcome {
+  return outcomeWith({ scenario, seed, token: `2a/${scenario}/${seed}`, traceHash: `${scenario}-${seed}` });
+}
+
+const RESULTS: ScenarioResult[] = NAMES.map((name) =>
+  resultWith(
+    SEEDS.map((seed) => runOf(name, seed)),
+    { scenario: name },
+  ),
+);
+
+/** Processes in which each run comes to what `traceHash` says; and the runs that were asked for. */
+function processes(traceHash: (run: RunOutcome, times: number) => string) {
+  const asked: string[] = [];
+  const runAgain = ({ scenario, seed }: RunRequest): RunOutcome => {
+    const run = runOf(scenario, seed);
+    asked.push(run.token);
+    return { ...run, traceHash: traceHash(run, asked.filter((each) => each === run.token).length), cpuMs: 1 };
+  };
+  const fresh: FreshRuns = (requests) => Promise.resolve(requests.map(runAgain));
+  return { asked, fresh };
+}
+
+const repeat = (fresh: FreshRuns, key = "ada", plan = PLAN) => repeatSome(RESULTS, plan, key, fresh);
+
+test("a few runs are repeated, always the same ones, and not those that a student could foresee", async () => {
+  const tokensOf = async (key: string, plan = PLAN): Promise<string[]> => {
+    const { asked, fresh } = processes(({ traceHash }) => traceHash);
+    expect(await repeat(fresh, key, plan)).toEqual({ otherwise: new Map(), cpuMs: REPEATED_RUNS });
+    return asked;
+  };
+  const first = await tokensOf("ada");
+  expect(new Set(first).size).toBe(REPEATED_RUNS);
+  expect(REPEATED_RUNS).toBeGreaterThanOrEqual(2);
+  expect(await tokensOf("ada")).toEqual(first);
+  expect(await tokensOf("grace")).not.toEqual(first);
+  // Other hidden seeds choose other runs.
+  const salted = { ...PLAN, tests: PLAN.tests.map((test) => ({ ...test, seeds: [...SEEDS, 3_000_000_000] })) };
+  expect(await tokensOf("ada", salted)).not.toEqual(first);
+});
+
+test("where one comes out otherwise, a run of every test is repeated", async () => {
+  const { asked, fresh } = processes(({ scenario, traceHash }) => (scenario === "c" ? traceHash : "other"));
+  const { otherwise } = await repeat(fresh);
+  expect([...otherwise.keys()].sort()).toEqual(["a", "b", "d"]);
+  expect(new Set(asked.map((token) => token.split("/")[1]))).toEqual(new Set(NAMES));
+});
+
+test("once is no proof: a second process must say so, too", async () => {
+  const { fresh } = processes(({ traceHash }, times) => (times === 1 ? "a fault of the machine" : traceHash));
+  expect((await repeat(fresh)).otherwise.size).toBe(0);
+});
+
+test("what the watchdog ended has no events to compare, in either process", async () => {
+  const { fresh } = processes(() => "");
+  expect((await repeat(fresh)).otherwise.size).toBe(0);
+  const results = [resultWith([{ ...runOf("a", 1), traceHash: "" }], { scenario: "a" })];
+  const { asked, fresh: never } = processes(() => "other");
+  expect((await repeatSome(results, PLAN, "ada", never)).otherwise.size).toBe(0);
+  expect(asked).toEqual([]);
+});
+
+test("fewer runs than a sample are all repeated", async () => {
+  const { asked, fresh } = processes(({ traceHash }) => traceHash);
+  await repeatSome([resultWith([runOf("a", 1)], { scenario: "a" })], PLAN, "ada", fresh);
+  expect(asked).toEqual(["2a/a/1"]);
+});
+
+test("a test that passed earns nothing then, and says why; one that failed keeps its failure", () => {
+  const run = runOf("a", 7);
+  const passed = asMachinesMatter(testWith(), run);
+  expect(passed).toMatchObject({ verdict: "fail", earned: 0, note: NOTE, failure: { token: "2a/a/7" } });
+  expect(passed.failure!.message).toBe(`The same run always has the same result
+
+  This run had another result when it was repeated in a fresh process: the program depends on the machine.
+    expected  the same events for the same seed, in every process
+    got       others
+
+  Often: code that measures how deep it can recurse, or that goes on after a stack overflow.
+
+  Replay:    npx raftlab replay 2a/a/7`);
+  expect(asMachinesMatter(FAILED_TEST, run)).toEqual({ ...FAILED_TEST, note: NOTE });
+  const partly = { ...FAILED_TEST, earned: 12 };
+  expect(asMachinesMatter(partly, run)).toMatchObject({ verdict: "fail", earned: 0, failure: passed.failure });
+  expect(FAILED_TEST.failure!.violation).toBe(VIOLATION);
+});

@@ -1,0 +1,203 @@
+import { createHash } from "node:crypto";
+import type { ScenarioResult, SuiteResult } from "../../run/result";
+import type { Confinement } from "../../run/sandbox/sandbox";
+import { runSuite, type SuiteOptions } from "../../run/suite";
+import type { Program } from "../../engine/realm/program";
+import { GivenUp, KitFault } from "../../base/fault";
+import { freshRuns } from "../../run/fresh-runs";
+import { thoroughnessOfTests } from "../../run/thoroughness";
+import { failureOf } from "./failure";
+import { failureInThread } from "./failure-threads";
+import type { LabPlan, PlannedTest } from "../plan";
+import { asMachinesMatter, repeatSome, type Repetition } from "./repetition";
+import { rounded, type LabGrade, type TestGrade } from "../result";
+import type { WaitingPools } from "./waiting-pools";
+import { doubtAboutTests, type Doubt } from "./witness";
+
+/** How often a unit is tried that the machine or the kit itself spoiled, before it is called a fault. */
+const ATTEMPTS_MAX = 3;
+
+/** Under what conditions a unit is run: they change nothing about its result. */
+export interface UnitConditions {
+  /** Children at a time. */
+  jobs: number;
+  /** Wall time that one lab part may take, ms; what isn't done by then is unknown. */
+  timeoutMs: number;
+  /** How children are kept. */
+  confinement: Confinement;
+  signal: AbortSignal;
+  /** Called with each test as it ends, unless it needs a witness; once more where the lab part is tried again. */
+  heard?(lab: string, test: TestGrade): void;
+}
+
+export interface UnitRun {
+  result: LabGrade;
+  cost: { cpuMs: number; wallMs: number; attempts: number };
+  /** It loses points that the machine may have cost it: the result counts only with a witness. */
+  doubt?: Doubt | undefined;
+}
+
+/**
+ * Grades one lab part of the submission in `impl`, which the gate let through.
+ * @param pools where its children come from, and wait for its next lab part
+ * @returns `undefined` when it was given up
+ */
+export async function runUnit(
+  impl: string,
+  gated: Program,
+  lab: LabPlan,
+  conditions: UnitConditions,
+  pools: WaitingPools,
+): Promise<UnitRun | undefined> {
+  const beganAtMs = performance.now();
+  let cpuMs = 0;
+  for (let attempts = 1; ; attempts++) {
+    const suite = await pools.use(gated, (pool) => runOnce({ impl, gated, pool }, lab, conditions));
+    const repetition = await repetitionOf(suite, gated, lab, conditions);
+    if (conditions.signal.aborted) return undefined;
+    cpuMs += cpuOf(suite) + repetition.cpuMs;
+    if (suite.fault !== undefined && attempts < ATTEMPTS_MAX) continue;
+    const result = await labGrade(suite, lab, repetition);
+    const doubt = doubtAboutTests(suite.scenarios) ?? (repetition.otherwise.size > 0 ? "other" : undefined);
+    return { result, cost: { cpuMs, wallMs: performance.now() - beganAtMs, attempts }, doubt };
+  }
+}
+
+async function runOnce(
+  submission: Required<Pick<SuiteOptions, "impl" | "gated" | "pool">>,
+  lab: LabPlan,
+  conditions: UnitConditions,
+): Promise<SuiteResult> {
+  const timeout = new AbortController();
+  const timer = setTimeout(() => timeout.abort(), conditions.timeoutMs);
+  try {
+    const options: SuiteOptions = {
+      ...submission,
+      scenarios: lab.tests,
+      jobs: conditions.jobs,
+      seeds: { kind: "tier", tier: "grade" },
+      base: 1,
+      seedsOf: (test) => (test as PlannedTest).seeds,
+      keepGoing: lab.credit === "fraction",
+      notesSituations: true,
+      confinement: conditions.confinement,
+      signal: AbortSignal.any([conditions.signal, timeout.signal]),
+    };
+    return await runSuite(options, {
+      scenario: (result) => {
+        if (doubtAboutTests([result]) !== undefined) return;
+        conditions.heard?.(lab.lab, testGrade(result, lab, failureOf(result, options.impl)));
+      },
+    });
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+/** What comes of a few runs in processes of their own. The machine's fault is the suite's. */
+async function repetitionOf(
+  suite: SuiteResult,
+  gated: Program,
+  lab: LabPlan,
+  { confinement, signal }: UnitConditions,
+): Promise<Repetition> {
+  const none = { otherwise: new Map<string, never>(), cpuMs: 0 };
+  if (suite.fault !== undefined || signal.aborted) return none;
+  try {
+    return await repeatSome(suite.scenarios, lab, gated.hash, freshRuns(gated, confinement, signal));
+  } catch (error) {
+    if (error instanceof KitFault) suite.fault = error.message;
+    else if (!(error instanceof GivenUp)) throw error;
+    return none;
+  }
+}
+
+function cpuOf({ scenarios }: SuiteResult): number {
+  return scenarios.reduce((sum, { runs }) => sum + runs.reduce((own, run) => own + run.cpuMs, 0), 0);
+}
+
+async function labGrade(suite: SuiteResult, plan: LabPlan, { otherwise }: Repetition): Promise<LabGrade> {
+  const { fault } = suite;
+  if (fault !== undefined) return faultGrade(plan, fault);
+  const tests: TestGrade[] = [];
+  for (const result of suite.scenarios) {
+    const test = testGrade(result, plan, await failureInThread(result, suite.impl));
+    const run = otherwise.get(result.scenario);
+    tests.push(run === undefined ? test : asMachinesMatter(test, run));
+  }
+  const grade = gradeSoFar(plan, tests);
+  const hasPassed = grade.tests.every(({ verdict, note }) => verdict === "pass" && note === undefined);
+  return hasPassed ? { ...grade, thoroughness: thoroughnessOfTests(suite.scenarios) } : grade;
+}
+
+/** A lab part of which these tests have ended: the others are unknown. */
+export function gradeSoFar(plan: LabPlan, ended: readonly TestGrade[]): LabGrade {
+  const byName = new Map(ended.map((test) => [test.scenario, test]));
+  const tests = plan.tests.map((test) => byName.get(test.name) ?? outOfTime(test));
+  const earned = rounded(tests.reduce((sum, test) => sum + test.earned, 0));
+  return { lab: plan.lab, status: "graded", points: pointsIn(plan), earned, problems: [], tests };
+}
+
+/** The machine's or the kit's own: nobody's grade. */
+export function faultGrade(lab: LabPlan, fault: string): LabGrade {
+  return ungraded(lab, "fault", fault.split("\n", 1)[0]);
+}
+
+/** A lab part that cost nothing, as the machine was at fault before anything was run. */
+export function withoutGrade(lab: LabPlan, fault: string): UnitRun {
+  return { result: faultGrade(lab, fault), cost: { cpuMs: 0, wallMs: 0, attempts: 1 } };
+}
+
+/** A lab part of which no test was run. */
+export function ungraded(
+  plan: LabPlan,
+  status: "not-run" | "rejected" | "fault",
+  because: string,
+  problems: LabGrade["problems"] = [],
+): LabGrade {
+  return { lab: plan.lab, status, points: pointsIn(plan), earned: 0, because, problems, tests: [] };
+}
+
+function pointsIn({ tests }: LabPlan): number {
+  return tests.reduce((sum, { points }) => sum + points, 0);
+}
+
+const OUT_OF_TIME = "the time for grading was over";
+
+function outOfTime({ name, title, points, seeds }: PlannedTest): TestGrade {
+  return {
+    scenario: name,
+    title,
+    points,
+    earned: 0,
+    verdict: "unknown",
+    seedsPlanned: seeds.length,
+    seedsRun: 0,
+    seedsPassed: 0,
+    reason: OUT_OF_TIME,
+    hash: hashOf([]),
+  };
+}
+
+function testGrade(result: ScenarioResult, { credit }: LabPlan, failure: TestGrade["failure"]): TestGrade {
+  const { scenario, title, points, verdict, seedsPlanned, runs } = result;
+  const seedsPassed = runs.filter((run) => run.verdict === "pass").length;
+  const share = verdict === "pass" ? 1 : credit === "fraction" ? seedsPassed / seedsPlanned : 0;
+  return {
+    scenario,
+    title,
+    points,
+    earned: rounded(points * share),
+    verdict,
+    seedsPlanned,
+    seedsRun: runs.length,
+    seedsPassed,
+    reason: verdict !== "unknown" ? undefined : (result.shown?.reason ?? OUT_OF_TIME),
+    failure,
+    hash: hashOf(runs.map(({ traceHash }) => traceHash)),
+  };
+}
+
+function hashOf(hashes: readonly string[]): string {
+  return createHash("sha256").update(hashes.join("\n")).digest("hex");
+}

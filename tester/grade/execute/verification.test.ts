@@ -1,0 +1,35 @@
+import type { LabPlan } from "../plan";
+import { asMachinesMatter, NOTE } from "./repetition";
+import type { LabGrade } from "../result";
+import { FAILED_TEST, gradeOf, labWith, testWith } from "../grade.fixture";
+import { outcomeWith } from "../../run/result.fixture";
+import { verify, type Difference } from "./verification";
+
+const PLAN: LabPlan = { lab: "2a", tests: [], credit: "all" };
+
+/** What a verification finds where a lab part was the one, and is the other. */
+function differences(before: LabGrade, after: LabGrade): Promise<Difference[]> {
+  const candidate = { name: "ada", hash: "", impl: "", notes: [] };
+  const execute = () => Promise.resolve({ result: after, cost: { cpuMs: 1, wallMs: 1, attempts: 1 } });
+  const plan = { labs: [PLAN], runsAll: false };
+  return verify([candidate], [gradeOf("ada", [before])], plan, { execute }, new AbortController().signal);
+}
+
+test("another trace is a difference, though the verdict is the same", async () => {
+  const found = await differences(labWith([testWith()]), labWith([testWith({ hash: "cd34" })]));
+  expect(found).toEqual([
+    { submission: "ada", lab: "2a", what: "initial-election was pass (ab12), and is pass (cd34)" },
+  ]);
+  expect(await differences(labWith([testWith()]), labWith([testWith()]))).toEqual([]);
+});
+
+test("of a test that depends on the machine only what it came to is compared", async () => {
+  const [first, second] = [7, 9].map((seed) => outcomeWith({ seed, token: `2a/initial-election/${seed}` }));
+  const before = asMachinesMatter(testWith(), first);
+  const after = asMachinesMatter(testWith({ hash: "cd34", seedsPassed: 99 }), second);
+  expect(await differences(labWith([before]), labWith([after]))).toEqual([]);
+  const lost = { ...FAILED_TEST, note: NOTE };
+  const told = { ...FAILED_TEST.failure!, message: "depth 7840" };
+  expect(await differences(labWith([lost]), labWith([{ ...lost, failure: told }]))).toEqual([]);
+  expect(await differences(labWith([before]), labWith([testWith()]))).toHaveLength(1);
+});

@@ -1,0 +1,59 @@
+import type { Program } from "../../engine/realm/program";
+import type { Pool } from "../../run/child/pool";
+import { WaitingPools } from "./waiting-pools";
+
+/** Pools that only know whether they are closed, and of which program they are; and those opened so far. */
+function openingPools() {
+  const opened: { of: string; isClosed: boolean; close(): void }[] = [];
+  const pools = new WaitingPools((program) => {
+    const pool = { of: program.hash, isClosed: false, close: () => void (pool.isClosed = true) };
+    opened.push(pool);
+    return pool as unknown as Pool;
+  });
+  return { pools, stillOpen: () => opened.filter(({ isClosed }) => !isClosed).map(({ of }) => of), opened };
+}
+
+const program = (hash: string) => ({ hash }) as Program;
+const nothing = (): Promise<void> => Promise.resolve();
+
+test("the next lab part of a program has the children of the one before", async () => {
+  const { pools, opened } = openingPools();
+  const ada = program("ada");
+  for (let i = 0; i < 3; i++) await pools.use(ada, nothing);
+  expect(opened).toHaveLength(1);
+});
+
+test("two lab parts at the same time share none, and one of the two pools waits afterwards", async () => {
+  const { pools, opened, stillOpen } = openingPools();
+  const ada = program("ada");
+  await pools.use(ada, (first) =>
+    pools.use(ada, (second) => {
+      expect(second).not.toBe(first);
+      return nothing();
+    }),
+  );
+  expect(opened).toHaveLength(2);
+  expect(stillOpen()).toEqual(["ada"]);
+});
+
+test("no more wait than were in use together, and at the end none", async () => {
+  const { pools, stillOpen } = openingPools();
+  for (const name of ["ada", "grace", "alan"]) await pools.use(program(name), nothing);
+  expect(stillOpen()).toEqual(["alan"]);
+  await pools.use(program("edsger"), () => pools.use(program("barbara"), nothing));
+  expect(stillOpen()).toEqual(["edsger", "barbara"]);
+  pools.close();
+  expect(stillOpen()).toEqual([]);
+});
+
+test("a pool that was closed because its runs were given up isn't used again", async () => {
+  const { pools, opened } = openingPools();
+  const ada = program("ada");
+  const failing = pools.use(ada, (pool) => {
+    pool.close();
+    return Promise.reject(new Error("given up"));
+  });
+  await expect(failing).rejects.toThrow("given up");
+  await pools.use(ada, nothing);
+  expect(opened).toHaveLength(2);
+});

@@ -1,0 +1,67 @@
+/** Copies what lies beside the grades of shards into one folder: the submissions' files, which replays need, and the timelines. */
+import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { folderName } from "../intake/folder-name";
+import type { Merged } from "../merge";
+import { folderWithin, olderFolderName } from "./older-folders";
+import { TIMELINES } from "../pages/reports";
+import { BANNER, PAGE_FOLDERS } from "../pages/student-folder";
+import type { Grade } from "../result";
+import { removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
+import { writeWholeFile } from "../../base/whole-file";
+
+/** Copies the shards' timelines into `out`, as far as they are wanted. */
+export function gatherTimelines(
+  shards: readonly string[],
+  { provenance }: Merged,
+  wanted: readonly WantedTimeline[],
+  out: string,
+): void {
+  for (const shard of shards) {
+    if (provenance === undefined) for (const timeline of wanted) gatherOlderTimeline(shard, timeline, out);
+    else for (const pages of PAGE_FOLDERS) copyTimelines(join(shard, pages), join(out, pages));
+  }
+  if (provenance !== undefined) removeOtherTimelines(wanted, out);
+}
+
+function namesIn(folder: string): string[] {
+  return existsSync(folder) ? readdirSync(folder) : [];
+}
+
+/** Copies a file or a folder. On Windows, `cpSync` of Node 22 garbles the name of a folder that isn't ASCII. */
+function copyAll(from: string, to: string): void {
+  mkdirSync(dirname(to), { recursive: true });
+  if (!lstatSync(from).isDirectory()) return copyFileSync(from, to);
+  mkdirSync(to, { recursive: true });
+  for (const name of readdirSync(from)) copyAll(join(from, name), join(to, name));
+}
+
+/** Copies the shards' submissions into the folder `to`. */
+export function gatherSubmissions(shards: readonly string[], to: string, grades: readonly Grade[]): void {
+  const renamed = new Map(grades.map(({ submission }) => [olderFolderName(submission), folderName(submission)]));
+  for (const from of shards.map((shard) => join(shard, "submissions")))
+    for (const name of namesIn(from)) copyAll(join(from, name), join(to, renamed.get(name) ?? name));
+}
+
+function copyTimelines(from: string, to: string): void {
+  for (const name of namesIn(from)) {
+    const own = join(from, name, TIMELINES);
+    if (existsSync(own)) copyAll(own, join(to, name, TIMELINES));
+  }
+}
+
+/** Version 0.1 kept all timelines in `students`. Those of hidden runs go to the instructor. */
+function gatherOlderTimeline(shard: string, { submission, file, reader }: WantedTimeline, out: string): void {
+  const pages = folderWithin(join(shard, "students"), submission);
+  const drawn = pages && join(pages, TIMELINES, basename(file));
+  if (drawn === undefined || !existsSync(drawn)) return;
+  const page = readFileSync(drawn, "utf8");
+  writeWholeFile(join(out, file), reader === "students" ? page : page.replace("<body>", () => `<body>\n${BANNER}`));
+}
+
+/** The folders of submissions that have none of these grades. Each shard keeps the files of the whole class. */
+export function ungradedIn(shards: readonly string[], grades: readonly Grade[]): string[] {
+  const graded = new Set(grades.flatMap(({ submission }) => [folderName(submission), olderFolderName(submission)]));
+  const kept = new Set(shards.flatMap((shard) => namesIn(join(shard, "submissions"))));
+  return [...kept].filter((name) => !graded.has(name)).sort();
+}

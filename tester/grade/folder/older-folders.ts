@@ -1,0 +1,20 @@
+/** Where version 0.1 put a submission's files in a graded folder. */
+import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { folderName } from "../intake/folder-name";
+
+/** It replaced every letter that is not ASCII. The names of all other submissions gave the folders that they give today. */
+export function olderFolderName(name: string): string {
+  if (/^[ -~]*$/.test(name)) return folderName(name);
+  const kept = name.replace(/[^A-Za-z0-9._-]/g, "_").slice(0, 80);
+  const tail = createHash("sha256").update(name).digest("hex").slice(0, 8);
+  return `${kept.replace(/^\.+|\.+$/g, "_").toLowerCase()}-${tail}`;
+}
+
+/** The folder of a submission within `parent`, whichever version made it; `undefined` if there is none. */
+export function folderWithin(parent: string, submission: string): string | undefined {
+  return [folderName(submission), olderFolderName(submission)]
+    .map((name) => join(parent, name))
+    .find((folder) => existsSync(folder));
+}

@@ -1,0 +1,35 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { candidateOf } from "./candidates";
+import { onLinux } from "../../base/platform/systems.fixture";
+
+let folder: string;
+beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "candidates-"))));
+afterEach(() => rmSync(folder, { recursive: true }));
+
+/** What keeps a submission from being copied, and what its fault says. */
+const OBSTACLES: [what: string, obstruct: (impl: string) => void, fault: RegExp][] = [
+  ["nothing", () => undefined, /^undefined$/],
+  [
+    "a folder in a file's place",
+    (impl) => mkdirSync(join(impl, "raft.ts"), { recursive: true }),
+    /raft\.ts is a folder/,
+  ],
+  ["a file in the folder's place", (impl) => writeFileSync(impl, ""), /ada is in the way, a file/],
+];
+
+test.each(OBSTACLES)("%s in the way of the copy: a fault of this submission alone", (_what, obstruct, fault) => {
+  writeFileSync(join(folder, "raft.ts"), "export {};\n");
+  const impl = join(folder, "ada");
+  obstruct(impl);
+  const candidate = candidateOf("ada", folder, impl);
+  expect(String(candidate.fault)).toMatch(fault);
+  expect(candidate.problem).toBeUndefined();
+});
+
+onLinux("a folder that vanishes while it is written to: graded again by the next run", () => {
+  writeFileSync(join(folder, "raft.ts"), "export {};\n");
+  // There every new folder is gone at once.
+  expect(candidateOf("ada", folder, "/proc/ada").fault).toMatch(/^The grader's own copy .* copies it anew/);
+});

@@ -1,0 +1,44 @@
+/**
+ * Gives files from Canvas their own names back. If a student uploads a name again, Canvas adds `-1` to `-7` to it, and after that
+ * a UUID. But `figure-8.ts` may also be a file's own name, so the student's imports decide.
+ */
+import { decodeText } from "../../base/text/decode";
+import { LooseFiles } from "./loose-files";
+import { FILE_BYTES_MAX, isEntryFile } from "./submission";
+import { Unreadable } from "../../submission/tree";
+
+const VERSION = /-(\d+|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})(?=(\.[a-z][a-z0-9]*)+$)/i;
+
+/** The name in an import such as `"./log.js"`. */
+const IMPORTED = /["'`]\.\/([^"'`\n/]+)["'`]/g;
+
+function stemOf(file: string): string {
+  return file.toLowerCase().replace(/(\.d)?\.[cm]?[jt]s$/, "");
+}
+
+/** Returns what a file imports. A file that can't be read imports nothing here, and the submission's reader says why. */
+function importsOf(path: string): string[] {
+  try {
+    const { text } = decodeText(new LooseFiles(new Map([["file", path]])).read(["file"], FILE_BYTES_MAX));
+    return [...text.matchAll(IMPORTED)].map(([, name]) => stemOf(name));
+  } catch (error) {
+    if (error instanceof Unreadable) return [];
+    throw error;
+  }
+}
+
+/** @param uploads one student's files, the oldest first @returns their names, in the same order */
+export function ownNames(uploads: readonly { file: string; path: string }[]): string[] {
+  const files = uploads.map(({ file }) => file);
+  if (!files.some((file) => VERSION.test(file))) return files;
+  const imported = new Set(uploads.filter(({ file }) => /\.ts$/i.test(file)).flatMap(({ path }) => importsOf(path)));
+  const isWanted = (file: string): boolean => imported.has(stemOf(file)) || isEntryFile(`${stemOf(file)}.ts`);
+  const plainOf = (file: string): string => file.replace(VERSION, "");
+  return files.map((file) => {
+    const plain = plainOf(file);
+    // With "./log" and "./log-2" both imported, `log-2.ts` is a version of the first if there is a `log-2-1.ts`.
+    const isOwn =
+      isWanted(file) && !(isWanted(plain) && files.some((other) => other !== file && plainOf(other) === file));
+    return !isOwn && (isWanted(plain) || files.includes(plain)) ? plain : file;
+  });
+}

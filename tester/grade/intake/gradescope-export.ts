@@ -1,0 +1,117 @@
+/** What Gradescope's "Export submissions" says of its folders `submission_12345`. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { parseDocument } from "yaml";
+import * as z from "zod";
+import { FileError, readTextFile } from "../../base/platform/text-file";
+import { withPlainLineEnds } from "../../base/text/decode";
+import { momentFrom } from "../roster/parse-date";
+
+export const METADATA_FILE = "submission_metadata.yml";
+
+/** The file has the results of every attempt of every student. */
+const FILE_BYTES_MAX = 256 * 2 ** 20;
+/** Most lines that remain without results and history: about ten for a student. */
+const LINES_MAX = 100_000;
+
+/** Between the names of a group that handed in together. */
+export const TOGETHER = " + ";
+
+/** What one folder is. */
+export interface Exported {
+  /** Name and student number, `Ada Lovelace_201`, with {@link TOGETHER} between several. */
+  owner: string;
+  /** One for each of these students; empty if it is unknown. */
+  emails: string[];
+  submittedAtMs?: number | undefined;
+}
+
+const text = z
+  .string()
+  .nullish()
+  .transform((value) => (value ?? "").replace(/^(~|null)$/, ""));
+
+/** Ruby writes its keys as `:name`. We also take `name`. */
+function withoutColons(value: unknown): unknown {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key.replace(/^:/, ""), each]));
+}
+
+const entrySchema = z.object({
+  submitters: z.array(z.preprocess(withoutColons, z.object({ name: text, sid: text, email: text }))),
+  // Rails may write a time as an object.
+  created_at: z.union([text, z.object({ utc: z.string() }).transform(({ utc }) => utc)]).optional(),
+});
+
+/** One line of the file, and its number there. */
+type Line = [number: number, text: string];
+
+/**
+ * Leaves out the keys of a submission that aren't read, with all that is below them: results and history are nearly all of the
+ * file. It also leaves out `...` and `---`, which Gradescope writes between some submissions.
+ */
+function linesRead(yaml: string, file: string): Line[] {
+  const indent = /^( +)["']?:?submitters["']?:/m.exec(yaml)?.[1] ?? "  ";
+  const key = new RegExp(`^${indent}["']?:?(\\w+)["']?:(?: |$)`);
+  const lines: Line[] = [];
+  let isRead = true;
+  let number = 0;
+  for (const [line] of yaml.matchAll(/^[^\n]*$/gm)) {
+    number++;
+    const name = key.exec(line)?.[1];
+    if (name !== undefined) isRead = name === "submitters" || name === "created_at";
+    // A quoted text may end in the first column, so only a key starts another submission.
+    else if (/^["']?\w[^\n]*:(\s|$)/.test(line)) isRead = true;
+    if (isRead && !/^(\.\.\.|---|%YAML)(\s|$)/.test(line)) lines.push([number, line]);
+    if (lines.length > LINES_MAX)
+      throw new FileError(`${file} is too large: the limit is ${LINES_MAX} lines of names and times.`);
+  }
+  return lines;
+}
+
+function entriesIn(file: string): [string, unknown][] {
+  const lines = linesRead(withPlainLineEnds(readTextFile(file, FILE_BYTES_MAX).text), file);
+  // Every value stays a text, so that a student's number keeps its zeros.
+  const document = parseDocument(lines.map(([, line]) => line).join("\n"), { schema: "failsafe" });
+  const [error] = document.errors;
+  if (error !== undefined) {
+    const [number] = lines.at((error.linePos?.[0].line ?? 1) - 1) ?? lines.at(-1)!;
+    throw damaged(`${file}, line ${number}`, error.message.replace(/ at line \d+[^]*/, ""));
+  }
+  let list: unknown;
+  try {
+    list = document.toJS({ maxAliasCount: LINES_MAX });
+  } catch (error) {
+    throw damaged(file, (error as Error).message);
+  }
+  if (typeof list !== "object" || list === null || Array.isArray(list)) throw damaged(file, "It lists no submissions");
+  return Object.entries(list);
+}
+
+function damaged(place: string, what: string): FileError {
+  return new FileError(`${place}: ${what}. Export the submissions from Gradescope again.`);
+}
+
+/**
+ * Returns the folders of an export by name, or none if there is no such file.
+ * @throws FileError if it can't be read: the names and the late days depend on it
+ */
+export function gradescopeExport(folder: string): ReadonlyMap<string, Exported> {
+  const file = join(folder, METADATA_FILE);
+  if (!existsSync(file)) return new Map();
+  return new Map(entriesIn(file).map(([name, entry]) => [name, exported(name, entry, `${file}, ${name}`)]));
+}
+
+/** @throws FileError */
+function exported(folder: string, entry: unknown, place: string): Exported {
+  const read = entrySchema.safeParse(withoutColons(entry));
+  if (!read.success) throw damaged(place, `Its ${String(read.error.issues[0].path[0] ?? "entry")} can't be read`);
+  const { submitters, created_at: time = "" } = read.data;
+  // In YAML, a time without a zone is in UTC.
+  const submittedAtMs = momentFrom(`${time} Z`) ?? momentFrom(time);
+  if (time !== "" && submittedAtMs === undefined) throw damaged(place, `"${time}" is not a time`);
+  // Two students may have the same name, and not everybody has a number.
+  const number = folder.replace(/^submission_/, "");
+  const owner = submitters.map(({ name, sid }) => `${name || "submission"}_${sid || number}`).join(TOGETHER);
+  return { owner: owner || folder, emails: submitters.map(({ email }) => email), submittedAtMs };
+}

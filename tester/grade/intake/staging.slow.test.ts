@@ -1,0 +1,159 @@
+/** What becomes of a submission whose staged copy isn't what it was: a fault of the machine, which the next run repairs. */
+import { execFileSync } from "node:child_process";
+import { appendFileSync, chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { limitsOf, MEMORY_LIMIT_MB } from "../../run/limits";
+import type { Sandbox } from "../../run/sandbox/sandbox";
+import { findStrict } from "../../run/sandbox/self-test";
+import { toyRaft } from "../../run/toy.fixture";
+import { sampleOf } from "../../dev/sample.fixture";
+import type { Candidate } from "../execute/grader";
+import { LocalExecutor } from "../execute/local";
+import { planLabs } from "../plan";
+import type { LabGrade } from "../result";
+import { candidateOf, candidatesOf } from "./candidates";
+import { Witness } from "../execute/witness";
+import { onUnix } from "../../base/platform/systems.fixture";
+
+jest.setTimeout(240_000);
+// Each case has an executor of its own, and the machine is well: its control runs would take most of the time.
+jest.spyOn(Witness.prototype, "vouch").mockResolvedValue();
+
+const found = findStrict();
+const SANDBOXES: Sandbox[] = [{ kind: "none" }, { kind: "process" }, ...("sandbox" in found ? [found.sandbox] : [])];
+
+let folder: string;
+let handedIn: string;
+let staging: string;
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), "staging-"));
+  handedIn = join(folder, "class", "ada");
+  staging = join(folder, "submissions");
+  mkdirSync(handedIn, { recursive: true });
+  writeFileSync(join(handedIn, "raft.ts"), `// @ts-nocheck\n${toyRaft("")}`);
+  writeFileSync(join(handedIn, "more.ts"), "export const more = 1;\n");
+});
+afterEach(() => {
+  execFileSync("chmod", ["-R", "u+rwx", folder]);
+  rmSync(folder, { recursive: true });
+});
+
+const [LAB] = planLabs([{ lab: "2a", name: "lone-server", title: "a cluster of one", points: 3 }], { count: 1 }, "all");
+const staged = (): Candidate => candidatesOf([{ name: "ada", path: handedIn }], staging)[0];
+
+async function graded(candidate: Candidate, sandbox: Sandbox): Promise<LabGrade> {
+  const confinement = { sandbox, limits: limitsOf(MEMORY_LIMIT_MB) };
+  const signal = new AbortController().signal;
+  const executor = new LocalExecutor({ jobs: 1, timeoutMs: 60_000, confinement, signal });
+  const done = await executor.execute(candidate, LAB);
+  executor.close();
+  return done!.result;
+}
+
+/** What the machine may do to a staged folder. */
+const MISHAPS: [what: string, happen: (impl: string) => void][] = [
+  ["the folder is gone", (impl) => rmSync(impl, { recursive: true })],
+  ["a file is gone", (impl) => rmSync(join(impl, "raft.ts"))],
+  ["a file that nothing imports is gone", (impl) => rmSync(join(impl, "more.ts"))],
+  ["a file can't be read", (impl) => chmodSync(join(impl, "raft.ts"), 0)],
+  ["the folder can't be read", (impl) => chmodSync(impl, 0)],
+  ["a file has other contents", (impl) => appendFileSync(join(impl, "raft.ts"), "process.exit(1);\n")],
+  ["a file was cut short, as a full disk does", (impl) => writeFileSync(join(impl, "raft.ts"), "")],
+  ["a file was added", (impl) => writeFileSync(join(impl, "server.ts"), "no program")],
+  ["a folder stands in a file's place", (impl) => (rmSync(join(impl, "raft.ts")), mkdirSync(join(impl, "raft.ts")))],
+  ["a pipe stands in a file's place", (impl) => (rmSync(join(impl, "raft.ts")), mkfifo(join(impl, "raft.ts")))],
+  [
+    "a link stands in a file's place",
+    (impl) => (rmSync(join(impl, "raft.ts")), symlinkSync("/dev/zero", join(impl, "raft.ts"))),
+  ],
+];
+
+function mkfifo(path: string): void {
+  execFileSync("mkfifo", [path]);
+}
+
+/** Root reads everything, unless a sandbox has taken that from it: then nothing is wrong. */
+const mayBeRead = (what: string, { kind }: Sandbox): boolean =>
+  what.includes("can't be read") && process.getuid?.() === 0 && kind !== "strict";
+
+/** A sandbox changes only what can be read: within one CI takes a mishap of each sort, and `make test-long` all of them. */
+const ONE_IN = 4;
+
+describe.each(SANDBOXES)("sandbox $kind", (sandbox) => {
+  onUnix.each(sandbox.kind === "none" ? MISHAPS : sampleOf(MISHAPS, ONE_IN))("%s: a fault", async (what, happen) => {
+    const candidate = staged();
+    happen(candidate.impl);
+    const result = await graded(candidate, sandbox);
+    if (!mayBeRead(what, sandbox)) {
+      expect(result).toMatchObject({ status: "fault", earned: 0, tests: [] });
+      expect(result.because).toMatch(
+        /^The grader's own copy of the submission changed while it was graded \(.*\): the same/,
+      );
+      expect(result.because).not.toContain(folder);
+    }
+  });
+
+  test("the next run stages it anew, and grades it", async () => {
+    rmSync(staged().impl, { recursive: true });
+    expect(await graded(staged(), sandbox)).toMatchObject({ status: "graded", tests: [{ verdict: "fail" }] });
+  });
+
+  test("the folder vanishes while it is being looked at", async () => {
+    const candidate = staged();
+    const grading = graded(candidate, sandbox);
+    setTimeout(() => rmSync(candidate.impl, { recursive: true, force: true }), 150);
+    expect((await grading).status).toMatch(/^(fault|graded)$/);
+  });
+});
+
+test("a fault is forgotten by the executor, which asks the machine again", async () => {
+  const confinement = { sandbox: { kind: "none" }, limits: limitsOf(MEMORY_LIMIT_MB) } as const;
+  const { signal } = new AbortController();
+  const executor = new LocalExecutor({ jobs: 1, timeoutMs: 60_000, confinement, signal });
+  const candidate = staged();
+  rmSync(candidate.impl, { recursive: true });
+  expect((await executor.execute(candidate, LAB))!.result.status).toBe("fault");
+  expect((await executor.execute(staged(), LAB))!.result.status).toBe("graded");
+  executor.close();
+});
+
+/** What somebody may hand in: never the machine's fault. */
+const HOSTILE: [what: string, write: (path: string) => void][] = [
+  ["nothing", () => undefined],
+  ["a folder raft.ts", (path) => mkdirSync(join(path, "raft.ts"))],
+  ["a pipe raft.ts", (path) => mkfifo(join(path, "raft.ts"))],
+  ["a link raft.ts", (path) => symlinkSync("/etc/passwd", join(path, "raft.ts"))],
+  ["a link in a circle", (path) => symlinkSync("raft.ts", join(path, "raft.ts"))],
+  [
+    "a file that may not be read",
+    (path) => (writeFileSync(join(path, "raft.ts"), "export {}"), chmodSync(join(path, "raft.ts"), 0)),
+  ],
+  ["a folder that may not be read", (path) => chmodSync(path, 0)],
+  ["a file that is too large", (path) => writeFileSync(join(path, "raft.ts"), Buffer.alloc(400_000, "x"))],
+  [
+    "a folder whose name is no UTF-8",
+    (path) => mkdirSync(Buffer.concat([Buffer.from(`${path}/`), Buffer.from([0x78, 0xff])])),
+  ],
+  [
+    "a file whose name is no UTF-8",
+    (path) => writeFileSync(Buffer.concat([Buffer.from(`${path}/`), Buffer.from([0xff]), Buffer.from(".ts")]), ""),
+  ],
+  ["a zip that is none", (path) => writeFileSync(join(path, "ada.zip"), "PK")],
+  ["a file of zeros", (path) => writeFileSync(join(path, "raft.ts"), Buffer.alloc(1_000))],
+  ["a file that is nested too deeply", (path) => writeFileSync(join(path, "raft.ts"), "(".repeat(200_000))],
+  ["a program that doesn't compile", (path) => writeFileSync(join(path, "raft.ts"), "export class Raft {")],
+  [
+    "an import of a pipe",
+    (path) => (writeFileSync(join(path, "raft.ts"), 'import "./more";'), mkfifo(join(path, "more.ts"))),
+  ],
+];
+
+onUnix.each(HOSTILE)("handed in: %s: rejected, and no fault", async (_what, write) => {
+  const path = join(folder, "class", "mallory");
+  mkdirSync(path);
+  write(path);
+  const candidate = candidateOf("mallory", path, join(staging, "mallory"));
+  expect(candidate.fault).toBeUndefined();
+  expect(await graded(candidate, SANDBOXES.at(-1)!)).toMatchObject({ status: "rejected", earned: 0 });
+});

@@ -1,0 +1,16 @@
+/** Writes a submission's files to where they are run. */
+import { writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { makeFolder } from "../../base/made-folder";
+import { withFile } from "../../base/machine-error";
+import type { SubmittedFile } from "./submission";
+
+/** @param folder one of their own */
+export function stage(files: readonly SubmittedFile[], folder: string): void {
+  makeFolder(folder);
+  for (const { name, text } of files) {
+    const file = join(folder, name);
+    if (name.includes("/")) makeFolder(dirname(file));
+    withFile(file, () => writeFileSync(file, text));
+  }
+}

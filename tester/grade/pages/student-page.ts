@@ -1,0 +1,165 @@
+import { DEFAULT_IMPL, linkCommand } from "../../report/command";
+import { isOnline } from "../../course/registry";
+import { count } from "../../history/report/words";
+import { documentOf, escape, escapeLines, isolated, table } from "../../report/markup";
+import { problemLine } from "../../report/problems";
+import { forStudents, isHidden } from "../hidden-run";
+import { isGraded, pointsOf, type Grade, type LabGrade, type TestGrade } from "../result";
+import { shortHash } from "../intake/submission";
+import { commandMarkup, replayMarkup } from "./command-markup";
+import { MARKS } from "./mark";
+import { nameMarkup } from "./name";
+import { BANNER } from "./student-folder";
+import { markOf } from "./test-column";
+import { visibleName } from "./visible-name";
+
+/** What a student's page depends on besides the grade. */
+export interface StudentPageOptions {
+  style: string;
+  /** On the instructor's page: the submission's folder, as commands name it. A student's page has none. */
+  impl?: string | undefined;
+  /** Whether it tells all of hidden runs: never in what students get, if the next class is graded with the same salt. */
+  showHidden: boolean;
+  /** The picture of a test's failed run, as a link from this page; `undefined` where there is none. */
+  timelineOf: (test: TestGrade) => string | undefined;
+}
+
+/**
+ * The page of one submission: points, verdicts, and all of each failure, but for what a hidden run would give away to its
+ * student. It tells of nobody else, and runs nothing.
+ */
+export function studentPage(all: Grade, options: StudentPageOptions): string {
+  const grade = options.showHidden ? all : forStudents(all);
+  const { submission, submissionHash, notes, labs } = grade;
+  const { earned, points } = pointsOf(grade);
+  const said = isGraded(grade) ? `${earned} of ${points} points` : "no grade yet";
+  const body = `${options.impl === undefined ? "" : `${BANNER}\n`}<header>
+<h1>${nameMarkup(submission)}: ${said}</h1>
+${submissionHash === "" ? "" : hashLine(submissionHash)}
+${notes.map((note) => `<p>${isolated(note)}</p>`).join("\n")}
+${pointsTable(labs)}
+</header>
+<main>
+${[...failedSection(labs, options), ...labs.map(labSection)].join("\n")}
+</main>`;
+  return documentOf({ title: `${visibleName(submission)}: ${said}`, style: options.style, body });
+}
+
+function hashLine(hash: string): string {
+  return `<p class="faint">Files with the hash <code>${escape(shortHash(hash))}</code>: <code>raftlab submit-check</code> shows that of yours.</p>`;
+}
+
+function pointsTable(labs: readonly LabGrade[]): string {
+  const rows = labs.map((lab) => {
+    const passed = lab.tests.filter(({ verdict }) => verdict === "pass").length;
+    const tests = lab.status === "graded" ? `${passed} of ${count(lab.tests.length, "test")} passed` : statusWords(lab);
+    const points = isGraded({ labs: [lab] }) ? String(lab.earned) : "?";
+    return `<tr><th scope="row"><a href="#lab-${lab.lab}">Lab ${lab.lab.toUpperCase()}</a></th><td class="number">${points}</td><td class="faint">of ${lab.points}</td><td>${escape(tests)}</td></tr>`;
+  });
+  return `<table class="lines points">
+<thead class="unseen"><tr><th>lab</th><th>points</th><th>to be had</th><th>tests</th></tr></thead>
+<tbody>
+${rows.join("\n")}
+</tbody>
+</table>`;
+}
+
+const STATUS_WORDS = {
+  graded: "",
+  "not-run": "Not run.",
+  rejected: "Rejected.",
+  fault: "No grade yet: a fault of ours.",
+};
+
+function statusWords({ status, because = "" }: LabGrade): string {
+  // What a machine's fault says concerns its owner.
+  return status === "fault" ? STATUS_WORDS.fault : `${STATUS_WORDS[status]} ${because}`;
+}
+
+/** What took points away, before all else: nothing where nothing did. */
+function failedSection(labs: readonly LabGrade[], options: StudentPageOptions): string[] {
+  const articles = labs.flatMap((lab) => [
+    ...(lab.problems.length === 0 ? [] : [problemsArticle(lab)]),
+    ...lab.tests.filter(({ verdict }) => verdict !== "pass").map((test) => failedTest(lab, test, options)),
+  ]);
+  if (articles.length === 0) return [];
+  return [`<section id="failed">\n<h2>What to look at</h2>\n${articles.join("\n")}\n</section>`];
+}
+
+function problemsArticle(lab: LabGrade): string {
+  return `<article>
+<h3>✕ Lab ${lab.lab.toUpperCase()}: ${escape(statusWords(lab))}</h3>
+<pre>${escapeLines(lab.problems.map(problemLine).join("\n"))}</pre>
+</article>`;
+}
+
+function labSection(lab: LabGrade): string {
+  const parts = [
+    ...(lab.status === "graded" ? [] : [`<p>${escape(statusWords(lab))}</p>`]),
+    ...(lab.tests.length === 0 ? [] : [testsTable(lab)]),
+  ];
+  return `<section id="lab-${lab.lab}">
+<h2>Lab ${lab.lab.toUpperCase()}</h2>
+${parts.join("\n")}
+</section>`;
+}
+
+function anchorOf({ lab }: LabGrade, { scenario }: TestGrade): string {
+  return `${lab}-${scenario}`;
+}
+
+function testsTable(lab: LabGrade): string {
+  const rows = lab.tests.map((test) => {
+    const { title, scenario, verdict, earned, points } = test;
+    const mark = markOf(lab, scenario);
+    const name = verdict === "pass" ? escape(title) : `<a href="#${escape(anchorOf(lab, test))}">${escape(title)}</a>`;
+    return `<tr><td><span class="swatch mark-${mark}">${MARKS[mark].sign}</span>${MARKS[mark].word}</td><td>${name}</td><td class="number">${earned} <span class="faint">of ${points}</span></td><td>${escape(seedsWords(test))}</td></tr>`;
+  });
+  const head = `<th scope="col">verdict</th><th scope="col">test</th><th scope="col" class="number">points</th><th scope="col">seeds</th>`;
+  return table('class="lines"', head, rows);
+}
+
+function failedTest(lab: LabGrade, test: TestGrade, options: StudentPageOptions): string {
+  const { title, scenario, failure, reason, note } = test;
+  const { sign, word } = MARKS[markOf(lab, scenario)];
+  const why = [note, reason].flatMap((each) => (each === undefined ? [] : [`<p>${isolated(each)}</p>`]));
+  const shown = failure === undefined ? [] : failureParts(lab, test, options);
+  return `<article id="${escape(anchorOf(lab, test))}">
+<h3>${sign} ${escape(title)} <span class="faint">${escape(`${lab.lab}/${scenario}`)}, ${word}</span></h3>
+${[`<p>Seeds: ${escape(seedsWords(test))}.</p>`, ...why, ...shown].join("\n")}
+</article>`;
+}
+
+/** A test ends at the first seed that fails, unless each seed earns its share. */
+function seedsWords({ verdict, seedsRun, seedsPassed, seedsPlanned }: TestGrade): string {
+  if (verdict === "pass") return `all ${seedsPlanned} passed`;
+  if (seedsPassed === seedsRun) return `${seedsRun} of ${seedsPlanned} run`;
+  if (seedsPassed === seedsRun - 1) return `stopped at seed ${seedsRun} of ${seedsPlanned}`;
+  return `${seedsPassed} of ${seedsPlanned} passed`;
+}
+
+/** The end of a message says how to replay it: here that stands below, for the folder at hand. */
+function withoutWayOn(message: string): string {
+  const end = message.lastIndexOf("\n  Replay:");
+  return end < 0 ? message : message.slice(0, end).trimEnd();
+}
+
+function failureParts({ lab }: LabGrade, test: TestGrade, options: StudentPageOptions): string[] {
+  const { token, message, outline = "" } = test.failure!;
+  if (isHidden(test) && !options.showHidden) {
+    const more = `npx raftlab test ${lab}/${test.scenario} --seeds 1000`;
+    return [
+      `<pre class="message">${escapeLines(outline)}</pre>`,
+      `<p>This run’s seed is hidden, and so is everything that the program printed and threw.</p>`,
+      `<p>More seeds may show the same: ${commandMarkup(more)}</p>`,
+    ];
+  }
+  const timeline = options.timelineOf(test);
+  const link = timeline === undefined ? "" : ` <a href="${escape(timeline)}">Timeline of this run</a>`;
+  return [
+    `<pre class="message">${escapeLines(withoutWayOn(message))}</pre>`,
+    `<p>Token <code>${escape(token)}</code>.${link}</p>`,
+    `<p>Replay: ${replayMarkup(token, options.impl ?? DEFAULT_IMPL)}</p>`,
+    ...(isOnline(lab) ? [`<p>Browser: ${commandMarkup(linkCommand(token, options.impl ?? DEFAULT_IMPL))}</p>`] : []),
+  ];
+}

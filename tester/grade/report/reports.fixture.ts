@@ -1,9 +1,0 @@
-/** For tests: the pages of a class, written into a folder. */
-import { join } from "node:path";
-import type { Grade } from "../result";
-import { writeWholeFile } from "../whole-file";
-import { reportFiles, type ReportOptions } from "./reports";
-
-export function writeReports(grades: readonly Grade[], folder: string, options: ReportOptions): void {
-  for (const [path, page] of reportFiles(grades, folder, options)) writeWholeFile(join(folder, path), page);
-}

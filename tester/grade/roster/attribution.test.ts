@@ -1,0 +1,94 @@
+import { attribute } from "./attribution";
+import { gradeOf, labWith, testWith } from "../grade.fixture";
+import { gradesCsv } from "../formats/grades-csv";
+import { momentFrom } from "./parse-date";
+import { pointsOf } from "../result";
+import { Roster } from "./roster";
+
+const RULE = { dueMs: momentFrom("2026-12-07 23:59")!, percentADay: 10 };
+const ROSTER = new Roster(`name,id,login,section,extension
+Ada Lovelace,201,al1,A,
+Grace Hopper,202,gh2,A,
+Alan Turing,203,at3,B,3
+Edsger Dijkstra,204,ed4,B,
+`);
+const held = (name: string, time?: string) => ({
+  name,
+  path: name,
+  isLate: false,
+  submittedAtMs: time === undefined ? undefined : momentFrom(time)!,
+});
+const CLASS = [
+  held("al1", "2026-12-09 12:00"),
+  held("Grace Hopper_202 + Alan Turing_203", "2026-12-09 12:00"),
+  held("mallory"),
+];
+
+test("each grade has its students, and a group the time of the member who has most", () => {
+  const grades = CLASS.map(({ name }) => gradeOf(name, [labWith([testWith()])]));
+  const { grades: found, absent, strangers } = attribute(grades, CLASS, { late: RULE, roster: ROSTER });
+  expect(found.map(({ students }) => students?.map(({ login }) => login))).toEqual([
+    ["al1"],
+    ["gh2", "at3"],
+    undefined,
+  ]);
+  expect(found.map(({ lateness }) => lateness)).toEqual([{ days: 2, percent: 20 }, undefined, undefined]);
+  expect(found.map((grade) => pointsOf(grade).earned)).toEqual([16, 20, 20]);
+  expect(found[0].notes).toEqual(["It was handed in 2 days late, which costs 20 % of its points."]);
+  expect([absent?.map(({ login }) => login), strangers]).toEqual([["ed4"], ["mallory"]]);
+  expect(
+    gradesCsv(found, absent)
+      .split("\n")
+      .map((line) => line.split(",").slice(0, 8).join()),
+  ).toEqual([
+    "submission,name,id,login,section,days late,status,points",
+    "al1,Ada Lovelace,201,al1,A,2,graded,16",
+    "Grace Hopper_202 + Alan Turing_203,Grace Hopper + Alan Turing,202 + 203,gh2 + at3,A + B,,graded,20",
+    "mallory,,,,,,graded,20",
+    ",Edsger Dijkstra,204,ed4,B,,nothing handed in,",
+    "",
+  ]);
+});
+
+test("without a roster a platform's time counts, and nothing else changes", () => {
+  const grades = CLASS.map(({ name }) => gradeOf(name));
+  const found = attribute(grades, CLASS, { late: RULE });
+  expect(found).toMatchObject({ absent: undefined, strangers: [] });
+  expect(found.grades[2]).toEqual(grades[2]);
+  expect(found.grades[1].lateness).toEqual({ days: 2, percent: 20 });
+});
+
+test("a lab part may count for more or less than its points", () => {
+  const labs = [labWith([testWith()]), labWith([testWith({ earned: 0, verdict: "fail" })], { lab: "2b" })];
+  const weighed = (worth: Record<string, number>) =>
+    attribute([gradeOf("mallory", labs)], CLASS, { late: RULE, worth }).grades[0];
+  expect(pointsOf(weighed({ "2a": 50, "2b": 20 }))).toEqual({ earned: 10, points: 14 });
+  expect(weighed({ "2a": 100 })).toEqual(gradeOf("mallory", labs));
+});
+
+test("a student with two submissions is said to have two, in every shard", () => {
+  const both = [held("al1"), held("Ada Lovelace")];
+  const { grades, doubles, untimed } = attribute([gradeOf("al1")], both, { late: RULE, roster: ROSTER });
+  expect(doubles).toMatchObject([{ student: { login: "al1" }, submissions: ["al1", "Ada Lovelace"] }]);
+  expect(grades[0].students).toMatchObject([{ login: "al1", submissions: 2 }]);
+  expect(grades[0].notes).toEqual([
+    "Ada Lovelace has 2 submissions, and no grade until it is settled which one counts.",
+  ]);
+  expect(gradesCsv(grades)).toContain("al1,Ada Lovelace,201,al1,A,several submissions,,20,");
+  expect(untimed).toEqual(["al1", "Ada Lovelace"]);
+});
+
+test("Moodle's worksheet says when a student or a team handed in", () => {
+  const worksheet = `Identifier,Full name,Group,Last modified (submission),Last modified (grade)
+Participant 1,Ada Lovelace,Kites,"Monday, 7 December 2026, 9:00 PM",-
+Participant 2,Alan Turing,Kites,"Wednesday, 9 December 2026, 1:15 AM",-
+Participant 3,Kim Lee,Swifts,-,-
+`;
+  const roster = new Roster(worksheet, RULE);
+  const { grades, absent } = attribute([gradeOf("Kites_3")], [held("Kites_3")], { late: RULE, roster });
+  expect(grades[0]).toMatchObject({
+    lateness: { days: 2 },
+    students: [{ name: "Ada Lovelace" }, { name: "Alan Turing" }],
+  });
+  expect(absent).toMatchObject([{ name: "Kim Lee" }]);
+});

@@ -1,0 +1,106 @@
+/** Whose each grade is, and how late it came: what the roster and the platform say beside the tests. */
+import { latenessOf } from "./deadline";
+import type { HandedIn } from "../intake/handed-in";
+import { latenessInWords, type Lateness, type LateRule } from "./lateness";
+import { LAB_POINTS, type Grade } from "../result";
+import type { Enrolled, Roster, Student } from "./roster";
+
+/** A student who has several submissions. */
+interface Double {
+  student: Student;
+  submissions: string[];
+}
+
+/** The grades of a class, and who of the roster handed in nothing. */
+export interface Attributed {
+  grades: Grade[];
+  /** `undefined` without a roster. */
+  absent: Student[] | undefined;
+  /** Submissions that are nobody's in the roster. */
+  strangers: string[];
+  doubles: Double[];
+  /** Submissions that can't be held against the deadline, because nobody says when they came. */
+  untimed: string[];
+}
+
+/** What a course says beside its tests. */
+export interface Course {
+  late: LateRule;
+  roster?: Roster | undefined;
+  /** What whole lab parts count in the total; where it doesn't say, their own points. */
+  worth?: Readonly<Record<string, number>>;
+}
+
+/** A submission with its students. */
+interface Owned extends HandedIn {
+  owners: readonly Enrolled[];
+}
+
+/** @param held the whole class, whatever part of it was graded */
+export function attribute(
+  grades: readonly Grade[],
+  held: readonly HandedIn[],
+  { late, roster, worth = {} }: Course,
+): Attributed {
+  const all = held.map((each) => owned(each, roster));
+  const byName = new Map(all.map((each) => [each.name, each]));
+  const byStudent = new Map<Enrolled, string[]>(roster?.students.map((student) => [student, []]));
+  for (const { name, owners } of all) for (const owner of owners) byStudent.get(owner)!.push(name);
+  const studentOf = (enrolled: Enrolled): Student => {
+    const { name, id, login, section } = enrolled;
+    const { length } = byStudent.get(enrolled)!;
+    return { name, id, login, section, ...(length > 1 ? { submissions: length } : {}) };
+  };
+  const namesOf = (isWanted: (each: Owned) => boolean): string[] => all.filter(isWanted).map(({ name }) => name);
+  return {
+    grades: grades.map((grade) => {
+      const submitted = byName.get(grade.submission)!;
+      return weighed(attributed(grade, submitted.owners.map(studentOf), latenessFor(submitted, late)), worth);
+    }),
+    absent: roster?.students.filter((student) => byStudent.get(student)!.length === 0).map(studentOf),
+    strangers: roster === undefined ? [] : namesOf(({ owners }) => owners.length === 0),
+    doubles: [...byStudent]
+      .filter(([, submissions]) => submissions.length > 1)
+      .map(([student, submissions]) => ({ student: studentOf(student), submissions })),
+    untimed: late.dueMs === undefined ? [] : namesOf(({ submittedAtMs }) => submittedAtMs === undefined),
+  };
+}
+
+/** The download's own time counts first. A team's files are those that its last member handed in. */
+function owned(submitted: HandedIn, roster: Roster | undefined): Owned {
+  const owners = roster?.ownersOf(submitted.name, submitted) ?? [];
+  const times = owners.flatMap(({ submittedAtMs }) => submittedAtMs ?? []);
+  const latest = times.length === 0 ? undefined : Math.max(...times);
+  return { ...submitted, owners, submittedAtMs: submitted.submittedAtMs ?? latest };
+}
+
+function attributed(grade: Grade, students: Student[], lateness: Lateness | undefined): Grade {
+  const doubles = students.filter(({ submissions }) => submissions !== undefined);
+  const notes = [
+    ...doubles.map(
+      ({ name, login, id, submissions }) =>
+        `${name || login || id} has ${submissions} submissions, and no grade until it is settled which one counts.`,
+    ),
+    ...(lateness === undefined ? [] : [latenessInWords(lateness)]),
+  ];
+  return {
+    ...grade,
+    ...(students.length === 0 ? {} : { students }),
+    ...(lateness === undefined ? {} : { lateness }),
+    notes: [...notes, ...grade.notes],
+  };
+}
+
+function weighed(grade: Grade, worth: Readonly<Record<string, number>>): Grade {
+  const others = grade.labs.filter(({ lab }) => (worth[lab] ?? LAB_POINTS) !== LAB_POINTS);
+  if (others.length === 0) return grade;
+  return { ...grade, worth: Object.fromEntries(others.map(({ lab }) => [lab, worth[lab]])) };
+}
+
+/** A team has the time of the member who has most. */
+function latenessFor(submitted: Owned, rule: LateRule): Lateness | undefined {
+  const extensions = submitted.owners.length === 0 ? [""] : submitted.owners.map(({ extension }) => extension);
+  const each = extensions.map((extension) => latenessOf({ ...submitted, extension }, rule));
+  if (each.includes(undefined)) return undefined;
+  return each.sort((a, b) => (a?.days ?? 0) - (b?.days ?? 0))[0];
+}

@@ -1,0 +1,37 @@
+import { latenessOf } from "./deadline";
+import { latenessInWords, type LateRule } from "./lateness";
+import { momentFrom } from "./parse-date";
+
+const DUE = momentFrom("2026-12-07 23:59")!;
+const RULE: LateRule = { dueMs: DUE, percentADay: 10 };
+const at = (text: string, extension = "") => ({ isLate: false, submittedAtMs: momentFrom(text)!, extension });
+
+test.each([
+  ["2026-12-07 23:59", "", undefined],
+  ["2026-12-07 23:59:01", "", { days: 1, percent: 10 }],
+  ["2026-12-08 23:59", "", { days: 1, percent: 10 }],
+  ["2026-12-10 00:00", "", { days: 3, percent: 30 }],
+  ["2026-12-10 00:00", "2 days", { days: 1, percent: 10 }],
+  ["2026-12-08 12:00", "12 hours", { days: 1, percent: 10 }],
+  ["2026-12-08 11:59", "0.5 days", undefined],
+  ["2026-12-07 12:00", "2026-12-01 12:00", undefined],
+  ["2026-12-10 00:00", "2026-12-10 12:00", undefined],
+  ["2027-12-10 00:00", "", { days: 368, percent: 100 }],
+])("handed in at %s with the extension %j: %j", (time, extension, lateness) => {
+  expect(latenessOf(at(time, extension), RULE)).toEqual(lateness);
+});
+
+test("where nobody knows the time, the platform's word counts, and costs nothing", () => {
+  const submitted = { isLate: true, extension: "" };
+  expect(latenessOf(submitted, RULE)).toEqual({ percent: 0 });
+  expect(latenessOf({ ...submitted, isLate: false }, RULE)).toBeUndefined();
+  expect(latenessOf({ ...at("2026-12-09 12:00"), isLate: true }, { percentADay: 10 })).toEqual({ percent: 0 });
+});
+
+test("its student is told", () => {
+  expect(latenessInWords({ percent: 0 })).toBe("It was handed in late.");
+  expect(latenessInWords({ days: 1, percent: 0 })).toBe("It was handed in 1 day late.");
+  expect(latenessInWords({ days: 2, percent: 20 })).toBe(
+    "It was handed in 2 days late, which costs 20 % of its points.",
+  );
+});

@@ -1,0 +1,31 @@
+/** Opens the file of a table: CSV in any encoding, or an Excel workbook. */
+import { readFileUpTo, textIn } from "../../base/platform/text-file";
+import { TableError } from "./table/sheet";
+import type { Source } from "./table/table";
+import { workbookSheets } from "./table/workbook";
+
+/** Most bytes of a roster or a gradebook. */
+const FILE_BYTES_MAX = 16 * 2 ** 20;
+
+/** How files start, in hex. */
+const ZIP = /^504b0[35]0[46]/;
+const OLD_OFFICE = /^d0cf11e0/;
+const BYTE_ORDER_MARK = /^(efbbbf|fffe|feff)/;
+
+export interface Spreadsheet {
+  /** A text keeps its byte order mark, so that a gradebook can be written back as it was. */
+  source: Source;
+  /** The file isn't Unicode, so its encoding is a guess. */
+  isLegacy: boolean;
+}
+
+/** @throws FileError, TableError */
+export function spreadsheetIn(file: string): Spreadsheet {
+  const bytes = readFileUpTo(file, FILE_BYTES_MAX);
+  const start = bytes.toString("hex", 0, 4);
+  if (ZIP.test(start)) return { source: workbookSheets(bytes), isLegacy: false };
+  if (OLD_OFFICE.test(start))
+    throw new TableError("it is an old .xls workbook, or one with a password: save it as .xlsx or as “CSV UTF-8”");
+  const { text, encoding } = textIn(bytes, file);
+  return { source: BYTE_ORDER_MARK.test(start) ? `\uFEFF${text}` : text, isLegacy: encoding === "windows-1252" };
+}

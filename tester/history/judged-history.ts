@@ -1,0 +1,118 @@
+import type { History } from "./read/history";
+import type { Budget } from "../laws/linearizability/budget";
+import type { KeyValueInput } from "../laws/linearizability/key-value";
+import type { HistoryReport, PageOperation } from "./report/history-report";
+import { shorten } from "./report/words";
+import { secondsOf } from "../engine/trace/event";
+import { heldEnds, holdsAfter, holdsAtFirst, MOST_SHOWN } from "./held-words";
+import { judge, violated, type AnyOperation, type JudgedPart } from "./judged-part";
+
+/** More of an operation is told nowhere: a history of long answers would be held in memory twice. */
+const MOST_TOLD = 10_000;
+
+function bars(history: History, { operations, verdict, order }: JudgedPart, part: number): PageOperation[] {
+  const places = new Map(order.map((each, i) => [each, i]));
+  const states = holdsAfter(history, order);
+  const [smallest, stuck] = verdict.kind === "not" ? [verdict.smallest, verdict.stuck] : [[], []];
+  const [isSmallest, isStuck] = [new Set<AnyOperation>(smallest), new Set<AnyOperation>(stuck)];
+  return operations.map((each) => {
+    const { client, input, output, invokedAt: from, returnedAt: to } = each;
+    const place = places.get(each);
+    return {
+      client,
+      part,
+      text: shorten(history.model.tell(input, output), MOST_TOLD),
+      label: labelOf(history, each),
+      from,
+      to: to ?? null,
+      ...timeOf(history, each),
+      place: place === undefined ? null : place + 1,
+      ...(place === undefined ? {} : { after: states[place] }),
+      isSmallest: isSmallest.has(each),
+      isStuck: isStuck.has(each),
+    };
+  });
+}
+
+/** In a lane of one key its name would only take room. */
+function labelOf({ name, model }: History, { input, output }: AnyOperation): string {
+  if (name !== "key-value") return shorten(model.tell(input, output), MOST_SHOWN);
+  const { op, value } = input as KeyValueInput;
+  if (op === "get") return shorten(`get → ${output === undefined ? "?" : heldEnds(output as string)}`, MOST_SHOWN);
+  return shorten(`${op} ${op === "put" ? heldEnds(value) : JSON.stringify(value)}`, MOST_SHOWN);
+}
+
+function timeOf({ timesUs }: History, { invokedAt, returnedAt }: AnyOperation): Pick<PageOperation, "time"> {
+  const fromUs = timesUs.get(invokedAt);
+  const toUs = returnedAt === undefined ? undefined : timesUs.get(returnedAt);
+  if (fromUs === undefined) return {};
+  return { time: toUs === undefined ? `from ${secondsOf(fromUs)}` : `${secondsOf(fromUs)} to ${secondsOf(toUs)}` };
+}
+
+/** `a`, `a and b`, `a, b and c`. */
+function list(names: readonly string[]): string {
+  return names.length < 2 ? (names[0] ?? "") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+}
+
+type Said = Pick<HistoryReport, "verdict" | "headline" | "sentences" | "stop">;
+
+function saidOfViolation(history: History, bad: readonly JudgedPart[], parts: readonly JudgedPart[]): Said {
+  const [told] = bad;
+  const { name, operations, order, anomaly } = told;
+  const others = parts.filter((part) => part !== told && bad.includes(part)).map((part) => part.name);
+  const holds = holdsAfter(history, order).at(-1) ?? holdsAtFirst(history);
+  return {
+    verdict: "not",
+    headline: `Not linearizable: no order of the operations on ${name} explains what the clients saw.`,
+    sentences: [
+      ...(anomaly === undefined ? [] : [anomaly]),
+      ...(others.length === 0 ? [] : [`The same is true of ${list(others)}.`]),
+    ],
+    stop:
+      `The longest order that fits has ${order.length} of the ${operations.length} operations on ${name}. ` +
+      `After these it holds ${holds}, and no other operation fits next.`,
+  };
+}
+
+function saidOf(history: History, parts: readonly JudgedPart[]): Said {
+  const bad = violated(parts);
+  if (bad.length > 0) return saidOfViolation(history, bad, parts);
+  const open = parts.find(({ verdict }) => verdict.kind === "unknown");
+  if (open?.verdict.kind === "unknown") {
+    return {
+      verdict: "unknown",
+      headline: `Unknown: ${open.verdict.why}, on ${open.name}.`,
+      sentences: ["A larger --budget searches longer. Don't count this as passed: the history may be right or wrong."],
+    };
+  }
+  return {
+    verdict: "linearizable",
+    headline:
+      "Linearizable: there is an order of the operations, each between its call and its return, that explains all answers.",
+    sentences: [],
+  };
+}
+
+/** Judges a history without problems, and says all that there is to say. `file` as it was named. */
+export function judgedHistory(file: string, history: History, budget: Budget): HistoryReport {
+  const parts = judge(history, budget);
+  const operations = parts.flatMap((part, i) => bars(history, part, i)).sort((a, b) => a.from - b.from);
+  const said = saidOf(history, parts);
+  const [told] =
+    said.verdict === "not" ? violated(parts) : parts.filter(({ verdict }) => verdict.kind === said.verdict);
+  return {
+    file,
+    model: history.name,
+    ...said,
+    data: {
+      clock: history.clock,
+      parts: parts.map(({ name, verdict, operations: { length } }) => ({
+        name,
+        verdict: verdict.kind,
+        operations: length,
+      })),
+      first: parts.indexOf(told),
+      operations,
+    },
+  };
+}

@@ -1,0 +1,93 @@
+import type { History } from "./read/history";
+import { plainTexts } from "./read/key-value";
+import { anomalyOf } from "../laws/linearizability/anomalies";
+import type { Budget } from "../laws/linearizability/budget";
+import { check, type Spent, type Verdict } from "../laws/linearizability/check";
+import type { KeyValueInput, KeyValueOutput } from "../laws/linearizability/key-value";
+import type { Operation } from "../laws/linearizability/operation";
+import { clientName } from "./report/words";
+
+/** An operation of whichever model. */
+export type AnyOperation = Operation<unknown, unknown>;
+
+/** One key or register, judged. */
+export interface JudgedPart {
+  /** As a sentence names it: `key "x"`, `the register`. */
+  name: string;
+  operations: AnyOperation[];
+  verdict: Verdict<unknown, unknown>;
+  /** The order found, or the longest beginning of one. */
+  order: readonly AnyOperation[];
+  /** Which of the well-known ways to go wrong it was, in a sentence, where that can be seen without trying orders. */
+  anomaly?: string | undefined;
+}
+
+/** All keys together may take as many steps as so many alone: else a history of many keys would take as many times as long. */
+const KEYS_WORTH = 10;
+
+function nameOf({ name }: History, part: string): string {
+  if (name === "key-value") return `key ${part}`;
+  return part === "" ? "the register" : `register ${part}`;
+}
+
+/** Each part by itself, so that one's violation doesn't hide another's order. In the order of their names. */
+export function judge(history: History, budget: Budget): JudgedPart[] {
+  const parts = new Map<string, AnyOperation[]>();
+  for (const each of history.operations) {
+    const part = history.model.partOf(each.input);
+    const some = parts.get(part);
+    if (some === undefined) parts.set(part, [each]);
+    else some.push(each);
+  }
+  const spent: Spent = { steps: 0 };
+  return inOrder([...parts.keys()]).map((part) => judgePart(history, part, parts.get(part)!, budget, spent));
+}
+
+/** 2 before 10. A text by what is in it, not by its quotes. */
+function inOrder(names: readonly string[]): string[] {
+  const collator = new Intl.Collator("en", { numeric: true });
+  const bare = new Map(names.map((name) => [name, /^"(.*)"$/s.exec(name)?.[1] ?? name]));
+  return [...names].sort((a, b) => collator.compare(bare.get(a)!, bare.get(b)!));
+}
+
+function judgePart(
+  history: History,
+  part: string,
+  operations: AnyOperation[],
+  budget: Budget,
+  spent: Spent,
+): JudgedPart {
+  const name = nameOf(history, part);
+  const steps = budget.steps * KEYS_WORTH;
+  if (spent.steps >= steps) {
+    const why = `no verdict after ${steps.toLocaleString("en-US")} steps of the search for all keys together`;
+    return { name, operations, verdict: { kind: "unknown", part, why }, order: [] };
+  }
+  const verdict = check(history.model, operations, budget, history.insight, spent);
+  const order = verdict.kind === "linearizable" ? verdict.parts[0].order : verdict.kind === "not" ? verdict.prefix : [];
+  return {
+    name,
+    operations,
+    verdict,
+    order,
+    anomaly: verdict.kind === "not" ? anomalyIn(history, operations) : undefined,
+  };
+}
+
+function anomalyIn({ name, clock }: History, operations: readonly AnyOperation[]): string | undefined {
+  if (name !== "key-value") return undefined;
+  const texts = plainTexts(operations as readonly Operation<KeyValueInput, KeyValueOutput>[]);
+  const named = texts?.map((each) => ({ ...each, client: clientName(each.client) }));
+  const anomaly = named === undefined ? undefined : anomalyOf(named, (event) => `${clock} ${event}`);
+  if (anomaly === undefined) return undefined;
+  const { kind, what, expected, got } = anomaly;
+  return `${kind[0].toUpperCase()}${kind.slice(1)}: ${what} Expected ${expected}, got ${got}.`;
+}
+
+/** The parts that have no order: first one whose anomaly has a name, told with the fewest operations; on a tie by name. */
+export function violated(parts: readonly JudgedPart[]): JudgedPart[] {
+  const rank = ({ anomaly }: JudgedPart) => (anomaly === undefined ? 1 : 0);
+  const size = ({ verdict }: JudgedPart) => (verdict.kind === "not" ? verdict.smallest.length : 0);
+  const bad = parts.filter(({ verdict }) => verdict.kind === "not");
+  return bad.sort((a, b) => rank(a) - rank(b) || size(a) - size(b));
+}

@@ -1,0 +1,121 @@
+/** Reads a history of clients from a file. */
+import type { Insight } from "../../laws/linearizability/insight";
+import type { Model } from "../../laws/linearizability/model";
+import type { Operation } from "../../laws/linearizability/operation";
+import { AnyFormat } from "./any-format";
+import type { HistoryEvent, Problem } from "./event";
+import { keyValueWords } from "./key-value";
+import { OPERATIONS_MOST, PROBLEMS_MOST } from "./limits";
+import { grouped, Lines } from "./lines";
+import { Pairing } from "./pair";
+import { registerWords } from "./register";
+import { spell } from "./value";
+import type { Vocabulary } from "./vocabulary";
+
+export const MODELS = ["key-value", "register"] as const;
+export type ModelName = (typeof MODELS)[number];
+
+/** What clients asked for and saw, from a file of any format. */
+export interface History {
+  name: ModelName;
+  // Which model's is known at run time only; a model takes what its own vocabulary has made.
+  model: Model<unknown, unknown, string>;
+  insight: Insight<unknown, unknown, string>;
+  /** In the order of their invocations. */
+  operations: Operation<unknown, unknown>[];
+  /** What the operations' event numbers are: of the file's lines, or of the trace's events. */
+  clock: "line" | "event";
+  /** µs from the start, by event, where the file says so. */
+  timesUs: ReadonlyMap<number, number>;
+  /** What makes no sense, in the file's order. With any, nothing should be judged. */
+  problems: Problem[];
+}
+
+const WORDS: Readonly<Record<ModelName, Vocabulary<unknown, unknown>>> = {
+  "key-value": keyValueWords,
+  register: registerWords,
+};
+
+/** A program that can't decode a character writes this one, so values that differed may have become equal. */
+const LOST = "\uFFFD";
+const HAS_LOST = "has a key or value with the character U+FFFD, which stands for one that was lost in a wrong encoding";
+/** A part in UTF-16 has these, and so has a file that a crash left with a hole. */
+const HAS_ZEROS = "has zero bytes, so the file is damaged, mixes encodings or is no text: save it as UTF-8";
+
+/** The model that knows the first function called; of none, the first. */
+function modelFor({ f = "" }: HistoryEvent): ModelName {
+  return MODELS.find((name) => WORDS[name].functions.includes(f)) ?? MODELS[0];
+}
+
+/** Reads a history that comes in pieces, in any of the formats of docs/check-history.md. Holds its operations alone. */
+export class HistoryReader {
+  private readonly lines = new Lines((text, line) => this.take(text, line));
+  private readonly problems: Problem[] = [];
+  private readonly format = new AnyFormat({
+    event: (event) => this.event(event),
+    problem: (line, text) => this.problem(line, text),
+  });
+  private name: ModelName | undefined;
+  private pairing: Pairing<unknown, unknown> | undefined;
+  /** Whether any line so far had a {@link LOST} character. */
+  private hasLost = false;
+  private hasZeros = false;
+
+  constructor(choice: ModelName | "auto" = "auto") {
+    if (choice !== "auto") this.name = choice;
+  }
+
+  feed(piece: string): void {
+    this.lines.feed(piece);
+  }
+
+  /** Whether more of the file would change nothing: it is too large, or makes no sense anyway. */
+  get isFull(): boolean {
+    const problems = this.problems.length + (this.pairing?.problems.length ?? 0);
+    const isUnreadable = this.lines.fault !== undefined || this.hasZeros;
+    return isUnreadable || problems >= PROBLEMS_MOST || (this.pairing?.count ?? 0) > OPERATIONS_MOST;
+  }
+
+  /** No more pieces. */
+  end(): History {
+    this.lines.end();
+    if (!this.hasZeros) this.format.end();
+    if (this.lines.fault !== undefined) this.problems.push(this.lines.fault);
+    const name = this.name ?? MODELS[0];
+    const { model, insightOf } = WORDS[name];
+    const paired = (this.pairing ?? new Pairing(WORDS[name])).end();
+    const problems = [...this.problems, ...paired.problems].sort((a, b) => a.line - b.line);
+    const clock = this.format.isTrace ? "event" : "line";
+    return { name, model, insight: insightOf(paired.operations), clock, ...paired, problems };
+  }
+
+  private take(text: string, line: number): void {
+    if (this.isFull) return;
+    this.hasZeros = text.includes("\0");
+    if (this.hasZeros) return this.problem(line, HAS_ZEROS);
+    this.hasLost ||= text.includes(LOST);
+    // Files that were put together have a byte order mark at the start of each.
+    this.format.take(text.startsWith("\uFEFF") ? text.slice(1) : text, line);
+  }
+
+  private event(event: HistoryEvent): void {
+    if (this.hasLost && [event.key, event.value].some((each) => each !== undefined && spell(each).includes(LOST)))
+      this.problem(event.line, HAS_LOST);
+    this.name ??= modelFor(event);
+    this.pairing ??= new Pairing(WORDS[this.name]);
+    this.pairing.take(event);
+    if (this.pairing.count !== OPERATIONS_MOST + 1) return;
+    this.problem(event.line, `begins operation ${grouped(OPERATIONS_MOST + 1)}, one more than are judged at once`);
+  }
+
+  private problem(line: number, text: string): void {
+    if (this.problems.length < PROBLEMS_MOST) this.problems.push({ line, text });
+  }
+}
+
+/** A history from a file's whole text. */
+export function readHistory(text: string, choice: ModelName | "auto" = "auto"): History {
+  const reader = new HistoryReader(choice);
+  reader.feed(text);
+  return reader.end();
+}

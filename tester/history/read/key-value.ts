@@ -1,0 +1,66 @@
+/** Events of a file as operations on a key/value store. */
+import {
+  keyValueStore,
+  keyValueStoreInsight,
+  tellKeyValue,
+  type KeyValueInput,
+  type KeyValueOutput,
+} from "../../laws/linearizability/key-value";
+import type { Operation } from "../../laws/linearizability/operation";
+import type { HistoryEvent } from "./event";
+import { held, spellHeld, textHeld, TEXT_MARK } from "./held";
+import { spell } from "./value";
+import type { Vocabulary } from "./vocabulary";
+
+function inputOf({ f, key, value }: HistoryEvent): KeyValueInput | string {
+  const op = f as KeyValueInput["op"];
+  if (key === undefined || key.kind === "nil") return `calls ${op} without a key`;
+  if (op === "get") return { op, key: spell(key), value: "" };
+  if (value === undefined) return `calls ${op} without a value to ${op}`;
+  if (op === "put") return { op, key: spell(key), value: held(value) };
+  return value.kind === "text" ? { op, key: spell(key), value: value.text } : "calls append without a text to append";
+}
+
+function outputOf({ value }: HistoryEvent, { op, value: asked }: KeyValueInput): { output: string } | string {
+  if (op === "get") {
+    return value === undefined ? "says ok of a get without the value that it read" : { output: held(value) };
+  }
+  // Many clients say `nil` of a write.
+  const isSame =
+    value === undefined || value.kind === "nil" || held(value) === (op === "put" ? asked : TEXT_MARK + asked);
+  return isSame
+    ? { output: "" }
+    : `says ok of ${op} with another value than was to be ${op === "put" ? "put" : "appended"}`;
+}
+
+/** get, put and append, as lab 3's clerks call them, and puts of any value. */
+export const keyValueWords: Vocabulary<KeyValueInput, KeyValueOutput> = {
+  name: "key-value",
+  model: { ...keyValueStore(TEXT_MARK), tell: (input, output) => tellKeyValue(input, output, spellHeld) },
+  insightOf(operations) {
+    const hasOnlyTexts = operations.every(({ input }) => input.op !== "put" || textHeld(input.value) !== undefined);
+    return keyValueStoreInsight(TEXT_MARK, hasOnlyTexts);
+  },
+  functions: ["get", "put", "append"],
+  inputOf,
+  outputOf,
+};
+
+/**
+ * The operations of a file with what they put and saw as plain texts, as the law of lab 3 has them.
+ *
+ * @returns `undefined` where they put or saw anything else
+ */
+export function plainTexts(
+  operations: readonly Operation<KeyValueInput, KeyValueOutput>[],
+): Operation<KeyValueInput, KeyValueOutput>[] | undefined {
+  const plain: Operation<KeyValueInput, KeyValueOutput>[] = [];
+  for (const each of operations) {
+    const { input, output } = each;
+    const value = input.op === "put" ? textHeld(input.value) : input.value;
+    const seen = input.op === "get" && output !== undefined ? textHeld(output) : output;
+    if (value === undefined || (output !== undefined && seen === undefined)) return undefined;
+    plain.push({ ...each, input: { ...input, value }, output: seen });
+  }
+  return plain;
+}

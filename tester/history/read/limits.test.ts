@@ -1,0 +1,87 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { BUDGET } from "../../laws/linearizability/budget";
+import { HistoryReader, readHistory } from "./history";
+import { DEPTH_MOST, FILE_MOST, LINE_MOST, OPERATIONS_MOST, PROBLEMS_MOST, VALUES_MOST } from "./limits";
+
+const problems = (text: string) => readHistory(text).problems.map(({ line, text }) => `${line} ${text}`);
+const DEEP = `nests values deeper than ${DEPTH_MOST} levels, the most that is read`;
+
+const nested = (levels: number) => "[".repeat(levels) + "]".repeat(levels);
+const TRACE = `{"n":1,"atUs":1,"kind":"invoke","server":3,"operation":1,"op":"put","key":"k","value":`;
+
+describe("values that nest deeply are told in one sentence", () => {
+  test.each([
+    ["a value", (levels: number) => `{:process 0, :type :invoke, :f :write, :value ${nested(levels)}}`],
+    [
+      "a field that matters to nobody",
+      (levels: number) => `{:process 0, :type :invoke, :f :read, :error ${nested(levels)}}`,
+    ],
+    ["maps", (levels: number) => "{:a ".repeat(levels) + "1" + "}".repeat(levels)],
+    ["tags", (levels: number) => `${"#a ".repeat(levels)}{:a 1}`],
+    ["nothing else", nested],
+    ["never ended", (levels: number) => "[{".repeat(levels)],
+    ["a log line", (levels: number) => `INFO  jepsen.util - 0\t:invoke\t:write\t${nested(levels)}`],
+    ["a trace", (levels: number) => `${TRACE}${nested(levels)}}`],
+  ])("%s", (_, text) => {
+    for (const levels of [5_000, 1_000_000]) expect(problems(text(levels))).toEqual([`1 ${DEEP}`]);
+  });
+
+  test("over many lines", () => {
+    expect(problems("[\n".repeat(5_000))).toEqual(["2 isn't a whole EDN map: ["]);
+    expect(problems("{:a\n".repeat(5_000))).toEqual(["1 isn't a whole EDN map: {:a"]);
+  });
+
+  test("but not what servers say to each other in a trace", () => {
+    const said = `{"n":1,"atUs":1,"kind":"send","args":${nested(5_000)}}`;
+    expect(problems([said, `${TRACE}"x"}`].join("\n"))).toEqual([]);
+  });
+});
+
+test("a long line is refused in one sentence, and no more of it is held than is read", () => {
+  const sentence = `1 is longer than ${LINE_MOST.toLocaleString("en-US")} characters, the most that is read: write one event a line`;
+  for (const begin of ['{:process 0, :value "', "0\t:invoke\t:read\t", '{"n":1,"x":"', "<html>"]) {
+    const reader = new HistoryReader();
+    reader.feed(begin);
+    const piece = "a".repeat(1024 * 1024);
+    let fed = 0;
+    for (; !reader.isFull; fed += piece.length) reader.feed(piece);
+    expect(fed).toBeLessThanOrEqual(LINE_MOST + piece.length);
+    expect(reader.end().problems.map(({ line, text }) => `${line} ${text}`)).toEqual([sentence]);
+  }
+});
+
+test("many events may stand in one line", () => {
+  const events = Array.from({ length: 20_000 }, (_, i) => `{:process ${i}, :type :invoke, :f :read, :value nil}`);
+  expect(readHistory(`[${events.join(" ")}]`).operations).toHaveLength(20_000);
+});
+
+test("nonsense is counted only so far", () => {
+  const line = `{:process 0, :type :maybe, :f :get}`;
+  expect(problems(`${line}\n`.repeat(PROBLEMS_MOST + 500))).toHaveLength(PROBLEMS_MOST);
+});
+
+test("a log line of words that look like its beginning takes no time", () => {
+  expect(problems("jepsen.util.".repeat(1_000_000))[0]).toMatch(
+    /^1 isn't a line with client, :type, :f and value: jepsen/,
+  );
+});
+
+test("pieces may end anywhere", () => {
+  const text = `{:process 0, :type :invoke, :f :write, :value "é😀"}\r\n{:process 0, :type :ok, :f :write, :value "é😀"}\r\n`;
+  for (let size = 1; size < text.length; size++) {
+    const reader = new HistoryReader();
+    for (let at = 0; at < text.length; at += size) reader.feed(text.slice(at, at + size));
+    const { operations, problems, model } = reader.end();
+    expect(problems).toEqual([]);
+    expect(operations.map(({ input, output }) => model.tell(input, output))).toEqual([`write("é😀")`]);
+  }
+});
+
+test("docs/check-history.md states the limits that there are", () => {
+  const page = readFileSync(join(__dirname, "..", "..", "..", "docs", "check-history.md"), "utf8");
+  const limits = [FILE_MOST, LINE_MOST, OPERATIONS_MOST, VALUES_MOST, DEPTH_MOST, PROBLEMS_MOST];
+  for (const limit of limits) expect(page).toMatch(new RegExp(`\\| ${limit.toLocaleString("en-US")} +\\|`));
+  expect(page).toContain(`${BUDGET.steps.toLocaleString("en-US")} by default`);
+  expect(page).toContain(`at most ${BUDGET.memoryBytes / 1024 / 1024} MiB`);
+});

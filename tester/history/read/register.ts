@@ -1,0 +1,71 @@
+/** Events of a file as operations on registers. */
+import {
+  register,
+  registerInsight,
+  type RegisterInput,
+  type RegisterOutput,
+} from "../../laws/linearizability/register";
+import type { HistoryEvent } from "./event";
+import { NIL, spell, type Value } from "./value";
+import type { Vocabulary } from "./vocabulary";
+
+interface Asked {
+  /** Spelled; `""` for a lone register. */
+  key: string;
+  value: Value | undefined;
+}
+
+/** The two values of a vector of two. */
+function pairOf(value: Value | undefined): readonly [Value, Value] | undefined {
+  return value?.kind === "sequence" && value.items.length === 2 ? [value.items[0], value.items[1]] : undefined;
+}
+
+/** jepsen.independent says `[key value]`. A cas's own value is a pair too, so there the value within must be one. */
+function asked({ f, key, value }: HistoryEvent): Asked {
+  if (key !== undefined && key.kind !== "nil") return { key: spell(key), value };
+  const tuple = pairOf(value);
+  if (tuple === undefined || (f === "cas" && tuple[1].kind !== "sequence")) return { key: "", value };
+  return { key: spell(tuple[0]), value: tuple[1] };
+}
+
+function inputOf(event: HistoryEvent): RegisterInput | string {
+  const { key, value } = asked(event);
+  switch (event.f) {
+    case "read":
+      return { op: "read", key };
+    case "write":
+      return value === undefined ? "calls write without a value" : { op: "write", key, value: spell(value) };
+    default: {
+      const pair = pairOf(value);
+      if (pair === undefined) return "calls cas without a vector [from to]";
+      return { op: "cas", key, from: spell(pair[0]), to: spell(pair[1]) };
+    }
+  }
+}
+
+function outputOf(event: HistoryEvent, input: RegisterInput): { output: RegisterOutput } | string {
+  const { key, value } = asked({ ...event, f: input.op });
+  const hasValue = value !== undefined && value.kind !== "nil";
+  if ((hasValue || input.op === "read") && key !== input.key) {
+    return `says ok of ${input.op} for another key than was asked for`;
+  }
+  if (input.op === "read") {
+    return value === undefined ? "says ok of a read without the value that it read" : { output: spell(value) };
+  }
+  if (hasValue) {
+    const again = inputOf({ ...event, f: input.op });
+    const isSame = JSON.stringify(again) === JSON.stringify(input);
+    if (!isSame) return `says ok of ${input.op} with another value than was asked for`;
+  }
+  return { output: true };
+}
+
+/** read, write and cas, on one register or on several by key. */
+export const registerWords: Vocabulary<RegisterInput, RegisterOutput> = {
+  name: "register",
+  model: register(spell(NIL)),
+  insightOf: () => registerInsight,
+  functions: ["read", "write", "cas"],
+  inputOf,
+  outputOf,
+};

@@ -1,0 +1,114 @@
+import * as z from "zod";
+import { nameOf } from "../../engine/trace/event";
+import { objectionToFormat } from "../../engine/trace/shape";
+import { quote, type FormatReader, type HistoryEvent, type Sink } from "./event";
+import { DEPTH_MOST, tooDeep } from "./limits";
+import { textValue } from "./value";
+
+/** More events no run has. Numbers beyond may not rise by one any more. */
+const EVENTS_MOST = 1e12;
+
+const number = z.int().nonnegative().max(EVENTS_MOST);
+const stamp = { n: number, atUs: z.number(), server: z.number(), operation: z.number() };
+const text = z.string().transform(textValue);
+const invoke = z.object({ ...stamp, op: z.string(), key: text, value: text.optional() });
+const ok = z.object({ ...stamp, value: text.optional() });
+const run = z.object({ servers: z.number() });
+
+/** Where in an event zod found what, in a few words. */
+function complaint(kind: string, error: z.ZodError): string {
+  const [{ path, message }] = error.issues;
+  return `is an event \`${kind}\` whose field "${path.join(".")}" isn't right: ${message}`;
+}
+
+/** The kit's own trace (`raftlab replay --trace`), whole or filtered down to `invoke` and `ok`. */
+export class TraceFormat implements FormatReader {
+  /** Until a `run` event says how many, clerks are known by their node. */
+  private servers = 0;
+
+  constructor(private readonly sink: Sink) {}
+
+  take(text: string, line: number): void {
+    if (text.trim() === "") return;
+    const event = this.parse(text, line);
+    if (event === undefined) return;
+    if (event.kind === "run") this.run(event, line);
+    else if (event.kind === "invoke") this.invoke(event, line);
+    else if (event.kind === "ok") this.ok(event, line);
+    // Only `invoke` and `ok` have this field. To pass over one that is misspelled would leave its operation unjudged.
+    else if (event.kind === undefined || "operation" in event)
+      this.sink.problem(line, `isn't an event of a trace: ${quote(text)}`);
+  }
+
+  end(): void {}
+
+  private parse(text: string, line: number): { kind?: unknown } | undefined {
+    if (nestsDeeperThan(DEPTH_MOST, text)) {
+      // What servers say to each other, however it nests, is no client's operation.
+      if (!/^\{"n":\d+,"atUs":\d+,"kind":"(?!run|invoke|ok)\w/.test(text)) this.sink.problem(line, tooDeep());
+      return undefined;
+    }
+    try {
+      const event: unknown = JSON.parse(text);
+      if (typeof event === "object" && event !== null) return event;
+    } catch {
+      // Said below.
+    }
+    this.sink.problem(line, `is no JSON object: ${quote(text)}`);
+    return undefined;
+  }
+
+  private run(event: object, line: number): void {
+    const objection = objectionToFormat(event);
+    if (objection !== undefined) return this.sink.problem(line, objection);
+    this.servers = run.safeParse(event).data?.servers ?? 0;
+  }
+
+  private invoke(event: object, line: number): void {
+    const { data, error } = invoke.safeParse(event);
+    if (error) return this.sink.problem(line, complaint("invoke", error));
+    const { op: f, key, value, ...rest } = data;
+    this.push({ line, type: "invoke", f, key, value, ...rest });
+  }
+
+  private ok(event: object, line: number): void {
+    const { data, error } = ok.safeParse(event);
+    if (error) return this.sink.problem(line, complaint("ok", error));
+    this.push({ line, type: "ok", ...data });
+  }
+
+  private push({ server, n, ...event }: Omit<HistoryEvent, "client"> & { server: number; n: number }): void {
+    this.sink.event({ ...event, client: nameOf(server, this.servers), number: n });
+  }
+}
+
+/** Whether brackets stand open that deep somewhere, texts of JSON left out. */
+function nestsDeeperThan(levels: number, text: string): boolean {
+  if (text.length <= levels) return false;
+  let depth = 0;
+  for (let i = 0; i < text.length; i++) {
+    switch (text.charCodeAt(i)) {
+      case 0x22:
+        i = endOfText(text, i);
+        break;
+      case 0x5b:
+      case 0x7b:
+        if (++depth > levels) return true;
+        break;
+      case 0x5d:
+      case 0x7d:
+        depth--;
+    }
+  }
+  return false;
+}
+
+/** Where the text that begins at `at` ends. */
+function endOfText(text: string, at: number): number {
+  for (let i = at + 1; i < text.length; i++) {
+    const sign = text.charCodeAt(i);
+    if (sign === 0x22) return i;
+    if (sign === 0x5c) i++;
+  }
+  return text.length;
+}

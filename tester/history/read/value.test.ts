@@ -1,0 +1,131 @@
+import fc from "fast-check";
+import { anyText } from "../../base/text/any-text.fixture";
+import { EdnReader } from "./edn/reader";
+import { spell } from "./value";
+
+/** A value as a test makes it, with nothing of the code under test. */
+type Tree =
+  | { kind: "atom"; text: string }
+  | { kind: "long" | "big"; value: number }
+  | { kind: "double"; value: number }
+  | { kind: "decimal"; value: number; zeros: number }
+  | { kind: "text"; value: string }
+  | { kind: "sequence" | "set" | "map"; items: Tree[] }
+  | { kind: "tagged"; tag: string; items: Tree[] };
+
+const small = fc.integer({ min: -1, max: 2 });
+const leaf: fc.Arbitrary<Tree> = fc.oneof(
+  fc
+    .constantFrom("nil", "true", "false", ":a", ":a/b", "a", "\\a", "\\1")
+    .map((text): Tree => ({ kind: "atom", text })),
+  fc.record({ kind: fc.constantFrom("long", "big"), value: small }) as fc.Arbitrary<Tree>,
+  small.map((value): Tree => ({ kind: "double", value })),
+  fc.tuple(small, fc.integer({ min: 0, max: 2 })).map(([value, zeros]): Tree => ({ kind: "decimal", value, zeros })),
+  fc.constantFrom("", "1", "1.0", "a", ":a", "nil", "[1]", '"', "\\a").map((value): Tree => ({ kind: "text", value })),
+);
+const { tree } = fc.letrec<{ tree: Tree }>((tie) => {
+  const items = fc.array(tie("tree"), { maxLength: 3 });
+  return {
+    tree: fc.oneof(
+      { depthSize: "small" },
+      leaf,
+      items.map((some): Tree => ({ kind: "sequence", items: some })),
+      items.map((some): Tree => ({ kind: "set", items: unlike(some) })),
+      items.map((some): Tree => ({
+        kind: "map",
+        items: unlike(some).flatMap((key, i) => [key, some[some.length - 1 - i]]),
+      })),
+      fc.tuple(fc.constantFrom("a", "b"), tie("tree")).map(([tag, of]): Tree => ({ kind: "tagged", tag, items: [of] })),
+    ),
+  };
+});
+
+/** The twin of comparing spellings: goes through both values, and looks for each part of a set in the other. */
+function isSame(a: Tree, b: Tree): boolean {
+  if (a.kind !== b.kind) return false;
+  if ("value" in a && "value" in b) return a.value === b.value;
+  if (a.kind === "atom" && b.kind === "atom") return a.text === b.text;
+  if (!("items" in a) || !("items" in b) || a.items.length !== b.items.length) return false;
+  if (a.kind === "tagged" && b.kind === "tagged" && a.tag !== b.tag) return false;
+  if (a.kind === "set") return a.items.every((one) => b.items.some((other) => isSame(one, other)));
+  if (a.kind !== "map") return a.items.every((one, i) => isSame(one, b.items[i]));
+  return entries(a.items).every(([key, each]) =>
+    entries(b.items).some(([otherKey, other]) => isSame(key, otherKey) && isSame(each, other)),
+  );
+}
+
+function unlike(items: readonly Tree[]): Tree[] {
+  return items.filter((each, i) => !items.slice(0, i).some((other) => isSame(each, other)));
+}
+
+function entries(items: readonly Tree[]): [Tree, Tree][] {
+  return items.flatMap((key, i): [Tree, Tree][] => (i % 2 === 0 ? [[key, items[i + 1]]] : []));
+}
+
+/** The value as EDN, in one of the ways to write it. */
+function write(value: Tree, isOther: boolean): string {
+  const all = (items: readonly Tree[]) => items.map((each) => write(each, isOther));
+  const sign = (number: number) => (isOther && number >= 0 ? `+${number}` : String(number));
+  switch (value.kind) {
+    case "atom":
+      return value.text;
+    case "long":
+      return sign(value.value);
+    case "big":
+      return `${sign(value.value)}N`;
+    case "double":
+      return isOther ? `${value.value}e0` : `${value.value}.0`;
+    case "decimal":
+      return `${sign(value.value)}${value.zeros === 0 ? "" : `.${"0".repeat(value.zeros)}`}M`;
+    case "text":
+      return `"${value.value.replace(/["\\]/g, "\\$&")}"`;
+    case "sequence":
+      return isOther ? `(${all(value.items).join(", ")})` : `[${all(value.items).join(" ")}]`;
+    case "set":
+      return `#{${(isOther ? all(value.items).reverse() : all(value.items)).join(" ")}}`;
+    case "map": {
+      const pairs = entries(value.items).map(([key, each]) => `${write(key, isOther)} ${write(each, isOther)}`);
+      return `{${(isOther ? pairs.reverse() : pairs).join(",\n")}}`;
+    }
+    case "tagged":
+      return `#${value.tag} ${write(value.items[0], isOther)}`;
+  }
+}
+
+function spellingOf(text: string): string {
+  const value = new EdnReader(text).next();
+  if (typeof value === "string") throw new Error(`${text} is ${value}`);
+  return spell(value);
+}
+
+test("two values have one spelling exactly where they are equal, however they are written", () => {
+  fc.assert(
+    fc.property(tree, tree, (a, b) => {
+      expect(spellingOf(write(a, true))).toBe(spellingOf(write(a, false)));
+      expect(spellingOf(write(a, true)) === spellingOf(write(b, false))).toBe(isSame(a, b));
+    }),
+    { numRuns: 2_000 },
+  );
+  // Leaves alone, so that many pairs are equal, and many differ by their kind alone.
+  fc.assert(
+    fc.property(leaf, leaf, (a, b) => {
+      expect(spellingOf(write(a, true)) === spellingOf(write(b, false))).toBe(isSame(a, b));
+    }),
+    { numRuns: 5_000 },
+  );
+});
+
+test("a spelling is EDN for the same value", () => {
+  fc.assert(
+    fc.property(tree, (value) => {
+      const spelling = spellingOf(write(value, false));
+      expect(spellingOf(spelling)).toBe(spelling);
+    }),
+  );
+  fc.assert(
+    fc.property(anyText(), (text) => {
+      const spelling = spell({ kind: "text", text });
+      expect(spellingOf(spelling)).toBe(spelling);
+    }),
+  );
+});

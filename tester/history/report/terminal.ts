@@ -1,0 +1,59 @@
+import { displayed } from "../../base/text/displayed";
+import { joined, line, padded, paragraph, shown, shownLine, trimmed, type Shown } from "../../base/text/shown";
+import type { Paint } from "../../report/terminal/paint";
+import type { HistoryReport, PageOperation } from "./history-report";
+import { countsOf, shorten, smallestOf, spanOf, stuckOf } from "./words";
+
+/** More of a text than this would hide the others. */
+const MOST_OF_A_TEXT = 100;
+/** So would more operations. */
+const MOST_OPERATIONS = 12;
+
+function table(rows: readonly (readonly Shown[])[]): Shown[] {
+  const widths = rows[0].map((_, i) => Math.max(...rows.map((row) => row[i].length)));
+  return rows.map((row) => {
+    const cells = row.map((cell, i) => padded(cell, widths[i]));
+    return trimmed(line`  ${joined(cells, "  ")}`);
+  });
+}
+
+function rowsOf(operations: readonly PageOperation[], clock: "line" | "event"): Shown[] {
+  const first = operations.slice(0, MOST_OPERATIONS);
+  const rows = first.map((each) => [
+    shownLine(each.client),
+    spanOf(each),
+    shownLine(shorten(each.text, MOST_OF_A_TEXT)),
+  ]);
+  const lines = table([[line`client`, line`${clock}s`, line`what it asked for → what it saw`], ...rows]);
+  const more = operations.length - first.length;
+  return more === 0 ? lines : [...lines, line`  … and ${more} more: the picture shows them all`];
+}
+
+function violationOf(report: HistoryReport, paint: Paint): Shown[] {
+  const { data, stop } = report;
+  const smallest = smallestOf(report);
+  const stuck = stuckOf(report);
+  const lines: Shown[] = [];
+  if (smallest.length > 0) {
+    lines.push(line``, paint.strong(line`The smallest set found that has no order:`), ...rowsOf(smallest, data.clock));
+  }
+  if (stop !== undefined) {
+    lines.push(line``, paint.strong(shown(stop)), ...(stuck.length > 0 ? rowsOf(stuck, data.clock) : []));
+  }
+  return lines;
+}
+
+/** The verdict for a terminal. `picture` says where the picture is, or how to get one. */
+export function historyText(report: HistoryReport, picture: string, paint: Paint): Shown {
+  const { verdict } = report;
+  const { file, model, headline, sentences } = displayed({ ...report, data: undefined });
+  const say = { linearizable: paint.good, not: paint.bad, unknown: paint.doubt }[verdict];
+  const lines = [
+    line`${file}: a ${model} history, ${countsOf(report)}.`,
+    line``,
+    say(headline),
+    ...sentences.map((sentence) => line`  ${sentence}`),
+  ];
+  if (verdict === "not") lines.push(...violationOf(report, paint));
+  return paragraph([...lines, line``, line`Picture:  ${shownLine(picture)}`, line``]);
+}

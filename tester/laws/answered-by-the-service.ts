@@ -1,0 +1,63 @@
+import { brief } from "../engine/trace/brief";
+import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
+import type { HappenedBefore } from "./happened-before";
+import type { Finding, Law } from "./law";
+
+/** An operation that is open, and its clerk's epoch that began with it. */
+interface Asked {
+  invoke: EventOf<"invoke">;
+  epoch: number;
+}
+
+/**
+ * A clerk gets its answers from the service: it has asked a server, and the server has answered. A write is answered once
+ * a majority stores it and a server has applied it (Raft §5.3, §8). A read may come from a single server that knows that
+ * it still leads. An append of nothing changes nothing, so it counts as a read. The ApplyChannel shows what is applied.
+ */
+export const answeredByTheService: Law = {
+  name: "answered-by-the-service",
+  title: "A clerk's answer comes from the service",
+  source: "Raft §5.3, §8",
+  often: "a clerk or a server answers before the operation is committed and applied, or answers from its own memory.",
+  kinds: ["invoke", "ok"],
+  fold: ({ servers }, before) => {
+    const open = new Map<number, Asked>();
+    return (event) => {
+      if (event.kind === "invoke") open.set(event.operation, { invoke: event, epoch: before.epochOf(event.server) });
+      if (event.kind !== "ok") return undefined;
+      const asked = open.get(event.operation);
+      open.delete(event.operation);
+      return asked && onAnswer(asked, before, servers);
+    };
+  },
+};
+
+function onAnswer({ invoke, epoch }: Asked, before: HappenedBefore, servers: number): Finding | undefined {
+  const { server: clerk, op, value } = invoke;
+  const words = `${nameOf(clerk, servers)}'s ${wordsOf(invoke)}`;
+  const reached = before.reached(clerk, clerk, epoch);
+  const found = (what: string, expected: string): Finding => {
+    return { servers: [clerk], what, expected, got: gotFrom(reached, servers) };
+  };
+  if (reached.length === 0)
+    return found(`${words} returned, but no server had answered it.`, "an answer from a server");
+  if (op === "get" || value === "") return undefined;
+  const needed = Math.floor(servers / 2) + 1;
+  if (reached.length < needed) {
+    const expected = `at least ${needed} of ${servers} servers known to have heard of it`;
+    return found(`${words} was answered, but no majority can have stored it.`, expected);
+  }
+  if (before.hasApplied(clerk, clerk, epoch)) return undefined;
+  const what = `${words} was answered, but no server had applied it.`;
+  const expected = "an entry that went through a server's ApplyChannel after the operation began";
+  return { servers: [clerk], what, expected, got: "none" };
+}
+
+function wordsOf({ op, key, value }: EventOf<"invoke">): string {
+  const args = [key, ...(value === undefined ? [] : [value])].map((text) => brief(JSON.stringify(text)));
+  return `${op}(${args.join(", ")})`;
+}
+
+function gotFrom(reached: readonly NodeId[], servers: number): string {
+  return reached.length === 0 ? "none" : reached.map((id) => nameOf(id, servers)).join(", ");
+}

@@ -1,0 +1,24 @@
+import { nameOf } from "../engine/trace/event";
+import type { Law } from "./law";
+
+/** A deterministic budget ran out: a runaway, at the same event on every machine. */
+export const budgets: Law = {
+  name: "budget",
+  title: "A server stays within its budget",
+  source: "",
+  often: "",
+  kinds: ["overrun"],
+  fold:
+    ({ servers }) =>
+    (event) => {
+      if (event.kind !== "overrun") return undefined;
+      const { server, limit, unit, hint } = event;
+      return {
+        servers: [server],
+        what: `${nameOf(server, servers)} exceeded a limit: more than ${limit.toLocaleString("en-US")} ${unit}.`,
+        expected: `at most ${limit.toLocaleString("en-US")}`,
+        got: "more",
+        often: `${hint}.`,
+      };
+    },
+};

@@ -1,0 +1,55 @@
+import { canonical } from "../engine/trace/canonical";
+import { brief } from "../engine/trace/brief";
+import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
+import type { HappenedBefore } from "./happened-before";
+import type { Law } from "./law";
+
+/** A call of `start`: which server was given the command, and its epoch that began with it. */
+interface Start {
+  server: NodeId;
+  epoch: number;
+}
+
+/**
+ * An entry is applied only after a majority stores it (Raft §5.3). So a server that applies it must have learned, directly
+ * or through others, that a majority had heard of the command. A key/value service starts commands inside the servers,
+ * where the tester doesn't see them. There, `answeredByTheService` checks the answers to clerks.
+ */
+export const committedByAMajority: Law = {
+  name: "committed-by-a-majority",
+  title: "An entry is applied only after a majority stores it",
+  source: "Raft §5.3",
+  often: "an entry is applied as soon as it is started, or the leader counts the copies wrongly.",
+  kinds: ["start", "apply"],
+  fold: ({ servers, role }, before) => {
+    if (role === "kv") return () => undefined;
+    const starts = new Map<string, Start[]>();
+    const needed = Math.floor(servers / 2) + 1;
+    return (event) => {
+      if (event.kind === "start") {
+        const { server, command } = event;
+        const text = canonical(command);
+        starts.set(text, [...(starts.get(text) ?? []), { server, epoch: before.epochOf(server) }]);
+      }
+      if (event.kind !== "apply") return undefined;
+      const known = starts.get(canonical(event.command));
+      // What no one started breaks another law.
+      if (known === undefined) return undefined;
+      const stored = storedBy(event, known, before);
+      if (stored.length >= needed) return undefined;
+      const name = nameOf(event.server, servers);
+      return {
+        servers: [event.server],
+        what: `${name} applies index ${event.index}, but it can't know yet that a majority stores it.`,
+        expected: `at least ${needed} of ${servers} servers known to have ${brief(event.command)}`,
+        got: stored.length === 0 ? "none" : stored.map((id) => nameOf(id, servers)).join(", "),
+      };
+    };
+  },
+};
+
+/** The servers that have heard of the command, as far as the server that applies it can know. */
+function storedBy({ server }: EventOf<"apply">, starts: readonly Start[], before: HappenedBefore): NodeId[] {
+  if (starts.length === 1) return before.reached(server, starts[0].server, starts[0].epoch);
+  return [...new Set(starts.flatMap((start) => before.reached(server, start.server, start.epoch)))];
+}

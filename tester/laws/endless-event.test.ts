@@ -1,0 +1,26 @@
+import type { Thrown } from "../engine/trace/event";
+import { breach } from "./made-trace.fixture";
+
+const thrown = (error: Partial<Thrown>) =>
+  breach([{ kind: "throw", server: 1, error: { how: "endless", text: "", frames: [], ...error } }]);
+
+test("a loop without an end is named with its line", () => {
+  const found = thrown({ text: "while (votes < 2)", frames: ["at Raft.elect (raft.ts:31:5)", "at raft.ts:8:3"] });
+  expect(found).toMatchObject({
+    law: "endless-event",
+    servers: [1],
+    what: "S1 is stuck in a loop at raft.ts:31: while (votes < 2)",
+  });
+  expect(found?.often).toContain("a reply or a timer");
+});
+
+test("a loop that waits for the clock hears why that never ends", () => {
+  const found = thrown({ how: "busy-wait", text: "while (Date.now() < end)", frames: ["at raft.ts:8:3"] });
+  expect(found?.what).toBe("S1 is stuck in a loop at raft.ts:8: while (Date.now() < end)");
+  expect(found?.often).toContain("The clock stands still until the event is done");
+});
+
+test("functions without a loop are named, too", () => {
+  const found = thrown({ frames: ["at again (raft.ts:8:3)"] });
+  expect(found?.what).toBe("S1 is stuck in calls without an end: again at raft.ts:8 goes on and on.");
+});

@@ -1,0 +1,37 @@
+import { isEndless, nameOf, type Thrown } from "../engine/trace/event";
+import type { Law } from "./law";
+
+/** The name of this law, which the watchdog finds broken where no step was counted. */
+export const ENDLESS_EVENT = "endless-event";
+
+const BUSY_WAIT =
+  "a loop that waits for the clock. The clock stands still until the event is done: wait with `await sleep(…)`.";
+const ENDLESS =
+  "a loop that waits for a reply or a timer. Neither comes before this event is done: wait with `await sleep(…)`. " +
+  "To await something that has settled already isn't enough.";
+
+/** A server's event must come to its end. The steps of its code are counted, so it fails in the same way everywhere. */
+export const endlessEvent: Law = {
+  name: ENDLESS_EVENT,
+  title: "A server's event ends",
+  source: "",
+  often: ENDLESS,
+  kinds: ["throw"],
+  fold:
+    ({ servers }) =>
+    (event) => {
+      if (event.kind !== "throw" || !isEndless(event.error)) return undefined;
+      const { server, error } = event;
+      const often = error.how === "busy-wait" ? BUSY_WAIT : ENDLESS;
+      const what = `${nameOf(server, servers)} is stuck in ${loopOf(error)}`;
+      return { servers: [server], what, expected: "", got: "", often, frames: error.frames };
+    },
+};
+
+/** `a loop at raft.ts:31: while (votes < 2)`, or the function that goes on. */
+function loopOf({ text: loop, frames }: Thrown): string {
+  const [, name, file, line] = /^at (?:async )?(?:(.*) \()?(.*?):(\d+):\d+\)?$/.exec(frames[0] ?? "") ?? [];
+  const at = file === undefined ? "" : ` at ${file}:${line}`;
+  if (loop !== "") return `a loop${at}: ${loop}`;
+  return `calls without an end: ${name ?? "a function"}${at} goes on and on.`;
+}

@@ -1,0 +1,31 @@
+import { nameOf, type NodeId } from "../engine/trace/event";
+import type { Law } from "./law";
+
+/** After `kill()` a server has this long to fall silent, µs (docs/students/interface.md#crash-restart-pause-kill). */
+const GRACE_US = 1_000_000;
+
+/** A killed server makes no calls, saves nothing and applies nothing. Idle timers are fine. */
+export const killedIsSilent: Law = {
+  name: "killed-is-silent",
+  title: "A killed server is silent",
+  source: "",
+  often: "kill() doesn't stop a timer or a loop.",
+  kinds: ["kill", "boot", "send", "save", "apply"],
+  fold: ({ servers }) => {
+    const killedAt = new Map<NodeId, number>();
+    return (event) => {
+      if (event.kind === "kill") killedAt.set(event.server, event.atUs);
+      if (event.kind === "boot") killedAt.delete(event.server);
+      if (event.kind !== "send" && event.kind !== "save" && event.kind !== "apply") return undefined;
+      const at = killedAt.get(event.server);
+      if (at === undefined || event.atUs <= at + GRACE_US) return undefined;
+      const did = { send: "sent a message", save: "saved", apply: "applied an entry" }[event.kind];
+      return {
+        servers: [event.server],
+        what: `${nameOf(event.server, servers)} was killed, but it goes on.`,
+        expected: "no calls, saves or applied entries later than 1,000 ms after kill()",
+        got: `${nameOf(event.server, servers)} ${did} ${Math.round((event.atUs - at) / 1000)} ms after kill()`,
+      };
+    };
+  },
+};

@@ -1,0 +1,54 @@
+import type { EventOf, TraceEvent } from "../engine/trace/event";
+import { HappenedBefore } from "./happened-before";
+import type { Breach } from "./violation";
+
+/** What a fold says about an event that breaks its law. */
+export type Finding = Pick<Breach, "servers" | "what" | "expected" | "got"> & Partial<Breach>;
+
+/** One law: its words, and a fold over the trace that finds its first breach. */
+export interface Law {
+  /** Its file's name in checks/. */
+  name: string;
+  title: string;
+  /** Section of the paper, or `""`. */
+  source: string;
+  /** One likely cause, shown after "Often:". */
+  often: string;
+  /** The events that its fold looks at; all of them if absent. */
+  kinds?: readonly TraceEvent["kind"][] | undefined;
+  /**
+   * A fresh fold for one run: takes each event in order, answers with the breach. `before` is told each event first, and
+   * says who can know of what by then.
+   */
+  fold(run: EventOf<"run">, before: HappenedBefore): (event: TraceEvent) => Finding | undefined;
+}
+
+/**
+ * All laws over one run: the first breach, at the event at which it shows. `without` names a law or a demand that is
+ * switched off.
+ */
+export function judge(
+  laws: readonly Law[],
+  run: EventOf<"run">,
+  without?: string,
+): (event: TraceEvent) => Breach | undefined {
+  const before = new HappenedBefore(run);
+  const folds = laws.filter(({ name }) => name !== without).map((law) => ({ law, fold: law.fold(run, before) }));
+  const ofKind = new Map<TraceEvent["kind"], typeof folds>();
+  const foldsOf = (kind: TraceEvent["kind"]): typeof folds => {
+    const own = folds.filter(({ law: { kinds } }) => kinds === undefined || kinds.includes(kind));
+    ofKind.set(kind, own);
+    return own;
+  };
+  return (event) => {
+    before.see(event);
+    if (event.kind === "unmet" && event.demand === without) return undefined;
+    for (const { law, fold } of ofKind.get(event.kind) ?? foldsOf(event.kind)) {
+      const finding = fold(event);
+      if (finding === undefined) continue;
+      const { name, title, source, often } = law;
+      return { law: name, title, source, often, n: event.n, atUs: event.atUs, frames: [], ...finding };
+    }
+    return undefined;
+  };
+}

@@ -1,0 +1,54 @@
+import { runEvent } from "../engine/trace/run-event.fixture";
+import { readdirSync } from "node:fs";
+import { breach, END, state } from "./made-trace.fixture";
+import type { EventOf, TraceEvent } from "../engine/trace/event";
+import { judge, type Law } from "./law";
+import { laws } from "./laws";
+
+/** Files of checks/ that hold no law of their own. */
+const NO_LAWS = ["happened-before", "law", "laws", "made-trace.fixture", "points", "violation"];
+
+/** Three laws speak of many things: a breach bears the name of what it is about. */
+const FILES: { [law: string]: string } = { submission: "submission-errors", budget: "budgets", demand: "demands" };
+
+test("every law is in its own file, under its name, and in the list", () => {
+  const files = readdirSync(__dirname).filter((file) => file.endsWith(".ts") && !file.endsWith(".test.ts"));
+  const names = files.map((file) => file.replace(/\.ts$/, "")).filter((name) => !NO_LAWS.includes(name));
+  const listed = laws.map(({ name }) => FILES[name] ?? name);
+  expect(listed.sort()).toEqual(names.sort());
+});
+
+test("a law or a demand that is switched off finds nothing; the others still do", () => {
+  const run: EventOf<"run"> = { n: 0, atUs: 0, ...runEvent() };
+  const unmet: TraceEvent = { n: 1, atUs: 1, kind: "unmet", demand: "leader", servers: [], expected: "", got: "" };
+  expect(judge(laws, run)(unmet)).toMatchObject({ law: "leader" });
+  expect(judge(laws, run, "calm")(unmet)).toMatchObject({ law: "leader" });
+  expect(judge(laws, run, "leader")(unmet)).toBeUndefined();
+  expect(judge(laws, run, "demand")(unmet)).toBeUndefined();
+});
+
+test("a law that names its kinds is told events of these alone, and one that names none is told all", () => {
+  const heard: string[] = [];
+  const spy = (name: string, kinds?: Law["kinds"]): Law => ({
+    name,
+    title: "",
+    source: "",
+    often: "",
+    kinds,
+    fold: () => (event) => void heard.push(`${name} ${event.kind}`),
+  });
+  breach([state(0, 1, true), END], [spy("some", ["end"]), spy("all")]);
+  expect(heard.slice(-3)).toEqual(["all state", "some end", "all end"]);
+  expect(heard.filter((each) => each.startsWith("some"))).toEqual(["some end"]);
+});
+
+test("a breach says its law, its source, its event and instant; the first law counts", () => {
+  const violation = breach([state(0, 5, true), state(1, 6, false), state(1, 5, true)]);
+  expect(violation).toMatchObject({
+    law: "one-leader-a-term",
+    title: "At most one leader per term",
+    source: "Raft §5.2",
+    n: 6,
+    atUs: 300_000,
+  });
+});

@@ -1,0 +1,118 @@
+/** For tests: a trace written by hand, and what the laws say of it. */
+import { runEvent } from "../engine/trace/run-event.fixture";
+import type { EventOf, Happening, OperationKind, Role } from "../engine/trace/event";
+import { Trace } from "../engine/trace/trace";
+import { answeredByTheService } from "./answered-by-the-service";
+import { committedByAMajority } from "./committed-by-a-majority";
+import { judge, type Law } from "./law";
+import { laws as allLaws } from "./laws";
+import type { Breach } from "./violation";
+
+/** What happened, 100 ms after what was before; or at its own instant. */
+export type TimedHappening = Happening & { atMs?: number };
+
+/** What messages must have told is left out of most traces that are written by hand: these laws look for that. */
+const OF_MESSAGES: readonly Law[] = [committedByAMajority, answeredByTheService];
+
+/** The first breach in a trace of three booted servers, of these laws; by default of all that don't look at messages. */
+export function breach(
+  told: readonly TimedHappening[],
+  laws: readonly Law[] = allLaws.filter((law) => !OF_MESSAGES.includes(law)),
+  role: Role = "raft",
+): Breach | undefined {
+  const trace = new Trace();
+  const judged = judge(laws, trace.record(0, runEvent({ role })) as EventOf<"run">);
+  const boots = [0, 1, 2].map((server): TimedHappening => ({ kind: "boot", server, incarnation: 1, atMs: 0 }));
+  let nowMs = 0;
+  for (const { atMs = nowMs + 100, ...happening } of [...boots, ...told]) {
+    nowMs = atMs;
+    const violation = judged(trace.record(atMs * 1_000, happening));
+    if (violation !== undefined) return violation;
+  }
+  return undefined;
+}
+
+/** The parts of a breach that its law chooses. */
+export function wordsOf(violation: Breach | undefined): object | undefined {
+  if (violation === undefined) return undefined;
+  const { law, servers, what, expected, got } = violation;
+  return { law, servers, what, expected, got };
+}
+
+export const state = (server: number, term: number, isLeader: boolean): TimedHappening => ({
+  kind: "state",
+  server,
+  term,
+  isLeader,
+});
+export const start = (server: number, command: string): TimedHappening => ({ kind: "start", server, command });
+export const started = (server: number, index: number, term: number, isLeader = true): TimedHappening => ({
+  kind: "started",
+  server,
+  index,
+  term,
+  isLeader,
+});
+export const apply = (server: number, index: number, command: string): TimedHappening => ({
+  kind: "apply",
+  server,
+  index,
+  command,
+});
+/** The tester, as the service, hands a snapshot down; or Raft hands one up. */
+export const snapshot = (server: number, index: number, text = `state at ${index}`): TimedHappening => ({
+  kind: "snapshot",
+  server,
+  index,
+  snapshot: text,
+});
+export const applySnapshot = (server: number, index: number, text = `state at ${index}`): TimedHappening => ({
+  kind: "applySnapshot",
+  server,
+  index,
+  term: 1,
+  snapshot: text,
+});
+export const save = (server: number, text?: string): TimedHappening => ({
+  kind: "save",
+  server,
+  state: "",
+  sizeBytes: 0,
+  snapshot: text,
+  snapshotBytes: text?.length,
+});
+export const crash = (server: number): TimedHappening => ({ kind: "crash", server, incarnation: 1, kept: 0, cut: 0 });
+export const boot = (server: number, incarnation = 2): TimedHappening => ({ kind: "boot", server, incarnation });
+let calls = 0;
+
+/** One server calls another, which answers: `from` hears from `to`. */
+export function heard(from: number, to: number): TimedHappening[] {
+  const call = ++calls;
+  return [
+    { kind: "send", server: from, to, call, method: "Raft.x", args: "null" },
+    { kind: "deliver", server: to, from, call, copy: 0 },
+    { kind: "answer", server: to, to: from, call, reply: "null" },
+    { kind: "return", server: from, from: to, call },
+  ];
+}
+
+/** One server tells another something, by a call of its own that nobody answers. */
+export function tell(from: number, to: number): TimedHappening[] {
+  return heard(from, to).slice(0, 2);
+}
+
+export const fire = (server: number): TimedHappening => ({ kind: "fire", server, timer: 1 });
+export const invoke = (
+  clerk: number,
+  op: OperationKind,
+  key: string,
+  value?: string,
+  operation = 1,
+): TimedHappening => ({ kind: "invoke", server: clerk, operation, op, key, value });
+export const ok = (clerk: number, value?: string, operation = 1): TimedHappening => ({
+  kind: "ok",
+  server: clerk,
+  operation,
+  value,
+});
+export const END: TimedHappening = { kind: "end" };

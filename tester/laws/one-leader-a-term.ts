@@ -1,0 +1,31 @@
+import { nameOf, secondsOf, type NodeId } from "../engine/trace/event";
+import type { Law } from "./law";
+
+/** Election Safety (Raft §5.2, Figure 3): a term has at most one leader, ever. */
+export const oneLeaderATerm: Law = {
+  name: "one-leader-a-term",
+  title: "At most one leader per term",
+  source: "Raft §5.2",
+  often: "a server votes twice in one term, or a candidate counts a vote from another election.",
+  kinds: ["state"],
+  fold: ({ servers }) => {
+    const leaderOf = new Map<number, { server: NodeId; atUs: number }>();
+    return (event) => {
+      if (event.kind !== "state" || !event.isLeader) return undefined;
+      const { server, term, atUs } = event;
+      const first = leaderOf.get(term);
+      if (first === undefined) {
+        leaderOf.set(term, { server, atUs });
+        return undefined;
+      }
+      if (first.server === server) return undefined;
+      const [a, b] = [nameOf(first.server, servers), nameOf(server, servers)];
+      return {
+        servers: [first.server, server],
+        what: `${a} and ${b} are both leaders of term ${term}.`,
+        expected: `only one leader in term ${term}`,
+        got: `${a} at ${secondsOf(first.atUs)}, ${b} at ${secondsOf(atUs)}`,
+      };
+    };
+  },
+};

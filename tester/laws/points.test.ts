@@ -1,0 +1,68 @@
+import type { EventOf, TraceEvent } from "../engine/trace/event";
+import { apply, boot, crash, invoke, ok, save, start, started, state, type TimedHappening } from "./made-trace.fixture";
+import { POINTS, type Point } from "./points";
+
+/** Whether a run of three servers shows a point. */
+function shows(point: Point, ...told: readonly TimedHappening[]): boolean {
+  const isShown = POINTS[point].fold({ servers: 3 } as EventOf<"run">);
+  return told.map((happening, n) => isShown({ n, atUs: n, ...happening } as TraceEvent)).includes(true);
+}
+
+const saved = (server: number, sizeBytes: number, snapshot?: string): TimedHappening => ({
+  ...save(server, snapshot),
+  ...({ sizeBytes } as object),
+});
+
+const taken = (server: number, index: number, command: string, term = 1): TimedHappening[] => [
+  start(server, command),
+  started(server, index, term),
+];
+
+test("an election is a leader, a re-election another one", () => {
+  expect(shows("election", state(0, 1, false))).toBe(false);
+  expect(shows("election", state(0, 1, true))).toBe(true);
+  expect(shows("re-election", state(0, 1, true), state(0, 2, true))).toBe(false);
+  expect(shows("re-election", state(0, 1, true), state(1, 2, true))).toBe(true);
+});
+
+test("agreement is one entry that a majority applies, succession two of two terms", () => {
+  const first = [...taken(0, 1, '"x"'), apply(0, 1, '"x"')];
+  expect(shows("agreement", ...first, apply(1, 1, '"y"'))).toBe(false);
+  expect(shows("agreement", ...first, apply(0, 1, '"x"'))).toBe(false);
+  expect(shows("agreement", ...first, apply(1, 1, '"x"'))).toBe(true);
+  const agreed = (index: number, term: number): TimedHappening[] => [
+    ...taken(0, index, '"x"', term),
+    apply(0, index, '"x"'),
+    apply(1, index, '"x"'),
+  ];
+  expect(shows("succession", ...agreed(1, 1), ...agreed(2, 1))).toBe(false);
+  expect(shows("succession", ...agreed(1, 1), ...agreed(2, 2))).toBe(true);
+  expect(shows("succession", ...agreed(1, 1), ...taken(1, 2, '"x"', 2))).toBe(false);
+});
+
+test("recovery is to apply after a restart, for a server that applied before", () => {
+  const x = apply(0, 1, '"x"');
+  expect(shows("recovery", boot(0, 1), x, x)).toBe(false);
+  expect(shows("recovery", boot(0, 1), crash(0), boot(0), x)).toBe(false);
+  expect(shows("recovery", boot(0, 1), x, crash(0), boot(0), x)).toBe(true);
+});
+
+test("compaction is a state that gets shorter with a snapshot", () => {
+  expect(shows("compaction", saved(0, 90), saved(0, 10))).toBe(false);
+  expect(shows("compaction", saved(0, 90), saved(0, 90, "s"))).toBe(false);
+  expect(shows("compaction", saved(1, 90), saved(0, 10, "s"))).toBe(false);
+  expect(shows("compaction", saved(0, 90), saved(0, 10, "s"))).toBe(true);
+});
+
+test("a service answers writes, with a failover in two terms", () => {
+  const write = (operation: number): TimedHappening[] => [
+    invoke(3, "put", "x", "1", operation),
+    ok(3, undefined, operation),
+  ];
+  const [one, other] = [state(0, 1, true), state(1, 2, true)];
+  expect(shows("service", invoke(3, "get", "x"), ok(3, ""))).toBe(false);
+  expect(shows("service", ...write(1))).toBe(true);
+  expect(shows("failover", one, ...write(1), ...write(2))).toBe(false);
+  expect(shows("failover", one, ...write(1), other, invoke(3, "get", "x", undefined, 2), ok(3, "", 2))).toBe(false);
+  expect(shows("failover", one, ...write(1), other, state(0, 1, true), ...write(2))).toBe(true);
+});

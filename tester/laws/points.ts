@@ -1,0 +1,140 @@
+import { canonical } from "../engine/trace/canonical";
+import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
+
+/** The subject of a test. A run counts as passed only if it shows this. */
+export interface PointWords {
+  /** The section of the paper. */
+  source: string;
+  /** The sentence for a run that didn't show it. */
+  what: string;
+  expected: string;
+  /** A fresh fold for one run: whether the event is the one that shows it. */
+  fold(run: EventOf<"run">): (event: TraceEvent) => boolean;
+}
+
+/** Every point by its name. Each is told from events that every right program causes, whatever its methods are called. */
+export const POINTS = {
+  election: {
+    source: "Raft §5.2",
+    what: "No leader was elected in this run.",
+    expected: "a server that becomes leader",
+    fold: () => (event) => event.kind === "state" && event.isLeader,
+  },
+  "re-election": {
+    source: "Raft §5.2",
+    what: "No second leader was elected in this run.",
+    expected: "two servers that lead, one after the other",
+    fold: () => {
+      const leaders = new Set<NodeId>();
+      return (event) => event.kind === "state" && event.isLeader && leaders.add(event.server).size > 1;
+    },
+  },
+  agreement: {
+    source: "Raft §5.3",
+    what: "The servers agreed on nothing in this run.",
+    expected: "an entry that a majority of the servers applies",
+    fold: ({ servers }) => {
+      const agreed = new Agreements(servers);
+      return (event) => agreed.see(event) !== "no";
+    },
+  },
+  succession: {
+    source: "Raft §5.4",
+    what: "The servers agreed only on entries from a single term in this run.",
+    expected: "entries from the terms of two leaders, each applied by a majority of the servers",
+    fold: ({ servers }) => {
+      const agreed = new Agreements(servers);
+      const terms = new Set<number>();
+      return (event) => {
+        const term = agreed.see(event);
+        return typeof term === "number" && terms.add(term).size > 1;
+      };
+    },
+  },
+  recovery: {
+    source: "Raft §5.6, Figure 2",
+    what: "No server applied anything after a crash in this run.",
+    expected: "a server that applies an entry, crashes, and applies another entry after its restart",
+    fold: () => {
+      const applied = new Set<NodeId>();
+      const restarted = new Set<NodeId>();
+      return (event) => {
+        if (event.kind === "boot" && applied.has(event.server)) restarted.add(event.server);
+        if (event.kind === "apply") applied.add(event.server);
+        return event.kind === "apply" && restarted.has(event.server);
+      };
+    },
+  },
+  compaction: {
+    source: "Raft §7",
+    what: "No log got shorter in this run.",
+    expected: "a server that saves a snapshot together with a shorter Raft state than before",
+    fold: () => {
+      const sizes = new Map<NodeId, number>();
+      return (event) => {
+        if (event.kind !== "save") return false;
+        const before = sizes.get(event.server) ?? 0;
+        sizes.set(event.server, event.sizeBytes);
+        return event.snapshot !== undefined && event.sizeBytes < before;
+      };
+    },
+  },
+  service: {
+    source: "Raft §8",
+    what: "No client got an answer to a write in this run.",
+    expected: "a put or an append that is answered",
+    fold: () => {
+      const writes = new Writes();
+      return (event) => writes.isAnswer(event);
+    },
+  },
+  failover: {
+    source: "Raft §8",
+    what: "Clients got answers in the term of only one leader in this run.",
+    expected: "writes that are answered in the term of one leader, and then in the term of another",
+    fold: () => {
+      const writes = new Writes();
+      const terms = new Set<number>();
+      let latest = -1;
+      return (event) => {
+        if (event.kind === "state" && event.isLeader) latest = Math.max(latest, event.term);
+        return writes.isAnswer(event) && latest >= 0 && terms.add(latest).size > 1;
+      };
+    },
+  },
+} as const satisfies { [point: string]: PointWords };
+
+export type Point = keyof typeof POINTS;
+
+/** Follows entries from the term in which they are taken to the majority that applies them. */
+class Agreements {
+  private readonly commands = new Map<NodeId, string>();
+  /** In which term a command was taken at an index last. */
+  private readonly terms = new Map<string, number>();
+  private readonly appliers = new Map<string, Set<NodeId>>();
+
+  constructor(private readonly servers: number) {}
+
+  /** Whether a majority has applied an entry with this event: the term in which it was taken, where it is known by then. */
+  see(event: TraceEvent): number | "of any term" | "no" {
+    if (event.kind === "start") this.commands.set(event.server, canonical(event.command));
+    if (event.kind === "started" && event.isLeader) {
+      this.terms.set(`${event.index} ${this.commands.get(event.server)}`, event.term);
+    }
+    if (event.kind !== "apply") return "no";
+    const entry = `${event.index} ${canonical(event.command)}`;
+    const appliers = this.appliers.get(entry) ?? new Set();
+    this.appliers.set(entry, appliers.add(event.server));
+    return appliers.size > this.servers / 2 ? (this.terms.get(entry) ?? "of any term") : "no";
+  }
+}
+
+/** Follows what clients write. */
+class Writes {
+  private readonly open = new Set<number>();
+
+  isAnswer(event: TraceEvent): boolean {
+    if (event.kind === "invoke" && event.op !== "get") this.open.add(event.operation);
+    return event.kind === "ok" && this.open.delete(event.operation);
+  }
+}

@@ -1,0 +1,33 @@
+import { canonical } from "../engine/trace/canonical";
+import { nameOf, secondsOf, type NodeId } from "../engine/trace/event";
+import { contrasted } from "../engine/trace/brief";
+import type { Law } from "./law";
+
+/** State Machine Safety (Raft §5.4.3, Figure 3): what one server applied at an index, every server applies there. */
+export const sameCommandSameIndex: Law = {
+  name: "same-command-same-index",
+  title: "All servers apply the same command at the same index",
+  source: "Raft §5.4.3",
+  often:
+    "a leader commits an entry that a later leader may not have, a follower keeps an entry that conflicts, or a server forgets in a crash what it had confirmed.",
+  kinds: ["apply"],
+  fold: ({ servers }) => {
+    const first = new Map<number, { server: NodeId; atUs: number; text: string }>();
+    return (event) => {
+      if (event.kind !== "apply") return undefined;
+      const { server, index, atUs } = event;
+      const text = canonical(event.command);
+      const earlier = first.get(index);
+      if (earlier === undefined) first.set(index, { server, atUs, text });
+      if (earlier === undefined || earlier.text === text) return undefined;
+      const [a, b] = [earlier.server === server ? "it" : nameOf(earlier.server, servers), nameOf(server, servers)];
+      const [expected, got] = contrasted(earlier.text, text);
+      return {
+        servers: [earlier.server, server],
+        what: `At index ${index}, ${b} applies a different command than ${a} did at ${secondsOf(earlier.atUs)}.`,
+        expected,
+        got,
+      };
+    };
+  },
+};

@@ -1,0 +1,49 @@
+import { runEvent } from "../engine/trace/run-event.fixture";
+import type { EventOf, TraceEvent } from "../engine/trace/event";
+import { judge } from "./law";
+import { apply, END, state, wordsOf, type TimedHappening } from "./made-trace.fixture";
+import { showsItsPoint } from "./shows-its-point";
+
+const RUN: EventOf<"run"> = { n: 0, atUs: 0, ...runEvent() };
+
+function verdict(run: Partial<EventOf<"run">>, ...told: readonly TimedHappening[]): object | undefined {
+  const judged = judge([showsItsPoint], { ...RUN, ...run });
+  const breaches = told.map((happening, n) => judged({ n: n + 1, atUs: n, ...happening } as TraceEvent));
+  return wordsOf(breaches.find((each) => each !== undefined));
+}
+
+test("a run that ends and hasn't shown its point isn't passed", () => {
+  expect(verdict({ shows: ["election"] }, state(0, 1, false), END)).toEqual({
+    law: "shows-its-point",
+    servers: [],
+    what: "No leader was elected in this run.",
+    expected: "a server that becomes leader",
+    got: "none",
+  });
+});
+
+test("of two points both are to be shown", () => {
+  const told = [state(0, 1, true), END];
+  expect(verdict({ shows: ["election", "re-election"] }, ...told)).toMatchObject({
+    what: "No second leader was elected in this run.",
+  });
+  expect(verdict({ shows: ["election", "re-election"] }, state(1, 2, true), ...told)).toBeUndefined();
+});
+
+test("a run that has shown it, that names none, or whose story was edited is passed", () => {
+  expect(verdict({ shows: ["election"] }, state(0, 1, true), END)).toBeUndefined();
+  expect(verdict({}, END)).toBeUndefined();
+  expect(verdict({ shows: ["election"], edits: "f1" }, END)).toBeUndefined();
+});
+
+test("a service shows besides that its servers agree on what clients write", () => {
+  const written: TimedHappening[] = [
+    { kind: "invoke", server: 3, operation: 1, op: "put", key: "x", value: "1" },
+    { kind: "ok", server: 3, operation: 1 },
+  ];
+  const run = { shows: ["service"], role: "kv" } as const;
+  expect(verdict(run, ...written, apply(0, 1, "1"), END)).toMatchObject({
+    what: "The servers agreed on nothing in this run.",
+  });
+  expect(verdict(run, ...written, apply(0, 1, "1"), apply(1, 1, "1"), END)).toBeUndefined();
+});

@@ -1,0 +1,38 @@
+import { brief } from "../engine/trace/brief";
+import { nameOf } from "../engine/trace/event";
+import type { Law } from "./law";
+
+/**
+ * Raft saves and passes up only snapshots that the service has made, each with the index for which it was made (Raft §7).
+ * This law applies where the tester plays the service, because there it knows every snapshot.
+ */
+export const snapshotsCoverWhatWasApplied: Law = {
+  name: "snapshots-cover-what-was-applied",
+  title: "Raft keeps the service's snapshots as they are, each with its index",
+  source: "Raft §7",
+  often: "the index belongs to another snapshot, or the snapshot and the state aren't saved together.",
+  kinds: ["snapshot", "applySnapshot", "save"],
+  fold: ({ servers, role }) => {
+    const indices = new Map<string, number>();
+    if (role === "kv") return () => undefined;
+    return (event) => {
+      if (event.kind === "snapshot") indices.set(event.snapshot, event.index);
+      const isTold = event.kind === "applySnapshot" || (event.kind === "save" && event.snapshot !== undefined);
+      if (!isTold) return undefined;
+      const { server } = event;
+      const index = indices.get(event.snapshot!);
+      const passesUp = event.kind === "applySnapshot";
+      if (index !== undefined && (!passesUp || event.index === index)) return undefined;
+      const name = nameOf(server, servers);
+      return {
+        servers: [server],
+        what:
+          index === undefined
+            ? `${name} ${passesUp ? "passes up" : "saves"} a snapshot that the service never made.`
+            : `${name} passes up a snapshot with the wrong index.`,
+        expected: index === undefined ? "a text that was passed to snapshot" : `snapshotIndex ${index}`,
+        got: passesUp && index !== undefined ? `snapshotIndex ${event.index}` : brief(JSON.stringify(event.snapshot)),
+      };
+    };
+  },
+};

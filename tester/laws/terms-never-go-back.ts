@@ -1,0 +1,32 @@
+import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
+import type { Finding, Law } from "./law";
+
+/** A server's term only grows while the server runs. Its protocol says whether the term must survive a crash. */
+export const termsNeverGoBack: Law = {
+  name: "terms-never-go-back",
+  title: "A server's term never goes back",
+  source: "",
+  often: "a server adopts the term of an old message without comparing it first.",
+  kinds: ["boot", "state"],
+  fold: ({ servers }) => {
+    const shown = new Map<NodeId, number>();
+    return (event) => {
+      if (event.kind === "boot") shown.delete(event.server);
+      if (event.kind !== "state") return undefined;
+      const before = shown.get(event.server) ?? -1;
+      shown.set(event.server, event.term);
+      return stepBack(event, before, servers);
+    };
+  },
+};
+
+/** The breach of a server that shows a lower term than `before`. */
+export function stepBack({ server, term }: EventOf<"state">, before: number, servers: number): Finding | undefined {
+  if (term >= before) return undefined;
+  return {
+    servers: [server],
+    what: `${nameOf(server, servers)} goes back from term ${before} to term ${term}.`,
+    expected: `a term of at least ${before}`,
+    got: `term ${term}`,
+  };
+}

@@ -1,0 +1,186 @@
+/** `raftlab live host`: runs servers of clusters that other machines command. */
+import { randomBytes } from "node:crypto";
+import {
+  closeSync,
+  existsSync,
+  fstatSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { createServer, type AddressInfo, type Socket } from "node:net";
+import { join } from "node:path";
+import { kitIdentity } from "../../run/kit";
+import { readLines } from "../../base/lines";
+import { parsedJson } from "../../base/text/json";
+import { isClusterId, type FromHost, type ToHost } from "./far-frame";
+import { FRAME_MAX_BYTES } from "../frame";
+import { Launcher } from "../launcher";
+import type { LiveProcess } from "../live-process";
+import { completeRecord } from "../record/record";
+import { SavedFile } from "../node/saved-file";
+import { steadyUs } from "../node/wall-clock";
+
+/** Bytes that a stranger may send. */
+const STRANGER_BYTES = 65_536;
+/** How often the cluster gets what the record has more, ms. */
+const COPY_EVERY_MS = 250;
+
+interface HostOptions {
+  address: string;
+  port: number;
+  /** Where servers keep their files. */
+  data: string;
+  secret: string;
+  /** Told what happens, in a line. */
+  told: (text: string) => void;
+}
+
+/** Waits for clusters. @returns the port @throws Error of the system's where it can't listen there */
+export async function serveHost(options: HostOptions): Promise<number> {
+  mkdirSync(options.data, { recursive: true });
+  const busy = new Map<string, Promise<void>>();
+  const server = createServer({ noDelay: true }, (socket) => void new Guest(socket, options, busy));
+  await new Promise<void>((resolve, reject) => {
+    server.on("error", reject).listen(options.port, options.address, resolve);
+  });
+  return (server.address() as AddressInfo).port;
+}
+
+/** One connection: a server of some cluster. */
+class Guest {
+  private isKnown = false;
+  private data = "";
+  private name = "";
+  private sentBytes = 0;
+  private process: LiveProcess | undefined;
+
+  constructor(
+    private readonly socket: Socket,
+    private readonly options: HostOptions,
+    /** For each folder in use, when its process will be gone. */
+    private readonly busy: Map<string, Promise<void>>,
+  ) {
+    let bytes = 0;
+    readLines(
+      socket,
+      FRAME_MAX_BYTES,
+      (line) => this.take(line),
+      () => undefined,
+    );
+    socket.on("data", (chunk: Buffer) => {
+      if (!this.isKnown && (bytes += chunk.length) > STRANGER_BYTES) socket.destroy();
+    });
+    socket.on("close", () => this.process?.kill());
+  }
+
+  private get folder(): string {
+    return join(this.data, this.name);
+  }
+
+  private get record(): string {
+    return join(this.folder, "record.jsonl");
+  }
+
+  private take(line: string): void {
+    const message = parsedJson(line) as ToHost | undefined;
+    if (!this.isKnown) return this.greet(message);
+    if (message?.kind === "about") void this.prepare(message);
+    else if (message?.kind === "begin") void this.begin(message);
+    else if (message?.kind === "write") this.process?.write(message.message);
+    else if (message?.kind === "signal") this.process?.[message.signal]();
+  }
+
+  private greet(message: ToHost | undefined): void {
+    if (message?.kind !== "hello") return void this.socket.destroy();
+    if (message.secret !== this.options.secret) return this.refuse("the secret is another one there.");
+    if (message.kit !== kitIdentity().hash) return this.refuse("another version of raftlab runs there.");
+    this.isKnown = true;
+  }
+
+  private refuse(why: string): void {
+    this.socket.end(`${JSON.stringify({ kind: "refused", why } satisfies FromHost)}\n`);
+  }
+
+  private send(message: FromHost): void {
+    if (this.socket.writable) this.socket.write(`${JSON.stringify(message)}\n`);
+  }
+
+  /** Makes the server's folder ready, and sends what the cluster doesn't know of its record. */
+  private async prepare({ cluster, name, program, knownBytes }: ToHost & { kind: "about" }): Promise<void> {
+    if (!isClusterId(cluster) || !/^S\d$/.test(name)) return void this.socket.destroy();
+    this.data = join(this.options.data, cluster);
+    this.name = name;
+    await this.busy.get(this.folder);
+    this.forgetOthers(cluster);
+    mkdirSync(this.folder, { recursive: true });
+    writeFileSync(join(this.data, "program.json"), JSON.stringify(program));
+    completeRecord(this.record, new SavedFile(this.folder).number);
+    const bytes = existsSync(this.record) ? statSync(this.record).size : 0;
+    if (bytes < knownBytes) return this.refuse(`the data of ${name} are gone. Use --fresh to begin with empty disks.`);
+    this.sentBytes = knownBytes;
+    this.copy();
+    this.send({ kind: "ready" });
+  }
+
+  /** What other clusters have left is no use to anybody. What else lies there is somebody's. */
+  private forgetOthers(cluster: string): void {
+    const inUse = [...this.busy.keys()];
+    for (const name of readdirSync(this.options.data).filter(isClusterId)) {
+      const folder = join(this.options.data, name);
+      if (name !== cluster && !inUse.some((each) => each.startsWith(folder))) rmSync(folder, { recursive: true });
+    }
+  }
+
+  private async begin({ atUs, disk }: ToHost & { kind: "begin" }): Promise<void> {
+    const { name, folder, data } = this;
+    const joining = { data, secret: randomBytes(16).toString("hex"), originUs: steadyUs() - atUs, disk };
+    const launcher = new Launcher({
+      joining,
+      hear: (told) => {
+        // A mark says that all before it is recorded.
+        if (told.effects.length === 0) this.copy();
+        this.send({ kind: "told", told });
+      },
+    });
+    await launcher.open();
+    const process = await launcher.start(name, false);
+    this.process = process;
+    const copying = setInterval(() => this.copy(), COPY_EVERY_MS);
+    const ended = process.gone.then(async (how) => {
+      clearInterval(copying);
+      completeRecord(this.record, new SavedFile(folder).number);
+      this.copy();
+      this.send({ kind: "gone", how });
+      this.options.told(`${name} is gone (${how})`);
+      await launcher.close();
+      this.busy.delete(folder);
+    });
+    this.busy.set(folder, ended);
+    if (this.socket.destroyed) return process.kill();
+    this.options.told(`${name} runs (process ${process.pid ?? 0})`);
+    this.send({ kind: "up", pid: process.pid });
+  }
+
+  /** Sends whole lines that the record has more. */
+  private copy(): void {
+    if (!existsSync(this.record) || statSync(this.record).size <= this.sentBytes) return;
+    const fresh = restOf(this.record, this.sentBytes);
+    const whole = fresh.subarray(0, fresh.lastIndexOf("\n") + 1);
+    this.sentBytes += whole.length;
+    if (whole.length > 0) this.send({ kind: "record", text: whole.toString("utf8") });
+  }
+}
+
+/** What stands in a file behind so many bytes. */
+function restOf(file: string, bytes: number): Buffer {
+  const descriptor = openSync(file, "r");
+  const rest = Buffer.alloc(fstatSync(descriptor).size - bytes);
+  readSync(descriptor, rest, 0, rest.length, bytes);
+  closeSync(descriptor);
+  return rest;
+}

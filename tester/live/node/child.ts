@@ -1,0 +1,149 @@
+/**
+ * A real process of a cluster: a server, or all clerks. `node live-child.js serve FOLDER NAME WORD PORT ORIGIN DISK` joins the
+ * switch on that port. `node live-child.js replay FILE` runs a record again, and prints what came of it.
+ * `node live-child.js watch FOLDER` holds a running cluster against the laws each time that it is asked.
+ */
+import { readFileSync } from "node:fs";
+import { connect, type Socket } from "node:net";
+import { join } from "node:path";
+import { chooseStackWriters } from "../../base/platform/stack-writer";
+import type { Program } from "../../engine/realm/program";
+import type { EventIn } from "../../engine/realm/mailbox";
+import { endIfOrphaned } from "../../engine/realm/orphan";
+import { LoadedProgram, Realm } from "../../engine/realm/realm";
+import { readLines } from "../../base/lines";
+import { machineSentence } from "../../base/machine-error";
+import type { NodeId } from "../../engine/trace/event";
+import { FRAME_MAX_BYTES, SECRET, withGaps, type FromNode, type Hello, type ToNode } from "../frame";
+import { LossyStore, realStore } from "./file-store";
+import { LawWatch } from "../record/law-watch";
+import { LiveNode } from "./node";
+import { RecordWriter, type LiveFacts } from "../record/record";
+import { replayRecord } from "../record/replay";
+import { SavedFile } from "./saved-file";
+import { WallClock } from "./wall-clock";
+import type { Look } from "../record/watch-process";
+
+/** All nodes of this process. They share one queue: one event ends before the next begins. */
+class NodeProcess {
+  private readonly nodes = new Map<NodeId, LiveNode>();
+  private readonly waiting: (() => Promise<void>)[] = [];
+  private isBusy = false;
+  private isPaused = false;
+  private record: RecordWriter | undefined;
+
+  constructor(
+    private readonly program: LoadedProgram,
+    /** Its files belong to another process until its first node boots. */
+    private readonly opens: { disk: () => SavedFile; record: () => RecordWriter },
+    private readonly clock: WallClock,
+    private readonly socket: Socket,
+  ) {}
+
+  hear(message: ToNode): void {
+    if (message.kind === "boot") return this.boot(message);
+    if (message.kind === "mark") return this.queue(() => this.tellMark());
+    if (message.kind === "pause" || message.kind === "resume") return this.setPaused(message.kind === "pause");
+    if (message.kind === "trap") return this.nodes.get(message.node)?.trap(message.trap);
+    const { node, event, sentAtUs, call } = message;
+    if (sentAtUs !== undefined) this.clock.see(sentAtUs);
+    this.soon(node, withGaps(event), { call });
+  }
+
+  private boot({ node, incarnation, told }: ToNode & { kind: "boot" }): void {
+    const disk = told.role === "clerk" ? undefined : this.opens.disk();
+    const { clock } = this;
+    const record = (this.record ??= this.opens.record());
+    const tell = (told: FromNode): void => this.tell(told);
+    const later = (event: EventIn): void => this.soon(node, event);
+    this.nodes.set(node, new LiveNode(node, new Realm(this.program), { clock, record, disk, tell, later }));
+    const boot = { ...told, state: disk?.state, snapshot: disk?.snapshot };
+    this.soon(node, ["boot", JSON.stringify(boot)], { incarnation });
+  }
+
+  private soon(node: NodeId, event: EventIn, more: Parameters<LiveNode["turn"]>[1] = {}): void {
+    this.queue(() => this.nodes.get(node)!.turn(event, more));
+  }
+
+  private queue(turn: () => Promise<void>): void {
+    this.waiting.push(turn);
+    if (!this.isBusy) void this.work();
+  }
+
+  private setPaused(isPaused: boolean): void {
+    this.isPaused = isPaused;
+    if (!this.isBusy) void this.work();
+  }
+
+  private tell(told: FromNode): void {
+    this.socket.write(`${JSON.stringify(told)}\n`);
+  }
+
+  private tellMark(): Promise<void> {
+    const [node] = this.nodes.keys();
+    if (node !== undefined) this.tell({ node, atUs: this.clock.nowUs, effects: [] });
+    return Promise.resolve();
+  }
+
+  private async work(): Promise<void> {
+    this.isBusy = true;
+    while (!this.isPaused && this.waiting.length > 0) await this.waiting.shift()!();
+    this.isBusy = false;
+  }
+}
+
+interface Told {
+  data: string;
+  name: string;
+  word: string;
+  port: string;
+  originUs: string;
+  disk: string;
+}
+
+function serve({ data, name, word, port, originUs, disk }: Told): void {
+  const program = JSON.parse(readFileSync(join(data, "program.json"), "utf8")) as Program;
+  const folder = join(data, name);
+  const socket = connect({ port: Number(port), host: "127.0.0.1", noDelay: true });
+  const store = disk === "lossy" ? new LossyStore() : realStore;
+  const opens = {
+    disk: () => new SavedFile(folder, store),
+    record: () => new RecordWriter(join(folder, "record.jsonl")),
+  };
+  const own = new NodeProcess(new LoadedProgram(program), opens, new WallClock(Number(originUs)), socket);
+  const hello: Hello = { word, secret: process.env[SECRET]! };
+  socket.write(`${JSON.stringify(hello)}\n`);
+  readLines(
+    socket,
+    FRAME_MAX_BYTES,
+    (line) => own.hear(JSON.parse(line) as ToNode),
+    () => process.exit(1),
+  );
+  // Without the switch a server has nobody, and nobody has it.
+  socket.on("close", () => process.exit());
+}
+
+/** Answers each line of {@link Look} with one of {@link Looked}. */
+function watch(data: string): void {
+  const read = (name: string): unknown => JSON.parse(readFileSync(join(data, name), "utf8"));
+  const law = new LawWatch({ facts: read("facts.json") as LiveFacts, program: read("program.json") as Program });
+  const look = (line: string): void => {
+    const { records, nowUs } = JSON.parse(line) as Look;
+    process.stdout.write(`${JSON.stringify(law.look(records, nowUs))}\n`);
+  };
+  readLines(process.stdin, FRAME_MAX_BYTES, look, () => process.exit(1));
+}
+
+endIfOrphaned();
+// What the machine refuses ends a server, and its end is told with this sentence.
+process.on("uncaughtException", (error) => {
+  process.stderr.write(machineSentence(error) ?? error.stack ?? error.message);
+  process.exit(1);
+});
+chooseStackWriters();
+process.on("SIGINT", () => undefined);
+const [, , mode, ...args] = process.argv;
+const [data, name, word, port, originUs, disk] = args;
+if (mode === "serve") serve({ data, name, word, port, originUs, disk });
+else if (mode === "watch") watch(data);
+else void replayRecord(args[0]).then((replayed) => process.stdout.write(JSON.stringify(replayed)));

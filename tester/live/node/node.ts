@@ -1,0 +1,91 @@
+/** One server or clerk of a real cluster, within its process: its realm, its timers and its disk. */
+import { endOfEvent } from "../../base/platform/end-of-event";
+import type { Effect, EventIn, Mailbox } from "../../engine/realm/mailbox";
+import type { Scheduled } from "../../engine/sim/simulator";
+import type { NodeId } from "../../engine/trace/event";
+import type { FromNode, Trap } from "../frame";
+import type { RecordedTurn, RecordWriter } from "../record/record";
+import type { SavedFile } from "./saved-file";
+import type { WallClock } from "./wall-clock";
+
+/** What a node has around it. */
+export interface Surroundings {
+  clock: WallClock;
+  record: RecordWriter;
+  /** None for a clerk. */
+  disk: SavedFile | undefined;
+  /** Tells the switch; on its way when it returns. */
+  tell: (told: FromNode) => void;
+  /** A timer has come due: hands in an event when the node has time. */
+  later: (event: EventIn) => void;
+}
+
+export class LiveNode {
+  private readonly timers = new Map<number, Scheduled>();
+
+  private trapped: Trap | undefined;
+
+  constructor(
+    private readonly id: NodeId,
+    private readonly realm: Mailbox,
+    private readonly around: Surroundings,
+  ) {}
+
+  /** The process ends by SIGKILL, right after such an answer. */
+  trap(trap: Trap): void {
+    this.trapped = trap;
+  }
+
+  /**
+   * One event: in, run, out, effects. The record has it before anything of it happens, so that nobody can have seen what the
+   * record doesn't know.
+   */
+  async turn(event: EventIn, more: Pick<RecordedTurn, "call" | "incarnation"> = {}): Promise<void> {
+    const { clock, record, disk } = this.around;
+    // A timer that was cleared meanwhile.
+    if (event[0] === "fire" && !this.timers.delete(event[1])) return;
+    const atUs = clock.nowUs;
+    this.realm.deliver(atUs, event);
+    await endOfEvent();
+    const effects = this.realm.collect();
+    const count = effects.filter(([kind]) => kind === "save").length;
+    const saves = count === 0 || disk === undefined ? undefined : disk.number + count;
+    record.append({ kind: "turn", atUs, node: this.id, event, effects, saves, ...more });
+    this.perform(atUs, effects);
+  }
+
+  /** In order: what comes before a save is on its way before that, and what comes after it waits until it is on the disk. */
+  private perform(atUs: number, effects: readonly Effect[]): void {
+    let seen: Effect[] = [];
+    const saves = effects.some(([kind]) => kind === "save");
+    const isCaught = this.trapped === "answer" || (this.trapped !== undefined && saves);
+    const tell = (): void => {
+      if (seen.length > 0) this.around.tell({ node: this.id, atUs, effects: seen });
+      if (isCaught && seen.some(([kind]) => kind === "answer")) process.kill(process.pid, "SIGKILL");
+      seen = [];
+    };
+    for (const effect of effects) {
+      if (effect[0] === "arm") this.arm(effect[1], effect[2]);
+      else if (effect[0] === "disarm") this.disarm(effect[1]);
+      else if (effect[0] === "save") {
+        tell();
+        this.around.disk?.save(effect[1], effect[2]);
+      } else seen.push(effect);
+    }
+    tell();
+  }
+
+  private arm(timer: number, delayUs: number): void {
+    const { clock, later } = this.around;
+    this.timers.set(
+      timer,
+      clock.after(delayUs, () => later(["fire", timer])),
+    );
+  }
+
+  private disarm(timer: number): void {
+    const scheduled = this.timers.get(timer);
+    if (scheduled !== undefined) this.around.clock.cancel(scheduled);
+    this.timers.delete(timer);
+  }
+}

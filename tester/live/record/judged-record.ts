@@ -1,0 +1,194 @@
+/** Holds the record of a real run against the laws that every simulated run is held against. */
+import { judge } from "../../laws/law";
+import { showsItsPoint } from "../../laws/shows-its-point";
+import type { Breach } from "../../laws/violation";
+import { reliable } from "../../engine/net/profile";
+import { lawsOf, protocolOf } from "../../protocols/protocols";
+import type { RunOutcome } from "../../run/outcome";
+import type { ScenarioResult } from "../../run/result";
+import type { Scenario } from "../../course/scenario";
+import type { HandedEvent } from "../../run/debugger/handed-events";
+import { findScenario } from "../../course/registry";
+import { firstEvent } from "../../run/run";
+import { printedBefore, storyOf } from "../../run/story";
+import { verdictOfBreach } from "../../run/verdict";
+import type { EventOf, Happening } from "../../engine/trace/event";
+import { Trace } from "../../engine/trace/trace";
+import { Lateness } from "../lateness";
+import { headOf, readRecord, type LiveFacts, type RecordedHead } from "./record";
+import { Retelling } from "./retelling";
+
+type RunHead = Pick<RecordedHead, "facts" | "program">;
+
+/** What is told of a run that no scenario has steered. */
+function unsteered({ lab, maxRaftState }: LiveFacts): Steered {
+  const card = { lab, name: "live", title: "real processes", points: 0 };
+  return { ...card, shows: [], maxRaftState: maxRaftState < 0 ? undefined : maxRaftState };
+}
+
+type Steered = Parameters<typeof firstEvent>[0] &
+  Pick<Scenario, "title" | "points"> &
+  Partial<Pick<Scenario, "network">>;
+
+function steeredBy(facts: LiveFacts): Steered {
+  return (facts.scenario !== undefined && findScenario(facts.lab, facts.scenario)) || unsteered(facts);
+}
+
+function headEvent({ facts, program }: RunHead): Happening {
+  const { seed, servers } = facts;
+  return firstEvent(steeredBy(facts), { seed, edits: "", servers }, program);
+}
+
+/** The laws that such a run owes; given each of its events in order, they answer with a breach. */
+export function lawsFor(head: RunHead): ReturnType<typeof judge> {
+  const run = { n: 0, atUs: 0, ...headEvent(head) } as EventOf<"run">;
+  return judge(lawsOf(protocolOf(head.program.protocol)), run);
+}
+
+/** What happened in the run, in order, each with its instant. */
+function* toldBy(file: string): Generator<{ atUs: number; happening: Happening }> {
+  const retelling = new Retelling();
+  let atUs = 0;
+  for (const line of readRecord(file)) {
+    if (line.kind === "head") yield { atUs, happening: headEvent(line) };
+    else for (const happening of retelling.tell(line)) yield { atUs: (atUs = line.atUs), happening };
+  }
+  yield { atUs, happening: { kind: "end" } };
+}
+
+/** The trace of a record, up to `last` events. */
+export function traceOfRecord(file: string, last = Infinity): Trace {
+  const trace = new Trace();
+  for (const { atUs, happening } of toldBy(file)) {
+    trace.record(atUs, happening);
+    if (trace.events.length >= last) break;
+  }
+  return trace;
+}
+
+/** All events that nodes were given, numbered from 1, each with the trace's event that tells of it. */
+export function turnsOfRecord(file: string): HandedEvent[] {
+  const retelling = new Retelling();
+  const turns: HandedEvent[] = [];
+  let n = 0;
+  for (const line of readRecord(file)) {
+    const told = line.kind === "head" ? 1 : [...retelling.tell(line)].length;
+    if (line.kind === "turn")
+      turns.push({ number: turns.length + 1, node: line.node, atUs: line.atUs, cause: n, from: n + 1 });
+    n += told;
+  }
+  return turns;
+}
+
+/** What the laws say of a record. */
+export interface Judged {
+  breach: Breach | undefined;
+  /** Events until there, the one that showed it included. */
+  events: number;
+  /** Of clients, with an answer and in all. */
+  answered: number;
+  asked: number;
+  crashes: number;
+  virtualUs: number;
+  rpcs: number;
+  commits: number;
+  /** How late a timer or a message was at worst, µs. */
+  lateUs: number;
+}
+
+/**
+ * Servers with short election timeouts hold needless elections if heartbeats come so late, ms. Nobody can tell then whether
+ * a demand wasn't met by their fault.
+ */
+const LATE_MS = 100;
+
+/** A demand that isn't met on a machine that was too busy is no failure. */
+function forgiven(breach: Breach, happening: Happening, lateUs: number): Breach {
+  const isDemand = happening.kind === "unmet" || breach.law === showsItsPoint.name;
+  const lateMs = Math.round(lateUs / 1_000);
+  if (!isDemand || lateMs < LATE_MS) return breach;
+  return { ...breach, unknown: `the machine was busy: a timer or a message was ${lateMs} ms late` };
+}
+
+/** Holds a record of any length against all laws, without keeping it. */
+export function judgeRecord(file: string): Judged {
+  const head = headOf(file);
+  const law = lawsFor(head);
+  const lateness = new Lateness(steeredBy(head.facts).network ?? reliable);
+  const judged: Judged = {
+    breach: undefined,
+    events: 0,
+    answered: 0,
+    asked: 0,
+    crashes: 0,
+    virtualUs: 0,
+    rpcs: 0,
+    commits: 0,
+    lateUs: 0,
+  };
+  for (const { atUs, happening } of toldBy(file)) {
+    const event = { n: judged.events++, atUs, ...happening };
+    judged.virtualUs = atUs;
+    count(judged, happening);
+    lateness.see(atUs, happening);
+    const breach = law(event);
+    if (breach === undefined) continue;
+    judged.breach = forgiven(breach, happening, lateness.worstUs);
+    break;
+  }
+  judged.lateUs = lateness.worstUs;
+  return judged;
+}
+
+function count(judged: Judged, happening: Happening): void {
+  if (happening.kind === "ok") judged.answered++;
+  else if (happening.kind === "invoke") judged.asked++;
+  else if (happening.kind === "crash") judged.crashes++;
+  else if (happening.kind === "send") judged.rpcs++;
+  else if (happening.kind === "apply") judged.commits = Math.max(judged.commits, happening.index);
+}
+
+/** Events of the longest run that is shown: a longer one would need more memory than there is. */
+const SHOWN_MAX = 1_000_000;
+
+/** The same as the result of a test, for all that shows one. Its token is the file. */
+export function resultOfRecord(file: string, judged: Judged): ScenarioResult {
+  const { facts } = headOf(file);
+  const { breach, events, virtualUs, rpcs, commits } = judged;
+  const { seed, servers } = facts;
+  const { lab, name: scenario, title, points } = steeredBy(facts);
+  const isShown = events <= SHOWN_MAX;
+  const trace = isShown ? traceOfRecord(file, events) : new Trace();
+  const violation = breach?.unknown === undefined ? breach : undefined;
+  const verdict = verdictOfBreach(breach);
+  const outcome: RunOutcome = {
+    token: file,
+    lab,
+    scenario,
+    seed,
+    edits: "",
+    verdict,
+    violation,
+    reason: breach?.unknown,
+    story: violation === undefined ? [] : storyOf(trace, violation, servers),
+    logs: violation === undefined ? [] : printedBefore(trace, servers),
+    stats: { virtualUs, servers, rpcs, bytes: 0, commits, events },
+    traceHash: trace.hash(),
+    cpuMs: 0,
+  };
+  return {
+    lab,
+    scenario,
+    title,
+    points,
+    verdict,
+    earned: 0,
+    seedsPlanned: 1,
+
+    runs: [outcome],
+    shown: outcome,
+    trace: isShown ? trace.jsonl() : undefined,
+    isComplete: true,
+    wallMs: 0,
+  };
+}

@@ -1,0 +1,26 @@
+/** Replays a record in a process of its own, as every submission runs. */
+import { resolve } from "node:path";
+import type { Readable } from "node:stream";
+import { kitRoot } from "../../base/kit-root";
+import { KitFault } from "../../base/fault";
+import { limitsOf, MEMORY_LIMIT_MB } from "../../run/limits";
+import { liveCommand } from "../../run/sandbox/child-command";
+import { launchOf } from "../../run/sandbox/launch";
+import { endInWords } from "../../run/sandbox/process-end";
+import { ProcessGroup } from "../../run/sandbox/process-group";
+import type { Replayed } from "./replay";
+
+/** @throws KitFault where the process breaks down */
+export async function replayApart(file: string): Promise<Replayed> {
+  const command = liveCommand(kitRoot(), ["replay", resolve(file)], limitsOf(2 * MEMORY_LIMIT_MB));
+  const group = new ProcessGroup(launchOf(command, { kind: "none" }), ["ignore", "pipe", "pipe"]);
+  const printed = ["", ""];
+  if (group.isStarted)
+    for (const fd of [1, 2]) {
+      const pipe = group.pipe<Readable>(fd).setEncoding("utf8");
+      pipe.on("data", (text: string) => (printed[fd - 1] += text));
+    }
+  const end = await group.ended;
+  if (end.code !== 0) throw new KitFault(`The record can't be replayed.\n${endInWords(end)}: ${printed[1].trim()}`);
+  return JSON.parse(printed[0]) as Replayed;
+}

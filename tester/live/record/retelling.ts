@@ -1,0 +1,142 @@
+/** Tells the record of a real run as the trace of a run: the same events, under the same names. */
+import { utf8Bytes } from "../../base/platform/utf8";
+import type { Effect } from "../../engine/realm/mailbox";
+import { thrownOf } from "../../engine/realm/thrown";
+import type { Happening, NodeId } from "../../engine/trace/event";
+import type { Recorded, RecordedDeed, RecordedTurn } from "./record";
+
+/** A call, as a trace numbers it. */
+interface Call {
+  number: number;
+  from: NodeId;
+  to: NodeId;
+  /** How often its request has arrived. */
+  arrived: number;
+}
+
+/** What is known of one node that is up. */
+interface Known {
+  incarnation: number;
+  /** The calls that its requests belong to. */
+  requests: Map<number, Call>;
+  /** Of the turn before: how many effects happened, and how many a crash cut off. */
+  kept: number;
+  cut: number;
+}
+
+/** Takes a record's lines in the order of their instants. Calls and operations are numbered as they come. */
+export class Retelling {
+  private readonly calls = new Map<string, Call>();
+  private readonly operations = new Map<string, number>();
+  private readonly nodes = new Map<NodeId, Known>();
+
+  /** What one line tells, in order. */
+  *tell(line: Recorded): Iterable<Happening> {
+    if (line.kind === "deed") {
+      const told = this.deed(line);
+      if (told !== undefined) yield told;
+      return;
+    }
+    const { node, effects, kept = effects.length } = line;
+    yield this.trigger(line);
+    const known = this.nodes.get(node)!;
+    for (const effect of effects.slice(0, kept)) yield this.effect(node, effect);
+    known.kept = kept;
+    known.cut = effects.length - kept;
+  }
+
+  private deed({ happening, call: key }: RecordedDeed): Happening | undefined {
+    if (happening.kind === "lose") {
+      const call = this.calls.get(key!);
+      return call && { ...happening, call: call.number };
+    }
+    if (happening.kind !== "crash") return happening;
+    const { kept, cut } = this.nodes.get(happening.server) ?? { kept: 0, cut: 0 };
+    return cut === 0 ? happening : { ...happening, kept, cut };
+  }
+
+  private trigger({ node: server, event, call: key, incarnation }: RecordedTurn): Happening {
+    switch (event[0]) {
+      case "boot":
+        this.nodes.set(server, { incarnation: incarnation!, requests: new Map(), kept: 0, cut: 0 });
+        return { kind: "boot", server, incarnation: incarnation! };
+      case "request": {
+        const call = this.calls.get(key!)!;
+        this.nodes.get(server)!.requests.set(event[1], call);
+        return { kind: "deliver", server, from: call.from, call: call.number, copy: call.arrived++ };
+      }
+      case "reply": {
+        const { to, number } = this.ownCall(server, event[1]);
+        return { kind: "return", server, from: to, call: number };
+      }
+      case "noreply": {
+        const { to, number } = this.ownCall(server, event[1]);
+        return { kind: "noreply", server, to, call: number };
+      }
+      case "fire":
+        return { kind: "fire", server, timer: event[1] };
+      case "start":
+        return { kind: "start", server, command: event[1] };
+      case "snapshot":
+        return { kind: "snapshot", server, index: event[1], snapshot: event[2] };
+      case "kill":
+        return { kind: "kill", server };
+      case "operation": {
+        const [, own, op, name, value] = event;
+        const operation = this.operations.size + 1;
+        this.operations.set(this.keyOf(server, own), operation);
+        return { kind: "invoke", server, operation, op, key: name, value };
+      }
+    }
+  }
+
+  private effect(server: NodeId, effect: Effect): Happening {
+    switch (effect[0]) {
+      case "send": {
+        const [, own, to, method, args] = effect;
+        const call: Call = { number: this.calls.size + 1, from: server, to, arrived: 0 };
+        this.calls.set(this.keyOf(server, own), call);
+        return { kind: "send", server, to, call: call.number, method, args };
+      }
+      case "answer": {
+        const { requests } = this.nodes.get(server)!;
+        const { from, number } = requests.get(effect[1])!;
+        requests.delete(effect[1]);
+        return { kind: "answer", server, to: from, call: number, reply: effect[2] };
+      }
+      case "arm":
+        return { kind: "arm", server, timer: effect[1], delayUs: effect[2] };
+      case "disarm":
+        return { kind: "disarm", server, timer: effect[1] };
+      case "save":
+        return savedBy(server, effect);
+      case "apply":
+        return { kind: "apply", server, index: effect[1], command: effect[2] };
+      case "applySnapshot":
+        return { kind: "applySnapshot", server, index: effect[1], term: effect[2], snapshot: effect[3] };
+      case "started":
+        return { kind: "started", server, index: effect[1], term: effect[2], isLeader: effect[3] };
+      case "state":
+        return { kind: "state", server, term: effect[1], isLeader: effect[2] };
+      case "log":
+        return { kind: "log", server, level: effect[1], text: effect[2] };
+      case "throw":
+        return { kind: "throw", server, error: thrownOf(effect) };
+      case "done":
+        return { kind: "ok", server, operation: this.operations.get(this.keyOf(server, effect[1]))!, value: effect[2] };
+    }
+  }
+
+  private keyOf(node: NodeId, own: number): string {
+    return `${node}.${this.nodes.get(node)!.incarnation}.${own}`;
+  }
+
+  private ownCall(node: NodeId, own: number): Call {
+    return this.calls.get(this.keyOf(node, own))!;
+  }
+}
+
+function savedBy(server: NodeId, [, state, snapshot]: Extract<Effect, ["save", ...unknown[]]>): Happening {
+  const snapshotBytes = snapshot === undefined ? undefined : utf8Bytes(snapshot);
+  return { kind: "save", server, state, sizeBytes: utf8Bytes(state), snapshot, snapshotBytes };
+}

@@ -1,0 +1,48 @@
+/** Holds a running cluster against the laws in a process of its own: the switch must not wait for that. */
+import { resolve } from "node:path";
+import type { Duplex, Readable } from "node:stream";
+import { kitRoot } from "../../base/kit-root";
+import { limitsOf, MEMORY_LIMIT_MB } from "../../run/limits";
+import { readLines } from "../../base/lines";
+import { liveCommand } from "../../run/sandbox/child-command";
+import { launchOf } from "../../run/sandbox/launch";
+import { ProcessGroup } from "../../run/sandbox/process-group";
+import { FRAME_MAX_BYTES } from "../frame";
+import type { Looked, Watched } from "./law-watch";
+
+/** What it is asked, a line each: the records, and the present instant. */
+export interface Look {
+  records: Watched[];
+  nowUs: number;
+}
+
+export class WatchProcess {
+  private readonly group: ProcessGroup;
+  private answered: ((looked: Looked | undefined) => void) | undefined;
+
+  constructor(data: string) {
+    const command = liveCommand(kitRoot(), ["watch", resolve(data)], limitsOf(2 * MEMORY_LIMIT_MB));
+    this.group = new ProcessGroup(launchOf(command, { kind: "none" }), ["pipe", "pipe", "ignore"]);
+    void this.group.ended.then(() => this.answer(undefined));
+    if (!this.group.isStarted) return;
+    const hear = (line: string): void => this.answer(JSON.parse(line) as Looked);
+    readLines(this.group.pipe<Readable>(1), FRAME_MAX_BYTES, hear, () => this.end());
+    this.group.pipe<Duplex>(0).on("error", () => undefined);
+  }
+
+  /** One look at a time. @returns `undefined` where the process is gone: the run has become too long for it */
+  look(look: Look): Promise<Looked | undefined> {
+    const looked = new Promise<Looked | undefined>((done) => (this.answered = done));
+    if (this.group.isStarted) this.group.pipe<Duplex>(0).write(`${JSON.stringify(look)}\n`);
+    return Promise.race([looked, this.group.ended.then(() => undefined)]);
+  }
+
+  end(): void {
+    this.group.kill();
+  }
+
+  private answer(looked: Looked | undefined): void {
+    this.answered?.(looked);
+    this.answered = undefined;
+  }
+}

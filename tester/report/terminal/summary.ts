@@ -1,0 +1,66 @@
+import type { ScenarioResult, SuiteResult } from "../../run/result";
+import { fixed, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
+import { testCommand } from "../command";
+import { labName, plural } from "./test-lines";
+import type { Paint } from "./paint";
+
+/** Points of one lab, of the scenarios that were run. */
+export interface LabScore {
+  lab: string;
+  earned: number;
+  points: number;
+}
+
+/** What the last lines depend on, beside the results. */
+export interface SummaryOptions {
+  paint: Paint;
+  /** The submission's folder, as it was given. */
+  impl: string;
+  /** The failure to look at first. */
+  first?: ScenarioResult | undefined;
+  /** The lab part after one that has all points; `undefined` after the last. */
+  after?: ((lab: string) => string | undefined) | undefined;
+}
+
+/** In the order in which the labs come. */
+export function labScores(scenarios: readonly ScenarioResult[]): LabScore[] {
+  const labs = [...new Set(scenarios.map(({ lab }) => lab))];
+  return labs.map((lab) => {
+    const own = scenarios.filter((each) => each.lab === lab);
+    const sum = (of: (each: ScenarioResult) => number) => own.reduce((total, each) => total + of(each), 0);
+    return { lab, earned: sum((each) => each.earned), points: sum((each) => each.points) };
+  });
+}
+
+/** The points of all tests of a lab part. */
+const ALL_POINTS = 100;
+
+/** What to do next: run the first failure's test alone, or build the next lab part. */
+function nextLines(suite: SuiteResult, scores: readonly LabScore[], { first, impl, after }: SummaryOptions): Shown[] {
+  if (first !== undefined && suite.scenarios.length === 1) return [];
+  if (first !== undefined) {
+    const { token } = first.shown!;
+    return [line`Fix ${shownLine(token)} first. This runs its test alone:`, line`  ${testCommand(token, impl)}`];
+  }
+  const last = scores.at(-1);
+  const isDone = scores.every(({ earned, points }) => earned === points) && last?.earned === ALL_POINTS;
+  const next = isDone ? after?.(last.lab) : undefined;
+  return next === undefined ? [] : [line`Next: Lab ${labName(next)}. Read labs/${shownLine(next)}/README.md.`];
+}
+
+/** `Lab 2A: 70 of 100 points`, a line a lab, then what it took, and what to do next. */
+export function summaryText(suite: SuiteResult, options: SummaryOptions): Shown {
+  const { scenarios, wallMs } = suite;
+  const { paint } = options;
+  const scores = labScores(scenarios);
+  const lines = scores.map(({ lab, earned, points }) => {
+    const painter = earned === points ? paint.good : paint.bad;
+    return painter(line`Lab ${labName(lab)}: ${earned} of ${points} points`);
+  });
+  const runs = scenarios.reduce((sum, each) => sum + each.runs.length, 0);
+  const tests = plural(scenarios.length, "test");
+  const ending = suite.isInterrupted ? ", stopped early" : "";
+  lines.push(line`${plural(runs, "run")} of ${tests} in ${fixed(wallMs / 1_000, 1)} s${ending}`);
+  if (suite.leftOut) lines.push(line`${plural(suite.leftOut, "test")} not run: fix this one first`);
+  return paragraph([...lines, ...nextLines(suite, scores, options)]);
+}

@@ -1,0 +1,165 @@
+import { runEvent } from "../../engine/trace/run-event.fixture";
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Problem, ScenarioResult, SuiteResult } from "../../run/result";
+import { Trace } from "../../engine/trace/trace";
+import { paintFor } from "./paint";
+import { FAILED_RESULT, outcomeWith, PASSED_RESULT, resultWith, suiteWith, VIOLATION } from "../../run/result.fixture";
+import { TerminalReport } from "./terminal";
+
+const folder = mkdtempSync(join(tmpdir(), "failures-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+const failures = { folder, parts: () => ({ script: "draw();", style: "" }) };
+
+/** All that is printed for a suite whose scenarios come one by one. */
+function printed(suite: SuiteResult, { verbose = false, tellsAll = false, warnings = [] as Problem[] } = {}): string {
+  let text = "";
+  const report = new TerminalReport({
+    write: (part: string) => (text += part),
+    paint: paintFor(false),
+    impl: suite.impl,
+    verbose,
+    tellsAll,
+    failures,
+    after: (lab) => (lab === "2a" ? "2b" : undefined),
+  });
+  if (suite.problems.length > 0) report.problems(suite.problems);
+  report.warnings(warnings);
+  for (const result of suite.scenarios) report.scenario(result);
+  report.end(suite);
+  return text;
+}
+
+function gap(title: string): ScenarioResult {
+  const frames = ["at new Raft (raft.ts:69:5)"];
+  const todo = { lab: "2a", what: "the constructor of Raft" };
+  const violation = { ...VIOLATION, frames, todo, what: "lab 2a: the constructor of Raft is still to be written" };
+  const run = outcomeWith({ verdict: "not-started", violation });
+  return resultWith([run], { title, verdict: "not-started", earned: 0, seedsPlanned: 8 });
+}
+
+const GAP = `Not started: you still have to write the constructor of Raft for Lab 2A.
+It goes here:       starter/raft.ts:69:5
+What to build:      labs/2a/README.md
+`;
+
+test("an untouched starter is told what to do first, once", () => {
+  expect(printed(suiteWith([gap("initial election"), gap("re-election")]))).toBe(
+    `${GAP}
+Lab 2A: 0 of 40 points
+2 runs of 2 tests in 1.9 s
+`,
+  );
+});
+
+test("gaps stand after the tests that passed", () => {
+  expect(printed(suiteWith([gap("initial election"), PASSED_RESULT]))).toBe(
+    `Lab 2A                                               time  RPCs    bytes commits
+Passed  initial election                            3.1 s    58    16840       0
+
+Not started: lab 2a: the constructor of Raft is still to be written
+     1.204 s  2a/initial-election/1
+
+${GAP}
+Lab 2A: 20 of 40 points
+9 runs of 2 tests in 1.9 s
+`,
+  );
+});
+
+/** A failure of a test, with as many events. */
+function failed(scenario: string, events: number): ScenarioResult {
+  const { shown } = FAILED_RESULT;
+  const run = { ...shown!, scenario, token: `2a/${scenario}/7`, stats: { ...shown!.stats, events } };
+  return { ...FAILED_RESULT, scenario, title: scenario, shown: run };
+}
+
+test("of many failures the simplest is told in full, each other one in a line, and then what to do first", () => {
+  const text = printed(suiteWith([PASSED_RESULT, failed("long", 900), failed("short", 90), PASSED_RESULT]));
+  expect(text.match(/^FAILED .*$/gm)).toEqual(["FAILED  short (Lab 2A, seed 7)"]);
+  expect(text.match(/Replay:/g)).toHaveLength(1);
+  expect(text).toContain(
+    "\n\nFAILED: At most one leader per term\n     1.204 s  2a/long/7\n\nLab 2A: 40 of 80 points\n",
+  );
+  expect(text).toMatch(/\nFix 2a\/short\/7 first\. .*\n {2}npx raftlab test 2a\/short\n$/);
+  expect(text).not.toContain("\n\n\n");
+});
+
+test("the failure stands at the top, and after it the tests that passed", () => {
+  const text = printed(suiteWith([PASSED_RESULT, failed("short", 90)]));
+  expect(text).toMatch(/^FAILED {2}short[^]*\n\nLab 2A +time[^]*\nPassed {2}initial election/);
+});
+
+test("likely mistakes are told only where a test fails", () => {
+  const warnings = [{ file: "raft.ts", line: 1, column: 2, text: "warning: nothing waits here" }];
+  expect(printed(suiteWith([FAILED_RESULT]), { warnings })).toContain(
+    "\n\nstarter/raft.ts:1:2 - warning: nothing waits here\n",
+  );
+  expect(printed(suiteWith([PASSED_RESULT]), { warnings })).not.toContain("warning");
+});
+
+test("with tellsAll each failure is told in full", () => {
+  const text = printed(suiteWith([failed("long", 900), failed("short", 90)]), { tellsAll: true });
+  expect(text.match(/Replay: .*/g)).toEqual(
+    ["long", "short"].map((name) => `Replay:    npx raftlab replay 2a/${name}/7`),
+  );
+});
+
+test("after all points it says what is next", () => {
+  const text = printed(suiteWith([{ ...PASSED_RESULT, points: 100, earned: 100 }]));
+  expect(text).toMatch(/Lab 2A: 100 of 100 points\n.*\nNext: Lab 2B\. Read labs\/2b\/README\.md\.\n$/);
+  expect(printed(suiteWith([PASSED_RESULT]))).not.toContain("Next:");
+});
+
+test("points are summed a lab, runs and time over all", () => {
+  const text = printed(suiteWith([PASSED_RESULT, FAILED_RESULT, { ...PASSED_RESULT, lab: "2b" }]));
+  expect(text).toMatch(/\n\nLab 2A: 20 of 40 points\nLab 2B: 20 of 20 points\n18 runs of 3 tests in 1\.9 s\n/);
+});
+
+test("a type error comes alone", () => {
+  const suite = suiteWith([], { problems: [{ file: "raft.ts", line: 1, column: 2, text: "error TS1: no" }] });
+  expect(printed(suite)).toBe(
+    `starter/raft.ts:1:2 - error TS1: no
+        ${readFileSync("starter/raft.ts", "utf8").split("\n")[0].replace(/^/, "1 | ")}
+
+Fix the error in starter first: no test counts until then.
+`,
+  );
+});
+
+test("an error of the kit's own says so", () => {
+  expect(printed(suiteWith([], { fault: "oops" }))).toBe("tester: an error in raftlab, not in your code: oops\n");
+});
+
+test("a failed run leaves a timeline, and the report names it", () => {
+  const trace = new Trace();
+  trace.record(0, runEvent({ scenario: "re-election", seed: 7 }));
+  trace.record(1_000, { kind: "boot", server: 2, incarnation: 1 });
+  const text = printed(suiteWith([{ ...FAILED_RESULT, trace: trace.jsonl() }]));
+  expect(text).toMatch(/ {2}Timeline: {2}\S+starter-2a-initial-election-7\.html\n/);
+  expect(readdirSync(folder)).toEqual(["starter-2a-initial-election-7.html", "starter-2a-initial-election-7.log"]);
+  for (const file of readdirSync(folder)) {
+    expect(readFileSync(join(folder, file), "utf8")).toContain("At most one leader per term");
+  }
+});
+
+test("what servers print in a run that passed is shown when asked for", () => {
+  const trace = new Trace();
+  trace.record(0, runEvent({ scenario: "re-election", seed: 7 }));
+  trace.record(1_000, { kind: "log", server: 2, level: "log", text: "hello" });
+  const suite = suiteWith([{ ...PASSED_RESULT, trace: trace.jsonl() }]);
+  expect(printed(suite, { verbose: true })).toContain("  What the servers printed:\n    0.001 s  S2: hello\n");
+  expect(printed(suite)).not.toContain("hello");
+});
+
+test("a very long run's log is written only on request: its file says how", () => {
+  const trace = new Trace();
+  trace.record(0, runEvent({ scenario: "re-election" }));
+  for (let i = 0; i < 6; i++) trace.record(i, { kind: "log", server: 0, level: "log", text: "x".repeat(1_000_000) });
+  const shown = { ...FAILED_RESULT.shown!, token: "2a/re-election/77" };
+  printed(suiteWith([{ ...FAILED_RESULT, shown, trace: trace.jsonl() }]));
+  const log = readFileSync(join(folder, "starter-2a-re-election-77.log"), "utf8");
+  expect(log.length).toBeLessThan(10_000);
+  expect(log).toContain("npx raftlab export 2a/re-election/77 --to log --out run.log");
+});

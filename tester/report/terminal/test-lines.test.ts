@@ -1,0 +1,59 @@
+import type { ScenarioResult } from "../../run/result";
+import { FAILED, FAILED_RESULT, outcomeWith, PASSED_RESULT, resultWith, VIOLATION } from "../../run/result.fixture";
+import { RULES } from "../../explain/raft/rule";
+import { TraceBuilder } from "../../explain/raft/trace-builder.fixture";
+import { paintFor } from "./paint";
+import { groupedLines, passedLine, tableHead } from "./test-lines";
+
+const plain = paintFor(false);
+
+test("a test that passed is one line of a table that fits 80 columns", () => {
+  expect(tableHead("2a")).toBe("Lab 2A                                               time  RPCs    bytes commits");
+  expect(passedLine(PASSED_RESULT, plain)).toBe(
+    "Passed  initial election                            3.1 s    58    16840       0",
+  );
+  expect(passedLine({ ...PASSED_RESULT, title: "x".repeat(99) }, plain)).toHaveLength(80);
+});
+
+test("the others stand under what they broke, each with its time and token", () => {
+  const other = { ...FAILED, token: "2b/backup/2", violation: { ...VIOLATION, title: "No needless election" } };
+  const doubtful = outcomeWith({ verdict: "unknown", reason: "The run took too much, once." });
+  const results = [
+    FAILED_RESULT,
+    resultWith([other], { verdict: "fail" }),
+    FAILED_RESULT,
+    resultWith([doubtful], { verdict: "unknown" }),
+    resultWith([outcomeWith()], { verdict: "unknown", isComplete: false }),
+    resultWith([], { verdict: "unknown", isComplete: false, shown: undefined }),
+  ];
+  expect(groupedLines(results, plain).join("\n")).toBe(`FAILED: At most one leader per term
+     1.204 s  2a/initial-election/7
+     1.204 s  2a/initial-election/7
+FAILED: No needless election
+     1.204 s  2b/backup/2
+Unknown: The run took too much, once.
+              2a/initial-election/1
+Given up
+              2a/initial-election/1
+Not run
+              2a/initial-election`);
+});
+
+/** A run in which S0's term goes back. */
+function failedBackwards(token: string): ScenarioResult {
+  const stage = new TraceBuilder();
+  stage.state(0, 3);
+  stage.fire(0);
+  stage.state(0, 2);
+  const violation = { ...VIOLATION, ...stage.violation("terms-only-grow", [0]) };
+  const trace = stage.events.map((event) => JSON.stringify(event)).join("\n");
+  return resultWith([{ ...FAILED, token, violation }], { verdict: "fail", trace });
+}
+
+test("failures with one certain cause stand together; a cause that was told isn't told again", () => {
+  const [told, other] = [failedBackwards("2a/told/1"), failedBackwards("2a/other/1")];
+  const rule = `FAILED, broken first: ${RULES["terms-only-grow"].words}`;
+  expect(groupedLines([other], plain)[0]).toBe(rule);
+  expect(groupedLines([other], plain, 80, told)[0]).toBe("FAILED, the same rule broken first:");
+  expect(groupedLines([other], plain, 80, FAILED_RESULT)[0]).toBe(rule);
+});

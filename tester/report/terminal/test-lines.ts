@@ -1,0 +1,96 @@
+/** Tests in a line each: those that passed in a table, all others under what they broke. */
+import type { ScenarioResult } from "../../run/result";
+import {
+  aligned,
+  cutShown,
+  fixed,
+  joined,
+  line,
+  padded,
+  shown,
+  shownLine,
+  type Shown,
+  type Spoken,
+} from "../../base/text/shown";
+import { secondsOf } from "../../engine/trace/event";
+import { accountFor } from "../account";
+import { fitted } from "./fitted";
+import type { Paint } from "./paint";
+import { WIDTH } from "./width";
+
+/** The names of tests in the table are cut at this width, so that a line has 80 columns. */
+const TITLE_WIDTH = 41;
+const NUMBERS = [
+  ["time", 8],
+  ["RPCs", 6],
+  ["bytes", 9],
+  ["commits", 8],
+] as const;
+
+/** `2a` as students know it: `2A`. */
+export function labName(lab: string): Shown {
+  return shownLine(lab.toUpperCase());
+}
+
+export function plural<T extends string>(count: number, noun: T & Spoken<T>): Shown {
+  return shown(`${count} ${noun}${count === 1 ? "" : "s"}`);
+}
+
+/** The head of a lab part's table. The numbers below it are those of the first seed's run. */
+export function tableHead(lab: string): Shown {
+  const names = NUMBERS.map(([name, width]) => aligned(line`${name}`, width));
+  return line`${padded(line`Lab ${labName(lab)}`, TITLE_WIDTH + 8)}${joined(names, "")}`;
+}
+
+/** `Passed  initial election      3.1 s    58    16840       0` */
+export function passedLine({ title, runs }: ScenarioResult, paint: Paint): Shown {
+  const { virtualUs, rpcs, bytes, commits } = runs[0].stats;
+  const values = [line`${fixed(virtualUs / 1_000_000, 1)} s`, rpcs, bytes, commits];
+  const numbers = values.map((value, i) => aligned(value, NUMBERS[i][1]));
+  const name = padded(cutShown(shownLine(title), TITLE_WIDTH), TITLE_WIDTH);
+  return line`${paint.good(line`Passed`)}  ${name}${joined(numbers, "")}`;
+}
+
+/** The rule that was broken first, where the events of the run prove it. */
+function certainCause({ shown: run, trace }: ScenarioResult): string | undefined {
+  const failure = run && accountFor(run, trace).failure;
+  return failure?.origin?.isCertain === true ? failure.cause : undefined;
+}
+
+/** Why a test has no points, in words that several tests may share. `told` is the failure that was told in full. */
+function reasonOf(result: ScenarioResult, told: ScenarioResult | undefined): Shown {
+  const { verdict, shown: run, isComplete } = result;
+  if (run === undefined) return line`Not run`;
+  if (verdict === "fail") {
+    const cause = certainCause(result);
+    if (cause === undefined) return line`FAILED: ${shownLine(run.violation?.title ?? "")}`;
+    const isSame = told !== undefined && certainCause(told) === cause;
+    return isSame ? line`FAILED, the same rule broken first:` : line`FAILED, broken first: ${shownLine(cause)}`;
+  }
+  if (verdict === "not-started") return line`Not started: ${shown(run.violation?.what ?? "")}`;
+  return isComplete ? line`Unknown: ${shown(run.reason ?? "no verdict")}` : line`Given up`;
+}
+
+/** `5.089 s  2a/re-election/1`: when in virtual time, and the run's token. */
+function runLine({ lab, scenario, shown: run }: ScenarioResult): Shown {
+  const at = run?.violation === undefined ? line`` : secondsOf(run.violation.atUs);
+  return line`  ${aligned(at, 10)}  ${shownLine(run?.token ?? `${lab}/${scenario}`)}`;
+}
+
+/** Tests that didn't pass, a line each, under what they broke. `told` is the failure that was told in full, if any. */
+export function groupedLines(
+  results: readonly ScenarioResult[],
+  paint: Paint,
+  width = WIDTH,
+  told?: ScenarioResult,
+): Shown[] {
+  const groups = new Map<Shown, ScenarioResult[]>();
+  for (const result of results) {
+    const reason = reasonOf(result, told);
+    groups.set(reason, [...(groups.get(reason) ?? []), result]);
+  }
+  return [...groups].flatMap(([reason, members]) => {
+    const painter = members[0].verdict === "fail" ? paint.bad : paint.doubt;
+    return [painter(fitted(reason, width)), ...members.map(runLine)];
+  });
+}

@@ -1,0 +1,128 @@
+/** Children that end without an answer: whose fault that is, the submission's or the machine's. */
+import { BUILT, builtPath } from "../../base/outputs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { GivenUp, KitFault } from "../../base/fault";
+import { limitsOf } from "../limits";
+import { Pool } from "./pool";
+import { outcomeWith } from "../result.fixture";
+import { ChildRunner, type Ending } from "./child-runner";
+import { NAMED, PROGRAM, REQUEST } from "./stub.fixture";
+
+const root = mkdtempSync(join(tmpdir(), "kit-"));
+afterAll(() => rmSync(root, { recursive: true }));
+
+const PASSED = outcomeWith({ ...NAMED, verdict: "pass" });
+const CONFINEMENT = { sandbox: { kind: "none" }, limits: limitsOf(512) } as const;
+
+const ANSWERS_CONTROL = `say(${JSON.stringify({
+  kind: "reply",
+  reply: { outcome: { ...PASSED, lab: "control", scenario: "control", token: "control/control/1" } },
+  residentMb: 50,
+})});`;
+
+/** A kit whose child runs `code` when it is asked for a run, and `selfTest` when that run is without the submission. */
+function kitWith(code: string, selfTest = ANSWERS_CONTROL): string {
+  const kit = mkdtempSync(join(root, "kit-"));
+  mkdirSync(join(kit, BUILT));
+  writeFileSync(join(kit, "package.json"), "{}");
+  writeFileSync(
+    join(kit, builtPath("child.js")),
+    `const parent = new (require("net").Socket)({ fd: 3 });
+     const say = (message) => parent.write(JSON.stringify(message) + "\\n");
+     let text = "";
+     parent.on("data", (chunk) => {
+       text += chunk;
+       if (text.split("\\n").length <= 2) return;
+       if (text.includes('"lab":"control"')) { ${selfTest} } else { text = ""; ${code} }
+     });`,
+  );
+  return kit;
+}
+
+/** What a pool makes of it. */
+async function judged(
+  code: string,
+  selfTest?: string,
+): Promise<{ verdict: string; what?: string | undefined } | string> {
+  const pool = new Pool(PROGRAM, 1, CONFINEMENT, kitWith(code, selfTest));
+  try {
+    const { outcome } = await pool.run(REQUEST);
+    return { verdict: outcome.verdict, what: outcome.violation?.what };
+  } catch (error) {
+    if (error instanceof KitFault) return error.message;
+    throw error;
+  } finally {
+    pool.close();
+  }
+}
+
+/** How a child ends. */
+async function ending(code: string): Promise<Ending> {
+  const runner = new ChildRunner(PROGRAM, "plain", { kit: kitWith(code), confinement: CONFINEMENT });
+  try {
+    return await runner.run(REQUEST);
+  } finally {
+    runner.stop();
+  }
+}
+
+test.each([
+  ["breaks down", "process.abort();", "SIGABRT"],
+  ["is hit by the engine's own error", "process.kill(process.pid, 'SIGSEGV');", "SIGSEGV"],
+  ["ends by itself", "process.exit(0);", "exit code 0"],
+  ["ends with an error", "process.exit(7);", "exit code 7"],
+  ["answers nonsense", "parent.write('full marks\\n');", "a message that isn't JSON"],
+])("a run whose child %s twice, while one without the submission works, fails", async (_what, code, how) => {
+  expect(await judged(code)).toEqual({
+    verdict: "fail",
+    what: `The process that ran the submission broke down, and again when it was repeated alone (${how}).`,
+  });
+});
+
+test("what a child prints as it breaks down is told to nobody", async () => {
+  const judgement = await judged("process.stderr.write('/home/ada: secret\\n', () => process.abort());");
+  expect(JSON.stringify(judgement)).not.toContain("secret");
+});
+
+test("where no child works it is the machine's fault", async () => {
+  expect(await judged("process.abort();", "process.exit(1);")).toMatch(/^its process ended twice without an answer/);
+});
+
+test("where the child is an empty file, as while the kit is being built, it is the machine's fault", async () => {
+  expect(await judged("process.exit(0);", "process.exit(0);")).toMatch(/^its process ended twice without an answer/);
+});
+
+test.each(["SIGKILL", "SIGTERM", "SIGHUP"])("%s from outside is the machine's fault", async (signal) => {
+  expect(await judged(`process.kill(process.pid, "${signal}");`)).toBe(
+    `its process ended twice without an answer (${signal})`,
+  );
+});
+
+test("what the kernel ends when it has taken much memory has taken too much", async () => {
+  const kill = `setTimeout(() => process.kill(process.pid, "SIGKILL"), 1_500);`;
+  expect(await ending(`globalThis.all = Buffer.alloc(300_000_000, 1); ${kill}`)).toMatchObject({ kind: "memory" });
+  expect(await ending(kill)).toMatchObject({ kind: "killed" });
+});
+
+test("one that breaks down once and then answers has answered", async () => {
+  const mark = join(root, "broke-down");
+  const reply = JSON.stringify({ kind: "reply", reply: { outcome: PASSED }, residentMb: 50 });
+  const once = `const fs = require("fs");
+    if (fs.existsSync(${JSON.stringify(mark)})) say(${reply});
+    else { fs.writeFileSync(${JSON.stringify(mark)}, ""); process.abort(); }`;
+  expect(await judged(once)).toEqual({ verdict: "pass", what: undefined });
+});
+
+test("closing a pool whose child breaks down gives the run up", async () => {
+  const pool = new Pool(
+    PROGRAM,
+    1,
+    CONFINEMENT,
+    kitWith("process.abort();", "setTimeout(() => process.exit(0), 2_000);"),
+  );
+  const run = pool.run(REQUEST);
+  setTimeout(() => pool.close(), 500);
+  await expect(run).rejects.toThrow(GivenUp);
+});

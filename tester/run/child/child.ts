@@ -1,0 +1,67 @@
+/**
+ * A child process: runs what its parent asks, one run at a time, and answers with the outcome.
+ *
+ * `node child.js plain|watched|announced`: the latter two repeat a run that took too much, and say on a pipe of its own
+ * where it is. `node child.js self-test` only shows that a sandbox can start it, and ends.
+ */
+import { builtPath } from "../../base/outputs";
+import { join } from "node:path";
+import { getHeapStatistics } from "node:v8";
+import { Worker } from "node:worker_threads";
+import { chooseStackWriters } from "../../base/platform/stack-writer";
+import { kitRoot } from "../../base/kit-root";
+import { endIfOrphaned } from "../../engine/realm/orphan";
+import { LoadedProgram } from "../../engine/realm/realm";
+import { Announcer } from "./announcer";
+import { linesOf, writeLine } from "./blocking-pipe";
+import { MESSAGE_FD, type FromChild, type Mode, type RunRequest, type ToChild } from "../message";
+import { perform } from "../perform";
+import { Watch } from "./watch";
+
+endIfOrphaned();
+chooseStackWriters();
+const mode = process.argv[2] as Mode | "self-test";
+if (mode === "self-test") process.exit();
+const watch = mode === "watched" ? new Watch() : mode === "announced" ? new Announcer() : undefined;
+let loaded: LoadedProgram | { unloadable: string } | undefined;
+
+async function answer(request: RunRequest): Promise<FromChild> {
+  if (loaded === undefined) return { kind: "fault", text: "asked for a run before there was a program" };
+  if ("unloadable" in loaded) return { kind: "unloadable", text: loaded.unloadable };
+  try {
+    const reply = await perform(loaded, request, watch);
+    return { kind: "reply", reply, residentMb: process.memoryUsage.rss() / 1_048_576 };
+  } catch (error) {
+    return { kind: "fault", text: error instanceof Error ? (error.stack ?? error.message) : String(error) };
+  }
+}
+
+/** What esbuild passes and V8 refuses is the submission's: nested too deeply, or no script at all. */
+function load(message: ToChild & { kind: "load" }): LoadedProgram | { unloadable: string } {
+  try {
+    return new LoadedProgram(message.program);
+  } catch (error) {
+    return { unloadable: String(error) };
+  }
+}
+
+async function serve(): Promise<void> {
+  for (const line of linesOf(MESSAGE_FD)) {
+    const message = JSON.parse(line) as ToChild;
+    if (message.kind === "load") loaded = load(message);
+    else writeLine(MESSAGE_FD, JSON.stringify(await answer(message.request)));
+    // What is left of a run ends before the next one begins.
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+  process.exit();
+}
+
+// On Windows Ctrl-C reaches children too: the parent decides when they end, and says what is done so far.
+process.on("SIGINT", () => undefined);
+
+if (watch instanceof Watch) {
+  const heapMb = getHeapStatistics().heap_size_limit / 1_048_576;
+  new Worker(join(kitRoot(), builtPath("watcher.js")), { workerData: { memory: watch.memory, heapMb } }).unref();
+}
+
+void serve();

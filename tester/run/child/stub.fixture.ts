@@ -1,0 +1,25 @@
+/** For tests whose child is a stub: it is asked for a run of a program that is none. */
+import type { Program } from "../../engine/realm/program";
+import { interfaceOf } from "../gate/compile";
+import type { RunRequest } from "../message";
+import { LONE } from "../toy.fixture";
+
+export const PROGRAM: Program = {
+  role: "raft",
+  protocol: "raft",
+  replica: interfaceOf().replica,
+  script: "",
+  map: "",
+  files: [],
+  hash: "",
+};
+
+export const REQUEST: RunRequest = { lab: LONE.lab, scenario: LONE.name, seed: 1, edits: "", trace: "never" };
+
+/** What a reply must say of that run. */
+export const NAMED = {
+  lab: REQUEST.lab,
+  scenario: REQUEST.scenario,
+  token: "2a/lone-server/1",
+  traceHash: "0".repeat(64),
+};

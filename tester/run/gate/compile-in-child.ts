@@ -1,0 +1,42 @@
+import { existsSync } from "node:fs";
+import { NESTED_TOO_DEEPLY, type Compiled, type Role } from "../../submission/compiler/compile";
+import { kitRoot } from "../../base/kit-root";
+import { underSeal, wordOfSeal } from "../../submission/compiler/seal";
+import { compile, interfaceOf } from "./compile";
+import { folderAt, GateStep, type StepResult, type StepOptions } from "./gate-step";
+import { compileCommand } from "../sandbox/child-command";
+import type { Sandbox } from "../sandbox/sandbox";
+import { answerUnderSeal, checkSeal } from "./seal";
+
+/** esbuild gives up its whole process over code that is nested too deeply. */
+const OVERFLOWN = /stack overflow|goroutine stack exceeds|service (was stopped|is no longer running)/i;
+
+/**
+ * Compiles the submission in `dir`: in this process where it is one's own, else in one that can be ended, as a few lines
+ * of text can keep a compiler busy for minutes.
+ * @throws KitFault when the compilation itself goes wrong
+ */
+export async function compileIn(
+  sandbox: Sandbox,
+  dir: string,
+  role: Role,
+  options: StepOptions = {},
+): Promise<Compiled> {
+  checkSeal(dir, options.seal);
+  if (sandbox.kind === "none" || !existsSync(dir))
+    return answerUnderSeal(await underSeal(dir, options.seal, () => compile(dir, role, options.protocol)));
+  const demanded = JSON.stringify(interfaceOf(options.protocol));
+  const commandFor = (word: string) =>
+    compileCommand(kitRoot(), [word, demanded, wordOfSeal(options.seal)], folderAt(dir));
+  return compiledOf(await new GateStep<Compiled>("The compilation", commandFor, role, sandbox, options).said);
+}
+
+function compiledOf(said: StepResult<Compiled>): Compiled {
+  if ("answer" in said) return said.answer;
+  return { ok: false, problems: [{ text: "excess" in said ? said.excess : breakdownOf(said.breakdown) }] };
+}
+
+function breakdownOf(how: string): string {
+  if (OVERFLOWN.test(how)) return NESTED_TOO_DEEPLY;
+  return "The compiler itself breaks down over this code.";
+}

@@ -1,0 +1,18 @@
+/** Compiles a submission for a protocol that is given by its name. */
+import { compile as compileFor, type Compiled, type Origin, type Role } from "../../submission/compiler/compile";
+import type { ProtocolInterface } from "../../engine/realm/entries";
+import { protocolOf } from "../../protocols/protocols";
+import { DEFAULT_PROTOCOL } from "../../course/registry";
+
+export { HUNT_FILE } from "../../engine/realm/entries";
+
+/** What a protocol demands of a submission, as data that goes to another process. */
+export function interfaceOf(protocol = DEFAULT_PROTOCOL): ProtocolInterface {
+  const { name, replica } = protocolOf(protocol);
+  return { name, replica };
+}
+
+/** As submission/compiler/compile.ts does it. */
+export function compile(origin: Origin, role: Role, protocol?: string, isDebugged = false): Promise<Compiled> {
+  return compileFor(origin, role, interfaceOf(protocol), isDebugged);
+}

@@ -1,0 +1,122 @@
+import type { Readable } from "node:stream";
+import pLimit from "p-limit";
+import { WATCH_INTERVAL_MS } from "../limits";
+import { Meter } from "../sandbox/meter";
+import { GATE_MEMORY_MB, type ChildCommand } from "../sandbox/child-command";
+import { launchOf } from "../sandbox/launch";
+import { endInWords, isFromOutside, type ProcessEnd } from "../sandbox/process-end";
+import { ProcessGroup } from "../sandbox/process-group";
+import type { Sandbox } from "../sandbox/sandbox";
+import { Standstill, STOOD_STILL } from "../sandbox/standstill";
+
+/** CPU time for the type check or the compilation of one submission: some twenty times what they need. */
+export const GATE_CPU_LIMIT_MS = 20_000;
+/** Of what it prints. A compiled submission has some 100,000. */
+const PRINTED_MAX_BYTES = 64 * 1_048_576;
+const ERRORS_MAX = 16_384;
+
+/** How it ended: with what it printed, too much of something, badly, or by somebody else's hand. */
+export type Ended =
+  | { kind: "printed"; text: string }
+  | { kind: "cpu" | "memory" | "output" | "stopped" }
+  | { kind: "died" | "killed"; how: string };
+
+/** Why we end it. */
+type Reason = "cpu" | "memory" | "output" | "stopped" | "still";
+
+/** Repetitions, one at a time: what was slow among others may be quick alone. */
+const alone = pLimit(1);
+
+/** One program of the kit's own that reads student text, in a process that can be ended. */
+class Attempt {
+  private readonly group: ProcessGroup;
+  private readonly timer: NodeJS.Timeout;
+  private readonly parts: Buffer[] = [];
+  private bytes = 0;
+  private errors = "";
+  private readonly meter = new Meter();
+  private readonly standstill = new Standstill();
+  private verdict: Reason | undefined;
+  readonly ended: Promise<Ended>;
+
+  constructor(
+    command: ChildCommand,
+    sandbox: Sandbox,
+    private readonly cpuLimitMs: number,
+  ) {
+    this.group = new ProcessGroup(launchOf(command, sandbox), ["ignore", "pipe", "pipe"]);
+    if (this.group.isStarted) this.listen();
+    this.timer = setInterval(() => this.look(), WATCH_INTERVAL_MS);
+    this.ended = this.group.ended.then((end) => this.endedBy(end));
+  }
+
+  end(verdict: Reason): void {
+    this.verdict ??= verdict;
+    this.group.kill();
+  }
+
+  private listen(): void {
+    this.group.pipe<Readable>(1).on("data", (chunk: Buffer) => this.take(chunk));
+    this.group.pipe<Readable>(2).setEncoding("utf8");
+    this.group.pipe<Readable>(2).on("data", (text: string) => {
+      this.errors = (this.errors + text).slice(-ERRORS_MAX);
+    });
+  }
+
+  private take(chunk: Buffer): void {
+    this.parts.push(chunk);
+    this.bytes += chunk.length;
+    if (this.bytes > PRINTED_MAX_BYTES) this.end("output");
+  }
+
+  private look(): void {
+    const usage = this.meter.look(this.group.worker);
+    if (usage.cpuMs > this.cpuLimitMs) this.end("cpu");
+    else if (usage.residentMb !== undefined && usage.residentMb > GATE_MEMORY_MB) this.end("memory");
+    else if (this.standstill.isSeen(usage.cpuMs)) this.end("still");
+  }
+
+  private endedBy(end: ProcessEnd): Ended {
+    clearInterval(this.timer);
+    if (this.verdict === "still") return { kind: "killed", how: STOOD_STILL };
+    if (this.verdict !== undefined) return { kind: this.verdict };
+    if (end.code === 0 && this.bytes > 0) return { kind: "printed", text: Buffer.concat(this.parts).toString("utf8") };
+    if (/out of memory|heap limit/i.test(this.errors)) return { kind: "memory" };
+    // A program of ours that ends well has printed something. This one may be just being replaced, by a build.
+    const how = this.errors.trim() || (end.code === 0 ? "it printed nothing" : endInWords(end));
+    return { kind: isFromOutside(end) ? "killed" : "died", how };
+  }
+}
+
+/** The command, done in a process of its own; what took too much, or ended badly, is done once more, alone. */
+export class GateChild {
+  private attempt: Attempt | undefined;
+  private isStopped = false;
+  readonly ended: Promise<Ended>;
+
+  constructor(
+    command: ChildCommand,
+    sandbox: Sandbox,
+    private readonly cpuLimitMs = GATE_CPU_LIMIT_MS,
+  ) {
+    this.ended = this.run(command, sandbox);
+  }
+
+  /** Ends it; its answer is no longer wanted. */
+  stop(): void {
+    this.isStopped = true;
+    this.attempt?.end("stopped");
+  }
+
+  private async run(command: ChildCommand, sandbox: Sandbox): Promise<Ended> {
+    const first = await this.once(command, sandbox);
+    if (first.kind === "printed" || first.kind === "stopped") return first;
+    return alone(() => this.once(command, sandbox));
+  }
+
+  private async once(command: ChildCommand, sandbox: Sandbox): Promise<Ended> {
+    if (this.isStopped) return { kind: "stopped" };
+    this.attempt = new Attempt(command, sandbox, this.cpuLimitMs);
+    return this.attempt.ended;
+  }
+}

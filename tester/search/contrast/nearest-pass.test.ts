@@ -1,0 +1,50 @@
+import type { Extent } from "../../run/extent";
+import type { RunReply, RunRequest } from "../../run/message";
+import { runEvent } from "../../engine/trace/run-event.fixture";
+import type { Happening } from "../../engine/trace/event";
+import { Trace } from "../../engine/trace/trace";
+import { contrastTo } from "./nearest-pass";
+
+const NAME = { lab: "2a", scenario: "s", seed: 7, edits: "" };
+const EXTENT = { dispensable: ["f1", "c1", "f2", "f3"] } as unknown as Extent;
+
+function traceOf(edits: string, last: Happening): string {
+  const trace = new Trace();
+  trace.record(0, runEvent({ scenario: "s", edits }));
+  for (const fault of [1, 2, 3]) {
+    if (edits === `f${fault}`) continue;
+    trace.record(fault, { kind: "fault", verb: "disconnect", fault, text: `disconnect S${fault - 1}` });
+  }
+  trace.record(9, last);
+  return trace.jsonl();
+}
+
+/** Runs pass where `passes` says so. */
+async function contrastWhere(passes: (request: RunRequest) => boolean, last: Happening = { kind: "end" }) {
+  const asked: string[] = [];
+  const run = (request: RunRequest): Promise<RunReply> => {
+    const { seed, edits } = request;
+    asked.push(`${seed}+${edits}`);
+    const outcome = { token: `2a/s/${seed}+${edits}`, seed, verdict: passes(request) ? "pass" : "fail" };
+    return Promise.resolve({ outcome, trace: traceOf(edits, { kind: "end" }) } as unknown as RunReply);
+  };
+  const failed = { trace: traceOf("", last), extent: EXTENT } as unknown as RunReply;
+  return { contrast: await contrastTo(NAME, failed, { run, isOver: () => false }), asked };
+}
+
+test("the same run with one fault less comes first, and the fault is named", async () => {
+  const { contrast } = await contrastWhere(({ edits }) => edits === "f2");
+  expect(contrast).toEqual({ token: "2a/s/7+f2", without: "disconnect S1" });
+});
+
+test("then the nearest seeds; where they part in nothing that a server does there is nothing to say", async () => {
+  const { contrast, asked } = await contrastWhere(({ seed }) => seed !== 7);
+  expect(contrast).toBeUndefined();
+  expect(asked).toEqual(["7+f3", "7+f2", "7+f1", "8+", "6+"]);
+});
+
+test("a demand that isn't met may not be owed without its faults: none is left out", async () => {
+  const unmet: Happening = { kind: "unmet", demand: "leader", servers: [], expected: "", got: "" };
+  const { asked } = await contrastWhere(() => false, unmet);
+  expect(asked.filter((each) => each.startsWith("7"))).toEqual([]);
+});

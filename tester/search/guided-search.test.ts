@@ -1,0 +1,81 @@
+/** The search, in a world that has one way in: each random fault leads a step further only by the right draw. */
+import type { Situation } from "../run/situations";
+import type { RunName } from "../course/token";
+import { Randomness } from "../engine/sim/random";
+import { GuidedSearch } from "./guided-search";
+
+const FAULTS = 6;
+const SCENARIOS = [{ lab: "2c", scenario: "maze" }];
+const search = (draw: number, known?: ConstructorParameters<typeof GuidedSearch>[2]): GuidedSearch =>
+  new GuidedSearch([SCENARIOS], new Randomness(draw).stream("search"), known);
+
+/** What each fault of the run is drawn by: the seed, or the last branch before it. */
+function drawsOf({ seed, edits }: RunName): number[] {
+  const branches = new Map(
+    [...edits.matchAll(/r(\d+)\.(\d+)/g)].map(([, fault, draw]) => [Number(fault), Number(draw)]),
+  );
+  let by = seed;
+  return Array.from({ length: FAULTS }, (_, i) => {
+    by = branches.get(i + 1) ?? by;
+    return (Math.imul(by ^ (i * 0x9e3779b9), 0x85ebca6b) >>> 13) % 4;
+  });
+}
+
+/** How far a run gets: as long as its draws are 0. */
+function situationsOf(run: RunName): Situation[] {
+  const draws = drawsOf(run);
+  const steps = draws.findIndex((draw) => draw !== 0);
+  const reached = steps < 0 ? FAULTS : steps;
+  return Array.from({ length: reached + 1 }, (_, fault) => ({ id: fault, fault }));
+}
+
+function runsToTheEnd(next: () => RunName, learn: (run: RunName, met: Situation[]) => void): number {
+  for (let runs = 1; ; runs++) {
+    const run = next();
+    const met = situationsOf(run);
+    learn(run, met);
+    if (met.length > FAULTS) return runs;
+  }
+}
+
+test("it comes to a place that needs many things in a row far sooner than seeds alone", () => {
+  const median = (all: number[]): number => all.sort((a, b) => a - b)[Math.floor(all.length / 2)];
+  const draws = Array.from({ length: 9 }, (_, i) => i + 1);
+  const guided = draws.map((draw) => {
+    const found = search(draw);
+    return runsToTheEnd(
+      () => found.next(),
+      (run, met) => found.learn(run, met),
+    );
+  });
+  const plain = draws.map((draw) => {
+    const dice = new Randomness(draw).stream("search");
+    return runsToTheEnd(
+      () => ({ ...SCENARIOS[0], seed: dice.int(1, 999_999), edits: "" }),
+      () => undefined,
+    );
+  });
+  expect(median(guided) * 5).toBeLessThan(median(plain));
+});
+
+test("what was met once says how much is new", () => {
+  const found = search(1);
+  expect(found.thoroughness).toEqual({ runs: 0, situations: 0, once: 0, unseen: 1 });
+  const run = found.next();
+  found.learn(run, [
+    { id: 1, fault: 0 },
+    { id: 2, fault: 1 },
+  ]);
+  found.learn(run, [{ id: 1, fault: 0 }]);
+  expect(found.thoroughness).toEqual({ runs: 2, situations: 2, once: 1, unseen: 1 / 3 });
+});
+
+test("it goes on from what was kept", () => {
+  const before = search(1);
+  for (let i = 0; i < 50; i++) {
+    const run = before.next();
+    before.learn(run, situationsOf(run));
+  }
+  const kept = JSON.parse(JSON.stringify(before.knowledge)) as typeof before.knowledge;
+  expect(search(2, kept).thoroughness).toEqual(before.thoroughness);
+});

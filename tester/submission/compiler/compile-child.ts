@@ -1,0 +1,17 @@
+/**
+ * `node compile-child.js raft|kv PROTOCOL SEAL DIR`: prints the compiled submission, or its problems, or how its seal was broken, as
+ * one line of JSON. With `self-test` in place of a role it compiles a line of its own: it ends well if the machine does.
+ */
+import { transform } from "esbuild";
+import { compile, type Role } from "./compile";
+import type { ProtocolInterface } from "../../engine/realm/entries";
+import { endIfOrphaned } from "../../engine/realm/orphan";
+import { sealFromWord, underSeal } from "./seal";
+
+endIfOrphaned();
+const [role, protocol, seal, folder] = process.argv.slice(2) as [string, string, string, string];
+const work = (): Promise<object> =>
+  role === "self-test"
+    ? transform("let x = 1;")
+    : compile(folder, role as Role, JSON.parse(protocol) as ProtocolInterface);
+void underSeal(folder, sealFromWord(seal), work).then((answer) => process.stdout.write(`${JSON.stringify(answer)}\n`));

@@ -1,0 +1,148 @@
+import { symlinkSync } from "node:fs";
+import { compile } from "./compile";
+import { compileFiles, DEMANDING, programOf, raftWith, withFolder } from "../../engine/realm/lone-server.fixture";
+import { showProblem } from "./problem";
+
+/** The problems of a submission, as shown. */
+async function problemsOf(files: Record<string, string>, role: "raft" | "kv" = "raft"): Promise<string[]> {
+  const compiled = await compileFiles(files, role);
+  return compiled.ok ? [] : compiled.problems.map(showProblem);
+}
+
+const RULE = 'a submission may import only "raftlab" and its own files';
+
+describe("imports", () => {
+  test('"raftlab" and the own files, with or without extension, are allowed', async () => {
+    const program = await programOf({
+      "raft.ts": `import { sleep } from "raftlab"; import { a } from "./log/a"; import { b } from "./b.js";\n${raftWith("x = [sleep, a, b]")}`,
+      "log/a.ts": `export { b as a } from "../b.ts";`,
+      "b.ts": "export const b = 1;",
+      "unused.ts": "export const unused = 1;",
+    });
+    expect(program.files).toEqual(["b.ts", "log/a.ts", "raft.ts"]);
+  });
+
+  test.each([
+    [`import "fs";`, `raft.ts:1:8 imports "fs"; ${RULE}`],
+    [`\nimport fs from "node:fs"; fs;`, `raft.ts:2:16 imports "node:fs"; ${RULE}`],
+    [`export * from "typescript";`, `raft.ts:1:15 imports "typescript"; ${RULE}`],
+    [`import "/etc/hosts";`, `raft.ts:1:8 imports "/etc/hosts"; ${RULE}`],
+    [`import "raftlab/tester/api";`, `raft.ts:1:8 imports "raftlab/tester/api"; ${RULE}`],
+    [`import "./nowhere";`, `raft.ts:1:8 imports "./nowhere", which is not there`],
+    [`import "./a\\0b";`, `raft.ts:1:8 imports "./a\0b", which is not there`],
+    [`import "./${"a".repeat(5_000)}";`, `raft.ts:1:8 imports "./${"a".repeat(5_000)}", which is not there`],
+    [`require("fs");`, `raft.ts:1:9 imports "fs" by require-call; ${RULE}, by import statements`],
+    [`import("./b");`, `raft.ts:1:8 imports "./b" by import(); ${RULE}, by import statements`],
+    [`const b = "./b"; import(b);`, `raft.ts:1:18 uses import(); ${RULE}, by import statements`],
+  ])("%s is refused", async (code, expected) => {
+    expect(await problemsOf({ "raft.ts": code, "b.ts": "" })).toEqual([expected]);
+  });
+
+  test("a file outside the folder is refused, by path", async () => {
+    await withFolder({ "sub/raft.ts": `import "../outside";`, "outside.ts": "" }, async (dir) => {
+      const compiled = await compile(`${dir}/sub`, "raft", DEMANDING);
+      expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
+        `raft.ts:1:8 imports "../outside", which lies outside its folder; ${RULE}`,
+      ]);
+    });
+  });
+});
+
+test.each(["../mine/b", "./log/../../mine/b"])(
+  "a path that leaves the folder and comes back is refused, as what the folder is called is chance: %s",
+  async (path) => {
+    await withFolder({ "mine/raft.ts": `import "${path}";`, "mine/b.ts": "", "mine/log/c.ts": "" }, async (dir) => {
+      const compiled = await compile(`${dir}/mine`, "raft", DEMANDING);
+      expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
+        `raft.ts:1:8 imports "${path}", which lies outside its folder; ${RULE}`,
+      ]);
+    });
+  },
+);
+
+test("code that fills the stack of whoever reads it is refused in a sentence", async () => {
+  const nested = `export const deep = ${"[".repeat(5_000)}${"]".repeat(5_000)};`;
+  expect(await problemsOf({ "raft.ts": raftWith("", nested) })).toEqual([
+    "The code is nested too deeply to be compiled.",
+  ]);
+});
+
+test("a link that leads to itself is no file", async () => {
+  await withFolder({ "raft.ts": `import "./loop";` }, async (dir) => {
+    symlinkSync("loop.ts", `${dir}/loop.ts`);
+    const compiled = await compile(dir, "raft", DEMANDING);
+    expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
+      `raft.ts:1:8 imports "./loop", which is not there`,
+      "raft.ts imports ./loop, but loop.ts can't be taken: a link, and links are not followed.",
+    ]);
+  });
+});
+
+test.each(["there", "nowhere"])("what lies behind a link out of the folder isn't looked for: %s", async (name) => {
+  await withFolder({ "mine/raft.ts": `import "./up/${name}";`, "there.ts": "" }, async (dir) => {
+    symlinkSync("..", `${dir}/mine/up`);
+    const compiled = await compile(`${dir}/mine`, "raft", DEMANDING);
+    expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
+      `raft.ts:1:8 imports "./up/${name}", which is not there`,
+    ]);
+  });
+});
+
+test("a symbolic link out of the folder is refused", async () => {
+  await withFolder({ "sub/helper.ts": "", "outside.ts": "" }, async (dir) => {
+    symlinkSync(`${dir}/outside.ts`, `${dir}/sub/raft.ts`);
+    const compiled = await compile(`${dir}/sub`, "raft", DEMANDING);
+    expect(!compiled.ok && compiled.problems.map(({ text }) => text)).toEqual([
+      "raft.ts can't be taken: a link, and links are not followed.",
+    ]);
+  });
+});
+
+describe("what is missing or malformed", () => {
+  test("a missing file is one sentence", async () => {
+    expect(await problemsOf({})).toEqual(["There is no raft.ts, server.ts or client.ts in the submission."]);
+    expect(await problemsOf({ "server.ts": "" })).toEqual(["There is no raft.ts in the submission's folder."]);
+    expect(await problemsOf({ "server.ts": "" }, "kv")).toEqual(["There is no client.ts in the submission's folder."]);
+  });
+
+  test("a syntax error has its file and line", async () => {
+    expect(await problemsOf({ "raft.ts": "export class Raft {\n  start( {}\n}" })).toEqual([
+      'raft.ts:3:1: Expected ")" but found "}"',
+    ]);
+  });
+
+  test("what some take for a comment of HTML is refused with a way out", async () => {
+    const code = "let n = 1;\nexport const a = 1 <!--n;\n";
+    expect(await problemsOf({ "raft.ts": code })).toContain(
+      "raft.ts:2:20 uses <!-- or -->, which start comments in old scripts: put a space into it",
+    );
+  });
+
+  test("top-level await is refused", async () => {
+    expect(await problemsOf({ "raft.ts": "await 1; export {};" })).toEqual([
+      "raft.ts:1:1 uses await outside of a function: move it into an async function",
+    ]);
+  });
+});
+
+describe("the program", () => {
+  test("is plain data without a path of the host, and the same wherever the folder lies", async () => {
+    const files = { "raft.ts": raftWith("") };
+    const [one, other] = [await programOf(files), await programOf(files)];
+    expect(one).toEqual(other);
+    expect(JSON.parse(JSON.stringify(one))).toEqual(one);
+    expect(JSON.stringify(one)).not.toContain("submission-");
+    expect(one.script).toMatch(/^"use strict";/);
+  });
+
+  test("has a hash of the files' names and contents", async () => {
+    const { hash } = await programOf({ "raft.ts": raftWith("") });
+    expect(hash).toMatch(/^[0-9a-f]{64}$/);
+    expect((await programOf({ "raft.ts": raftWith("x = 1") })).hash).not.toBe(hash);
+  });
+
+  test("of role kv needs both files", async () => {
+    const files = { "server.ts": "export class KVServer {}", "client.ts": "export class Clerk {}" };
+    expect((await programOf(files, "kv")).files).toEqual(["client.ts", "server.ts"]);
+  });
+});

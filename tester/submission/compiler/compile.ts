@@ -1,0 +1,198 @@
+/** From a submission's folder to one script that a realm can run. */
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { build, type BuildFailure, type Message, type OnLoadArgs, type OnResolveArgs, type Plugin } from "esbuild";
+import { ownPath } from "../imports";
+import { Sources, type Origin } from "../sources";
+import { isRefusal } from "../take";
+import {
+  entriesOf,
+  HUNT_FILE,
+  OWN,
+  OWN_SOURCE,
+  type ProtocolInterface,
+  type ReplicaClass,
+  type Role,
+} from "../../engine/realm/entries";
+import { kitRoot } from "../../base/kit-root";
+import type { Problem } from "./problem";
+import type { Program } from "../../engine/realm/program";
+import { countSteps } from "./step-count";
+
+export type { Origin } from "../sources";
+export type { Role } from "../../engine/realm/entries";
+
+export type Compiled = { ok: true; program: Program } | { ok: false; problems: Problem[] };
+
+const API = "raftlab";
+const ENTRY = "raftlab-entry";
+
+/**
+ * The script that hands the modules over: a function that runs them and returns their exports, what is demanded of them, and
+ * a function that sets the count of their steps. Strict, as modules are.
+ */
+function scriptOf(modules: string, replica: ReplicaClass): string {
+  const { counted, name } = countSteps(modules);
+  const before = `"use strict";{let ${name}=0;globalThis[Symbol.for("raftlab.load")]((${name}Over) => {`;
+  return `${before}${counted}return submission;},${JSON.stringify(replica)},(steps) => {${name}=steps;});}`;
+}
+
+/** The same for a debugger, which stops nowhere but in the student's own code: no steps are counted. */
+function uncountedScriptOf(modules: string, replica: ReplicaClass): string {
+  const before = `"use strict";globalThis[Symbol.for("raftlab.load")](() => {`;
+  return `${before}${modules}return submission;},${JSON.stringify(replica)},Object);`;
+}
+
+/** The files that protocols demand for their class. */
+const REPLICA_FILES: readonly string[] = ["raft.ts", "replica.ts"];
+
+const RULE = `a submission may import only "raftlab" and its own files`;
+
+function entryCode(role: Role, { file }: ReplicaClass): string {
+  return role === "raft"
+    ? `export * as replica from "./${file}";`
+    : `export * as server from "./server.ts";\nexport * as client from "./client.ts";`;
+}
+
+/** Resolves what may be imported, refuses what may not, and notes the submission's files as they are read. */
+function allowList(sources: Sources, entry: string, files: Map<string, string>): Plugin {
+  const refusal = (text: string) => ({ errors: [{ text }] });
+
+  const resolveOwn = ({ path, importer, namespace, kind }: OnResolveArgs) => {
+    if (kind === "dynamic-import") return refusal(`imports "${path}" by import(); ${RULE}, by import statements`);
+    if (kind !== "import-statement") return refusal(`imports "${path}" by ${kind}; ${RULE}, by import statements`);
+    if (path === "raftlab") return { path: "api.ts", namespace: API };
+    if (!path.startsWith(".")) return refusal(`imports "${path}"; ${RULE}`);
+    // What lies outside isn't even looked for: whether it is there is nothing to learn from an error.
+    const own = ownPath(namespace === OWN ? importer : "", path);
+    if (own === undefined) return refusal(`imports "${path}", which lies outside its folder; ${RULE}`);
+    const file = sources.imported(own, "code");
+    return file === undefined ? refusal(`imports "${path}", which is not there`) : { path: file, namespace: OWN };
+  };
+
+  const loadOwn = ({ path }: OnLoadArgs) => {
+    const contents = sources.named(path)!.text;
+    files.set(path, contents);
+    return { contents, loader: path.endsWith(".json") ? ("json" as const) : ("ts" as const) };
+  };
+
+  return {
+    name: "allow-list",
+    setup(build) {
+      build.onResolve({ filter: /^raftlab-entry$/, namespace: "" }, () => ({ path: "entry", namespace: ENTRY }));
+      build.onResolve({ filter: /.*/ }, resolveOwn);
+      build.onLoad({ filter: /.*/, namespace: ENTRY }, () => ({ contents: entry, loader: "ts" }));
+      build.onLoad({ filter: /.*/, namespace: OWN }, loadOwn);
+      build.onLoad({ filter: /.*/, namespace: API }, () => ({
+        contents: readFileSync(join(kitRoot(), "tester", "api.ts"), "utf8"),
+        loader: "ts",
+      }));
+    },
+  };
+}
+
+function hashOf(files: Map<string, string>): string {
+  const hash = createHash("sha256");
+  for (const [name, contents] of [...files].sort(([a], [b]) => (a < b ? -1 : 1))) {
+    hash.update(`${name}\0${Buffer.byteLength(contents)}\0`).update(contents);
+  }
+  return hash.digest("hex");
+}
+
+/** What we say better than esbuild, by its names of problems. */
+const IN_OUR_WORDS: Readonly<Record<string, string>> = {
+  "unsupported-dynamic-import": `uses import(); ${RULE}, by import statements`,
+  "html-comment-in-js": "uses <!-- or -->, which start comments in old scripts: put a space into it",
+};
+
+/** esbuild has no name for this problem, and blames its own output format. */
+const TOP_LEVEL_AWAIT = "uses await outside of a function: move it into an async function";
+
+/** esbuild's words; our own refusals come as its errors too. */
+function problemOf({ id, text, location }: Message): Problem {
+  const rewritten = IN_OUR_WORDS[id] ?? (text.startsWith("Top-level await") ? TOP_LEVEL_AWAIT : text);
+  if (location === null) return { text: rewritten };
+  const file = location.file.replace(new RegExp(`^${OWN_SOURCE}`), "");
+  return { file, line: location.line, column: location.column + 1, text: rewritten };
+}
+
+function missingFiles(sources: Sources, entries: readonly string[]): Problem[] {
+  if (sources.problem !== undefined) return [{ text: sources.problem }];
+  return entries
+    .filter((file) => sources.named(file) === undefined)
+    .map((file) => ({ file, text: `There is no ${file} in the submission's folder${insteadOf(file, sources)}.` }));
+}
+
+/** Of a solution for another protocol's labs: what is there in place of the file. */
+function insteadOf(file: string, sources: Sources): string {
+  const other = REPLICA_FILES.find((each) => each !== file && sources.named(each) !== undefined);
+  if (other === undefined || !REPLICA_FILES.includes(file)) return "";
+  return `: its ${other} is for the labs about another protocol`;
+}
+
+/** What is said of code that fills the stack of whoever reads it. */
+export const NESTED_TOO_DEEPLY = "The code is nested too deeply to be compiled.";
+
+/** A full stack: Node's own sentence, or acorn's from Node 24 on. */
+function isFullStack(error: unknown): boolean {
+  return /call stack size exceeded|Not enough stack space/.test(String(error));
+}
+
+/** Compiles a submission. Reads files, writes none; problems are the submission's, a throw is our own bug. */
+export async function compile(
+  origin: Origin,
+  role: Role,
+  { name, replica }: ProtocolInterface,
+  isDebugged = false,
+): Promise<Compiled> {
+  // esbuild wants a folder, though it reads nothing there.
+  const folder = resolve(typeof origin === "string" ? origin : "/");
+  if (typeof origin === "string" && !existsSync(folder))
+    return { ok: false, problems: [{ text: `There is no folder ${folder}.` }] };
+  const sources = new Sources(origin, replica.file);
+  const missing = missingFiles(sources, entriesOf(role, replica));
+  if (missing.length > 0) return { ok: false, problems: missing };
+  const files = new Map<string, string>();
+  try {
+    const result = await build({
+      entryPoints: ["raftlab-entry"],
+      outfile: join(folder, "submission.js"),
+      absWorkingDir: folder,
+      plugins: [allowList(sources, entryCode(role, replica), files)],
+      bundle: true,
+      write: false,
+      format: "iife",
+      globalName: "submission",
+      platform: "neutral",
+      target: "es2022",
+      charset: "utf8",
+      keepNames: true,
+      sourcemap: "external",
+      sourcesContent: false,
+      logLevel: "silent",
+      supported: { "dynamic-import": false },
+      logOverride: {
+        "unsupported-dynamic-import": "error",
+        "unsupported-require-call": "error",
+        "html-comment-in-js": "error",
+      },
+      // Neither the folder's own settings nor the environment may change what is compiled.
+      tsconfigRaw: { compilerOptions: { target: "es2022", useDefineForClassFields: true } },
+    });
+    const outputs = result.outputFiles;
+    const modules = outputs.find(({ path }) => path.endsWith(".js"))!.text;
+    const script = (isDebugged ? uncountedScriptOf : scriptOf)(modules, replica);
+    const map = outputs.find(({ path }) => path.endsWith(".map"))!.text;
+    const own = { files: [...files.keys()].sort(), hash: hashOf(files) };
+    const isHunt = sources.named(HUNT_FILE) !== undefined || undefined;
+    return { ok: true, program: { role, protocol: name, replica, script, map, ...own, isHunt } };
+  } catch (error) {
+    if (isFullStack(error)) return { ok: false, problems: [{ text: NESTED_TOO_DEEPLY }] };
+    const { errors } = error as BuildFailure;
+    if (!Array.isArray(errors)) throw error;
+    // A note says why a file that an import names isn't taken.
+    const refusals = sources.notes.filter(isRefusal).map((text) => ({ text }));
+    return { ok: false, problems: [...errors.map(problemOf), ...refusals] };
+  }
+}

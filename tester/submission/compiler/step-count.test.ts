@@ -1,0 +1,59 @@
+import { effectsInChild } from "../../engine/realm/child-realm.fixture";
+import { countSteps } from "./step-count";
+import { serverWith, throwsIn, worthOf } from "../../engine/realm/lone-server.fixture";
+
+/** Loops that never end, and the line that is shown of each. */
+const ENDLESS: readonly [code: string, header: string][] = [
+  ["for (;;);", "for (; ; )"],
+  ["while (this.me < 9) {}", "while (this.me < 9)"],
+  ["do this.me; while (this.me < 9)", "while (this.me < 9)"],
+  ["for (const x of this.all) this.all.push(x);", "for (const x of this.all)"],
+  ["for (;;) for (let i = 0; i < 9; i++) this.me;", "for (; ; )"],
+  ["while (this.me < 9) if (this.me < 8) continue;", "while (this.me < 9)"],
+  ["for (;;) this.getState();", "for (; ; )"],
+  ["for (;;) { try { this.getState(); } catch {} }", "for (; ; )"],
+];
+
+test.each(ENDLESS)("%s is ended, and named", async (code, header) => {
+  const server = await serverWith(`all = [1]; requestVote() {\n${code}\n}`);
+  const [thrown, ...others] = throwsIn(await server.request("Raft.requestVote"));
+  expect(thrown).toMatchObject({ how: "endless", text: header });
+  expect(thrown!.frames[0]).toMatch(/raft\.ts:14:/);
+  expect(others).toEqual([]);
+});
+
+test("what goes on by promises alone is ended too, and nothing is told of how", async () => {
+  const loop = "requestVote() { void this.wait(); } async wait() { while (this.me < 9) await null; }";
+  const [, effects] = await effectsInChild(loop, [["request", 1, "Raft.requestVote", "null"]]);
+  expect(throwsIn(effects!)).toMatchObject([{ how: "endless", text: "while (this.me < 9)" }]);
+});
+
+test.each(["Date.now()", "performance.now()", "+new Date()"])(
+  "a loop that waits for %s is a busy wait",
+  async (clock) => {
+    const server = await serverWith(`requestVote() { const end = ${clock} + 9; while (${clock} < end); }`);
+    expect(throwsIn(await server.request("Raft.requestVote"))).toMatchObject([{ how: "busy-wait" }]);
+  },
+);
+
+test("each event has all steps for itself, and a long loop is no endless one", async () => {
+  const server = await serverWith("requestVote() { let n = 0; for (let i = 0; i < 3_000_000; i++) n += 1; return n; }");
+  for (let i = 0; i < 3; i++) {
+    expect(await server.request("Raft.requestVote")).toEqual([["answer", 1, "3000000"]]);
+  }
+});
+
+test("the submission can't reach the count, whatever it calls its own variables", async () => {
+  expect(await worthOf("(() => { let $steps = 7; for (const x of [1, 2]) $steps += x; return $steps; })()")).toBe(10);
+  expect(await worthOf("typeof $steps$")).toBe("undefined");
+  expect(countSteps("let $steps, $steps$;").name).toBe("$steps$$");
+});
+
+test("no position moves to another line, and none within a line that has code behind it", () => {
+  const script = "while (a) b();\nfor (;;)\n  c();\nif (a) while (b) c();\nelse d();\nfunction f() {\n  return 1;\n}\n";
+  const { counted } = countSteps(script);
+  const bare = counted.replace(/if\(\+\+\$steps>\d+\)\$stepsOver\(\d+,"[^"]*"\);/g, "").replace(/[{}]/g, " ");
+  const words = (text: string) =>
+    text.split("\n").map((line) => [...line.matchAll(/\w+/g)].map((word) => [word[0], word.index]));
+  expect(words(bare)).toEqual(words(script));
+});

@@ -1,0 +1,45 @@
+import * as ts from "typescript";
+import { MemoryTree } from "../memory-tree";
+import { Sources } from "../sources";
+import { kitRoot } from "../../base/kit-root";
+import { DEMANDING } from "../../engine/realm/lone-server.fixture";
+import { findTypeErrors } from "./type-errors";
+import { inOurWords } from "./type-words";
+
+function errorsIn(text: string): string[] {
+  const sources = new Sources(new MemoryTree({ "raft.ts": text, "old.js": "", "shape.ts": "export type Shape = 1;" }));
+  return findTypeErrors(sources, "raft", DEMANDING.replica, kitRoot()).diagnostics.map((problem) => problem.text);
+}
+
+test("what a submission has of ES2024 has types, even where a student expected an error", () => {
+  const code = `// @ts-expect-error
+    const { resolve } = Promise.withResolvers<number>();
+    export const all = [resolve, Object.groupBy([1], String), Map.groupBy([1], String), "a".isWellFormed()];`;
+  expect(errorsIn(code)).toEqual([]);
+});
+
+test.each([
+  [
+    "new Set().union(new Set());",
+    /^uses union, which is newer than ES2023, .*: write new Set\(\[\.\.\.a, \.\.\.b\]\)$/,
+  ],
+  ["void Array.fromAsync([]);", /^uses fromAsync, .*: write a loop with for await$/],
+  ["new Map().values().filter(Boolean);", /^uses filter on an iterator, .*: write \[\.\.\.iterator\] /],
+  ["new ArrayBuffer(1).transfer();", /^uses transfer, .*: see docs\/students\/interface\.md#the-language$/],
+  ["void /a/v;", /^error TS1501: A submission is plain ES2023 /],
+  ['export { Shape } from "./shape";', /^error TS1205: Re-exporting a type requires using 'export type'\.$/],
+  ['export { old } from "./old.js";', /^imports "\.\/old\.js", which is JavaScript: make it a \.ts file$/],
+])("%s is told what to write", (code, sentence) => expect(errorsIn(code)).toEqual([expect.stringMatching(sentence)]));
+
+test("no error of TypeScript's about code advises a setting or a package", () => {
+  const { Diagnostics } = ts as unknown as { Diagnostics: Record<string, ts.DiagnosticMessage> };
+  // The other numbers are about configuration files, and 1295 and 2209 need a package.json.
+  const isAboutCode = (code: number): boolean => (code < 5_000 || code > 7_000) && ![1295, 2209].includes(code);
+  const errors = Object.values(Diagnostics).filter(
+    ({ code, category }) => category === ts.DiagnosticCategory.Error && isAboutCode(code),
+  );
+  expect(errors.length).toBeGreaterThan(1_000);
+  const said = errors.map(({ code, message }) => inOurWords(code, message.replace(/\{\d\}/g, "x")));
+  const advice = /--[a-z]|compiler option|'(lib|target|module\w*)' (option|is|to)|tsconfig|npm i|turning on|is enabled/;
+  expect(said.filter((text) => advice.test(text))).toEqual([]);
+});

@@ -1,0 +1,90 @@
+/** TypeScript's messages in words that help a student, who can change neither the compiler's options nor its packages. */
+import { LANGUAGE } from "./lib";
+import { didYouMean } from "../../engine/realm/near-name";
+
+/** What a submission hasn't, whatever tsc says about installing types for it. */
+const NAME_ADVICE = /^(?:Cannot find name )?'([\w:/$]+)'[^.]*\. Do you need to /;
+/** The same where it has no advice: a typing error, or something that Node has. */
+const NAME = /^Cannot find name '(\w+)'\.$/;
+/** `call` with a method that its class hasn't. */
+const METHOD = /^Argument of type '"(\w+)\.(\w+)"' is not assignable to parameter of type '(.*)'\.$/;
+/** A member that a later version of the language has. */
+const NEWER = /^Property '(\w+)' does not exist on type .* Do you need to change your target library\?/;
+/** An array's method, called on an iterator: `map.values().filter(…)`. */
+const ON_ITERATOR =
+  /^Property '(map|filter|find|some|every|forEach|reduce|flatMap|take|drop|toArray)' does not exist on type '(Map|Set|Array)Iterator</;
+const JAVASCRIPT = /^Could not find a declaration file for module '(.*?)'\./;
+
+/** What to write in place of the newer members that students reach for. */
+const INSTEAD: ReadonlyMap<string, string> = new Map([
+  ["union", "new Set([...a, ...b])"],
+  ["intersection", "new Set([...a].filter((x) => b.has(x)))"],
+  ["difference", "new Set([...a].filter((x) => !b.has(x)))"],
+  ["symmetricDifference", "new Set([...a, ...b].filter((x) => a.has(x) !== b.has(x)))"],
+  ["isSubsetOf", "[...a].every((x) => b.has(x))"],
+  ["isSupersetOf", "[...b].every((x) => a.has(x))"],
+  ["isDisjointFrom", "[...a].every((x) => !b.has(x))"],
+  ["fromAsync", "a loop with for await"],
+  ["try", "(async () => f())()"],
+  ["getOrInsert", "if (!map.has(key)) map.set(key, value)"],
+  ["getOrInsertComputed", "if (!map.has(key)) map.set(key, compute(key))"],
+  ["isError", "x instanceof Error"],
+  ["sumPrecise", "numbers.reduce((a, b) => a + b, 0)"],
+  ["dispose", "try and finally"],
+  ["asyncDispose", "try and finally"],
+]);
+
+export function lacks(name: string): string {
+  return `uses ${name}, which a submission doesn't have; see docs/students/interface.md#globals`;
+}
+
+function isNewer(what: string, instead: string | undefined): string {
+  const advice = instead === undefined ? "see docs/students/interface.md#the-language" : `write ${instead}`;
+  return `uses ${what}, which is newer than ${LANGUAGE}, the language of a submission: ${advice}`;
+}
+
+function aboutName(words: string): string | undefined {
+  const [, name] = NAME_ADVICE.exec(words) ?? NAME.exec(words) ?? [];
+  return name !== undefined && (NAME_ADVICE.test(words) || name in globalThis) ? lacks(name) : undefined;
+}
+
+function aboutCall(words: string): string | undefined {
+  const [, owner, method, types] = METHOD.exec(words) ?? [];
+  if (owner === undefined || !types.includes(`"${owner}.`)) return undefined;
+  const names = [...types.matchAll(/"(\w+)\.(\w+)"/g)].filter(([, each]) => each === owner).map(([, , each]) => each);
+  return `calls "${owner}.${method}", but class ${owner} has no public method ${method}${didYouMean(method, names)}`;
+}
+
+function aboutLanguage(words: string): string | undefined {
+  const [, helper] = ON_ITERATOR.exec(words) ?? [];
+  if (helper !== undefined) return isNewer(`${helper} on an iterator`, "[...iterator] to make an array of it first");
+  const [, member] = NEWER.exec(words) ?? [];
+  if (member !== undefined) return isNewer(member, INSTEAD.get(member));
+  const [, module] = JAVASCRIPT.exec(words) ?? [];
+  return module === undefined ? undefined : `imports "${module}", which is JavaScript: make it a .ts file`;
+}
+
+/** Clauses about settings, in sentences that hold without them, and what takes their place. */
+const CLAUSES: readonly [clause: RegExp, instead: string][] = [
+  [/ when '\w+' is enabled/g, ""],
+  [/,? or another module format/g, ""],
+  [/set 'moduleDetection' to 'force' or /g, ""],
+];
+
+/** A sentence about the compiler's options or about packages. */
+const SETTING =
+  /(?<![\w"])--[a-z]|' is set to |\b[Cc]ompiler option|' (option|flag)\b|option '|\btsconfig\b|`npm |\btargeting\b|target library/;
+
+/** tsc's words without what they say about settings. If nothing else is left, the code needs another setting than ours. */
+function withoutSettings(words: string): string {
+  const plain = CLAUSES.reduce((text, [clause, instead]) => text.replace(clause, instead), words);
+  const sentences = plain.split(/(?<=[.?])(?=\s)/);
+  if (SETTING.test(sentences[0]))
+    return `A submission is plain ${LANGUAGE} with import and export, and can't use this: write it in another way.`;
+  return sentences.filter((sentence) => !SETTING.test(sentence)).join("");
+}
+
+/** The text of a problem, from the number and the message of tsc's. */
+export function inOurWords(code: number, words: string): string {
+  return aboutName(words) ?? aboutCall(words) ?? aboutLanguage(words) ?? `error TS${code}: ${withoutSettings(words)}`;
+}
