@@ -1,5 +1,5 @@
 /** Lab 2A: what the kit knows of this lab part. */
-import type { LabPart } from "../../tester/course/lab-part";
+import type { LabPart } from "raftlab/kit";
 import initialElection from "./scenarios/initial-election";
 import reElection from "./scenarios/re-election";
 import manyElections from "./scenarios/many-elections";

@@ -1,5 +1,5 @@
 /** Lab 2B: what the kit knows of this lab part. */
-import type { LabPart } from "../../tester/course/lab-part";
+import type { LabPart } from "raftlab/kit";
 import basicAgreement from "./scenarios/basic-agreement";
 import rpcBytes from "./scenarios/rpc-bytes";
 import followerFailure from "./scenarios/follower-failure";

@@ -1,5 +1,5 @@
 /** Lab 2C: what the kit knows of this lab part. */
-import type { LabPart } from "../../tester/course/lab-part";
+import type { LabPart } from "raftlab/kit";
 import serversRestart from "./scenarios/servers-restart";
 import majoritiesTakeTurns from "./scenarios/majorities-take-turns";
 import partitionedPairCrashes from "./scenarios/partitioned-pair-crashes";

@@ -1,5 +1,5 @@
 /** Lab 2D: what the kit knows of this lab part. */
-import type { LabPart } from "../../tester/course/lab-part";
+import type { LabPart } from "raftlab/kit";
 import snapshotBasic from "./scenarios/snapshot-basic";
 import loneServer from "./scenarios/lone-server";
 import installAfterDisconnect from "./scenarios/install-after-disconnect";

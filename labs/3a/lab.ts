@@ -1,5 +1,5 @@
 /** Lab 3A: what the kit knows of this lab part. */
-import type { LabPart } from "../../tester/course/lab-part";
+import type { LabPart } from "raftlab/kit";
 import basic from "./scenarios/basic";
 import anyKeyAndValue from "./scenarios/any-key-and-value";
 import speed from "./scenarios/speed";

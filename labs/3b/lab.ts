@@ -1,5 +1,5 @@
 /** Lab 3B: what the kit knows of this lab part. */
-import type { LabPart } from "../../tester/course/lab-part";
+import type { LabPart } from "raftlab/kit";
 import snapshotRpc from "./scenarios/snapshot-rpc";
 import snapshotSize from "./scenarios/snapshot-size";
 import speed from "./scenarios/speed";

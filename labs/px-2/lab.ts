@@ -1,5 +1,5 @@
 /** Lab PX-2: what the kit knows of this lab part. */
-import { worth, type LabPart } from "../../tester/course/lab-part";
+import { worth, type LabPart } from "raftlab/kit";
 import serversRestart from "../2c/scenarios/servers-restart";
 import majoritiesTakeTurns from "../2c/scenarios/majorities-take-turns";
 import partitionedPairCrashes from "../2c/scenarios/partitioned-pair-crashes";

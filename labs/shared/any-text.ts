@@ -1,5 +1,4 @@
-import type { Clerk } from "../../tester/engine/cluster/clerk";
-import type { ScenarioContext } from "../../tester/course/scenario";
+import type { Clerk, ScenarioContext } from "raftlab/kit";
 
 /** Texts that are easily taken for something else. */
 const KEYS = ["", " ", "x", "X", "é", "日本", "a\nb", '"', "0", "-1", "null", "constructor", "__proto__", "toString"];

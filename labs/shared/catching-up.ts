@@ -1,6 +1,5 @@
-import type { NodeId } from "../../tester/engine/trace/event";
+import type { NodeId, ScenarioContext } from "raftlab/kit";
 import { smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "./compaction";
-import type { ScenarioContext } from "../../tester/course/scenario";
 
 /** How a server is taken out of the cluster. */
 export type Absence = "disconnect" | "crash";

@@ -1,6 +1,4 @@
-import type { Clerk } from "../../tester/engine/cluster/clerk";
-import { reliable } from "../../tester/engine/net/profile";
-import type { ScenarioContext } from "../../tester/course/scenario";
+import { reliable, type Clerk, type ScenarioContext } from "raftlab/kit";
 
 /**
  * The leader goes away, another is elected in its place, and the first comes back. Whatever a test has been about before:

@@ -1,7 +1,6 @@
 /** Crashes, cuts and leaders' changes while clients start commands. */
-import { reliable } from "../../tester/engine/net/profile";
+import { reliable, type ScenarioContext } from "raftlab/kit";
 import { everyoneRestarts } from "./everyone-restarts";
-import type { ScenarioContext } from "../../tester/course/scenario";
 
 const CLIENTS = 3;
 const ROUNDS = 10;

@@ -1,8 +1,12 @@
-import { ENTRY_OVERHEAD_BYTES, SETTLE_MS, STATE_OVERHEAD_BYTES } from "../../tester/engine/cluster/bounds";
-import type { Cluster } from "../../tester/engine/cluster/cluster";
-import type { Selector } from "../../tester/engine/net/message";
-import type { NodeId } from "../../tester/engine/trace/event";
-import type { ScenarioContext } from "../../tester/course/scenario";
+import {
+  ENTRY_OVERHEAD_BYTES,
+  SETTLE_MS,
+  STATE_OVERHEAD_BYTES,
+  type Cluster,
+  type NodeId,
+  type ScenarioContext,
+  type Selector,
+} from "raftlab/kit";
 
 /** Lab 2d: every so many entries each server is handed a snapshot, as in the classic suite. */
 export const SNAPSHOT_EVERY = 10;

@@ -1,7 +1,4 @@
-import type { Cluster } from "../../tester/engine/cluster/cluster";
-import type { Message } from "../../tester/engine/net/message";
-import type { Hold } from "../../tester/engine/net/network";
-import type { NodeId } from "../../tester/engine/trace/event";
+import type { Cluster, Hold, Message, NodeId } from "raftlab/kit";
 import { ARRIVAL_MS, isUnasked, latestOfEachLink, SAVED_MS, untilItAsks } from "./steer";
 
 /** How long a candidate may take to raise its term, ms: a few elections. */

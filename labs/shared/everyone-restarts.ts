@@ -1,4 +1,4 @@
-import type { ScenarioContext } from "../../tester/course/scenario";
+import type { ScenarioContext } from "raftlab/kit";
 
 /**
  * All servers crash at once and come back: what was committed before is committed still (Raft §5.4.3), and was on their

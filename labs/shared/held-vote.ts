@@ -1,8 +1,5 @@
 /** Holds back what a candidate asks, while its voter still hears the leader of the term before. */
-import { LEADER_WITHIN_MS } from "../../tester/engine/cluster/bounds";
-import type { Cluster } from "../../tester/engine/cluster/cluster";
-import type { Message } from "../../tester/engine/net/message";
-import type { NodeId } from "../../tester/engine/trace/event";
+import { LEADER_WITHIN_MS, type Cluster, type Message, type NodeId } from "raftlab/kit";
 
 /** Within so long a server that is reachable again hears its leader, ms: a heartbeat of 200 ms, and slack. */
 const HEARD_WITHIN_MS = 250;

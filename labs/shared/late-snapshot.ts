@@ -1,7 +1,5 @@
-import type { Message } from "../../tester/engine/net/message";
-import type { NodeId } from "../../tester/engine/trace/event";
+import type { Message, NodeId, ScenarioContext } from "raftlab/kit";
 import { fill, pieces, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, twoSnapshots } from "./compaction";
-import type { ScenarioContext } from "../../tester/course/scenario";
 import { ARRIVAL_MS, committed, SAVED_MS, untilInstalled } from "./steer";
 
 /** From start to commit over healthy links, ms: two slow heartbeats, and slack. */

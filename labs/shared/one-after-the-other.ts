@@ -1,6 +1,6 @@
 /** Operations one after the other come back quickly. */
+import type { ScenarioContext } from "raftlab/kit";
 import { anotherServes } from "./change-of-leader";
-import type { ScenarioContext } from "../../tester/course/scenario";
 
 /**
  * An operation needs a round trip to a majority, not a heartbeat: the bound is a third of the least time between two

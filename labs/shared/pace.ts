@@ -1,7 +1,5 @@
 /** How many messages servers send each other: counted on each link by itself, as the handouts count them. */
-import { QUIET_MESSAGES_A_SECOND } from "../../tester/engine/cluster/bounds";
-import type { NodeId } from "../../tester/engine/trace/event";
-import type { ScenarioContext } from "../../tester/course/scenario";
+import { QUIET_MESSAGES_A_SECOND, type NodeId, type ScenarioContext } from "raftlab/kit";
 
 /** One direction between two servers; an answer may be a message of its own there. */
 interface Link {

@@ -1,8 +1,5 @@
 /** What the hardest tests of the k/v service have in common. */
-import type { Cluster } from "../../tester/engine/cluster/cluster";
-import { blackouts } from "../../tester/engine/faults/blackout";
-import { repartition } from "../../tester/engine/faults/partitioner";
-import type { ScenarioContext } from "../../tester/course/scenario";
+import { blackouts, repartition, type Cluster, type ScenarioContext } from "raftlab/kit";
 import { workload } from "./workload";
 
 /** Partitions come and go, and meanwhile every server crashes at once, again and again. `clerks` are divided, too. */

@@ -1,7 +1,5 @@
 /** Entries that two of three servers commit, one of which crashes at that instant. */
-import type { Started } from "../../tester/engine/cluster/host";
-import type { NodeId } from "../../tester/engine/trace/event";
-import type { ScenarioContext } from "../../tester/course/scenario";
+import type { NodeId, ScenarioContext, Started } from "raftlab/kit";
 import { SAVED_MS } from "./steer";
 
 /** A slow heartbeat, and slack, ms. */

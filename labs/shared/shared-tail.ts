@@ -1,6 +1,4 @@
-import { LEADER_WITHIN_MS } from "../../tester/engine/cluster/bounds";
-import type { NodeId } from "../../tester/engine/trace/event";
-import type { ScenarioContext } from "../../tester/course/scenario";
+import { LEADER_WITHIN_MS, type NodeId, type ScenarioContext } from "raftlab/kit";
 
 /** Two of five servers that share entries which nobody else has, and three that have a leader of a later term. */
 export interface SharedTail {

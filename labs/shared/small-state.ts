@@ -1,6 +1,4 @@
-import type { Clerk } from "../../tester/engine/cluster/clerk";
-import type { NodeId } from "../../tester/engine/trace/event";
-import type { ScenarioContext } from "../../tester/course/scenario";
+import type { Clerk, NodeId, ScenarioContext } from "raftlab/kit";
 
 /** The `maxRaftState` of lab 3b's scenarios, bytes. */
 export const MAX_RAFT_STATE = 1_000;

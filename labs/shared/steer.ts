@@ -1,10 +1,12 @@
-import { SETTLE_MS } from "../../tester/engine/cluster/bounds";
-import type { Clerk } from "../../tester/engine/cluster/clerk";
-import type { Cluster } from "../../tester/engine/cluster/cluster";
-import type { Started } from "../../tester/engine/cluster/host";
-import type { Message } from "../../tester/engine/net/message";
-import type { NodeId } from "../../tester/engine/trace/event";
-import type { ScenarioContext } from "../../tester/course/scenario";
+import {
+  SETTLE_MS,
+  type Clerk,
+  type Cluster,
+  type Message,
+  type NodeId,
+  type ScenarioContext,
+  type Started,
+} from "raftlab/kit";
 
 /** Attempts at steering before a scenario goes on without. */
 const ATTEMPTS = 4;

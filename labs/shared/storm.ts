@@ -1,5 +1,4 @@
-import type { Cluster } from "../../tester/engine/cluster/cluster";
-import type { Demands } from "../../tester/engine/cluster/demands";
+import type { Cluster, Demands } from "raftlab/kit";
 
 /** Leaders come and go at drawn instants, with commands in flight at each of them. */
 export async function storm(cluster: Cluster, demands: Demands, rounds: number): Promise<void> {

@@ -1,6 +1,5 @@
-import { swarm } from "../../tester/engine/faults/swarm";
+import { swarm, type ScenarioContext } from "raftlab/kit";
 import { anotherGoesOn } from "./change-of-leader";
-import type { ScenarioContext } from "../../tester/course/scenario";
 
 /** Faults of a schedule that ends with a majority healed. */
 const STEPS = 30;

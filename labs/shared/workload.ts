@@ -1,7 +1,5 @@
-import type { Clerk } from "../../tester/engine/cluster/clerk";
-import type { OperationKind } from "../../tester/engine/trace/event";
+import type { Clerk, OperationKind, ScenarioContext } from "raftlab/kit";
 import { anotherServes } from "./change-of-leader";
-import type { ScenarioContext } from "../../tester/course/scenario";
 
 /** What clients do: a fixed number of operations, so that a run's cost is known. */
 export interface Workload {

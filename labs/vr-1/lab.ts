@@ -1,5 +1,5 @@
 /** Lab VR-1: what the kit knows of this lab part. */
-import { worth, type LabPart } from "../../tester/course/lab-part";
+import { worth, type LabPart } from "raftlab/kit";
 import initialElection from "../2a/scenarios/initial-election";
 import reElection from "../2a/scenarios/re-election";
 import heartbeats from "../2a/scenarios/heartbeats";

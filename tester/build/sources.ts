@@ -10,8 +10,16 @@ export function importsOf(text: string): string[] {
   return [...new Set(found)];
 }
 
-/** The file of the kit that a relative import means. */
+/** The name under which labs import the kit itself. */
+const KIT = "raftlab/kit";
+
+function isOwn(imported: string): boolean {
+  return imported.startsWith(".") || imported === KIT;
+}
+
+/** The file of the kit that an import of its own means. */
 function importedFile(root: string, importer: string, imported: string): string {
+  if (imported === KIT) return "tester/kit.ts";
   const path = posix.join(dirname(importer), imported);
   const found = [path, `${path}.ts`, `${path}.d.ts`].find((each) =>
     statSync(join(root, each), { throwIfNoEntry: false })?.isFile(),
@@ -30,7 +38,7 @@ export function closureOf(root: string, files: readonly string[]): Set<string> {
   const visit = (file: string): void => {
     if (reached.has(file)) return;
     reached.add(file);
-    const imported = importsIn(root, file).filter((each) => each.startsWith("."));
+    const imported = importsIn(root, file).filter(isOwn);
     for (const each of imported) visit(importedFile(root, file, each));
   };
   files.forEach(visit);
@@ -40,6 +48,6 @@ export function closureOf(root: string, files: readonly string[]): Set<string> {
 /** The packages that these files import, by name: `@noble/hashes` for `@noble/hashes/blake3`. */
 export function packagesIn(root: string, files: Iterable<string>): Set<string> {
   const imports = [...files].flatMap((file) => importsIn(root, file));
-  const paths = imports.filter((each) => !each.startsWith(".") && !isBuiltin(each));
+  const paths = imports.filter((each) => !isOwn(each) && !isBuiltin(each));
   return new Set(paths.map((path) => path.split("/", path.startsWith("@") ? 2 : 1).join("/")));
 }

@@ -1,8 +1,6 @@
-import { SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 import { quietSeconds } from "../../shared/pace";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * While nothing happens, a leader's heartbeats are few, and go to everybody (Raft §5.2). Without them another leads.

@@ -1,6 +1,4 @@
-import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 
 /** A cluster elects a leader and, while nothing happens, keeps it (Raft §5.2). */
 export default scenario(

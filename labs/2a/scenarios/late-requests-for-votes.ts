@@ -1,9 +1,14 @@
-import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import type { Cluster } from "../../../tester/engine/cluster/cluster";
-import { reliable } from "../../../tester/engine/net/profile";
-import type { NodeId } from "../../../tester/engine/trace/event";
+import {
+  ELECTION_GRACE_MS,
+  LEADER_WITHIN_MS,
+  reliable,
+  scenario,
+  SETTLE_MS,
+  type Cluster,
+  type NodeId,
+  type ScenarioContext,
+} from "raftlab/kit";
 import { nextCandidate } from "../../shared/held-vote";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { isUnasked, SAVED_MS } from "../../shared/steer";
 
 /** Long enough for a candidate that has found its votes to lead, ms. */

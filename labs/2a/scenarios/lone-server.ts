@@ -1,6 +1,4 @@
-import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 
 /**
  * A cluster of one elects itself: its own vote is a majority (Raft §5.2).

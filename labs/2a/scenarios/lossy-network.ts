@@ -1,6 +1,4 @@
-import { ELECTION_GRACE_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable, unreliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS, unreliable } from "raftlab/kit";
 
 /**
  * A tenth of all messages is lost and all are slow: elections take longer, and succeed.

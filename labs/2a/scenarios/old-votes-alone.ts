@@ -1,10 +1,15 @@
-import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import type { Hold } from "../../../tester/engine/net/network";
-import { reliable } from "../../../tester/engine/net/profile";
-import type { NodeId } from "../../../tester/engine/trace/event";
+import {
+  ELECTION_GRACE_MS,
+  LEADER_WITHIN_MS,
+  reliable,
+  scenario,
+  SETTLE_MS,
+  type Hold,
+  type NodeId,
+  type ScenarioContext,
+} from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 import { nextCandidate } from "../../shared/held-vote";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { isUnasked, untilNotDeposed } from "../../shared/steer";
 
 /** Long enough for a candidate to ask again, and shorter than most election timeouts, ms. */

@@ -1,7 +1,5 @@
-import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
+import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * Links that work in one direction only: a leader that can't hear, followers that can't speak. Nobody owes a leader

@@ -1,6 +1,4 @@
-import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { elect } from "../../shared/steer";
 
 /**

@@ -1,8 +1,5 @@
-import { ELECTION_GRACE_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
+import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS, swarm, SWARM_FAULTS } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
-import { swarm, SWARM_FAULTS } from "../../../tester/engine/faults/swarm";
 
 /**
  * A random schedule: each run draws which kinds of fault it has, and how often; then a majority is healed and must

@@ -1,6 +1,4 @@
-import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 
 /**
  * A new leader is elected when the old one is gone; the old one steps down when it comes back; and there is

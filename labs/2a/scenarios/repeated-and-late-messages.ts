@@ -1,6 +1,4 @@
-import { ELECTION_GRACE_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import { duplicating, reliable, reordering } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { duplicating, ELECTION_GRACE_MS, reliable, reordering, scenario, SETTLE_MS } from "raftlab/kit";
 
 /**
  * Requests arrive twice, and late ones after newer ones: nobody may be moved by the second copy (Raft §5.5: RPCs are

@@ -1,7 +1,4 @@
-import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
-import { even } from "../../../tester/engine/net/profile";
-import type { ScenarioContext } from "../../../tester/course/scenario";
-import { scenario } from "../../../tester/course/scenario";
+import { ELECTION_GRACE_MS, even, scenario, type ScenarioContext } from "raftlab/kit";
 
 /**
  * Time for an election, ms. A program may look at its clock every 100 ms and so choose among a few timeouts only. Then two

@@ -1,7 +1,5 @@
-import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
+import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 
 /** So long they may be apart, ms. Once it is much longer: whoever has lost many elections tries again as soon as before. */
 const APART_MS = [300, 1_500] as const;

@@ -1,9 +1,4 @@
-import { LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import type { Cluster } from "../../../tester/engine/cluster/cluster";
-import type { Message } from "../../../tester/engine/net/message";
-import { reliable } from "../../../tester/engine/net/profile";
-import type { NodeId } from "../../../tester/engine/trace/event";
-import { scenario } from "../../../tester/course/scenario";
+import { LEADER_WITHIN_MS, reliable, scenario, SETTLE_MS, type Cluster, type Message, type NodeId } from "raftlab/kit";
 import { latestOfEachLink } from "../../shared/steer";
 
 /** Between two deliveries of the same old messages, ms: less than any election timeout. */

@@ -1,7 +1,5 @@
-import { ELECTION_GRACE_MS, LEADER_WITHIN_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
+import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, reliable, scenario, type ScenarioContext } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 
 /** A request, its answer, and what follows from that, ms. */
 const EXCHANGE_MS = 8;

@@ -1,6 +1,4 @@
-import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 
 /** They begin apart for so long, ms: a server that has lost many elections tries again as soon as before. */
 const APART_MS = 60_000;

@@ -1,8 +1,5 @@
-import { LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import type { NodeId } from "../../../tester/engine/trace/event";
+import { LEADER_WITHIN_MS, reliable, scenario, SETTLE_MS, type NodeId } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 import { SAVED_MS } from "../../shared/steer";
 
 /** Longer than a slow election timeout, ms. */

@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * A command is any JSON: null, false, 0 and the empty string too (docs/students/interface.md#data).

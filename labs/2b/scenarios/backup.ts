@@ -1,5 +1,4 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario } from "raftlab/kit";
 
 /**
  * A leader brings followers in line that hold fifty entries it doesn't know, in a term of their own, twice over

@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
 import { nextCandidate } from "../../shared/held-vote";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { elect } from "../../shared/steer";
 
 /** If a leader steps down when it hears nobody, it has done so by then, ms: two slow election timeouts, and slack. */

@@ -1,7 +1,5 @@
-import { SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * Several commands given to a leader at once are all committed (Raft §5.3).

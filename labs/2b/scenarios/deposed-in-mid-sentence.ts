@@ -1,8 +1,5 @@
-import { ELECTION_GRACE_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import type { NodeId } from "../../../tester/engine/trace/event";
+import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { holdVote } from "../../shared/held-vote";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { committed, isUnasked } from "../../shared/steer";
 
 /** By then the old leader has done what it was about to do, ms. */

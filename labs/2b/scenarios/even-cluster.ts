@@ -1,6 +1,4 @@
-import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 
 /**
  * Two of four are no majority: nothing is committed there, and nothing is lost when the halves meet (Raft §5.3).

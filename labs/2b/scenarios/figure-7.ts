@@ -1,5 +1,4 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario } from "raftlab/kit";
 
 /**
  * Followers with entries missing, with entries too many and with both, as in Figure 7: the leader makes all logs

@@ -1,7 +1,4 @@
-import { LEADER_WITHIN_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import type { NodeId } from "../../../tester/engine/trace/event";
-import { scenario } from "../../../tester/course/scenario";
+import { LEADER_WITHIN_MS, reliable, scenario, type NodeId } from "raftlab/kit";
 
 /**
  * An entry of an older term is on a majority of servers, and may still be replaced: a leader must not commit it by

@@ -1,9 +1,5 @@
-import { SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import type { Started } from "../../../tester/engine/cluster/host";
-import { reliable } from "../../../tester/engine/net/profile";
-import type { NodeId } from "../../../tester/engine/trace/event";
+import { reliable, scenario, SETTLE_MS, type NodeId, type ScenarioContext, type Started } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { committed } from "../../shared/steer";
 
 /** So long everything is lost that a leader sends, ms: less than an election timeout. */

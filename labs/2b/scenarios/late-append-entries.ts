@@ -1,8 +1,4 @@
-import type { Cluster } from "../../../tester/engine/cluster/cluster";
-import type { Hold } from "../../../tester/engine/net/network";
-import { reliable } from "../../../tester/engine/net/profile";
-import type { NodeId } from "../../../tester/engine/trace/event";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { reliable, scenario, type Cluster, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { committed } from "../../shared/steer";
 
 /** Two slow heartbeats, and slack. */

@@ -1,5 +1,4 @@
-import { reliable, unreliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario, unreliable } from "raftlab/kit";
 
 /**
  * A tenth of all messages is lost, all are slow, and leaders come and go: everything is agreed on all the same.

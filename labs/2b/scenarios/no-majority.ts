@@ -1,7 +1,5 @@
-import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
+import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * Without a majority nothing is committed; healed, the cluster agrees again, on the entry or on another in its

@@ -1,6 +1,4 @@
-import { AGREE_WITHIN_MS, ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { AGREE_WITHIN_MS, ELECTION_GRACE_MS, reliable, scenario, type ScenarioContext } from "raftlab/kit";
 import { ARRIVAL_MS, untilItAsks } from "../../shared/steer";
 
 /**

@@ -1,5 +1,4 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
 
 /** Within so long a leader has sent what it has, ms: a slow heartbeat, and slack. */
 const SENT_WITHIN_MS = 300;

@@ -1,6 +1,5 @@
-import { duplicating, reliable } from "../../../tester/engine/net/profile";
+import { duplicating, reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 import { storm } from "../../shared/storm";
 
 /**

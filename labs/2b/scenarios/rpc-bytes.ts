@@ -1,7 +1,6 @@
 /** Scenario: how often a command goes to each follower. */
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 
 const COMMANDS = 10;
 const COMMAND_BYTES = 5_000;

@@ -1,9 +1,7 @@
 /** Scenario: how many messages agreement and a quiet second take. */
-import { SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 import { atMostOnEachLink, countLinks, heartbeatsIn, quietSeconds } from "../../shared/pace";
-import { scenario } from "../../../tester/course/scenario";
 
 const COMMANDS = 12;
 

@@ -1,6 +1,4 @@
-import { LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { LEADER_WITHIN_MS, reliable, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
 import { elect, SAVED_MS } from "../../shared/steer";
 
 /** Entries that the first time as leader leaves at one follower. */

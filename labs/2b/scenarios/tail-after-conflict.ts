@@ -1,5 +1,4 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario } from "raftlab/kit";
 
 /**
  * A follower has three entries of an old term where the leader has one: with the conflicting entry goes all that

@@ -1,8 +1,14 @@
-import { afterSave, betweenSaves, firstOf } from "../../../tester/engine/faults/crash";
-import type { Hold } from "../../../tester/engine/net/network";
-import { reliable } from "../../../tester/engine/net/profile";
-import type { NodeId } from "../../../tester/engine/trace/event";
-import type { Cluster } from "../../../tester/engine/cluster/cluster";
+import {
+  afterSave,
+  betweenSaves,
+  firstOf,
+  reliable,
+  scenario,
+  type Cluster,
+  type Hold,
+  type NodeId,
+  type ScenarioContext,
+} from "raftlab/kit";
 import { everyoneRestarts } from "../../shared/everyone-restarts";
 import {
   HEARTBEAT_WITHIN_MS,
@@ -12,7 +18,6 @@ import {
   type Cast,
   type Entries,
 } from "../../shared/saved-by-two";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { committed, SAVED_MS } from "../../shared/steer";
 
 /** How long before the next heartbeat commands come, ms. */

@@ -1,6 +1,4 @@
-import { afterAnswer } from "../../../tester/engine/faults/crash";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { afterAnswer, reliable, scenario } from "raftlab/kit";
 import { committed } from "../../shared/steer";
 
 /** From start to the answer of a follower, ms: a slow heartbeat, and slack. */

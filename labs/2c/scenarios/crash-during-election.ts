@@ -1,7 +1,5 @@
-import { drawCrash } from "../../../tester/engine/faults/crash";
-import { reliable } from "../../../tester/engine/net/profile";
+import { drawCrash, reliable, scenario } from "raftlab/kit";
 import { everyoneRestarts } from "../../shared/everyone-restarts";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * The leader crashes, and while another is elected so do voters and candidates, in the middle of what they do

@@ -1,5 +1,4 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario } from "raftlab/kit";
 
 /**
  * All servers crash at once, with commands in flight, again and again: what was committed is committed (Raft §5.4.3).

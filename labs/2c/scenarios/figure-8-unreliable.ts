@@ -1,6 +1,5 @@
-import { reliable, unreliable, type NetworkProfile } from "../../../tester/engine/net/profile";
+import { reliable, scenario, unreliable, type NetworkProfile } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 
 /** The classic suite has 1,000 rounds and no seeds; here many seeds with fewer rounds come to the same. */
 const ROUNDS = 120;

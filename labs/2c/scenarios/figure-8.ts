@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { everyoneRestarts } from "../../shared/everyone-restarts";
-import { scenario } from "../../../tester/course/scenario";
 
 /** The classic suite has 1,000 rounds and no seeds; here many seeds with fewer rounds come to the same. */
 const ROUNDS = 120;

@@ -1,11 +1,16 @@
-import { LEADER_WITHIN_MS } from "../../../tester/engine/cluster/bounds";
-import type { Cluster } from "../../../tester/engine/cluster/cluster";
-import { afterSave, betweenSaves, firstOf } from "../../../tester/engine/faults/crash";
-import type { Hold } from "../../../tester/engine/net/network";
-import { reliable } from "../../../tester/engine/net/profile";
+import {
+  afterSave,
+  betweenSaves,
+  firstOf,
+  LEADER_WITHIN_MS,
+  reliable,
+  scenario,
+  type Cluster,
+  type Hold,
+  type ScenarioContext,
+} from "raftlab/kit";
 import { Duel } from "../../shared/duel";
 import { everyoneRestarts } from "../../shared/everyone-restarts";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { ARRIVAL_MS, committed, isUnasked, SAVED_MS, USUAL_HEARTBEAT_MS } from "../../shared/steer";
 
 /** A voter that hears nobody campaigns itself within this time, ms. */

@@ -1,5 +1,4 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario } from "raftlab/kit";
 
 /**
  * A cluster of one has nobody to learn its log from: what it committed, it must have saved (Raft §5, Figure 2).

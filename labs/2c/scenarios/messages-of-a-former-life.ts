@@ -1,5 +1,4 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario } from "raftlab/kit";
 import { elect } from "../../shared/steer";
 
 /** Long enough for a leader's messages to have left, ms: a slow heartbeat. */

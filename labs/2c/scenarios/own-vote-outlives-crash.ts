@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { Duel } from "../../shared/duel";
-import { scenario } from "../../../tester/course/scenario";
 
 /** What it has just sent as leader is lost by then, ms: the other candidate would yield to it. */
 const LOST_MS = 3;

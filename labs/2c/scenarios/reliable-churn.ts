@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { churn } from "../../shared/churn";
-import { scenario } from "../../../tester/course/scenario";
 
 /** Clients start commands while servers crash, restart, leave and return; what they saw committed is there at the end. */
 export default scenario(

@@ -1,5 +1,4 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario } from "raftlab/kit";
 
 /**
  * Servers crash and come back with what they had saved (Raft §5, Figure 2: persistent state): all of them, the leader,

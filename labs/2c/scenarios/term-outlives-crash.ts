@@ -1,5 +1,4 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario } from "raftlab/kit";
 
 /** Long enough for everybody to have said something in the new term, ms: several slow heartbeats. */
 const SPOKEN_MS = 2_000;

@@ -1,5 +1,4 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
 
 /** From start to commit over healthy links, ms: two slow heartbeats, and slack. */
 const COMMIT_WITHIN_MS = 2_000;

@@ -1,6 +1,4 @@
-import { ELECTION_GRACE_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
 
 /**
  * Of two servers both are needed: while one is down nothing is committed, and both have all that was (Raft §5.3).

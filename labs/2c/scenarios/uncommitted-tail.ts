@@ -1,8 +1,13 @@
-import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
-import { afterSave, betweenSaves, firstOf } from "../../../tester/engine/faults/crash";
-import { reliable } from "../../../tester/engine/net/profile";
+import {
+  afterSave,
+  betweenSaves,
+  ELECTION_GRACE_MS,
+  firstOf,
+  reliable,
+  scenario,
+  type ScenarioContext,
+} from "raftlab/kit";
 import { everyoneRestarts } from "../../shared/everyone-restarts";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { shareTail } from "../../shared/shared-tail";
 
 /** A new entry reaches a follower and is saved, ms: two slow heartbeats, and slack. */

@@ -1,6 +1,5 @@
-import { reliable, unreliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario, unreliable } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * A tenth of all messages is lost and all are slow: commands that are started at once are all agreed on (Raft §5.3).

@@ -1,6 +1,5 @@
-import { unreliable } from "../../../tester/engine/net/profile";
+import { scenario, unreliable } from "raftlab/kit";
 import { churn } from "../../shared/churn";
-import { scenario } from "../../../tester/course/scenario";
 
 /** The same, with messages that are slow or get lost. */
 export default scenario(

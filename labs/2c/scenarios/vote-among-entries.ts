@@ -1,7 +1,6 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { Duel } from "../../shared/duel";
 import { everyoneRestarts } from "../../shared/everyone-restarts";
-import { scenario } from "../../../tester/course/scenario";
 
 /** From start to commit by two servers, ms: a slow heartbeat, and slack. */
 const COMMIT_WITHIN_MS = 1_000;

@@ -1,7 +1,5 @@
-import { afterAnswer, betweenWordAndSave, firstOf } from "../../../tester/engine/faults/crash";
-import { reliable } from "../../../tester/engine/net/profile";
+import { afterAnswer, betweenWordAndSave, firstOf, reliable, scenario } from "raftlab/kit";
 import { Duel } from "../../shared/duel";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * A server votes, its candidate wins, and it crashes: back again it is asked by another candidate of the same term. It

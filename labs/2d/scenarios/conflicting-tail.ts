@@ -1,7 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import type { NodeId } from "../../../tester/engine/trace/event";
+import { reliable, scenario, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { burst, fill, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { shareTail } from "../../shared/shared-tail";
 import { elect } from "../../shared/steer";
 

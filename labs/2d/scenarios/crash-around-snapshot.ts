@@ -1,7 +1,5 @@
-import { betweenSaves, drawCrash } from "../../../tester/engine/faults/crash";
-import { reliable } from "../../../tester/engine/net/profile";
+import { betweenSaves, drawCrash, reliable, scenario } from "raftlab/kit";
 import { smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * Servers crash while they make a snapshot or take one over: the state that they come back with fits the snapshot that

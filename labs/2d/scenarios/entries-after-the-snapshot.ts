@@ -1,7 +1,6 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { SNAPSHOT_EVERY } from "../../shared/compaction";
 import { lateSnapshot, snapshotBehindEntries } from "../../shared/late-snapshot";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * A snapshot arrives after the entries that follow it, which its receiver has acknowledged: it keeps them, or an entry

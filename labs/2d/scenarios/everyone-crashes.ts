@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * All servers crash, repeatedly: each begins with its snapshot, and goes on with the entry after it (Raft §7).

@@ -1,7 +1,6 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { catchingUp } from "../../shared/catching-up";
 import { SNAPSHOT_EVERY } from "../../shared/compaction";
-import { scenario } from "../../../tester/course/scenario";
 
 /** A server that was cut off needs entries that the leader has dropped: it gets the snapshot (Raft §7). */
 export default scenario(

@@ -1,7 +1,6 @@
-import { unreliable } from "../../../tester/engine/net/profile";
+import { scenario, unreliable } from "raftlab/kit";
 import { catchingUp } from "../../shared/catching-up";
 import { SNAPSHOT_EVERY } from "../../shared/compaction";
-import { scenario } from "../../../tester/course/scenario";
 
 /** The same on a network that loses and delays (Raft §7). */
 export default scenario(

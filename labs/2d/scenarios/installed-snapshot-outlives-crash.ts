@@ -1,14 +1,15 @@
 import {
   afterAnswer,
   answeredUnsaved,
-  betweenSaves,
   betweenSaveAndWord,
+  betweenSaves,
   firstOf,
-} from "../../../tester/engine/faults/crash";
-import { reliable } from "../../../tester/engine/net/profile";
+  reliable,
+  scenario,
+  type ScenarioContext,
+} from "raftlab/kit";
 import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, twoSnapshots } from "../../shared/compaction";
 import { replacedOnDisk, savedByTwo, withAnOldTail, type Cast } from "../../shared/saved-by-two";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { elect, SAVED_MS, untilInstalled } from "../../shared/steer";
 
 /** A leader commits, or turns to a server that is back, within this, ms: some slow heartbeats. */

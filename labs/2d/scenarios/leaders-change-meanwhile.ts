@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { burst, smallAtRest, SNAPSHOT_EVERY, snapshots, twoSnapshots } from "../../shared/compaction";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * While a snapshot is on its way the leader changes, or its receiver restarts; then it arrives, beside the one that the

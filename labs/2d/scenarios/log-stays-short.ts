@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { burst, smallAtRest, SNAPSHOT_EVERY } from "../../shared/compaction";
-import { scenario } from "../../../tester/course/scenario";
 
 /** Large enough that a log which keeps everything shows, bytes. */
 const COMMAND_BYTES = 400;

@@ -1,6 +1,4 @@
-import type { Message } from "../../../tester/engine/net/message";
-import { reliable, reordering } from "../../../tester/engine/net/profile";
-import type { NodeId } from "../../../tester/engine/trace/event";
+import { reliable, reordering, scenario, type Message, type NodeId, type ScenarioContext } from "raftlab/kit";
 import {
   AFTER_A_BURST,
   burst,
@@ -13,7 +11,6 @@ import {
   twoSnapshots,
 } from "../../shared/compaction";
 import { lateAnswer } from "../../shared/late-snapshot";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { untilInstalled } from "../../shared/steer";
 
 /** Several pieces, however large a program makes them: the usual sizes are 1 to 4 KB. */

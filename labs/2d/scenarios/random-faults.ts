@@ -1,7 +1,5 @@
-import { SWARM_CRASHES, SWARM_FAULTS } from "../../../tester/engine/faults/swarm";
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario, SWARM_CRASHES, SWARM_FAULTS } from "raftlab/kit";
 import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
-import { scenario } from "../../../tester/course/scenario";
 import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
 
 /**

@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * Each server makes a snapshot every ten entries, and its log stays short (Raft §7). Nobody lags behind: no snapshot has

@@ -1,7 +1,6 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { SNAPSHOT_EVERY } from "../../shared/compaction";
 import { lateSnapshot, overtakenSnapshot } from "../../shared/late-snapshot";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * A snapshot arrives when its receiver has just applied all that it covers, and has acknowledged entries beyond: there

@@ -1,7 +1,6 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { burst, pieces, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
 import { lateAnswer } from "../../shared/late-snapshot";
-import { scenario } from "../../../tester/course/scenario";
 import { elect, USUAL_HEARTBEAT_MS } from "../../shared/steer";
 
 /** How often and how long old snapshots come again, ms. */

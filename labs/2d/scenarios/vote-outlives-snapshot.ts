@@ -1,7 +1,6 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 import { Duel } from "../../shared/duel";
-import { scenario } from "../../../tester/course/scenario";
 import { SAVED_MS } from "../../shared/steer";
 
 /** How long the new leader may take to bring its voter up to date, ms: a few heartbeats. */

@@ -1,8 +1,5 @@
-import type { Clerk } from "../../../tester/engine/cluster/clerk";
-import { beforeAnswer } from "../../../tester/engine/faults/crash-before-answer";
-import { reliable } from "../../../tester/engine/net/profile";
+import { beforeAnswer, reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { elect } from "../../shared/steer";
 
 /** Longer than the time limits that services usually put on a request, ms. */

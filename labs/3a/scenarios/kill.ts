@@ -1,6 +1,4 @@
-import { ELECTION_GRACE_MS, KILL_GRACE_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 
 /**
  * `kill()` ends a k/v server and the Raft beneath it, whoever waits there: after a second it calls, saves and applies

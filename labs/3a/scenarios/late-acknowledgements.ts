@@ -1,10 +1,13 @@
-import type { Clerk } from "../../../tester/engine/cluster/clerk";
-import type { Cluster } from "../../../tester/engine/cluster/cluster";
-import type { Hold } from "../../../tester/engine/net/network";
-import type { Message } from "../../../tester/engine/net/message";
-import { reliable } from "../../../tester/engine/net/profile";
-import type { NodeId } from "../../../tester/engine/trace/event";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import {
+  reliable,
+  scenario,
+  type Clerk,
+  type Cluster,
+  type Hold,
+  type Message,
+  type NodeId,
+  type ScenarioContext,
+} from "raftlab/kit";
 import { readAt, USUAL_HEARTBEAT_MS } from "../../shared/steer";
 
 /** A slow heartbeat, and slack, ms. */

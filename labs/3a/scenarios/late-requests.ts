@@ -1,7 +1,4 @@
-import { duplicating, reliable, reordering } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
-import type { Message } from "../../../tester/engine/net/message";
-import type { NodeId } from "../../../tester/engine/trace/event";
+import { duplicating, reliable, reordering, scenario, type Message, type NodeId } from "raftlab/kit";
 import { elect } from "../../shared/steer";
 import { workload } from "../../shared/workload";
 

@@ -1,7 +1,5 @@
-import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
+import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * One-way cuts: a leader that hears nobody, or that nobody hears. It learns of no majority for anything, so it must

@@ -1,6 +1,4 @@
-import { AGREE_WITHIN_MS, LEADER_WITHIN_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { AGREE_WITHIN_MS, LEADER_WITHIN_MS, reliable, scenario } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
 /** How long a minority is away, ms. */

@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 
 /** In the last of them the clients are away for long. */
 const ROUNDS = 3;

@@ -1,6 +1,4 @@
-import { repartition } from "../../../tester/engine/faults/partitioner";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, repartition, scenario } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
 /**

@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 
 /** A request is at its server by then, ms. */
 const ARRIVAL_MS = 5;

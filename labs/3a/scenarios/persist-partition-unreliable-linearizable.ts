@@ -1,6 +1,5 @@
-import { unreliable } from "../../../tester/engine/net/profile";
+import { scenario, unreliable } from "raftlab/kit";
 import { dividedClientsDespiteAll } from "../../shared/partitions-and-blackouts";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * Fifteen clients, seven servers and random keys, and all that can go wrong does: partitions that split the clients

@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { clientsDespiteAll } from "../../shared/partitions-and-blackouts";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * Partitions come and go, and in between every server crashes at once.

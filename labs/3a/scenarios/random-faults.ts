@@ -1,6 +1,4 @@
-import { swarm } from "../../../tester/engine/faults/swarm";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario, swarm } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
 /**

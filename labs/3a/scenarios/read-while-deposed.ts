@@ -1,11 +1,15 @@
-import { LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import type { Clerk } from "../../../tester/engine/cluster/clerk";
-import type { Cluster } from "../../../tester/engine/cluster/cluster";
-import type { Message } from "../../../tester/engine/net/message";
-import { reliable } from "../../../tester/engine/net/profile";
-import type { NodeId } from "../../../tester/engine/trace/event";
+import {
+  LEADER_WITHIN_MS,
+  reliable,
+  scenario,
+  SETTLE_MS,
+  type Clerk,
+  type Cluster,
+  type Message,
+  type NodeId,
+  type ScenarioContext,
+} from "raftlab/kit";
 import { holdVote } from "../../shared/held-vote";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { readAt, SAVED_MS } from "../../shared/steer";
 
 /** How long a leader is read from, ms. A client may ask the other servers first. */

@@ -1,7 +1,6 @@
 /** Operations one after the other come back quickly. */
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { oneAfterTheOther } from "../../shared/one-after-the-other";
-import { scenario } from "../../../tester/course/scenario";
 
 /**
  * One client appends as fast as it is answered.

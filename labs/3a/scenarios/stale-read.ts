@@ -1,7 +1,4 @@
-import { ELECTION_GRACE_MS } from "../../../tester/engine/cluster/bounds";
-import type { Clerk } from "../../../tester/engine/cluster/clerk";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { ELECTION_GRACE_MS, reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
 
 /** How long a client may take until it has asked each server, ms. */
 const ASKED_WITHIN_MS = 1_500;

@@ -1,7 +1,4 @@
-import { SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import type { Clerk } from "../../../tester/engine/cluster/clerk";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { reliable, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { ARRIVAL_MS, elect, readAt } from "../../shared/steer";
 
 /**

@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { readAnyText, writeAnyText } from "../../shared/any-text";
-import { scenario } from "../../../tester/course/scenario";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
 /** All keys and values come back from a snapshot as they were, whatever texts they are. */

@@ -1,6 +1,4 @@
-import type { Clerk } from "../../../tester/engine/cluster/clerk";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 import { elect, getAt, readAt, SAVED_MS, untilInstalled } from "../../shared/steer";
 

@@ -1,9 +1,5 @@
-import { SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import type { Clerk } from "../../../tester/engine/cluster/clerk";
-import { afterSnapshot } from "../../../tester/engine/faults/crash";
-import { reliable } from "../../../tester/engine/net/profile";
+import { afterSnapshot, reliable, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { pieces } from "../../shared/compaction";
-import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { APPENDS_AT_MOST, appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 import { elect, getAt, readAt } from "../../shared/steer";
 

@@ -1,7 +1,4 @@
-import { SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import type { Clerk } from "../../../tester/engine/cluster/clerk";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario, SETTLE_MS, type Clerk } from "raftlab/kit";
 import { appendUntilSnapshot, MAX_RAFT_STATE } from "../../shared/small-state";
 import { elect, getAt } from "../../shared/steer";
 

@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
 /** Twice what the classic suite allows, as JSON takes more; two hundred operations would never fit in. */

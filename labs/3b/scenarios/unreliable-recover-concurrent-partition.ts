@@ -1,6 +1,5 @@
-import { unreliable } from "../../../tester/engine/net/profile";
+import { scenario, unreliable } from "raftlab/kit";
 import { clientsDespiteAll } from "../../shared/partitions-and-blackouts";
-import { scenario } from "../../../tester/course/scenario";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
 /**

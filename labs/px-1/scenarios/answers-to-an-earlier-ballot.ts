@@ -1,5 +1,4 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario } from "raftlab/kit";
 import { elect } from "../../shared/steer";
 
 /** By then everybody who hears a proposal has answered it, ms. */

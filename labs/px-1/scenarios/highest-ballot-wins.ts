@@ -1,5 +1,4 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario } from "raftlab/kit";
 import { committed } from "../../shared/steer";
 
 /** How long a command may take to be decided and applied by its leader, ms: two heartbeats of a slow program. */

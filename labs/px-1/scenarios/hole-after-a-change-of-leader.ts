@@ -1,6 +1,4 @@
-import { SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
 
 /**
  * A leader's later command is accepted by others, and an earlier one by nobody. Then the leader is gone. The next one finds

@@ -1,5 +1,4 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario } from "raftlab/kit";
 import { committed } from "../../shared/steer";
 
 /** How long a new leader and its command may take to show, ms: two elections of a slow program. */

@@ -1,5 +1,4 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario } from "raftlab/kit";
 
 /** How many operations the next primary misses, at most. */
 const MISSED_MAX = 12;

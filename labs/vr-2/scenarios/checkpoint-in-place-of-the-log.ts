@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { burst, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
-import { scenario } from "../../../tester/course/scenario";
 
 /** Size of each operation, bytes, and how many there are before the crash. */
 const OPERATION_BYTES = 1_000;

@@ -1,5 +1,4 @@
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { reliable, scenario } from "raftlab/kit";
 import { committed } from "../../shared/steer";
 
 /** From a command to its commit over healthy links, ms: well below a backup's patience. */

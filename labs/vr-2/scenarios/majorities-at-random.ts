@@ -1,8 +1,5 @@
-import type { Cluster } from "../../../tester/engine/cluster/cluster";
-import type { Hold } from "../../../tester/engine/net/network";
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario, type Cluster, type Hold } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 
 /** So many events are drawn, one after another. */
 const STEPS = 24;

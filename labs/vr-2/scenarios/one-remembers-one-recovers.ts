@@ -1,6 +1,4 @@
-import { ELECTION_GRACE_MS, LEADER_WITHIN_MS } from "../../../tester/engine/cluster/bounds";
-import { reliable } from "../../../tester/engine/net/profile";
-import { scenario } from "../../../tester/course/scenario";
+import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, reliable, scenario } from "raftlab/kit";
 
 /** A replica that boots has asked the others for what it forgot, and has heard them, ms. */
 const ASKED_MS = 10;

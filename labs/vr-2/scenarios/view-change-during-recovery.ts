@@ -1,6 +1,5 @@
-import { reliable } from "../../../tester/engine/net/profile";
+import { reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
-import { scenario } from "../../../tester/course/scenario";
 
 /** The view changes at some instant of a recovery, or after it, ms. */
 const WITHIN_MS = 20;
