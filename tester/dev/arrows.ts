@@ -1,4 +1,4 @@
-/** The arrows: which room may import which. A test holds the sources to them, and docs/architecture.md shows them. */
+/** The arrows: which room may import which. A test holds the sources to them, and docs/internals/architecture.md shows them. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, posix, relative, resolve, sep } from "node:path";
 import { importsOf } from "../build/sources";

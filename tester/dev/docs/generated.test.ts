@@ -6,7 +6,7 @@ import { kitRoot } from "../../base/kit-root";
 import { commandsPage, withArrows } from "./generated";
 
 const root = kitRoot();
-const ARCHITECTURE = join(root, "docs", "architecture.md");
+const ARCHITECTURE = join(root, "docs", "internals", "architecture.md");
 const COMMANDS = join(root, "docs", "commands.md");
 const architecture = readFileSync(ARCHITECTURE, "utf8");
 
@@ -16,7 +16,7 @@ function expectPage(file: string, text: string): void {
   expect(readFileSync(file, "utf8")).toBe(text);
 }
 
-test("docs/architecture.md shows today's arrows", () => expectPage(ARCHITECTURE, withArrows(architecture)));
+test("docs/internals/architecture.md shows today's arrows", () => expectPage(ARCHITECTURE, withArrows(architecture)));
 
 test("docs/commands.md says what --help prints", () => {
   const pages = helps();
@@ -24,7 +24,7 @@ test("docs/commands.md says what --help prints", () => {
   expectPage(COMMANDS, commandsPage(pages));
 });
 
-test("each folder of tester/ has a row in docs/architecture.md", () => {
+test("each folder of tester/ has a row in docs/internals/architecture.md", () => {
   const rooms = readdirSync(join(root, "tester"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
   expect(rooms.map(({ name }) => name).filter((name) => !architecture.includes(`| \`tester/${name}/\``))).toEqual([]);
 });

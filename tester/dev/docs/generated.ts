@@ -4,7 +4,7 @@ import { ARROWS } from "../arrows";
 const BEGIN = "<!-- arrows: written by `make docs` -->";
 const END = "<!-- end of arrows -->";
 
-/** docs/architecture.md with today's arrows. */
+/** docs/internals/architecture.md with today's arrows. */
 export function withArrows(page: string): string {
   const rows = Object.entries(ARROWS).map(([room, others]) => {
     const named = others === "all" ? "everything" : others.map((other) => `\`${other}\``).join(", ");
