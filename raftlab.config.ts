@@ -1,4 +1,4 @@
-/** The settings of your course. docs/for-instructors.md#settings explains them. Run `make build` after a change. */
+/** The settings of your course. docs/instructors/settings.md explains them. Run `make build` after a change. */
 import type { Bounds, Grading, RaftRules, TestSettings } from "./tester/settings";
 
 /** Limits for every submission. Write a new handout after a change: it says these numbers. */
@@ -26,7 +26,7 @@ export const bounds = {
   },
 } satisfies Bounds;
 
-/** The rules of Raft that your labs have: the paper's ("raft"), or those of a dialect. docs/dialects.md lists them. */
+/** Your rules of Raft: the paper's ("raft"), or a dialect from docs/instructors/dialects-and-hunts.md. */
 export const raft: RaftRules = "raft";
 
 /** Points and seeds of single tests: `"2a/re-election": { points: 7, grade: 100 }`. The points of a lab part add up to 100. */

@@ -171,7 +171,7 @@ function addTestCommand(raftlab: Command): void {
     .option(...jobsOf("runs"))
     .option(...SANDBOX, "none")
     .option(...MEMORY)
-    .option("--json <file>", `write the results to a file${see("docs/json.md")}`)
+    .option("--json <file>", `write the results to a file${see("docs/reference/json.md")}`)
     .option("--keep-going", "run all seeds of a test, even when one failed")
     .option("--first", "stop at the first test that fails")
     .option("--all", "show every failure in full, not only the simplest, and go on after an endless loop")
@@ -211,7 +211,7 @@ function addReplayCommand(raftlab: Command): void {
     .option("--trace <file>", "write the run's trace, one event on each line (JSONL)")
     .option("--log", "print the whole run, with a column for each server")
     .option("--html <file>", "draw the whole run, as a page that works offline")
-    .option("--json <file>", `write the result to a file${see("docs/json.md")}`)
+    .option("--json <file>", `write the result to a file${see("docs/reference/json.md")}`)
     .option(
       "--expect <what>",
       "say what differs from kit:HASH, submission:HASH, trace:HASH, node:MAJOR, or a file that --json wrote; repeatable",
@@ -252,7 +252,7 @@ function addShrinkCommand(raftlab: Command): void {
   aboutRun(raftlab, "shrink", "find a smaller run that fails in the same way")
     .option("--budget <seconds>", "CPU time of all runs together", "20")
     .option(...jobsOf("runs"))
-    .option("--json <file>", `write the result to a file${see("docs/json.md")}`)
+    .option("--json <file>", `write the result to a file${see("docs/reference/json.md")}`)
     .addHelpText("after", EXIT_CODES)
     .action(async (token: string, options: ShrinkOptions) => {
       process.exitCode = await load.shrink().shrink(token, options);
@@ -279,7 +279,7 @@ function addLinkCommand(raftlab: Command): void {
 function addExploreCommand(raftlab: Command): void {
   aboutRun(raftlab, "fixed", "after an edit: is this failure fixed, or does it only show elsewhere?")
     .option(...jobsOf("runs"))
-    .option("--json <file>", `write the answer to a file${see("docs/json.md")}`)
+    .option("--json <file>", `write the answer to a file${see("docs/reference/json.md")}`)
     .addHelpText("after", FIXED_EXIT_CODES)
     .action(async (token: string, options: FixedOptions) => {
       process.exitCode = await load.fixed().fixed(token, options);
@@ -434,12 +434,12 @@ function addCheckHistoryCommand(raftlab: Command): void {
     .description("check whether clients saw a linearizable key/value store or register")
     .argument(
       "<file>",
-      `a trace, or a history as Jepsen writes it${see("docs/check-history.md")}; - for standard input`,
+      `a trace, or a history as Jepsen writes it${see("docs/reference/check-history.md")}; - for standard input`,
     )
     .option("--model <model>", "key-value, register, or auto, which decides by the first operation", "auto")
     .option("--budget <steps>", `how many operations the search may try for one key (default: ${BUDGET.steps})`)
     .option("--html <file>", "draw the history, as a page that works offline")
-    .option("--json <file>", `write the verdict to a file${see("docs/check-history.md")}`)
+    .option("--json <file>", `write the verdict to a file${see("docs/reference/check-history.md")}`)
     .addHelpText("after", HISTORY_EXIT_CODES)
     .action((file: string, options: CheckHistoryOptions) => {
       process.exitCode = load.checkHistory().checkHistory(file, options);
@@ -517,5 +517,5 @@ function main(): void {
     .finally(end);
 }
 
-// The test of docs/commands.md only reads what the commands say of themselves.
+// The test of docs/reference/commands.md only reads what the commands say of themselves.
 if (require.main === module) main();

@@ -56,7 +56,7 @@ function tellFailure({ submission, labs }: Grade): void {
   say(`Report:   ${GRADES}/report.html`);
   say(`Timeline: ${GRADES}/${pageFolder("students", submission)}/${timelineFile(token)}`);
   say(`Replay:   npx raftlab replay ${token} --impl ${CLASS}/${submission}`);
-  say("", "Open the report in a browser. docs/for-instructors.md has the next steps.");
+  say("", "Open the report in a browser. docs/instructors/grading.md has the next steps.");
 }
 
 process.chdir(kitRoot());

@@ -1,7 +1,7 @@
 import type { Variant } from "../bank/change";
 import { refusesWithoutHint } from "./no-hint";
 
-/** Correct Rafts that aren't the reference: every verdict must hold for each of them (docs/determinism.md#verdicts). */
+/** Correct Rafts that aren't the reference: every verdict must hold for each of them (docs/internals/determinism.md#verdicts). */
 export const variants: readonly Variant[] = [
   {
     name: "prevote",

@@ -22,10 +22,11 @@ test("sources cite pages and sections that exist", () => {
 });
 
 test("a page or a section that isn't there is found", () => {
-  const text = "See DESIGN.md, docs/determinism.md#time and docs/determinism.md#clocks; not notes.md.";
-  expect(deadEnds(root, citationsIn(text))).toEqual(["DESIGN.md", "docs/determinism.md#clocks"]);
-  expect(deadEnds(root, linksOf("docs/json.md", "[a](trust.md) [b](truth.md) [c](#nowhere)"))).toEqual([
-    "docs/truth.md",
-    "docs/json.md#nowhere",
+  const text =
+    "See DESIGN.md, docs/internals/determinism.md#time and docs/internals/determinism.md#clocks; not notes.md.";
+  expect(deadEnds(root, citationsIn(text))).toEqual(["DESIGN.md", "docs/internals/determinism.md#clocks"]);
+  expect(deadEnds(root, linksOf("docs/reference/json.md", "[a](systems.md) [b](truth.md) [c](#nowhere)"))).toEqual([
+    "docs/reference/truth.md",
+    "docs/reference/json.md#nowhere",
   ]);
 });

@@ -57,7 +57,7 @@ export function writeAsked(file: string, text: string): void {
   writeTyped(file, () => withFile(file, () => writeFileSync(file, text)));
 }
 
-/** Writes the results as docs/json.md says. */
+/** Writes the results as docs/reference/json.md says. */
 export function writeResults(file: string, suite: SuiteResult, seeds: SeedChoice, base: number): void {
   const results = resultsOf(suite, {
     kit: kitIdentity(),

@@ -1,6 +1,6 @@
 /** Which seeds a scenario runs on. */
 
-/** Named tiers (docs/determinism.md#verdicts): `quick` while one works, `grade` for a grade. */
+/** Named tiers (docs/internals/determinism.md#verdicts): `quick` while one works, `grade` for a grade. */
 export type Tier = "quick" | "grade";
 
 /**

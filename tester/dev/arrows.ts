@@ -115,7 +115,7 @@ export function sourcesUnder(root: string, folder: string): string[] {
 }
 
 /** Rooms that only test the kit: they may import fixtures of any room, as tests do. */
-const TEST_ROOMS: readonly Room[] = ["fuzz", "docs", "recipes"];
+const TEST_ROOMS: readonly Room[] = ["fuzz", "docs", "instructors", "recipes"];
 const FIXTURE = /\.fixture(\.ts)?$/;
 
 function mayImportFixtures(file: string): boolean {

@@ -1,4 +1,4 @@
-/** The recipes of docs/recipes: read by those who define what they are written in, and run on a class of two. */
+/** The recipes of docs/instructors/recipes: read by those who define what they are written in, and run on a class of two. */
 import { execFile, execFileSync } from "node:child_process";
 import {
   existsSync,
@@ -21,7 +21,7 @@ import { kitRoot } from "../base/kit-root";
 
 jest.setTimeout(180_000);
 
-const textOf = (file: string): string => readFileSync(join(kitRoot(), "docs", "recipes", file), "utf8");
+const textOf = (file: string): string => readFileSync(join(kitRoot(), "docs", "instructors", "recipes", file), "utf8");
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(join(tmpdir(), "recipes-"))));
@@ -71,7 +71,7 @@ test("the kit's own workflow is valid, covers each system and Node, and names sc
 
 test("the recipes and the dev container have the Node of .nvmrc", () => {
   const major = readFileSync(join(kitRoot(), ".nvmrc"), "utf8").trim();
-  const texts = ["Dockerfile", "kubernetes-job.yaml", "../../.devcontainer/devcontainer.json"].map(textOf);
+  const texts = ["Dockerfile", "kubernetes-job.yaml", "../../../.devcontainer/devcontainer.json"].map(textOf);
   expect(texts.map((text) => /node:(\d+)-/.exec(text)![1])).toEqual([major, major, major]);
 });
 

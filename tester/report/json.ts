@@ -1,5 +1,5 @@
 /**
- * What `--json FILE` writes. This schema is its single source; docs/json.md explains it.
+ * What `--json FILE` writes. This schema is its single source; docs/reference/json.md explains it.
  *
  * A reader must look at `format` first. Fields may be added under the same number; one that changes or goes makes it 2.
  */

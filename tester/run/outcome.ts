@@ -11,5 +11,5 @@ export type RunStats = z.infer<typeof statsSchema>;
 /** A pure function of (submission, scenario, seed, edits), but for `cpuMs`. */
 export type RunOutcome = z.infer<typeof outcomeSchema>;
 
-/** Exit codes (docs/determinism.md#verdicts): of several outcomes the worst counts, 3 > 1 > 2 > 0. */
+/** Exit codes (docs/internals/determinism.md#verdicts): of several outcomes the worst counts, 3 > 1 > 2 > 0. */
 export const EXIT = { pass: 0, fail: 1, "not-started": 1, unknown: 2, testerError: 3 } as const;

@@ -33,7 +33,7 @@ export interface RunSet {
   seeds: string;
 }
 
-/** Of what `--json` writes (docs/json.md), the part that counts here. */
+/** Of what `--json` writes (docs/reference/json.md), the part that counts here. */
 interface Written {
   kit: { hash: string };
   scenarios: { runs: { token: string; traceHash: string }[] }[];

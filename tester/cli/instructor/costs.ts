@@ -29,7 +29,7 @@ export function costsOf(units: readonly Unit[]): Cost[] {
   });
 }
 
-/** `raftlab costs GRADES`: a table in Markdown, as docs/for-instructors.md has it. @returns the exit code */
+/** `raftlab costs GRADES`: a table in Markdown, as docs/instructors/grading.md has it. @returns the exit code */
 export function costs(folder: string): number {
   const file = join(folder, "journal.jsonl");
   if (!existsSync(file)) throw new UsageError(`There is no ${file}. Name a folder that raftlab grade has written.`);

@@ -45,7 +45,7 @@ docs/mutants.md has more.`;
 
 const GRADE_EXIT_CODES = `
 Exit codes: 0 every submission has a grade, whatever it is; 1 bad usage; 2 some have no grade yet; 3 an error in raftlab or
-the machine. docs/for-instructors.md has more.`;
+the machine. docs/instructors/grading.md has more.`;
 
 const GRADE_NOTES = `
 To adjust a grade, write OUT/adjustments.csv with the columns student, add (or
@@ -54,7 +54,7 @@ kept in OUT/earlier.`;
 
 const HUNT_NOTES = `
 The programs are nearly solutions of all of Lab 2: hand them out after its last deadline. Grade what comes back with
-raftlab grade --hunt OUT/key.json. docs/bug-hunt.md has more.`;
+raftlab grade --hunt OUT/key.json. docs/instructors/dialects-and-hunts.md has more.`;
 
 const HIDDEN_TESTS =
   "when Gradescope shows the results of hidden seeds: visible, hidden, after_due_date, after_published";
@@ -168,7 +168,10 @@ function addGradeCommand(raftlab: Command): void {
     .option("--timelines <which>", TIMELINES)
     .option("--show-hidden-runs", SHOW_HIDDEN_RUNS)
     .option("--anonymous", "also write OUT/anonymous: the report without names, messages and files")
-    .option("--roster <file>", "the class as CSV or .xlsx: your own table or a platform's (docs/rosters.md)")
+    .option(
+      "--roster <file>",
+      "the class as CSV or .xlsx: your own table or a platform's (docs/instructors/rosters.md)",
+    )
     .option("--due <time>", "when the submissions were due, such as 2026-12-07T23:59+01:00; then late days are shown")
     .option("--time-zone <name>", "the zone of times that name none, such as Europe/Berlin (default: this machine's)")
     .option("--date-order <order>", "day-first or month-first, for dates such as 12/9/2026 if the roster doesn't tell")

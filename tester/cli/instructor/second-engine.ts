@@ -56,6 +56,6 @@ function answerTo(difference: ReturnType<typeof firstDifference>, events: number
     line`QuickJS came to another trace than V8. They differ from event ${n} on:`,
     line`  V8       ${told(a)}`,
     line`  QuickJS  ${told(b)}`,
-    line`This needn't be a fault: docs/determinism.md says what belongs to an engine ("Another engine").`,
+    line`This needn't be a fault: docs/internals/determinism.md says what belongs to an engine ("Another engine").`,
   ];
 }

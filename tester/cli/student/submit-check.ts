@@ -77,7 +77,7 @@ function textOf({ submission, parts, warnings }: Acceptance, impl: string, paint
   ]);
 }
 
-/** As docs/json.md says. */
+/** As docs/reference/json.md says. */
 function jsonOf({ submission, parts, warnings }: Acceptance): object {
   const files = submission.files.map(({ name, text }) => ({ name, bytes: Buffer.byteLength(text) }));
   const { ignored, notes, problem } = submission;

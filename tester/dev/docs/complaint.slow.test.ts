@@ -1,4 +1,4 @@
-/** Runs the recipe "Answer a complaint" of docs/for-instructors.md, on a student who handed in a copy of the handout. */
+/** Runs the recipe "Answer a complaint" of docs/instructors/grading.md, on a student who handed in a copy of the handout. */
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,7 +11,7 @@ jest.setTimeout(300_000);
 const scratch = mkdtempSync(join(tmpdir(), "complaint-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-const [, section] = readFileSync(join(kitRoot(), "docs", "for-instructors.md"), "utf8").split(
+const [, section] = readFileSync(join(kitRoot(), "docs", "instructors", "grading.md"), "utf8").split(
   "## Answer a complaint\n",
 );
 const commands = shellBlocksOf(section)[0].commands.map((command) => command.trim());

@@ -1,4 +1,4 @@
-/** Each line of the contract names its test, in docs/contract-tests.md. */
+/** Each line of the contract names its test, in docs/internals/contract-tests.md. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
@@ -12,9 +12,9 @@ const promises = read("docs/students/interface.md")
   .flatMap((section) => [...section.matchAll(/^- (.+)$/gm)].map(([, line]) => `${section.split("\n")[0]}: ${line}`));
 
 /** Section, first words, file and title of each row. */
-const rows = [...read("docs/contract-tests.md").matchAll(/^\| (.+?) +\| (.+?) … +\| `(.+?)` +\| (.+?) +\|$/gm)].map(
-  ([, section, words, file, title]) => ({ promise: `${section}: ${words}`, file: `tester/${file}`, title }),
-);
+const rows = [
+  ...read("docs/internals/contract-tests.md").matchAll(/^\| (.+?) +\| (.+?) … +\| `(.+?)` +\| (.+?) +\|$/gm),
+].map(([, section, words, file, title]) => ({ promise: `${section}: ${words}`, file: `tester/${file}`, title }));
 
 test("each promise has a row, and each row a promise", () => {
   expect(promises.length).toBeGreaterThan(40);

@@ -7,7 +7,7 @@ import { commandsPage, withArrows } from "./generated";
 
 const root = kitRoot();
 const ARCHITECTURE = join(root, "docs", "internals", "architecture.md");
-const COMMANDS = join(root, "docs", "commands.md");
+const COMMANDS = join(root, "docs", "reference", "commands.md");
 const architecture = readFileSync(ARCHITECTURE, "utf8");
 
 /** Compares a page with what it must say, or writes it. */
@@ -18,7 +18,7 @@ function expectPage(file: string, text: string): void {
 
 test("docs/internals/architecture.md shows today's arrows", () => expectPage(ARCHITECTURE, withArrows(architecture)));
 
-test("docs/commands.md says what --help prints", () => {
+test("docs/reference/commands.md says what --help prints", () => {
   const pages = helps();
   expect(pages.size).toBeGreaterThan(10);
   expectPage(COMMANDS, commandsPage(pages));

@@ -20,7 +20,7 @@ function tableOf([heading, ...rows]: readonly string[][]): string {
   return [lineOf(heading), lineOf(widths.map((width) => "-".repeat(width))), ...rows.map(lineOf)].join("\n");
 }
 
-/** docs/commands.md. `helps`: what each command's `--help` prints. */
+/** docs/reference/commands.md. `helps`: what each command's `--help` prints. */
 export function commandsPage(helps: ReadonlyMap<string, string>): string {
   const sections = [...helps].map(([name, help]) => `## ${name}\n\n\`\`\`text\n${help.trimEnd()}\n\`\`\``);
   const parts = [

@@ -15,7 +15,7 @@ export function canDecide(members: readonly NodeId[], size: number, { tieBreaker
 }
 
 /**
- * The servers that owe progress now, or `undefined` when nobody does (docs/determinism.md#verdicts): a majority with
+ * The servers that owe progress now, or `undefined` when nobody does (docs/internals/determinism.md#verdicts): a majority with
  * both directions of every link among its members open, while every other server is down, paused, or cut off from all
  * of them in both directions. A server that is fully healed belongs to the majority.
  */

@@ -3,7 +3,7 @@ import type { Stream } from "../sim/random";
 
 /**
  * Where in an event a crash falls: its effects are ordered, and a crash keeps a prefix of them
- * (docs/determinism.md#crashes).
+ * (docs/internals/determinism.md#crashes).
  */
 
 /** In the next event that saves, before it has: nothing of the event was ever on the disk. */

@@ -15,7 +15,7 @@ export interface Fate {
 /**
  * The fate of a message: a function of the seed, the link and the message's number on that link, and of nothing else.
  * Every draw is made whether it is used or not, so that a change of profile, or an edit that pardons one message,
- * leaves all the others as they were (docs/determinism.md#randomness).
+ * leaves all the others as they were (docs/internals/determinism.md#randomness).
  */
 export function fateOf(profile: NetworkProfile, unreachableMaxUs: number, dice: Stream): Fate {
   const ordinaryUs = dice.int(profile.minUs, profile.maxUs);

@@ -39,7 +39,7 @@ export interface PriorityEdit {
 /**
  * Changes of a run's schedule: what a shrunk run does without, and what a searched one does otherwise. A fault, a command
  * and a wait are named by their number in the run, a message by its link and its number on that link, a crash and a
- * timer by their number at their server; all the rest of the schedule stays as it was (docs/determinism.md#randomness).
+ * timer by their number at their server; all the rest of the schedule stays as it was (docs/internals/determinism.md#randomness).
  */
 export class Edits {
   private readonly left = { fault: new Ranges(), command: new Ranges(), wait: new Ranges() };

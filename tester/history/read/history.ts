@@ -47,7 +47,7 @@ function modelFor({ f = "" }: HistoryEvent): ModelName {
   return MODELS.find((name) => WORDS[name].functions.includes(f)) ?? MODELS[0];
 }
 
-/** Reads a history that comes in pieces, in any of the formats of docs/check-history.md. Holds its operations alone. */
+/** Reads a history that comes in pieces, in any of the formats of docs/reference/check-history.md. Holds its operations alone. */
 export class HistoryReader {
   private readonly lines = new Lines((text, line) => this.take(text, line));
   private readonly problems: Problem[] = [];

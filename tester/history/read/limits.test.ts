@@ -78,8 +78,8 @@ test("pieces may end anywhere", () => {
   }
 });
 
-test("docs/check-history.md states the limits that there are", () => {
-  const page = readFileSync(join(__dirname, "..", "..", "..", "docs", "check-history.md"), "utf8");
+test("docs/reference/check-history.md states the limits that there are", () => {
+  const page = readFileSync(join(__dirname, "..", "..", "..", "docs", "reference", "check-history.md"), "utf8");
   const limits = [FILE_MOST, LINE_MOST, OPERATIONS_MOST, VALUES_MOST, DEPTH_MOST, PROBLEMS_MOST];
   for (const limit of limits) expect(page).toMatch(new RegExp(`\\| ${limit.toLocaleString("en-US")} +\\|`));
   expect(page).toContain(`${BUDGET.steps.toLocaleString("en-US")} by default`);

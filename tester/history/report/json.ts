@@ -1,4 +1,4 @@
-/** What `raftlab check-history --json FILE` writes. This schema is its single source; docs/check-history.md explains it. */
+/** What `raftlab check-history --json FILE` writes. This schema is its single source; docs/reference/check-history.md explains it. */
 import * as z from "zod";
 
 const count = z.number().int().nonnegative();

@@ -72,7 +72,7 @@ onLinux.each([
   ["replay", TOKEN, "--impl", impl, "--html", "/dev/full"],
   ["export", TOKEN, "--impl", impl, "--to", "perfetto", "--out", "/dev/full"],
   ["explore", "2a", "--impl", impl, "--deviations", "0", "--within", "1", "--json", "/dev/full"],
-  ["check-history", "docs/recipes/README.md", "--json", "/dev/full"],
+  ["check-history", "docs/instructors/recipes/README.md", "--json", "/dev/full"],
   ["submit-check", "2a", "--impl", impl, "--json", "/dev/full"],
   ["bundle", "gradescope", "/dev/full"],
   ["grade-one", join(BAD, "missing-file"), ...FEW.slice(0, -2), "--write", "gradescope=/dev/full"],

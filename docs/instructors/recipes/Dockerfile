@@ -1,6 +1,6 @@
 # An image that grades submissions, for PrairieLearn and Classroom 50, and for your own machines. autolab.Dockerfile builds on it.
 #
-# In the kit's folder: docker build --file docs/recipes/Dockerfile --tag raftlab .
+# In the kit's folder: docker build --file docs/instructors/recipes/Dockerfile --tag raftlab .
 # Grade a class: docker run --rm --network none --volume "$PWD/..:/work" raftlab grade /work/class --out /work/grades
 FROM node:24-bookworm-slim
 

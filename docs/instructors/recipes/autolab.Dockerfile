@@ -2,8 +2,8 @@
 #
 # Build it on Tango's machine, which has autograding_image since Tango was installed. In the kit's folder:
 #
-#   docker build --file docs/recipes/Dockerfile --tag raftlab .
-#   docker build --tag raftlab_autolab - < docs/recipes/autolab.Dockerfile
+#   docker build --file docs/instructors/recipes/Dockerfile --tag raftlab .
+#   docker build --tag raftlab_autolab - < docs/instructors/recipes/autolab.Dockerfile
 FROM autograding_image AS tango
 
 FROM raftlab
