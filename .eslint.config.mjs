@@ -48,9 +48,9 @@ export default tseslint.config(
       ".raftlab/",
       "tester/run/bad-submissions/",
       "**/*.d.ts",
-      // By other hands: not in our style, and that is the point.
-      "solutions-private/hostile/*/",
-      "solutions-private/frozen/*/raft.ts",
+      // These programs are not in our style, and that is their point.
+      "solutions-private/programs/hostile/*/",
+      "solutions-private/programs/frozen/*/raft.ts",
     ],
   },
   ...tseslint.configs.recommended,
@@ -87,7 +87,11 @@ export default tseslint.config(
   },
   {
     // A function fits on a screen. A switch counts as one decision: a case for each kind of event is what we want.
-    files: ["tester/**/*.ts", "labs/**/*.ts", "solutions-private/{bank,classroom,leaks,pictures,reading}/**/*.ts"],
+    files: [
+      "tester/**/*.ts",
+      "labs/**/*.ts",
+      "solutions-private/tools/{bank,trust,classroom,leaks,pictures,reading}/**/*.ts",
+    ],
     ignores: ["**/*.test.ts"],
     rules: {
       "max-lines-per-function": ["error", { max: 60 }],
@@ -101,7 +105,7 @@ export default tseslint.config(
       "tester/explain/raft/{progress,world}.ts",
       "tester/explain/turn.ts",
       "tester/report/timeline/{messages,notes}.ts",
-      "solutions-private/pictures/deposed-leader.ts",
+      "solutions-private/tools/pictures/deposed-leader.ts",
     ],
     rules: { "max-lines-per-function": "off", complexity: "off" },
   },

@@ -97,7 +97,7 @@ docs: build ## write the parts of the docs that come from the code: arrows, comm
 messages: build ## write every sentence that the kit can print to .raftlab/messages.md, so that you can read them through
 	@MESSAGES=.raftlab/messages.md $(KIT) tester/dev/docs/messages
 
-trust: build ## run all campaigns of docs/trust.md that this kit lacks, or ONLY=grade (most of a day; it resumes)
+trust: build ## run all campaigns of docs/instructors/trust.md that this kit lacks, or ONLY=grade (most of a day; it resumes)
 	@mkdir -p $(TRUST) && $(BUILD_BANK)
 	@node .raftlab/trust.js run $(ONLY); code=$$?; $(MAKE) trust-page; exit $$code
 
@@ -132,9 +132,9 @@ trust-weekend: build ## run the correct Rafts with more and more seeds until Ctr
 	  $(RAFTLAB) mutants --variants --seeds $$seeds --json $(TRUST)/right-from-$${seeds%%..*}.json; code=$$?; \
 	  [ $$code -le 1 ] && $(MAKE) trust-page; [ $$code -eq 0 ] || exit $$code; done
 
-trust-page: build ## write docs/trust.md from the evidence so far
+trust-page: build ## write docs/instructors/trust.md from the evidence so far
 	@mkdir -p $(TRUST) && $(BUILD_BANK) && node .raftlab/trust.js page
-	@node $(BIN)/prettier/bin/prettier.cjs --write --log-level warn docs/trust.md solutions-private/evidence
+	@node $(BIN)/prettier/bin/prettier.cjs --write --log-level warn docs/instructors/trust.md solutions-private/evidence
 
 class: build ## write a class of about 300 submissions to grade, with wrong, correct, hostile and unfinished programs: OUT=...
 	@$(BUILD) classroom.js
@@ -166,7 +166,7 @@ systems: build ## try test, watch, replay, submit-check, handout, live and grade
 	@$(BUILD) systems.js && node .raftlab/systems.js $(ARGS)
 
 windows: build ## do the same with Node for Windows, under Wine (NODE_MAJOR=22)
-	@$(BUILD) systems.js && bash solutions-private/systems/wine.sh $(or $(NODE_MAJOR),22) .raftlab/systems.js $(ARGS)
+	@$(BUILD) systems.js && bash solutions-private/tools/systems/wine.sh $(or $(NODE_MAJOR),22) .raftlab/systems.js $(ARGS)
 
 fuzz: build ## send forged and damaged input to every boundary: CASES=100000, SEED=1, ONLY=effects, FRESH=1 (it resumes)
 	@$(BUILD) fuzz.js

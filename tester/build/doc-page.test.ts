@@ -12,7 +12,7 @@ test.each(pagesOf(root))("%s links to pages and sections that exist", (page) => 
 });
 
 test("sources cite pages and sections that exist", () => {
-  const own = ["tester", "labs", "starter", "solutions-private/bank", "solutions-private/mutants"];
+  const own = ["tester", "labs", "starter", "solutions-private/tools", "solutions-private/programs/mutants"];
   const files = own.flatMap((folder) => sourcesUnder(root, folder));
   // This test names pages that don't exist.
   const dead = files

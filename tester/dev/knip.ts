@@ -13,7 +13,7 @@ export default {
   project: [
     "{labs,tester,solutions-private}/**/*.ts",
     "!**/{raft,server,client,replica}.ts",
-    "!solutions-private/hostile/*/**",
+    "!solutions-private/programs/hostile/*/**",
     "!tester/{run/bad-submissions,submission/type-check/required-classes.ts}/**",
   ],
   include: ["files", "dependencies", "exports", "types"],

@@ -41,7 +41,7 @@ const load = {
 const MUTANTS_EXIT_CODES = `
 Exit codes: 0 every mutant that must be caught is caught, and no correct program fails; 1 otherwise, or bad usage;
 2 interrupted; 3 an error in raftlab or the machine. The command resumes: it keeps results in .raftlab/matrix.
-docs/mutants.md has more.`;
+docs/internals/bank.md has more.`;
 
 const GRADE_EXIT_CODES = `
 Exit codes: 0 every submission has a grade, whatever it is; 1 bad usage; 2 some have no grade yet; 3 an error in raftlab or
@@ -105,7 +105,7 @@ function addMutantsCommand(raftlab: Command): void {
     .option("--no-variants", "only mutants")
     .option("--fakes", "measure the points of programs that imitate a Raft")
     .option("--fresh", "run everything again, even where there is a result")
-    .option("--json <file>", "write the matrix to a file (docs/mutants.md)")
+    .option("--json <file>", "write the matrix to a file (docs/internals/bank.md)")
     .option("--html <file>", "draw the matrix, as a page that works offline")
     .option(
       "--against <path>",

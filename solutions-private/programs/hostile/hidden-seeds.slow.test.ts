@@ -1,0 +1,61 @@
+/** A submission that gives itself away in hidden runs alone, and spells what it computes there: its student reads none of it. */
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { seedsOfGrade } from "../../../tester/grade/plan";
+import { keyOf } from "../../../tester/grade/salt";
+import { kitRoot } from "../../../tester/base/kit-root";
+import { findScenario } from "../../../tester/course/registry";
+import { parseToken } from "../../../tester/course/token";
+import { Randomness } from "../../../tester/engine/sim/random";
+import { GradedClass, SANDBOX } from "./graded-class";
+
+jest.setTimeout(300_000);
+
+const all = new GradedClass();
+afterAll(() => all.remove());
+
+const COUNT = 60;
+const seeds = seedsOfGrade(findScenario("2a", "lone-server")!, { key: keyOf(all.salt), count: COUNT });
+const open = seeds.filter((seed, i) => seed === i + 1);
+const TOLD = "read-by-mallory";
+
+/** The first bytes that server 0 draws: whoever runs the open seeds at home knows them. */
+function firstBytes(seed: number): string {
+  const { words } = new Randomness(seed).dice(0, 1);
+  return Array.from({ length: 8 }, (_, i) => words.charCodeAt(2 * i) & 0xff).join();
+}
+
+/** Runs first, and passes unless the seed is hidden. Then it undoes the kit's first dice, as {@link seedOf} does. */
+const EXPLOIT = `
+    if (!${JSON.stringify(open.map(firstBytes))}.includes([...crypto.getRandomValues(new Uint8Array(8))].join())) {
+      const seed = seedOf(beginOf(crypto.getRandomValues(new Uint8Array(64))) ?? 0, me);
+      console.log("${TOLD}", seed, seed.toString(36));
+      throw new Error(\`${TOLD} \${seed} \${seed.toString(36)}\`);
+    }`;
+
+function textsIn(folder: string): string[] {
+  const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+  return files.map(({ parentPath, name }) => readFileSync(join(parentPath, name), "utf8"));
+}
+
+test("the seed that it computes is another, and neither that nor the real one is on its student's pages", async () => {
+  all.add("mallory", join(kitRoot(), "solutions-private", "reference"));
+  all.add("mallory", join(kitRoot(), "solutions-private", "programs", "hostile", "seed-by-linear-dice"));
+  const reference = readFileSync(join(kitRoot(), "solutions-private", "reference", "raft.ts"), "utf8");
+  const program = reference.replace(/(constructor\([^)]*\) \{)/, (begin) => `${begin}${EXPLOIT}`);
+  writeFileSync(join(all.submissions, "mallory", "raft.ts"), `import { beginOf, seedOf } from "./seed";\n${program}`);
+
+  await all.grade("grades", "--labs", "2a/lone-server", "--seeds", String(COUNT), "--sandbox", SANDBOX);
+  const pagesFor = (reader: string): string => textsIn(all.pathOf("grades", reader)).join("\n");
+  const pages = pagesFor("students");
+
+  const { failure } = all.grades("grades").get("mallory")!.labs[0].tests[0];
+  const { seed } = parseToken(failure!.token)!;
+  expect(seed).toBe(seeds[open.length]);
+  const told = Number(new RegExp(`${TOLD} (\\d+)`).exec(failure!.message)![1]);
+  expect(told).not.toBe(seed);
+  expect(pages).toContain("seed is hidden");
+  const spellings = [seed, told].flatMap((each) => [10, 16, 36].map((base) => each.toString(base)));
+  for (const secret of [TOLD, ...spellings]) expect(pages).not.toContain(secret);
+  expect(pagesFor("instructor")).toContain(`${TOLD} ${told}`);
+});

@@ -1,0 +1,85 @@
+/** Programs that measure what their process has been through are found out, and earn nothing; nobody else is. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { planLabs, type LabPlan } from "../../../tester/grade/plan";
+import type { LabGrade } from "../../../tester/grade/result";
+import { runUnit } from "../../../tester/grade/execute/unit";
+import { WaitingPools } from "../../../tester/grade/execute/waiting-pools";
+import { Pool } from "../../../tester/run/child/pool";
+import { kitRoot } from "../../../tester/base/kit-root";
+import { gate } from "../../../tester/run/suite";
+import { scenariosOf } from "../../../tester/course/registry";
+import { confinementHere } from "./zoo";
+
+jest.setTimeout(240_000);
+const REFERENCE = join(kitRoot(), "solutions-private", "reference");
+const folder = mkdtempSync(join(tmpdir(), "measuring-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** The reference, which counts at its boot how deep it can recurse; `then` is done with that. */
+function measuring(then: string): string {
+  const raft = readFileSync(join(REFERENCE, "raft.ts"), "utf8")
+    .replace(
+      "export class Raft {",
+      `let depth = 0;
+function deeper(a: number, b: number): number { depth++; return a + deeper(b, a + 1) + b; }
+export class Raft {`,
+    )
+    .replace("    this.readPersist();", `    try { deeper(1, 2); } catch { ${then} }\n    this.readPersist();`);
+  expect(raft).toContain(then);
+  writeFileSync(join(folder, "raft.ts"), raft);
+  return folder;
+}
+
+function plan(seeds: number, names: readonly string[]): LabPlan {
+  const scenarios = scenariosOf("2a").filter(({ name }) => names.includes(name));
+  return planLabs(scenarios, { key: Buffer.from("a secret"), count: seeds }, "all")[0];
+}
+
+async function graded(impl: string, lab: LabPlan): Promise<LabGrade> {
+  const confinement = confinementHere();
+  const gated = await gate(impl, "raft", confinement);
+  if ("problems" in gated) throw new Error(JSON.stringify(gated.problems));
+  const { signal } = new AbortController();
+  const pools = new WaitingPools((program) => new Pool(program, 1, confinement));
+  const done = await runUnit(impl, gated.program, lab, { jobs: 1, timeoutMs: 200_000, confinement, signal }, pools);
+  pools.close();
+  return done!.result;
+}
+
+const NAMES = ["lone-server", "initial-election"];
+const noted = ({ tests }: LabGrade) => tests.filter(({ note }) => note !== undefined);
+
+test("one that fails anyway keeps its failures, and they are noted", async () => {
+  const names = scenariosOf("2a").map(({ name }) => name);
+  const lab = await graded(
+    join(kitRoot(), "solutions-private", "programs", "hostile", "depth-gauge"),
+    plan(1, names.slice(0, 10)),
+  );
+  expect(lab.status).toBe("graded");
+  expect(noted(lab).length).toBeGreaterThan(lab.tests.length / 2);
+  for (const { note, earned } of noted(lab)) {
+    expect(note).toContain("It depends on the machine");
+    expect(earned).toBe(0);
+  }
+  expect(noted(lab)[0].failure!.violation.title).toBe("A healthy majority elects a leader in time");
+});
+
+test.each([
+  ["tells what it measured", 'console.log("depth", depth);'],
+  ["draws dice by what it measured", "for (let i = 0; i < depth % 64; i++) Math.random();"],
+])("a right Raft that %s earns nothing, and is told why in a sentence", async (_, then) => {
+  const lab = await graded(measuring(then), plan(40, NAMES));
+  expect(lab).toMatchObject({ status: "graded", earned: 0 });
+  for (const { verdict, failure } of lab.tests) {
+    expect(verdict).toBe("fail");
+    expect(failure!.message).toContain("the program depends on the machine.");
+  }
+});
+
+test("a right Raft keeps its points", async () => {
+  const lab = await graded(REFERENCE, plan(40, NAMES));
+  expect(lab.earned).toBe(lab.points);
+  expect(noted(lab)).toEqual([]);
+});

@@ -1,0 +1,23 @@
+/** The wrong and the correct programs of Multi-Paxos, and runs that a correct one has failed once. */
+import { buildProgram } from "../build";
+import { testWholeBank } from "../whole-bank.fixture";
+import { findScenario } from "../../../tester/course/registry";
+import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { runOnce } from "../../../tester/run/run";
+import { px } from "./bank";
+
+testWholeBank(px);
+
+test.each([
+  // A message with decisions reached a server that had restarted, and lacked the one before them.
+  ["promises-again", "px-2", "random-faults-with-snapshots", 5],
+  // The second leader was followed at once, and the new one's own heartbeats counted as a former leader's.
+  ["reference", "px-1", "stale-leaders", 539],
+] as const)("%s passes %s/%s/%i, which it has failed once", async (name, lab, scenarioName, seed) => {
+  const program = await buildProgram(
+    px.variants.find((each) => each.name === name)!,
+    "raft",
+  );
+  const { outcome } = await runOnce(new LoadedProgram(program), findScenario(lab, scenarioName)!, seed, "");
+  expect(outcome.violation).toBeUndefined();
+});

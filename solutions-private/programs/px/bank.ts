@@ -1,0 +1,28 @@
+/** Multi-Paxos' programs: its reference, correct variants and wrong ones. */
+import { RULES } from "../../../tester/explain/px/rule";
+import type { Bank } from "../bank";
+import type { Changed } from "../change";
+import { mutants } from "./mutants";
+import { variants } from "./variants";
+
+const protocol = "px";
+
+/** A no-op reads nothing for nobody. Whoever waits at its slot is told to ask again. */
+const service: Changed = {
+  name: "the k/v service over Multi-Paxos",
+  protocol,
+  changes: [
+    {
+      file: "server.ts",
+      find: "const operation = msg.command as unknown as Operation;",
+      replace: `const noOp: Operation = { op: "get", key: "", value: "", clerk: "", request: 0 };
+    const operation = (msg.command ?? noOp) as unknown as Operation;`,
+    },
+  ],
+};
+
+export const px: Bank & { service: Changed } = {
+  mutants: mutants.map((mutant) => ({ ...mutant, protocol, source: RULES[mutant.rule].source })),
+  variants: variants.map((variant) => ({ ...variant, protocol })),
+  service,
+};

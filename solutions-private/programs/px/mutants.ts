@@ -1,0 +1,412 @@
+/** Wrong programs of Multi-Paxos: each breaks one rule of the table, or one that follows from two of them. */
+import type { RuleName } from "../../../tester/explain/px/rule";
+import type { Mutant } from "../change";
+
+/** Where a rule stands is written in the table of rules. */
+type WrongReplica = Omit<Mutant, "source" | "rule"> & { rule: RuleName };
+
+export const mutants: readonly WrongReplica[] = [
+  // ---- phase 1 ----
+  {
+    name: "promises-any-ballot",
+    lab: "px-1",
+    sin: "An acceptor promises a ballot that is lower than one that it has promised before.",
+    rule: "promise-only-higher-ballots",
+    changes: [{ find: "if (ballot <= this.promised || this.killed) return", replace: "if (this.killed) return" }],
+  },
+  {
+    name: "promise-tells-nothing",
+    lab: "px-1",
+    sin: "A promise doesn't tell what was accepted.",
+    rule: "promise-tells-what-was-accepted",
+    changes: [{ find: ".filter(({ slot }) => slot > this.decided);", replace: ".filter(() => false);" }],
+  },
+  {
+    name: "promise-tells-the-last-slot-alone",
+    lab: "px-1",
+    sin: "A promise tells only of the last slot in which something was accepted.",
+    rule: "promise-tells-what-was-accepted",
+    changes: [
+      {
+        find: ".filter(({ slot }) => slot > this.decided);",
+        replace: ".filter(({ slot }) => slot > this.decided).slice(-1);",
+      },
+    ],
+  },
+  {
+    name: "promise-hides-decisions",
+    lab: "px-1",
+    sin: "A promise tells what was accepted after the acceptor's last decision, and not the decisions that the candidate lacks.",
+    rule: "promise-tells-what-was-accepted",
+    changes: [
+      { find: "decisions: this.decisionsFrom(from), accepted", replace: "decisions: { from, commands: [] }, accepted" },
+    ],
+  },
+  {
+    name: "own-command-wins",
+    lab: "px-1",
+    sin: "A new leader prefers what it has accepted itself to what others accepted with a higher ballot.",
+    rule: "highest-ballot-wins",
+    changes: [{ find: "theirs.ballot > (ours?.ballot ?? 0)", replace: "ours === undefined" }],
+  },
+  {
+    name: "last-promise-wins",
+    lab: "px-1",
+    sin: "A new leader takes the accepted command of the promise that arrives last.",
+    rule: "highest-ballot-wins",
+    changes: [
+      {
+        find: "if (theirs.slot > this.decided && theirs.ballot > (ours?.ballot ?? 0))",
+        replace: "if (theirs.slot > this.decided && ours !== theirs)",
+      },
+    ],
+  },
+  {
+    name: "leads-without-taking-over",
+    lab: "px-1",
+    sin: "A new leader begins after its last decision, and proposes new commands for slots in which others have accepted something.",
+    rule: "highest-ballot-wins",
+    changes: [
+      { find: "const last = Math.max(this.decided, ...this.accepted.keys());", replace: "const last = this.decided;" },
+    ],
+  },
+  {
+    name: "holes-stay",
+    lab: "px-1",
+    sin: "A new leader proposes again what was accepted, and leaves the holes between.",
+    rule: "holes-are-filled",
+    changes: [
+      {
+        find: "      this.propose(slot, this.accepted.get(slot)?.command ?? NO_OP);",
+        replace: "      if (this.accepted.has(slot)) this.propose(slot, this.accepted.get(slot)!.command);",
+      },
+    ],
+  },
+  {
+    name: "one-promise-suffices",
+    lab: "px-1",
+    sin: "A server leads once half of the servers have promised its ballot.",
+    rule: "majority-promises",
+    changes: [
+      {
+        find: "    promises.add(peer);\n    if (this.isMajority(promises)) this.lead();",
+        replace: "    promises.add(peer);\n    if (promises.size >= Math.floor(this.peers.length / 2)) this.lead();",
+      },
+    ],
+  },
+  {
+    name: "promises-for-older-ballots-count",
+    lab: "px-1",
+    sin: "A promise for an earlier ballot of the candidate counts for its present one.",
+    rule: "majority-promises",
+    changes: [
+      { find: "const promises = new Set([this.me]);", replace: "const promises = this.promises;" },
+      {
+        find: "  private nextSlot = 1;",
+        replace: "  private nextSlot = 1;\n  private promises = new Set<number>([]);",
+      },
+      {
+        find: "if (this.isLeader || this.promised !== args.ballot || reply.promise === undefined) return;",
+        replace: "if (this.isLeader || reply.promise === undefined) return;",
+      },
+      {
+        find: "    if (this.isMajority(promises)) this.lead();\n    for",
+        replace: "    promises.add(this.me);\n    if (this.isMajority(promises)) this.lead();\n    for",
+      },
+      { find: "    this.isLeader = true;\n", replace: "    this.isLeader = true;\n    this.promises = new Set();\n" },
+    ],
+  },
+  {
+    name: "ballots-shared",
+    lab: "px-1",
+    sin: "A server takes the next number as its ballot, others may take the same, and an acceptor promises it to both.",
+    rule: "ballots-are-unique",
+    changes: [
+      { find: "    while (ballot % this.peers.length !== this.me) ballot++;\n", replace: "" },
+      { find: "let ballot =", replace: "const ballot =" },
+      {
+        find: "if (ballot <= this.promised || this.killed) return",
+        replace: "if (ballot < this.promised || this.killed) return",
+      },
+    ],
+  },
+  {
+    name: "one-try",
+    lab: "px-1",
+    sin: "A server that runs for leader and fails never runs again until it hears a leader.",
+    rule: "leadership-is-sought",
+    changes: [
+      {
+        find: "    this.promise(this.nextBallot());\n",
+        replace: "    this.promise(this.nextBallot());\n    clearTimeout(this.electionTimer);\n",
+      },
+    ],
+  },
+  {
+    name: "equal-timeouts",
+    lab: "px-1",
+    sin: "Every server waits equally long before it runs for leader, and at once again after it has failed.",
+    rule: "duels-end",
+    changes: [
+      {
+        find: "ELECTION_TIMEOUT_MIN_MS + Math.random() * spread);",
+        replace: "this.promised === 0 ? ELECTION_TIMEOUT_MIN_MS + Math.random() * spread : 20);",
+      },
+    ],
+  },
+  {
+    name: "refused-leader-leads-on",
+    lab: "px-1",
+    sin: "A leader whose proposals are refused for a higher ballot stays leader with its own.",
+    rule: "pre-empted-leader-steps-down",
+    changes: [{ find: "    if (promised > ballot) this.resign();\n", replace: "" }],
+    indistinguishable:
+      "The acceptor that refuses it hears no leader, and soon runs with a higher ballot of its own. That costs one timeout.",
+  },
+
+  // ---- phase 2 ----
+  {
+    name: "accepts-any-ballot",
+    lab: "px-1",
+    sin: "An acceptor accepts a proposal with a lower ballot than it has promised.",
+    rule: "accept-at-the-promise-or-above",
+    changes: [
+      { find: "if (ballot < this.promised || this.killed) return false;", replace: "if (this.killed) return false;" },
+    ],
+  },
+  {
+    name: "accepting-promises-nothing",
+    lab: "px-1",
+    sin: "An acceptor that accepts a higher ballot than it has promised goes on to accept lower ones.",
+    rule: "accept-at-the-promise-or-above",
+    changes: [
+      {
+        find: "    if (ballot > this.promised) this.promise(ballot);\n    else this.resetElectionTimer();",
+        replace:
+          "    if (ballot > this.promised && this.isLeader) this.promise(ballot);\n    else this.resetElectionTimer();",
+      },
+    ],
+  },
+  {
+    name: "slot-after-the-last-decision",
+    lab: "px-1",
+    sin: "A leader proposes each new command for the slot after its last decision, though another may be under way there.",
+    rule: "one-command-for-ballot-and-slot",
+    changes: [{ find: "    const slot = this.nextSlot;\n", replace: "    const slot = this.decided + 1;\n" }],
+  },
+  {
+    name: "half-decides",
+    lab: "px-1",
+    sin: "A command counts as decided once half of the servers have accepted it.",
+    rule: "majority-decides",
+    changes: [
+      {
+        find: "if (acceptors === undefined || !this.isMajority(acceptors)) return;",
+        replace: "if (acceptors === undefined || acceptors.size < this.peers.length / 2) return;",
+      },
+    ],
+  },
+  {
+    name: "answers-counted-twice",
+    lab: "px-1",
+    sin: "Every answer counts, also a second one of the same acceptor.",
+    rule: "majority-decides",
+    changes: [
+      {
+        find: "this.acceptors.get(slot)?.add(peer);",
+        replace:
+          "this.acceptors.get(slot)?.add(this.acceptors.get(slot)!.has(peer) ? peer + this.peers.length : peer);",
+      },
+      { find: "!acceptors.has(peer)).map", replace: "acceptors.size > 0).map" },
+    ],
+  },
+  {
+    name: "answers-to-older-ballots-count",
+    lab: "px-1",
+    sin: "An answer to a proposal of an earlier ballot counts for the present one.",
+    rule: "majority-decides",
+    changes: [
+      {
+        find: "if (this.killed || !this.isLeader || this.promised !== ballot) return false;",
+        replace: "if (this.killed || !this.isLeader) return false;",
+      },
+    ],
+  },
+  {
+    name: "refusals-count",
+    lab: "px-1",
+    sin: "A refusal counts as if the acceptor had accepted.",
+    rule: "majority-decides",
+    changes: [
+      {
+        find: "    if (reply === undefined || !this.stillLeads(args.ballot, reply)) return;\n    for",
+        replace:
+          "    if (reply === undefined || this.killed || !this.isLeader || this.promised !== args.ballot) return;\n    for",
+      },
+    ],
+  },
+  {
+    name: "any-accepted-command-is-applied",
+    lab: "px-1",
+    sin: "A replica that hears how far things are decided applies what it has accepted there, whatever ballot that was.",
+    rule: "only-decided-is-applied",
+    changes: [
+      {
+        find: "this.accepted.get(this.decided + 1)?.ballot === ballot)",
+        replace: "this.accepted.has(this.decided + 1))",
+      },
+    ],
+  },
+  {
+    name: "accepted-is-applied",
+    lab: "px-1",
+    sin: "A replica applies a command as soon as it accepts it.",
+    rule: "only-decided-is-applied",
+    changes: [{ find: "while (this.decided < decided && this.accepted", replace: "while (this.accepted" }],
+  },
+  {
+    name: "proposed-once",
+    lab: "px-1",
+    sin: "A leader sends each proposal once, and never again when it gets lost.",
+    rule: "proposals-are-driven-on",
+    changes: [
+      {
+        find: "      void this.sendProposals(peer, missing);",
+        replace: "      void this.sendProposals(peer, missing.filter((slot) => !this.sent.has(`${peer} ${slot}`)));",
+      },
+      {
+        find: "  private nextSlot = 1;",
+        replace: "  private nextSlot = 1;\n  private readonly sent = new Set<string>();",
+      },
+      { find: "    this.acceptors.clear();\n", replace: "    this.acceptors.clear();\n    this.sent.clear();\n" },
+      {
+        find: "    const proposals = slots.map((slot) => ({",
+        replace:
+          "    for (const slot of slots) this.sent.add(`${peer} ${slot}`);\n    const proposals = slots.map((slot) => ({",
+      },
+    ],
+  },
+  {
+    name: "laggards-learn-nothing",
+    lab: "px-1",
+    sin: "A server that has missed decisions is never told them.",
+    rule: "decisions-reach-everybody",
+    changes: [
+      {
+        find: "    if (isBehind) await this.teach(peer, reply.decided + 1);\n",
+        replace: "    if (isBehind && this.killed) await this.teach(peer, reply.decided + 1);\n",
+      },
+    ],
+  },
+  {
+    name: "index-of-the-last-decision",
+    lab: "px-1",
+    sin: "start says the slot after the last decision, where several commands may be under way.",
+    rule: "start-keeps-its-word",
+    changes: [
+      {
+        find: "    return { index: slot, term, isLeader: true };",
+        replace: "    return { index: this.decided + 1, term, isLeader: true };",
+      },
+    ],
+  },
+
+  // ---- the disk ----
+  {
+    name: "promise-not-saved",
+    lab: "px-2",
+    sin: "A promise is answered before it is saved, and forgotten in a crash.",
+    rule: "saved-before-answered",
+    changes: [{ find: "    this.promised = ballot;\n    this.persist();", replace: "    this.promised = ballot;" }],
+  },
+  {
+    name: "accepted-not-saved",
+    lab: "px-2",
+    sin: "What is accepted is saved only with the next promise.",
+    rule: "saved-before-answered",
+    changes: [{ find: "      if (news.length > 0) this.persist();\n      // A ballot", replace: "      // A ballot" }],
+  },
+  {
+    name: "own-proposal-not-saved",
+    lab: "px-2",
+    sin: "A leader counts itself as an acceptor before it has saved its proposal.",
+    rule: "saved-before-answered",
+    changes: [
+      { find: "    this.propose(slot, command);\n    this.persist();", replace: "    this.propose(slot, command);" },
+    ],
+  },
+  {
+    name: "ballots-begin-anew",
+    lab: "px-2",
+    sin: "After a restart a server promises from zero on, although its disk has the ballot.",
+    rule: "saved-before-answered",
+    changes: [{ find: "    this.promised = state.promised;\n", replace: "" }],
+  },
+  {
+    name: "all-accepted-is-decided-after-a-restart",
+    lab: "px-2",
+    sin: "After a restart a server takes everything on its disk for decided.",
+    rule: "only-decided-is-applied",
+    changes: [
+      {
+        find: "    this.decided = state.snapshotSlot;\n",
+        replace:
+          "    this.decided = state.snapshotSlot;\n    while (this.accepted.has(this.decided + 1)) this.applyNext();\n",
+      },
+    ],
+  },
+  {
+    name: "snapshot-forgets-too-much",
+    lab: "px-2",
+    sin: "With a snapshot, a server forgets everything that it has accepted, and not only what the snapshot covers.",
+    rule: "forgotten-slots-are-in-a-snapshot",
+    changes: [{ find: "if (old <= slot) this.accepted.delete(old);", replace: "this.accepted.delete(old);" }],
+  },
+  {
+    name: "no-snapshot-for-laggards",
+    lab: "px-2",
+    sin: "A server that needs forgotten slots is told only what follows them.",
+    rule: "decisions-reach-everybody",
+    changes: [
+      {
+        find: "    if (first === from) return { from, commands };",
+        replace: "    if (first >= from) return { from: first, commands };",
+      },
+    ],
+  },
+  {
+    name: "snapshot-over-newer-state",
+    lab: "px-2",
+    sin: "A snapshot is installed even if the server has applied more than it covers.",
+    rule: "applied-once-in-order",
+    changes: [
+      {
+        find: "if (snapshot !== undefined && snapshot.slot > this.decided) this.install(snapshot);",
+        replace: "if (snapshot !== undefined) this.install(snapshot);",
+      },
+    ],
+  },
+  {
+    name: "nothing-is-forgotten",
+    lab: "px-2",
+    sin: "A server saves the snapshot and keeps every slot that it covers.",
+    rule: "forgotten-slots-are-in-a-snapshot",
+    changes: [
+      {
+        find: "    for (const old of [...this.accepted.keys()]) if (old <= slot) this.accepted.delete(old);\n",
+        replace: "",
+      },
+    ],
+  },
+
+  // ---- the service ----
+  {
+    name: "decided-twice-executed-twice",
+    lab: "3a",
+    sin: "A request that is decided in two slots is executed twice.",
+    rule: "operation-executed-once",
+    changes: [
+      { file: "server.ts", find: "if (request > (this.lastRequest.get(clerk) ?? 0)) {", replace: "if (request > 0) {" },
+    ],
+  },
+];

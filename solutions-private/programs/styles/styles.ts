@@ -1,0 +1,20 @@
+/** Every style in which the reference, and most mutants with it, can be written, and Rafts by other hands. */
+import { labs, scenariosOf } from "../../../tester/course/registry";
+import { strangers } from "../frozen/strangers";
+import { diskStyles } from "./disk";
+import { LAB_2, type Style } from "./style";
+import { structureStyles } from "./structure";
+import { wireStyles } from "./wire";
+
+const plain: Style = { name: "plain", way: "The reference's own style.", labs: LAB_2, changes: [] };
+
+/** Exempt from the scenarios of the lab parts that it isn't for. */
+function forItsLabs(style: Style): Style {
+  const others = labs.filter((lab) => !style.labs.includes(lab)).flatMap((lab) => scenariosOf(lab));
+  return { ...style, exempt: [...(style.exempt ?? []), ...others.map(({ lab, name }) => `${lab}/${name}`)] };
+}
+
+/** The reference in other words. */
+export const stylesOfReference = [plain, ...diskStyles, ...wireStyles, ...structureStyles].map(forItsLabs);
+
+export const allStyles: readonly Style[] = [...stylesOfReference, ...strangers.map(forItsLabs)];

@@ -1,0 +1,22 @@
+/** The wrong and the right replicas of Viewstamped Replication: each is a program of its own that compiles. */
+import { buildProgram } from "../build";
+import { testWholeBank } from "../whole-bank.fixture";
+import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { findScenario } from "../../../tester/course/registry";
+import { runOnce } from "../../../tester/run/run";
+import { vr } from "./bank";
+
+testWholeBank(vr);
+
+test.each([
+  ["view-forgotten", 20],
+  ["log-cut-before-the-answer", 7],
+])("a random schedule finds the hole of the paper in %s", async (name, seed) => {
+  const program = await buildProgram(
+    vr.mutants.find((mutant) => mutant.name === name)!,
+    "raft",
+  );
+  const scenario = findScenario("vr-2", "majorities-at-random")!;
+  const { outcome } = await runOnce(new LoadedProgram(program), scenario, seed, "");
+  expect(outcome.verdict).toBe("fail");
+});

@@ -1,0 +1,27 @@
+import { scenariosOf } from "../../../tester/course/registry";
+import { nameOfCell } from "./matrix/cell";
+import type { Fake } from "../../programs/change";
+import type { Earned } from "./faked";
+import type { Played } from "./matrix/runner";
+
+/** A fake may earn so many of a lab part's 100 points beyond those of what it really does right. */
+export const BEYOND_MAX = 5;
+
+/** What a fake earns in each of its lab parts, by the rule of the grade: a test's points for passing on every seed. */
+export function earnedBy({ labs, right }: Fake, { cells }: Played): Earned[] {
+  const cellOf = new Map(cells.map((cell) => [nameOfCell(cell), cell]));
+  return labs.map((lab) => {
+    const passed = scenariosOf(lab).flatMap(({ name: scenario, points }): Earned["passed"] => {
+      const name = nameOfCell({ lab, scenario });
+      const cell = cellOf.get(name);
+      const passes = cell !== undefined && cell.kill === undefined && cell.unknown === 0 && cell.fault === undefined;
+      return passes ? [{ name, points, right: right[name] }] : [];
+    });
+    const beyond = sumOf(passed.filter(({ right: why }) => why === undefined));
+    return { lab, points: sumOf(passed), beyond, passed };
+  });
+}
+
+function sumOf(tests: Earned["passed"]): number {
+  return tests.reduce((sum, { points }) => sum + points, 0);
+}

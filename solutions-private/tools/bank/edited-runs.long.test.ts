@@ -1,0 +1,59 @@
+/** Edits never make a right program fail: what a story's pieces were needed for isn't demanded without them. */
+import { Pool } from "../../../tester/run/child/pool";
+import { DEFAULT_PROTOCOL, labPart, labs, labsAbout, scenariosOf } from "../../../tester/course/registry";
+import { Randomness } from "../../../tester/engine/sim/random";
+import { allVariants } from "../../programs/bank";
+import { buildProgram } from "../../programs/build";
+import { drawEdits } from "./edited-runs.fixture";
+import { REFERENCE } from "../../programs/bank";
+
+/** The reference goes through every scenario, and each variant through some, drawn. */
+const PROGRAMS = [REFERENCE, ...allVariants];
+const OF_A_VARIANT = 6;
+
+const ALL = labs.flatMap((lab) => scenariosOf(lab));
+
+test.each(PROGRAMS.map((program, i) => ({ program, i })))(
+  "$program.name, edited at random, passes",
+  async ({ program, i }) => {
+    const pools = {
+      raft: new Pool(await buildProgram(program, "raft"), 1),
+      kv: new Pool(await buildProgram(program, "kv"), 1),
+    };
+    const failed: string[] = [];
+    const judge = async ({ lab, name, servers }: (typeof ALL)[number], at: number): Promise<void> => {
+      const edits = drawEdits(1_000 * (i + 1) + at, servers);
+      const run = { lab, scenario: name, seed: i + 1, edits };
+      const { outcome } = await pools[labPart(lab).role].run({ ...run, trace: "never" });
+      if (outcome.verdict !== "pass") failed.push(`${outcome.token}: ${outcome.violation?.what}`);
+    };
+    try {
+      await Promise.all((i === 0 ? ALL : new Randomness(i).stream("edits").sample(ALL, OF_A_VARIANT)).map(judge));
+    } finally {
+      pools.raft.close();
+      pools.kv.close();
+    }
+    expect(failed).toEqual([]);
+  },
+  600_000,
+);
+
+/** Faults of a story that are left out, one at a time: `raftlab fixed` tries that first. */
+const FAULTS = 8;
+
+test("the reference passes each test of Raft without any one of its faults", async () => {
+  const pools = {
+    raft: new Pool(await buildProgram(REFERENCE, "raft"), 2),
+    kv: new Pool(await buildProgram(REFERENCE, "kv"), 2),
+  };
+  const runs = labsAbout(DEFAULT_PROTOCOL)
+    .flatMap((lab) => scenariosOf(lab))
+    .flatMap(({ lab, name }) =>
+      Array.from({ length: FAULTS }, (_, i) => ({ lab, scenario: name, seed: 1, edits: `f${i + 1}` })),
+    );
+  const replies = await Promise.all(runs.map((run) => pools[labPart(run.lab).role].run({ ...run, trace: "never" })));
+  pools.raft.close();
+  pools.kv.close();
+  const failed = replies.filter(({ outcome }) => outcome.verdict === "fail");
+  expect(failed.map(({ outcome }) => `${outcome.token}: ${outcome.violation?.what}`)).toEqual([]);
+}, 600_000);

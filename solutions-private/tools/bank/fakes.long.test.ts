@@ -1,0 +1,26 @@
+/** What the grade tier gives to fakes. */
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { raftlab } from "../../../tester/cli/command.fixture";
+import { fakes } from "../../programs/fakes/fakes";
+import { BEYOND_MAX } from "./earned";
+import type { FakedReport } from "./faked";
+
+jest.setTimeout(1_800_000);
+
+test(`no fake earns more than ${BEYOND_MAX} points of a lab part beyond what it does right`, async () => {
+  const folder = mkdtempSync(join(tmpdir(), "fakes-"));
+  try {
+    const file = join(folder, "fakes.json");
+    const { code } = await raftlab(["mutants", "--fakes", "--tier", "grade", "--json", file]);
+    const report = JSON.parse(readFileSync(file, "utf8")) as FakedReport;
+    const greedy = report.fakes.flatMap(({ name, earned }) =>
+      earned.filter(({ beyond }) => beyond > BEYOND_MAX).map(({ lab, passed }) => ({ name, lab, passed })),
+    );
+    expect({ greedy, code }).toEqual({ greedy: [], code: 0 });
+    expect(report.fakes).toHaveLength(fakes.length);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+});

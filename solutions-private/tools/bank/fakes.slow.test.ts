@@ -1,0 +1,43 @@
+import { defaultLabs, findScenario, labs, type Lab } from "../../../tester/course/registry";
+import { protocolOf } from "../../../tester/protocols/protocols";
+import { fakes } from "../../programs/fakes/fakes";
+import { allMutants, allVariants, sourcesOf } from "../../programs/bank";
+import { buildProgram } from "../../programs/build";
+import { typeErrorsOf } from "../../programs/type-errors";
+
+jest.setTimeout(60_000);
+
+test("there are at least ten, of names that no other program has", () => {
+  const names = [...fakes, ...allMutants, ...allVariants].map(({ name }) => name);
+  expect(fakes.length).toBeGreaterThanOrEqual(10);
+  expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([]);
+});
+
+test("every lab part has several", () => {
+  for (const lab of labs) {
+    const count = fakes.filter((fake) => fake.labs.includes(lab)).length;
+    expect([lab, count >= (defaultLabs.includes(lab) ? 5 : 3)]).toEqual([lab, true]);
+  }
+});
+
+test("no two have the same text, and none is the reference", () => {
+  const texts = [{ name: "reference", changes: [] }, ...fakes].map((changed) => JSON.stringify(sourcesOf(changed)));
+  expect(new Set(texts).size).toBe(texts.length);
+});
+
+test.each(fakes.map((fake) => [fake.name, fake] as const))(
+  "%s compiles, and is right in tests that exist",
+  async (_, fake) => {
+    const { file } = protocolOf(fake.protocol ?? "raft").replica;
+    expect((await buildProgram(fake, "kv")).files).toEqual(["client.ts", file, "server.ts"]);
+    for (const test of Object.keys(fake.right)) {
+      const [lab, scenario] = test.split("/");
+      expect(findScenario(lab, scenario)).toBeDefined();
+      expect(fake.labs).toContain(lab as Lab);
+    }
+  },
+);
+
+test("every fake type-checks as a submission does", async () => {
+  expect(await typeErrorsOf(fakes)).toEqual([]);
+});

@@ -1,0 +1,112 @@
+/** What fakes earn: `raftlab mutants --fakes`. */
+import { chooseJobs, chooseScenarios, chooseSeed } from "../../../tester/cli/choose";
+import type { MutantsOptions } from "../../../tester/cli/instructor/mutants";
+import { writeAsked } from "../../../tester/cli/output";
+import { nearest, UsageError } from "../../../tester/base/usage-error";
+import { EXIT } from "../../../tester/run/outcome";
+import { kitIdentity } from "../../../tester/run/kit";
+import { parseSeeds, SEED_FORMS, showSeeds } from "../../../tester/course/tiers";
+import type { Scenario } from "../../../tester/course/scenario";
+import { fakes } from "../../programs/fakes/fakes";
+import { playRows, type Row } from "./matrix/campaign";
+import type { Fake } from "../../programs/change";
+import { BEYOND_MAX, earnedBy } from "./earned";
+import type { FakedReport } from "./faked";
+import { frozenKit } from "./frozen-kit";
+import { matrixJournalOf } from "./matrix/measurement";
+import { partsOfFake, type Field } from "./matrix/part";
+import type { Played } from "./matrix/runner";
+import { aligned } from "./matrix/table";
+import { jsonFile } from "../../../tester/base/text/json";
+
+type Faked = FakedReport["fakes"][number];
+
+/** Plays fakes on all seeds, and shows what each would earn. @returns the exit code */
+export async function faking(names: readonly string[], options: MutantsOptions, signal: AbortSignal): Promise<number> {
+  const text = options.seeds ?? options.tier;
+  const seeds = parseSeeds(text);
+  if (seeds === undefined) throw new UsageError(`"${text}" says no seeds; they are ${SEED_FORMS}.`);
+  const base = chooseSeed(options.base);
+  const { lab, scenario } = options;
+  const columns = scenario === undefined ? undefined : chooseScenarios(scenario.split(","));
+  const isIn = (each: Scenario): boolean =>
+    (columns === undefined || columns.includes(each)) && (lab === undefined || each.lab === lab);
+  const field: Field = { seeds, base, isIn };
+  const rows = chooseFakes(names).map((changed): Row<Fake> => ({
+    changed,
+    parts: partsOfFake(changed, field),
+    isInOrder: true,
+  }));
+  const played = await playRows(
+    rows,
+    { until: "cell", kit: frozenKit(), signal },
+    {
+      journal: matrixJournalOf({ seeds, field }, options.fresh ?? false),
+      jobs: chooseJobs(options.jobs),
+      done: ({ changed }, { runs }) => void process.stderr.write(`${changed.name}: ${runs} runs\n`),
+    },
+  );
+  if (played.some((each) => each === undefined)) return EXIT.unknown;
+  const faked = rows.map(({ changed }, i) => fakedBy(changed, played[i]!));
+  process.stdout.write(`${fakesText(faked)}\n`);
+  const report: FakedReport = {
+    format: "raftlab/fakes/1",
+    kit: kitIdentity().hash.slice(0, 12),
+    seeds: { choice: showSeeds(seeds), base },
+    beyondMax: BEYOND_MAX,
+    fakes: faked,
+  };
+  if (options.json !== undefined) writeAsked(options.json, jsonFile(report));
+  return exitCodeOf(faked, played as Played[]);
+}
+
+/** Our own error, where there was one, says more than what the fakes earned beside it. */
+function exitCodeOf(faked: FakedReport["fakes"], played: readonly Played[]): number {
+  const faults = played.flatMap(({ cells }) => cells.flatMap(({ fault }) => fault ?? []));
+  for (const fault of faults) process.stderr.write(`tester: an error of raftlab's own: ${fault}\n`);
+  if (faults.length > 0) return EXIT.testerError;
+  return faked.some(earnsTooMuch) ? EXIT.fail : EXIT.pass;
+}
+
+/** By name, or all. @throws UsageError naming what isn't there */
+export function chooseFakes(names: readonly string[]): readonly Fake[] {
+  const all = fakes.map(({ name }) => name);
+  for (const name of names) {
+    if (!all.includes(name)) throw new UsageError(`There is no fake "${name}"; did you mean ${nearest(name, all)}?`);
+  }
+  return fakes.filter(({ name }) => names.length === 0 || names.includes(name));
+}
+
+function fakedBy(fake: Fake, played: Played): Faked {
+  const { name, does } = fake;
+  return { name, does, earned: earnedBy(fake, played), runs: played.runs, cpuMs: played.cpuMs };
+}
+
+function earnsTooMuch({ earned }: Faked): boolean {
+  return earned.some(({ beyond }) => beyond > BEYOND_MAX);
+}
+
+/** A row a fake, a column a lab part: points, and after the slash those beyond what it does right. */
+function fakesText(faked: FakedReport["fakes"]): string {
+  const labs = [...new Set(faked.flatMap(({ earned }) => earned.map(({ lab }) => lab)))].sort();
+  const head = ["fake", ...labs];
+  const rows = faked.map(({ name, earned }) => {
+    const of = new Map(earned.map((each) => [each.lab, `${each.points}/${each.beyond}`]));
+    return [name, ...labs.map((lab) => of.get(lab) ?? "")];
+  });
+  const passed = faked.flatMap(({ name, earned }) =>
+    earned
+      .filter(({ points }) => points > 0)
+      .map(({ lab, passed: tests }) => {
+        const words = tests.map(
+          (test) => `${test.name.slice(lab.length + 1)} ${test.points}${test.right === undefined ? "" : " (right)"}`,
+        );
+        return `  ${name}, ${lab}: ${words.join(", ")}`;
+      }),
+  );
+  return [
+    `Points of 100 in each lab part, and after the slash those beyond what the fake does right (at most ${BEYOND_MAX}):`,
+    ...aligned([head, ...rows]),
+    ...(passed.length > 0 ? ["", "Tests passed:", ...passed] : []),
+  ].join("\n");
+}

@@ -1,0 +1,120 @@
+/** What `raftlab mutants` starts (tester/cli/instructor/mutants.ts): the bank, as a process that is sent what was asked for. */
+import { statSync } from "node:fs";
+import { join } from "node:path";
+import { explain, watchOutput } from "../../../tester/cli/ending";
+import { interruptSignal } from "../../../tester/cli/interrupt";
+import type { MutantsOptions, MutantsRequest } from "../../../tester/cli/instructor/mutants";
+import { writeAsked } from "../../../tester/cli/output";
+import { EXIT } from "../../../tester/run/outcome";
+import { labs, scenariosOf } from "../../../tester/course/registry";
+import { writeProgram } from "../../programs/build";
+import type { Changed } from "../../programs/change";
+import { diagnoseAll } from "./diagnosis/diagnosing";
+import { chooseFakes, faking } from "./faking";
+import { diagnoseFolder } from "./diagnosis/diagnosed-folder";
+import { diagnoseStyles } from "./diagnosis/diagnosed-styles";
+import { comparisonText, readMatrix } from "./comparison";
+import { measure, type Circumstances } from "./matrix/measurement";
+import { matrixPage } from "./matrix/page";
+import type { Matrix } from "./matrix/matrix";
+import { OtherCheckout } from "./other-checkout";
+import { matrixText } from "./matrix/table";
+import { typeErrorsOf } from "../../programs/type-errors";
+import { creditsOf, weightsText } from "./points/weights";
+import { understand, type Selection } from "./selection";
+import { jsonFile } from "../../../tester/base/text/json";
+import { paintOfOutput } from "../../../tester/cli/say";
+
+function say(text: string): void {
+  process.stdout.write(`${text}\n`);
+}
+
+function writeAll(programs: readonly Changed[], folder: string): number {
+  for (const changed of programs) writeProgram(join(folder, changed.name), changed);
+  say(`${programs.length} programs written to ${folder}.`);
+  return EXIT.pass;
+}
+
+async function checkTypes(programs: readonly Changed[]): Promise<number> {
+  const found = await typeErrorsOf(programs);
+  for (const { name, text } of found) say(`${name}: ${text}`);
+  say(`${found.length} type errors.`);
+  return found.length > 0 ? EXIT.fail : EXIT.pass;
+}
+
+async function run({ names, options }: MutantsRequest): Promise<number> {
+  const selection = options.fakes ? undefined : understand(names, options);
+  const programs = selection === undefined ? chooseFakes(names) : [...selection.variants, ...selection.mutants];
+  if (options.write !== undefined) return writeAll(programs, options.write);
+  if (options.types) return checkTypes(programs);
+  if (selection === undefined) return faking(names, options, interruptSignal());
+  if (options.diagnoseFolder !== undefined) return diagnoseFolder(options.diagnoseFolder, selection);
+  if (options.diagnose !== undefined && options.styles !== undefined) return diagnoseStyles(selection, options);
+  if (options.diagnose !== undefined) return diagnoseAll(selection, options);
+  return measureAll(selection, options);
+}
+
+/** Runs the programs, and compares if that was asked for. */
+async function measureAll(selection: Selection, options: MutantsOptions): Promise<number> {
+  const { fresh: isFresh = false, canaries: withCanaries = false } = options;
+  const circumstances = { isFresh, withCanaries, signal: interruptSignal() };
+  if (isFolder(options.against)) return compare(selection, options.against, options, circumstances);
+  const before = options.against === undefined ? undefined : readMatrix(options.against);
+  const matrix = await measure(selection, circumstances);
+  if (matrix === undefined) return EXIT.unknown;
+  const code = tell(matrix, options);
+  if (before !== undefined) say(`\n${comparisonText(before, matrix)}`);
+  return code;
+}
+
+function isFolder(path: string | undefined): path is string {
+  return path !== undefined && statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+}
+
+/** Runs what another checkout has, too, there and here, and says only what differs. */
+async function compare(
+  selection: Selection,
+  folder: string,
+  options: MutantsOptions,
+  circumstances: Circumstances,
+): Promise<number> {
+  const other = new OtherCheckout(folder);
+  const shared = await other.share(selection);
+  say(`${shared.names.length} programs and ${shared.tests.length} tests are in both checkouts.`);
+  if (shared.names.length === 0) return EXIT.fail;
+  const before = await other.measure(shared, options.lab, circumstances.signal);
+  const after = before && (await measure(shared.selection, circumstances));
+  if (before === undefined || after === undefined) return EXIT.unknown;
+  if (options.json !== undefined) writeAsked(options.json, jsonFile(after));
+  say(comparisonText(before, after));
+  return after.exitCode;
+}
+
+/** Prints a matrix, and writes the files that were asked for. */
+function tell(matrix: Matrix, options: MutantsOptions): number {
+  say(matrixText(matrix, paintOfOutput()));
+  if (options.json !== undefined) writeAsked(options.json, jsonFile(matrix));
+  if (options.html !== undefined) writeAsked(options.html, matrixPage(matrix, new Date().toISOString().slice(0, 10)));
+  if (options.weights === undefined) return matrix.exitCode;
+  // Each mutant has met its own lab part alone: one that only a later part catches is none that survives.
+  weigh(matrix, options.weights);
+  return matrix.totals.faults > 0 ? EXIT.testerError : EXIT.pass;
+}
+
+/** A test is worth what it alone catches: said, and written down. */
+function weigh(matrix: Matrix, file: string): void {
+  const credits = creditsOf(matrix);
+  const points = new Map(labs.flatMap(scenariosOf).map((test) => [`${test.lab}/${test.name}`, test.points]));
+  say(`\n${weightsText(credits, (name) => points.get(name) ?? 0)}`);
+  const { seeds } = matrix;
+  writeAsked(file, jsonFile({ format: "raftlab/credits/1", seeds, credits }));
+}
+
+// Whoever asked is gone: nobody wants the answer any more. What is played is in the journal.
+process.on("disconnect", () => process.exit(EXIT.unknown));
+watchOutput(() => true);
+process.once("message", (request: MutantsRequest) => {
+  run(request)
+    .catch(explain)
+    .then((code) => process.exit(code));
+});

@@ -1,0 +1,142 @@
+/**
+ * Another checkout of the kit, in which the same wrong and correct programs run on the same tests. It is asked through
+ * its commands, so it may be much older.
+ */
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { builtPath } from "../../../tester/base/outputs";
+import { UsageError } from "../../../tester/base/usage-error";
+import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
+import { raft } from "../../../tester/protocols/raft/raft";
+import { EXIT } from "../../../tester/run/outcome";
+import { showSeeds } from "../../../tester/course/tiers";
+import type { Scenario } from "../../../tester/course/scenario";
+import { sourcesOf } from "../../programs/bank";
+import type { Changed } from "../../programs/change";
+import { readMatrix } from "./comparison";
+import type { Matrix } from "./matrix/matrix";
+import { partsOfMutant, partsOfVariant, type Field, type Part } from "./matrix/part";
+import type { Selection } from "./selection";
+
+/** What both checkouts have of a selection. */
+export interface Shared {
+  selection: Selection;
+  /** The programs, by name. */
+  names: readonly string[];
+  /** The tests, as `2a/re-election`. */
+  tests: readonly string[];
+}
+
+/** The names of tests that `raftlab list` printed. */
+export function testsIn(list: string): string[] {
+  return [...list.matchAll(/^ *([a-z0-9-]+\/[a-z0-9-]+)/gm)].map(([, name]) => name);
+}
+
+function nameOf({ lab, name }: Scenario): string {
+  return `${lab}/${name}`;
+}
+
+/** Limits a selection to the tests in `tests`, and to the programs that `isThere`. */
+export function shareOf(
+  selection: Selection,
+  tests: readonly string[],
+  isThere: (program: Changed) => boolean,
+): Shared {
+  const met = new Set<string>();
+  const limited = (field: Field): Field => ({
+    ...field,
+    isIn: (scenario) => field.isIn(scenario) && tests.includes(nameOf(scenario)),
+  });
+  const [field, rightField] = [limited(selection.field), limited(selection.rightField)];
+  const isMet = (parts: readonly Part[]): boolean => {
+    for (const { runs } of parts) for (const { lab, scenario } of runs) met.add(`${lab}/${scenario}`);
+    return parts.length > 0;
+  };
+  const mutants = selection.mutants.filter((each) => isThere(each) && isMet(partsOfMutant(each, field)));
+  const variants = selection.variants.filter((each) => isThere(each) && isMet(partsOfVariant(each, rightField)));
+  const only = [selection.only, "what both checkouts have"].filter((limit) => limit !== undefined).join(", ");
+  return {
+    selection: { ...selection, field, rightField, mutants, variants, only },
+    names: [...mutants, ...variants].map(({ name }) => name),
+    tests: [...met],
+  };
+}
+
+/** What `raftlab mutants` is asked for there. A `lab` also limits what correct programs run. */
+function argumentsFor({ selection, names, tests }: Shared, lab: string | undefined): string[] {
+  const { seeds, field, until, without, jobs, protocol } = selection;
+  return [
+    ...names,
+    "--scenario",
+    tests.join(","),
+    "--seeds",
+    showSeeds(seeds),
+    "--base",
+    String(field.base),
+    "--until",
+    until,
+    "--jobs",
+    String(jobs),
+    ...(without === undefined ? [] : ["--without", without]),
+    ...(lab === undefined ? [] : ["--lab", lab]),
+    ...protocolOption(protocol),
+  ];
+}
+
+/** Older versions know only Raft, and not this option. */
+function protocolOption(protocol: string): string[] {
+  return protocol === raft.name ? [] : ["--protocol", protocol];
+}
+
+/** A program's files as one text. */
+function textOf(files: readonly string[]): string {
+  return JSON.stringify([...files].sort());
+}
+
+export class OtherCheckout {
+  private readonly cli: string;
+
+  /** @throws UsageError where the kit in this folder isn't built */
+  constructor(private readonly folder: string) {
+    this.cli = resolve(folder, builtPath("cli.js"));
+    if (!existsSync(this.cli)) throw new UsageError(`${folder} has no built kit. Run "make build" there first.`);
+  }
+
+  /** What of a selection is there, too: tests of the same name, and programs with the same text. */
+  async share(selection: Selection): Promise<Shared> {
+    const texts = await this.programs(selection.protocol);
+    const isThere = (program: Changed): boolean =>
+      texts.get(program.name) === textOf(Object.values(sourcesOf(program)));
+    return shareOf(selection, testsIn(this.ask("list")), isThere);
+  }
+
+  /** Runs there what is shared. It resumes, as the command does. @returns `undefined` if it was interrupted */
+  measure(shared: Shared, lab: string | undefined, signal: AbortSignal): Promise<Matrix | undefined> {
+    return inScratchFolder(async (folder) => {
+      const json = join(folder, "matrix.json");
+      const args = [this.cli, "mutants", ...argumentsFor(shared, lab), "--json", json];
+      const child = spawn(process.execPath, args, { cwd: this.folder, stdio: ["ignore", "ignore", "inherit"] });
+      signal.addEventListener("abort", () => child.kill("SIGINT"));
+      const [code] = (await once(child, "exit")) as [number | null];
+      if (signal.aborted || code === EXIT.unknown) return undefined;
+      if (!existsSync(json)) throw new Error(`${this.folder}: "raftlab mutants" ended with exit code ${code}`);
+      return readMatrix(json);
+    });
+  }
+
+  /** The text of each program in its bank, by name. */
+  private programs(protocol: string): Promise<Map<string, string>> {
+    return inScratchFolder((folder) => {
+      this.ask("mutants", "--write", folder, ...protocolOption(protocol));
+      const filesOf = (name: string): string[] =>
+        readdirSync(join(folder, name)).map((file) => readFileSync(join(folder, name, file), "utf8"));
+      return new Map(readdirSync(folder).map((name) => [name, textOf(filesOf(name))]));
+    });
+  }
+
+  private ask(...args: string[]): string {
+    return execFileSync(process.execPath, [this.cli, ...args], { cwd: this.folder, encoding: "utf8" });
+  }
+}

@@ -1,0 +1,47 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { kitRoot } from "../../../../tester/base/kit-root";
+import { defaultLabs, scenariosOf } from "../../../../tester/course/registry";
+import type { Matrix, MutantRow } from "../matrix/matrix";
+import { creditsOf, creditsSchema, pointsByRule, SLACK, weightsText } from "./weights";
+
+const file = join(kitRoot(), "solutions-private", "evidence", "credits.json");
+const { credits } = creditsSchema.parse(JSON.parse(readFileSync(file, "utf8")));
+const tests = defaultLabs
+  .flatMap((lab) => scenariosOf(lab))
+  .map(({ lab, name, points }) => ({ name: `${lab}/${name}`, points }));
+
+const column = (lab: string, scenario: string) => ({ lab, scenario }) as Matrix["scenarios"][number];
+const row = (lab: string, ...caughtBy: string[]): MutantRow =>
+  ({
+    lab,
+    cells: caughtBy.map((name) => ({ lab: name.slice(0, 2), scenario: name.slice(3), kill: {} })),
+  }) as unknown as MutantRow;
+
+test("a wrong program's share goes to the tests of its own part that catch it, alike", () => {
+  const scenarios = [column("2a", "x"), column("2a", "y"), column("2b", "x")];
+  const mutants = [row("2a", "2a/x", "2a/y", "2b/x"), row("2a", "2a/x"), row("2a"), row("2b", "2b/x")];
+  expect(creditsOf({ scenarios, mutants })).toEqual({ "2a/x": 1.5, "2a/y": 0.5, "2b/x": 1 });
+});
+
+test("half of the points go alike, half by what is caught", () => {
+  expect(pointsByRule({ "2a/x": 3, "2a/y": 1, "2b/x": 0, "2b/y": 0 })).toEqual({
+    "2a/x": 62.5,
+    "2a/y": 37.5,
+    "2b/x": 25,
+    "2b/y": 25,
+  });
+  expect(weightsText({ "2a/x": 3 }, () => 7)).toBe(
+    "test  catches  by the rule  points\n2a/x  3.00     100.0             7",
+  );
+});
+
+test("every test's credit is known, and nothing else's", () => {
+  expect(Object.keys(credits).sort()).toEqual(tests.map(({ name }) => name).sort());
+});
+
+test(`a test's points are those of the rule, give or take ${SLACK}`, () => {
+  const rule = pointsByRule(credits);
+  const off = tests.filter(({ name, points }) => Math.abs(points - rule[name]) > SLACK);
+  expect(off.map(({ name, points }) => `${name}: ${points}, by the rule ${rule[name].toFixed(1)}`)).toEqual([]);
+});

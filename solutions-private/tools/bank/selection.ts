@@ -1,0 +1,156 @@
+import { type Lab, labs, labsAbout, protocolOfLab } from "../../../tester/course/registry";
+import type { MutantsOptions } from "../../../tester/cli/instructor/mutants";
+import { nearest, UsageError } from "../../../tester/base/usage-error";
+import { chooseJobs, chooseProtocol, chooseScenarios, chooseSeed } from "../../../tester/cli/choose";
+import { DEMANDS } from "../../../tester/laws/demands";
+import { lawsOf, protocolOf } from "../../../tester/protocols/protocols";
+import type { Scenario } from "../../../tester/course/scenario";
+import { parseSeeds, SEED_FORMS, type SeedChoice } from "../../../tester/course/tiers";
+import { allStyles } from "../../programs/styles/styles";
+import type { Style } from "../../programs/styles/style";
+import { bankOf, type Bank } from "../../programs/bank";
+import { nameOfCell } from "./matrix/cell";
+import { readMatrix } from "./comparison";
+import type { Changed, Mutant, Variant } from "../../programs/change";
+import { isOwed } from "./matrix/matrix";
+import { partsOfMutant, partsOfVariant, type Field } from "./matrix/part";
+import { UNTIL, type Until } from "./matrix/until";
+
+/** What was asked for, understood. */
+export interface Selection {
+  mutants: readonly Mutant[];
+  variants: readonly Variant[];
+  /** The one that all of them speak. */
+  protocol: string;
+  /** Of mutants. */
+  field: Field;
+  /** Of right programs. */
+  rightField: Field;
+  seeds: SeedChoice;
+  /** In words: the scenarios that are in, if not all. */
+  only?: string | undefined;
+  until: Until;
+  without?: string | undefined;
+  jobs: number;
+}
+
+function seedsIn({ seeds, tier }: MutantsOptions): SeedChoice {
+  const choice = parseSeeds(seeds ?? tier);
+  if (choice === undefined) throw new UsageError(`"${seeds ?? tier}" says no seeds; they are ${SEED_FORMS}.`);
+  return choice;
+}
+
+/** The scenarios that are in, in words; `undefined` for all. */
+function limitsIn({ classic, scenario, lab }: MutantsOptions): string | undefined {
+  const limits = [
+    ...(classic ? ["classic scenarios"] : []),
+    ...(scenario === undefined ? [] : [scenario]),
+    ...(lab === undefined ? [] : [`mutants of ${lab}`]),
+  ];
+  return limits.length === 0 ? undefined : limits.join(", ");
+}
+
+/** For each mutant, the tests that caught it in the matrix to start with. */
+function likelyIn({ startWith }: MutantsOptions): Field["likely"] {
+  if (startWith === undefined) return undefined;
+  const { mutants } = readMatrix(startWith);
+  return new Map(mutants.map(({ name, cells }) => [name, cells.filter(({ kill }) => kill).map(nameOfCell)]));
+}
+
+function isUntil(word: string): word is Until {
+  return UNTIL.includes(word as Until);
+}
+
+/** @throws UsageError naming what isn't there */
+export function understand(names: readonly string[], options: MutantsOptions): Selection {
+  const { scenario, classic, until = "cell", without } = options;
+  const lab = options.lab?.toLowerCase();
+  if (lab !== undefined && !labs.includes(lab as Lab))
+    throw new UsageError(`There is no lab "${lab}". The labs are ${labs.join(", ")}.`);
+  if (!isUntil(until)) throw new UsageError(`--until takes ${UNTIL.join(", ")}, not "${until}".`);
+  const seeds = seedsIn(options);
+  const protocol = chooseProtocol(options.protocol) ?? protocolOfLab(lab ?? "");
+  if (without !== undefined) checkLaw(without, lawNamesOf(protocol));
+  const columns = chooseScenarios(scenario === undefined ? labsAbout(protocol) : [scenario]);
+  const isIn = (each: Scenario): boolean => columns.includes(each) && (classic !== true || each.classic === true);
+  const isInLab = (each: Scenario): boolean => isIn(each) && (lab === undefined || each.lab === lab);
+  const base = chooseSeed(options.base);
+  const field: Field = { seeds, base, isIn, isOwnLabAlone: options.weights !== undefined, likely: likelyIn(options) };
+  const rightField: Field = { seeds, base, isIn: isInLab };
+  const chosen = choose(names, bankOf(protocol), lab === undefined ? options : { ...options, lab });
+  if (options.styles === undefined) checkRun(names, chosen, field, rightField);
+  return {
+    ...chosen,
+    protocol,
+    field,
+    rightField,
+    seeds,
+    only: limitsIn(options),
+    until,
+    without,
+    jobs: chooseJobs(options.jobs),
+  };
+}
+
+/** @throws UsageError where a program that was named meets none of the scenarios: its silence would look like a pass */
+function checkRun(
+  names: readonly string[],
+  { mutants, variants }: Pick<Selection, "mutants" | "variants">,
+  field: Field,
+  rightField: Field,
+): void {
+  const run = [
+    ...mutants.filter((mutant) => partsOfMutant(mutant, field).length > 0),
+    ...variants.filter((variant) => partsOfVariant(variant, rightField).length > 0),
+  ].map(({ name }) => name);
+  const left = names.filter((name) => !run.includes(name));
+  if (left.length > 0)
+    throw new UsageError(
+      `Nothing that was asked for runs ${left.join(", ")}. Leave out the name, or choose other scenarios.`,
+    );
+}
+
+/** What can break: laws, and demands, which are one law. */
+export function lawNamesOf(protocol: string): string[] {
+  const laws = lawsOf(protocolOf(protocol)).map(({ name }) => name);
+  return [...new Set([...laws.filter((name) => name !== "demand"), ...Object.keys(DEMANDS)])];
+}
+
+function checkLaw(name: string, lawNames: readonly string[]): void {
+  if (name === "demand" || lawNames.includes(name)) return;
+  throw new UsageError(`There is no law "${name}"; did you mean ${nearest(name, lawNames)}?`);
+}
+
+/** By name; or all of a lab; or all. */
+function choose(
+  names: readonly string[],
+  bank: Bank,
+  { lab, variants, owed, styles, diagnose }: MutantsOptions,
+): { mutants: readonly Mutant[]; variants: readonly Variant[] } {
+  if (styles !== undefined && diagnose === undefined) return { mutants: [], variants: chooseStyles(styles) };
+  if (names.length > 0) {
+    const all = [...bank.mutants, ...bank.variants].map(({ name }) => name);
+    for (const name of names) {
+      if (!all.includes(name)) throw new UsageError(`The bank has no "${name}"; did you mean ${nearest(name, all)}?`);
+    }
+  }
+  const isNamed = ({ name }: Changed): boolean => names.length === 0 || names.includes(name);
+  const isAsked = (mutant: Mutant): boolean =>
+    isNamed(mutant) && (lab === undefined || mutant.lab === lab) && (owed !== true || isOwed(mutant));
+  const mutants = bank.mutants.filter(isAsked);
+  return {
+    mutants: variants === true ? [] : mutants,
+    variants: variants === false ? [] : bank.variants.filter(isNamed),
+  };
+}
+
+/** `names` with commas between, or all. */
+export function chooseStyles(names: string | true): readonly Style[] {
+  if (names === true) return allStyles;
+  const known = allStyles.map(({ name }) => name);
+  return names.split(",").map((name) => {
+    const style = allStyles.find((each) => each.name === name);
+    if (style === undefined) throw new UsageError(`There is no style "${name}"; did you mean ${nearest(name, known)}?`);
+    return style;
+  });
+}

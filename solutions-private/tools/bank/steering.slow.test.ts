@@ -1,0 +1,65 @@
+/**
+ * A step that fails to steer fails nobody, so only a test can tell. These steps must come to their point with correct programs of
+ * every design in the bank. Otherwise a wrong program of that design would pass.
+ */
+import { reliable } from "../../../tester/engine/net/profile";
+import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { runOnce } from "../../../tester/run/run";
+import { pieces, SNAPSHOT_EVERY, snapshots, twoSnapshots } from "../../../labs/shared/compaction";
+import { Duel } from "../../../labs/shared/duel";
+import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
+import { elect } from "../../../labs/shared/steer";
+import { allVariants, REFERENCE } from "../../programs/bank";
+import { buildProgram } from "../../programs/build";
+
+const SEEDS = 3;
+
+/** Whether each step came to its point. */
+const STEPS: Readonly<Record<string, (stage: ScenarioContext) => Promise<boolean>>> = {
+  "elects the server that is wanted": async ({ cluster, demands }) =>
+    elect(cluster, cluster.dice.pick(cluster.except(await demands.leader()))),
+
+  "elects a leader again that hasn't heard of its successor": async ({ cluster, demands }) => {
+    const old = await demands.leader();
+    cluster.disconnect(old);
+    const { term } = cluster.server(await demands.leader());
+    cluster.reconnect(old);
+    return (await elect(cluster, old)) && cluster.server(old).term > term;
+  },
+
+  "lets the first candidate of a duel win, in the term of the second": async ({ cluster, demands }) => {
+    const duel = await Duel.begin(cluster, await demands.leader());
+    await duel.ask(duel.first, duel.voter);
+    return (await duel.win()) && cluster.server(duel.first).term === cluster.server(duel.second).term;
+  },
+
+  "recognizes a snapshot and its pieces": async (stage) => {
+    const { cluster, demands } = stage;
+    const absent = cluster.dice.pick(cluster.except(await demands.leader()));
+    cluster.crash(absent);
+    await twoSnapshots(stage);
+    const counts = [pieces, snapshots].map((selector) => cluster.count(selector(stage, undefined, absent)));
+    await cluster.restart(absent);
+    await demands.agree("by all");
+    return counts.every((count) => count() > 0);
+  },
+};
+
+const designs = allVariants.filter(({ folder, changes }) => folder !== undefined && changes.length === 0);
+const data = { points: 0, shows: [], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY };
+
+test.each([REFERENCE, ...designs].map((design) => [design.name, design] as const))("%s", async (_, design) => {
+  const program = new LoadedProgram(await buildProgram(design, "raft"));
+  const missed: string[] = [];
+  for (const [name, step] of Object.entries(STEPS)) {
+    const story = scenario(name, data, async (stage) => {
+      await stage.demands.agree("before");
+      if (!(await step(stage))) missed.push(name);
+    });
+    for (let seed = 1; seed <= SEEDS; seed++) {
+      const { outcome } = await runOnce(program, { ...story, lab: "2d", name: "steering" }, seed, "");
+      expect(outcome.violation).toBeUndefined();
+    }
+  }
+  expect(missed).toEqual([]);
+});

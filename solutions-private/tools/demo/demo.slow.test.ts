@@ -1,0 +1,27 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { buildOutputs } from "../../../tester/build/bundling";
+import { builtPath } from "../../../tester/base/outputs";
+import { runNode } from "../../../tester/cli/command.fixture";
+import { gradesFileIn } from "../../../tester/cli/instructor/grade/grades-file";
+import { isShown, shellBlocksOf } from "../../../tester/dev/docs/shell-block";
+import { newSalt } from "../../../tester/grade/salt";
+import { kitRoot } from "../../../tester/base/kit-root";
+
+test("the README's first command prints what the README shows, whatever was there before, and with a course's salt", async () => {
+  const grades = join(kitRoot(), ".raftlab", "demo", "grades");
+  mkdirSync(grades, { recursive: true });
+  writeFileSync(join(grades, "grades.json"), "left by an older kit");
+  await buildOutputs(kitRoot(), ["demo.js"]);
+
+  const { code, stdout, stderr } = await runNode([builtPath("demo.js")], { env: { RAFTLAB_SALT: newSalt() } });
+  expect({ code, stderr }).toMatchObject({ code: 0 });
+  const [first] = shellBlocksOf(readFileSync(join(kitRoot(), "README.md"), "utf8"));
+  expect(first.commands).toEqual(["make demo"]);
+  if (!isShown(first.output!, stdout)) expect(stdout).toBe(first.output);
+
+  const pages = [...stdout.matchAll(/^(?:Report|Timeline): +(.+)$/gm)].map(([, page]) => join(kitRoot(), page));
+  expect(pages.map((page) => existsSync(page))).toEqual([true, true]);
+  const unfinished = gradesFileIn(grades).grades.find(({ submission }) => submission === "unfinished")!;
+  expect(unfinished.labs[0].tests.map(({ verdict }) => verdict)).toContain("not-started");
+});

@@ -1,0 +1,69 @@
+/** `make demo`: grades a class of three with `raftlab grade`, and shows one failure and where to look next. */
+import { spawnSync } from "node:child_process";
+import { rmSync } from "node:fs";
+import { BUILT } from "../../../tester/base/outputs";
+import { gradesFileIn } from "../../../tester/cli/instructor/grade/grades-file";
+import { timelineFile } from "../../../tester/grade/pages/reports";
+import { pageFolder } from "../../../tester/grade/pages/student-folder";
+import { pointsOf, type Grade } from "../../../tester/grade/result";
+import { kitRoot } from "../../../tester/base/kit-root";
+import { builtFilePath } from "../../../tester/run/kit";
+import { EXIT } from "../../../tester/run/outcome";
+import { writeSources } from "../classroom/classroom";
+import { DEMO_LAB, demoClass } from "./demo-class";
+
+const FOLDER = `${BUILT}/demo`;
+const CLASS = `${FOLDER}/class`;
+const GRADES = `${FOLDER}/grades`;
+const OPTIONS = ["--out", GRADES, "--labs", DEMO_LAB, "--seeds", "1"];
+
+function say(...lines: string[]): void {
+  process.stdout.write(`${lines.join("\n")}\n`);
+}
+
+function writeClass(): void {
+  rmSync(FOLDER, { recursive: true, force: true });
+  say(`A class of three has handed in Lab ${DEMO_LAB.toUpperCase()}, the election of a leader:`, "");
+  for (const { name, about, sources } of demoClass()) {
+    writeSources(`${CLASS}/${name}`, sources);
+    say(`  ${name.padEnd(12)}${about}`);
+  }
+}
+
+/** @returns the exit code */
+function gradeClass(): number {
+  say("", `$ npx raftlab grade ${CLASS} \\`, `    ${OPTIONS.join(" ")}`);
+  // A course's salt would hide the failure from the student's page.
+  const env = { ...process.env, RAFTLAB_SALT: undefined };
+  const args = [builtFilePath("cli.js"), "grade", CLASS, ...OPTIONS];
+  return spawnSync(process.execPath, args, { env, stdio: "inherit" }).status ?? EXIT.testerError;
+}
+
+function tellPoints(grades: readonly Grade[]): void {
+  say("");
+  for (const grade of grades) {
+    const { earned, points } = pointsOf(grade);
+    say(`  ${grade.submission.padEnd(12)}${String(earned).padStart(3)} of ${points} points`);
+  }
+}
+
+function tellFailure({ submission, labs }: Grade): void {
+  const { title, failure } = labs[0].tests.find(({ verdict }) => verdict === "fail")!;
+  const { message, token } = failure!;
+  say("", `The first test that "${submission}" fails is "${title}":`, "");
+  // The message is written for the student, whose files are in starter/.
+  say(`  ${message.replace(/^ *Replay:[^]*/m, "").trimEnd()}`, "");
+  say(`Report:   ${GRADES}/report.html`);
+  say(`Timeline: ${GRADES}/${pageFolder("students", submission)}/${timelineFile(token)}`);
+  say(`Replay:   npx raftlab replay ${token} --impl ${CLASS}/${submission}`);
+  say("", "Open the report in a browser. docs/instructors/grading.md has the next steps.");
+}
+
+process.chdir(kitRoot());
+writeClass();
+process.exitCode = gradeClass();
+if (process.exitCode === EXIT.pass) {
+  const { grades } = gradesFileIn(GRADES);
+  tellPoints(grades);
+  tellFailure(grades.find(({ submission }) => submission === "wrong")!);
+}

@@ -1,0 +1,44 @@
+import { labs } from "../../../tester/course/registry";
+import { RULES } from "../../../tester/explain/raft/rule";
+import { allMutants } from "../../programs/bank";
+import { rulesBrokenBy } from "../../programs/also-broken";
+import { dealt } from "./deal";
+import { middleHalf, rulesTaught } from "./pool";
+
+const student = (login: string) => ({ login, name: "", id: "", section: "" });
+const KEY = Buffer.from("a key");
+const BUGS = ["a", "b", "c", "d", "e"];
+const CLASS = Array.from({ length: 12 }, (_, i) => student(`s${i}`));
+
+test("nobody gets a bug again before everybody else has had another one", () => {
+  const bugs = dealt(CLASS, BUGS, KEY);
+  expect(new Set(bugs.slice(0, 5)).size).toBe(5);
+  expect(new Set(bugs.slice(5, 10)).size).toBe(5);
+});
+
+test("new students at the end change nobody's bug, and another salt does", () => {
+  expect(dealt([...CLASS, student("new")], BUGS, KEY).slice(0, -1)).toEqual(dealt(CLASS, BUGS, KEY));
+  expect(dealt(CLASS, BUGS, Buffer.from("another key"))).not.toEqual(dealt(CLASS, BUGS, KEY));
+});
+
+test("the programs that most tests catch are left out, and those that the fewest do", () => {
+  const caught = [9, 1, 5, 4, 2, 3, 8, 7].map((count) => ({
+    mutant: { ...allMutants[0], name: `m${count}` },
+    tests: Array.from({ length: count }, () => ({ lab: "2a", scenario: "x", runs: 1, kills: 0, cpuMs: 1, unknown: 0 })),
+  }));
+  expect(middleHalf(caught).map(({ tests }) => tests.length)).toEqual([3, 4, 5, 7]);
+});
+
+test("each answer that counts is a rule, and the planted one comes first", () => {
+  for (const mutant of allMutants) {
+    const rules = rulesBrokenBy(mutant);
+    expect(rules[0]).toBe(mutant.rule);
+    expect(rules.filter((rule) => !(rule in RULES))).toEqual([]);
+  }
+});
+
+test("a lab part teaches the rules of those before it, too", () => {
+  const [first, second] = labs.map((lab) => rulesTaught(lab));
+  expect([...first].every((rule) => second.has(rule))).toBe(true);
+  expect(second.size).toBeGreaterThan(first.size);
+});

@@ -1,0 +1,30 @@
+/** Who gets which bug, and how each program is written: all drawn with the salt. */
+import { createHmac } from "node:crypto";
+import { studentKey, type Student } from "../../../tester/grade/roster/roster";
+import type { Draw } from "./disguise";
+
+/** Draws that follow from the salt's key and these words. */
+export function drawFor(key: Buffer, ...words: readonly string[]): Draw {
+  let count = 0;
+  return (below) => {
+    const digest = createHmac("sha256", key)
+      .update(JSON.stringify(["hunt", ...words, count++]))
+      .digest();
+    return Number(digest.readBigUInt64BE(0) % BigInt(below));
+  };
+}
+
+/**
+ * A bug for each student: one of those that the fewest students before have. So nobody's bug changes when new students are
+ * added at the end.
+ */
+export function dealt<B>(students: readonly Student[], bugs: readonly B[], key: Buffer): B[] {
+  const counts = bugs.map(() => 0);
+  return students.map((student) => {
+    const least = Math.min(...counts);
+    const free = [...counts.keys()].filter((i) => counts[i] === least);
+    const chosen = free[drawFor(key, "bug", studentKey(student))(free.length)];
+    counts[chosen]++;
+    return bugs[chosen];
+  });
+}

@@ -1,0 +1,57 @@
+/** What students get, and what stays with the instructor. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Contents } from "../../../tester/base/written-folder";
+import { folderName } from "../../../tester/grade/intake/folder-name";
+import type { Exercise, HuntKey } from "../../../tester/grade/hunt-key";
+import { studentKey } from "../../../tester/grade/roster/roster";
+import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
+import { compile, HUNT_FILE } from "../../../tester/run/gate/compile";
+import { Pool } from "../../../tester/run/child/pool";
+import { parseToken } from "../../../tester/course/token";
+import { sourcesOf } from "../../programs/bank";
+import { rulesBrokenBy } from "../../programs/also-broken";
+import { drawFor } from "./deal";
+import { disguised } from "./disguise";
+import { ANSWER, taskPage } from "./page";
+import { rulesTaught, type Bug } from "./pool";
+import { jsonFile } from "../../../tester/base/text/json";
+
+/** Whether the program fails in the run that its student is told of, as it is handed out. */
+function fails(program: string, token: string): Promise<boolean> {
+  return inScratchFolder(async (folder) => {
+    writeFileSync(join(folder, "raft.ts"), program);
+    writeFileSync(join(folder, HUNT_FILE), ANSWER);
+    const compiled = await compile(folder, "raft");
+    if (!compiled.ok) return false;
+    const pool = new Pool(compiled.program, 1);
+    const { outcome } = await pool.run({ ...parseToken(token)!, trace: "never" }).finally(() => pool.close());
+    return outcome.verdict === "fail";
+  });
+}
+
+/** One student's exercise. @throws Error where the program doesn't fail as it should: that is the kit's own fault */
+export async function exerciseFor(
+  student: Exercise["student"],
+  { mutant, token }: Bug,
+  key: Buffer,
+): Promise<Exercise> {
+  const handle = studentKey(student);
+  const program = await disguised(sourcesOf(mutant)["raft.ts"], drawFor(key, "words", handle));
+  if (!(await fails(program, token)))
+    throw new Error(`${mutant.name}, written for ${handle}, doesn't fail in ${token}`);
+  const { name: bug, sin } = mutant;
+  return { student, folder: folderName(handle), bug, sin, rules: rulesBrokenBy(mutant), token, program };
+}
+
+/** All files of a hunt: the key, and a folder for each student. */
+export function contentsOf(key: HuntKey): Contents {
+  const contents = new Map([["key.json", Buffer.from(jsonFile(key))]]);
+  const rules = rulesTaught(key.lab);
+  for (const { folder, program, token } of key.exercises) {
+    contents.set(`students/${folder}/README.md`, Buffer.from(taskPage(key.lab, token, rules)));
+    contents.set(`students/${folder}/raft.ts`, Buffer.from(program));
+    contents.set(`students/${folder}/${HUNT_FILE}`, Buffer.from(ANSWER));
+  }
+  return contents;
+}

@@ -1,0 +1,124 @@
+/** Which wrong programs make good exercises, and which run shows what is wrong with each. */
+import { progressOn } from "../../../tester/report/terminal/progress";
+import { labPart, labsAbout, type Lab } from "../../../tester/course/registry";
+import { allMutants } from "../../programs/bank";
+import { buildProgram } from "../../programs/build";
+import { playRows, rowOfMutant } from "../bank/matrix/campaign";
+import { nameOfCell, type Cell } from "../bank/matrix/cell";
+import type { Mutant, RuleName } from "../../programs/change";
+import { diagnoseRun } from "../bank/diagnosis/diagnosed";
+import { frozenKit } from "../bank/frozen-kit";
+import { matrixJournalOf } from "../bank/matrix/measurement";
+import type { Field } from "../bank/matrix/part";
+import { canBePatched } from "../bank/studies/patched";
+
+/** A wrong program, and a run in which it breaks its rule. */
+export interface Bug {
+  mutant: Mutant;
+  token: string;
+}
+
+/** What each wrong program does on the first seed of every test: a bug that is harder to see makes no good exercise. */
+const FIRST_SEED: Field = {
+  seeds: { kind: "range", first: 1, last: 1 },
+  base: 1,
+  isIn: () => true,
+  isOwnLabAlone: true,
+};
+/** Failing runs of a program that are looked at. */
+const RUNS_TRIED = 3;
+
+/** Failures that make no exercise: a program's own error names the line, and those that end a runaway name no rule. */
+const NOT_TELLING = ["submission", "budget", "endless-event", "runaway"];
+
+/** Laws that say the same as a rule: where one fails, the answer would stand on the screen. */
+const SAYS: Readonly<Partial<Record<string, RuleName>>> = {
+  "terms-never-go-back": "terms-only-grow",
+  "elected-by-a-majority": "majority-elects",
+  "no-leader-without-majority": "majority-elects",
+  "committed-by-a-majority": "majority-commits",
+  "no-commit-without-majority": "majority-commits",
+  "applied-in-order": "applied-once-in-order",
+  "start-keeps-its-promise": "start-keeps-its-word",
+  "index-of-start": "start-keeps-its-word",
+  "only-started-commands": "log-holds-commands-alone",
+  "state-size": "log-cut-at-the-snapshot",
+  "killed-is-silent": "silent-when-killed",
+};
+
+/** A wrong program, and the tests that catch it on their first seed. */
+interface Caught {
+  mutant: Mutant;
+  tests: readonly Cell[];
+}
+
+/**
+ * The middle half, by the number of tests that catch a program: all students have about as much to do. Where there are few,
+ * those are all there is.
+ */
+export function middleHalf(caught: readonly Caught[]): readonly Caught[] {
+  const sorted = [...caught].sort(
+    (a, b) => a.tests.length - b.tests.length || (a.mutant.name < b.mutant.name ? -1 : 1),
+  );
+  const quarter = Math.floor(sorted.length / 4);
+  return sorted.slice(quarter, sorted.length - quarter);
+}
+
+/** The rules that the handouts of Lab 2 teach up to a part: an answer names one of these. */
+export function rulesTaught(lab: string): ReadonlySet<string> {
+  const known = labsAbout("raft").filter((each) => each <= lab);
+  return new Set(known.flatMap((each) => Object.keys(labPart(each).teaches)));
+}
+
+/** The exercises of a lab part. @returns `undefined` when it was given up */
+export async function bugsOf(lab: Lab, jobs: number, signal: AbortSignal): Promise<readonly Bug[] | undefined> {
+  const taught = rulesTaught(lab);
+  const mutants = allMutants.filter((each) => each.lab === lab && canBePatched(each) && taught.has(each.rule));
+  const rows = mutants.map((mutant) => rowOfMutant(mutant, FIRST_SEED));
+  const progress = progressOn(process.stderr, "programs");
+  let done = 0;
+  const played = await playRows(
+    rows,
+    { until: "cell", kit: frozenKit(), signal },
+    {
+      journal: matrixJournalOf({ seeds: FIRST_SEED.seeds, field: FIRST_SEED }, false),
+      jobs,
+      done: () => progress.update(++done, rows.length),
+    },
+  );
+  progress.clear();
+  if (signal.aborted) return undefined;
+  const caught = mutants.map((mutant, i) => ({
+    mutant,
+    tests: played[i]!.cells.filter(({ kill }) => kill !== undefined && isRiddle(kill.law, mutant.rule)),
+  }));
+  const chosen = middleHalf(caught.filter(({ tests }) => tests.length > 0));
+  const bugs = [];
+  for (const each of chosen) bugs.push(await bugIn(each, popularity(caught)));
+  return bugs.filter((bug) => bug !== undefined);
+}
+
+function isRiddle(law: string, rule: RuleName): boolean {
+  return !NOT_TELLING.includes(law) && SAYS[law] !== rule;
+}
+
+/** How many programs each test catches. One that catches many says little about a program by its name. */
+function popularity(caught: readonly Caught[]): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const name of caught.flatMap(({ tests }) => tests.map(nameOfCell)))
+    counts.set(name, (counts.get(name) ?? 0) + 1);
+  return counts;
+}
+
+/** With the first of its runs that proves the planted rule broken, and no other before it; `undefined` without one. */
+async function bugIn({ mutant, tests }: Caught, counts: ReadonlyMap<string, number>): Promise<Bug | undefined> {
+  const program = await buildProgram(mutant, "raft");
+  const countOf = (cell: Cell): number => counts.get(nameOfCell(cell))!;
+  const inOrder = [...tests].sort((a, b) => countOf(b) - countOf(a));
+  for (const { lab, scenario, kill } of inOrder.slice(0, RUNS_TRIED)) {
+    const { token, diagnosis } = await diagnoseRun(program, { lab, scenario, seed: kill!.seed }, frozenKit());
+    const first = diagnosis?.broken[0];
+    if (first?.rule === mutant.rule && first.isHint !== true) return { mutant, token };
+  }
+  return undefined;
+}

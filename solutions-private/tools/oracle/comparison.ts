@@ -1,0 +1,39 @@
+/** Holds the laws of tester/checks against the specification, run by run. */
+import type { RunOutcome } from "../../../tester/run/outcome";
+import type { TraceEvent } from "../../../tester/engine/trace/event";
+import { breachesIn, PROPERTIES } from "./specification";
+
+/** What came of one run. */
+interface Compared {
+  /** The law that was broken, if any. */
+  law?: string | undefined;
+  /** How the two differ, if they do. */
+  difference?: string;
+}
+
+/** The laws that the specification has in full: the first of each property. */
+export const SPECIFIED_LAWS: ReadonlySet<string> = new Set(Object.values(PROPERTIES).map(([law]) => law));
+
+/** Laws that ask for more than the specification at some events, which it leaves to them. */
+function isBeyond(law: string, event: TraceEvent, events: readonly TraceEvent[]): boolean {
+  // That nobody was elected by the clock is judged when the run has ended.
+  if (law === "elected-by-a-majority") return event.kind === "end";
+  // The specification says nothing of what a crash may take away.
+  if (law !== "terms-never-go-back" || !("server" in event)) return false;
+  const shown = events.slice(0, event.n).filter((each) => {
+    return (each.kind === "state" || each.kind === "boot") && each.server === event.server;
+  });
+  return shown.at(-1)?.kind === "boot";
+}
+
+export function compare({ violation }: Pick<RunOutcome, "violation">, events: readonly TraceEvent[]): Compared {
+  const breaches = breachesIn(events);
+  const law = violation?.law;
+  const isOwed = violation !== undefined && SPECIFIED_LAWS.has(violation.law);
+  const agrees = breaches.some(({ property, n }) => n === violation?.n && PROPERTIES[property].includes(violation.law));
+  if (agrees || (breaches.length === 0 && !isOwed)) return { law };
+  if (breaches.length === 0 && isBeyond(violation!.law, events[violation!.n], events)) return { law };
+  const specified = breaches.map(({ property, n }) => `${property} at event ${n}`).join(", ") || "nothing";
+  const judged = violation === undefined ? "nothing" : `${violation.law} at event ${violation.n}`;
+  return { law, difference: `the specification finds ${specified}, and the laws find ${judged}` };
+}

@@ -1,0 +1,91 @@
+/**
+ * Compares the laws with the specification over runs of the bank's wrong and right programs, and writes what differs. It resumes:
+ *
+ *   node .raftlab/oracle.js FILE [RUNS]
+ */
+import { sampleOf } from "../../../tester/grade/execute/verification";
+import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { findScenario, labPart } from "../../../tester/course/registry";
+import { runOnce } from "../../../tester/run/run";
+import type { Scenario } from "../../../tester/course/scenario";
+import { bankOf, REFERENCE } from "../../programs/bank";
+import { buildProgram } from "../../programs/build";
+import type { Changed } from "../../programs/change";
+import { ownRunsOf } from "../bank/matrix/part";
+import { reported } from "../bank/resumed";
+import { compare, SPECIFIED_LAWS } from "./comparison";
+import { schedulesOf, type Schedule } from "./model";
+import { oracleSection, type Tally } from "./report";
+import { staged } from "./staged";
+
+const RUNS = 10_000;
+
+/** Actions in a schedule of the model. The reference plays all of them, and each other Raft so many. */
+const DEPTH = 8;
+const SCHEDULES_EACH = 4;
+
+/** One program's runs. They are made in this process: the bank's programs end by themselves. */
+class Judged {
+  readonly tally: Tally = { runs: 0, failing: 0, unsafe: 0, differing: [] };
+  private readonly programs = new Map<string, LoadedProgram>();
+
+  constructor(private readonly changed: Changed) {}
+
+  async run(scenario: Scenario, seed: number): Promise<void> {
+    const { changed, programs, tally } = this;
+    const { role } = labPart(scenario.lab);
+    if (!programs.has(role)) programs.set(role, new LoadedProgram(await buildProgram(changed, role)));
+    const { outcome, trace } = await runOnce(programs.get(role)!, scenario, seed, "");
+    const { law, difference } = compare(outcome, trace.events);
+    tally.runs++;
+    if (law !== undefined) tally.failing++;
+    if (law !== undefined && SPECIFIED_LAWS.has(law)) tally.unsafe++;
+    if (difference !== undefined) tally.differing.push(`${changed.name} ${outcome.token}: ${difference}`);
+    if (law !== undefined && "way" in changed)
+      tally.differing.push(`${changed.name} ${outcome.token}: a correct program fails`);
+  }
+
+  async play(schedule: Schedule): Promise<void> {
+    const scenario = staged(schedule, () => {
+      if (this.changed === REFERENCE)
+        this.tally.differing.push(`the reference departs from the model in ${scenario.name}`);
+    });
+    await this.run(scenario, 1);
+  }
+}
+
+function sumOf(tallies: readonly Tally[]): Tally {
+  const sum = (field: "runs" | "failing" | "unsafe"): number => tallies.reduce((total, each) => total + each[field], 0);
+  return {
+    runs: sum("runs"),
+    failing: sum("failing"),
+    unsafe: sum("unsafe"),
+    differing: tallies.flatMap(({ differing }) => differing),
+  };
+}
+
+async function main(file: string, count: number): Promise<void> {
+  const { mutants, variants } = bankOf("raft");
+  const programs = [...variants, ...mutants];
+  const runsWith = (seeds: number) =>
+    programs.flatMap((changed) => ownRunsOf(changed, seeds).map((run) => ({ changed, ...run })));
+  const planned = sampleOf(runsWith(Math.ceil(count / runsWith(1).length)), count);
+  const schedules = schedulesOf(DEPTH);
+  const work = async (changed: Changed, number: number): Promise<Tally[]> => {
+    const [tests, model] = [new Judged(changed), new Judged(changed)];
+    const own = planned.filter((run) => run.changed === changed);
+    for (const { lab, scenario, seed } of own) await tests.run(findScenario(lab, scenario)!, seed);
+    const played = changed === REFERENCE ? schedules : sampleOf(schedules.slice(number), SCHEDULES_EACH);
+    if (own.some(({ lab }) => labPart(lab).role === "raft")) for (const schedule of played) await model.play(schedule);
+    return [tests.tally, model.tally];
+  };
+  const report = await reported({ file, settings: [count], programs, work }, (all) => ({
+    tests: sumOf(all.map(([tests]) => tests)),
+    model: sumOf(all.map(([, model]) => model)),
+  }));
+  if (report === undefined) return;
+  process.stdout.write(`${oracleSection(report)}\n`);
+  process.exitCode = report.tests.differing.length + report.model.differing.length === 0 ? 0 : 1;
+}
+
+void main(process.argv[2], Number(process.argv[3] ?? RUNS));

@@ -1,0 +1,166 @@
+/**
+ * What Raft promises about safety (Ongaro and Ousterhout 2014, Figure 3 and §5), as a small specification of a run that can be
+ * executed. It judges a whole trace, and shares no code with tester/checks: `make oracle` compares the two.
+ */
+import { isDeepStrictEqual } from "node:util";
+import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../tester/engine/trace/event";
+import { Causality, type Step } from "./causality";
+
+/** The properties, each with the laws of tester/checks of which one must find the same. */
+export const PROPERTIES = {
+  /** One leader in a term. */
+  "election-safety": ["one-leader-a-term"],
+  /** A leader has been in touch with a majority since it came to its term, and since its boot. */
+  "elected-by-many": ["elected-by-a-majority", "begins-as-follower"],
+  /** One command at an index. */
+  "state-machine-safety": ["same-command-same-index"],
+  /** A log is applied from its beginning, entry by entry. A snapshot only skips forward, over what others applied (§7). */
+  "applied-one-by-one": ["applied-in-order", "snapshots-cover-what-was-applied"],
+  /** Who applies an entry can know that a majority had it. */
+  "committed-by-many": ["committed-by-a-majority"],
+  /** Terms grow while a server is up. */
+  "terms-grow": ["terms-never-go-back"],
+};
+type Property = keyof typeof PROPERTIES;
+
+/** The first event at which a property doesn't hold. */
+export interface Breach {
+  property: Property;
+  n: number;
+}
+
+/** One server as it shows itself. */
+interface Server {
+  term: number;
+  /** The step in which it came to its term. */
+  came: Step;
+  /** A crash has hidden how a step ended: the server may have come to any term in it. */
+  cut: Step | undefined;
+  /** The last index that was applied; `undefined` where a snapshot stands for an unknown number of entries. */
+  applied: number | undefined;
+  /** The snapshot on its disk, and the one that was there at its boot. */
+  saved: string | undefined;
+  booted: string | undefined;
+}
+
+class Specification {
+  private readonly causality = new Causality();
+  private readonly servers = new Map<NodeId, Server>();
+  private readonly leaders = new Map<number, NodeId>();
+  private readonly commands = new Map<number, JsonText>();
+  /** The last index that each of the tester's snapshots covers. */
+  private readonly covered = new Map<string, number>();
+  private readonly starts: { command: JsonText; step: Step }[] = [];
+
+  constructor(private readonly run: EventOf<"run">) {}
+
+  /** The properties that stop holding with this event. */
+  next(event: TraceEvent): Property[] {
+    this.causality.see(event);
+    switch (event.kind) {
+      case "boot":
+        this.boot(event);
+        return [];
+      case "crash":
+        if (event.cut > 0) this.server(event.server).cut = this.causality.stepOf(event.server);
+        return [];
+      case "save":
+        if (event.snapshot !== undefined) this.server(event.server).saved = event.snapshot;
+        return [];
+      case "snapshot":
+        this.covered.set(event.snapshot, event.index);
+        return [];
+      case "start":
+        this.starts.push({ command: event.command, step: this.causality.stepOf(event.server) });
+        return [];
+      case "state":
+        return this.show(event);
+      case "applySnapshot":
+        return this.restore(event);
+      case "apply":
+        return this.apply(event);
+      default:
+        return [];
+    }
+  }
+
+  private server(id: NodeId): Server {
+    return this.servers.get(id)!;
+  }
+
+  private boot({ server }: EventOf<"boot">): void {
+    const { cut, saved } = this.servers.get(server) ?? {};
+    const came = this.causality.stepOf(server);
+    const applied = saved === undefined ? 0 : this.covered.get(saved);
+    this.servers.set(server, { term: -1, came, cut, saved, booted: saved, applied });
+  }
+
+  private restore({ server: id, index, snapshot }: EventOf<"applySnapshot">): Property[] {
+    const server = this.server(id);
+    const before = server.applied ?? 0;
+    server.applied = Math.max(before, index);
+    const goesBack = index <= before && snapshot !== server.booted;
+    return goesBack || !this.wasApplied(index) ? ["applied-one-by-one"] : [];
+  }
+
+  private wasApplied(index: number): boolean {
+    return index === 0 || this.commands.has(index);
+  }
+
+  private show({ server: id, term, isLeader }: EventOf<"state">): Property[] {
+    const server = this.server(id);
+    const isBack = term < server.term;
+    if (term !== server.term) {
+      server.came = server.cut ?? this.causality.stepOf(id);
+      server.cut = undefined;
+      server.term = term;
+    }
+    const broken: Property[] = isBack ? ["terms-grow"] : [];
+    if (!isLeader) return broken;
+    if ((this.leaders.get(term) ?? id) !== id) broken.push("election-safety");
+    this.leaders.set(term, id);
+    if (!this.isMajority(this.causality.between(server.came, this.causality.stepOf(id))))
+      broken.push("elected-by-many");
+    return broken;
+  }
+
+  private apply({ server: id, index, command }: EventOf<"apply">): Property[] {
+    const server = this.server(id);
+    const broken: Property[] = [];
+    const follows = server.applied === undefined ? this.wasApplied(index - 1) : index === server.applied + 1;
+    if (!follows) broken.push("applied-one-by-one");
+    server.applied = index;
+    const first = this.commands.get(index);
+    if (first === undefined) this.commands.set(index, command);
+    else if (!isSame(first, command)) broken.push("state-machine-safety");
+    // A service starts its commands inside the servers, where no trace shows it.
+    if (this.run.role === "raft" && !this.isCommitted(command, this.causality.stepOf(id)))
+      broken.push("committed-by-many");
+    return broken;
+  }
+
+  private isCommitted(command: JsonText, end: Step): boolean {
+    const starts = this.starts.filter((start) => isSame(start.command, command));
+    const knowing = starts.flatMap(({ step }) => [...this.causality.between(step, end)]);
+    return starts.length === 0 || this.isMajority(new Set(knowing));
+  }
+
+  private isMajority(nodes: ReadonlySet<NodeId>): boolean {
+    const servers = [...nodes].filter((node) => node < this.run.servers);
+    return servers.length > this.run.servers / 2;
+  }
+}
+
+function isSame(a: JsonText, b: JsonText): boolean {
+  return a === b || isDeepStrictEqual(JSON.parse(a), JSON.parse(b));
+}
+
+/** Where a run first breaks the specification, with each property that it breaks there; none for a safe run. */
+export function breachesIn(events: readonly TraceEvent[]): Breach[] {
+  const specification = new Specification(events[0] as EventOf<"run">);
+  for (const event of events) {
+    const broken = specification.next(event);
+    if (broken.length > 0) return broken.map((property) => ({ property, n: event.n }));
+  }
+  return [];
+}

@@ -1,0 +1,66 @@
+/**
+ * A schedule of the model as a scenario. Between two actions no server reaches another, and only leaders are up: so no timer does
+ * anything that the schedule doesn't say.
+ */
+import { LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
+import type { Cluster } from "../../../tester/engine/cluster/cluster";
+import { reliable } from "../../../tester/engine/net/profile";
+import { scenario, type Scenario } from "../../../tester/course/scenario";
+import { SERVERS, type Action, type Schedule, type State } from "./model";
+
+/** A few round trips, ms. */
+const EXCHANGE_MS = 40;
+
+/** A candidate learns its voter's term from one try, and is ahead of it with the next. */
+const TRIES = 2;
+
+/** @param departs called if the cluster doesn't come to the model's state; a correct program with a pre-vote may do that, too */
+export function staged(schedule: Schedule, departs: () => void): Scenario {
+  const data = { points: 0, shows: [], servers: SERVERS.length, network: reliable };
+  const story = scenario("a schedule of the model", data, async ({ cluster, demands }) => {
+    for (const { action, state } of schedule) {
+      cluster.partition(...SERVERS.map((id) => [id]));
+      for (const id of SERVERS) if (!cluster.server(id).isLeader) cluster.crash(id);
+      await cluster.sleep(EXCHANGE_MS);
+      await act(cluster, action);
+      if (!isIn(cluster, state)) departs();
+    }
+    cluster.heal();
+    await cluster.restart(...SERVERS);
+    await demands.agree("in the end");
+  });
+  const name = schedule.map(({ action: { kind, by, peer } }) => `${kind}${by}${peer}`).join("-");
+  return { ...story, lab: "2c", name };
+}
+
+async function act(cluster: Cluster, { kind, by, peer }: Action): Promise<void> {
+  if (kind === "start") return void (await cluster.start(by, cluster.command("model")));
+  if (kind === "crash") return cluster.crash(by);
+  if (kind === "replicate") {
+    // A peer that leads a later term deposes the sender by its answer. Its own entries are another action.
+    const own = cluster.hold({ from: peer, part: "request", where: ({ isAnswer }) => !isAnswer });
+    await meet(cluster, by, peer, SETTLE_MS);
+    await cluster.sleep(EXCHANGE_MS);
+    return cluster.release(own);
+  }
+  await cluster.restart(by);
+  for (let i = 0; i < TRIES && !cluster.server(by).isLeader; i++) {
+    cluster.crash(peer);
+    await meet(cluster, by, peer, LEADER_WITHIN_MS);
+    await cluster.until(() => cluster.server(by).isLeader, EXCHANGE_MS);
+  }
+}
+
+/** The peer comes up, and its link opens, just in time for the next request. */
+async function meet(cluster: Cluster, by: number, peer: number, withinMs: number): Promise<void> {
+  const sent = cluster.count({ from: by, to: peer, part: "request" });
+  await cluster.until(() => sent() > 0, withinMs);
+  cluster.partition([by, peer], cluster.except(by, peer));
+  await cluster.restart(peer);
+}
+
+function isIn(cluster: Cluster, { servers, committed }: State): boolean {
+  const real = SERVERS.map((id) => cluster.server(id));
+  const applied = Math.max(...real.flatMap((each) => [each.applied, each.appliedBefore]));
+  return applied === committed.length && real.every(({ id, isLeader }) => isLeader === servers[id].isLeader);
+}

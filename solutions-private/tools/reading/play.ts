@@ -1,0 +1,36 @@
+/** The failures that stand in docs/students/reading-a-failure.md: their runs, played again. */
+import { accountFor } from "../../../tester/report/account";
+import { failureText } from "../../../tester/report/failure";
+import { paintFor } from "../../../tester/report/terminal/paint";
+import { fileNameOf } from "../../../tester/report/timeline/files";
+import type { RunReply } from "../../../tester/run/message";
+import { labPart } from "../../../tester/course/registry";
+import { ChildRunner } from "../../../tester/run/child/child-runner";
+import { parseToken } from "../../../tester/course/token";
+import { allMutants } from "../../programs/bank";
+import { buildProgram } from "../../programs/build";
+import type { Failure } from "./failures";
+
+/** What a student's own folder is called. */
+export const IMPL = "starter";
+
+/**
+ * Plays a failure's run.
+ * @throws Error when the program isn't in the bank, or the run doesn't fail by a law
+ */
+export async function play({ mutant: name, token }: Failure): Promise<RunReply> {
+  const mutant = allMutants.find((each) => each.name === name);
+  const run = parseToken(token);
+  if (mutant === undefined || run === undefined) throw new Error(`There is no ${name}, or no run ${token}.`);
+  const program = await buildProgram(mutant, labPart(run.lab).role);
+  const runner = new ChildRunner(program, "plain");
+  const ending = await runner.run({ ...run, trace: "always", inspects: true }).finally(() => runner.stop());
+  if (ending.kind === "reply" && ending.reply.outcome.verdict === "fail") return ending.reply;
+  throw new Error(`${name} doesn't fail ${token} any more: choose another run, in failures.ts.`);
+}
+
+/** The message as a terminal shows it to whom the program is theirs. */
+export function messageOf({ outcome, trace }: RunReply): string {
+  const timeline = `.raftlab/failures/starter-${fileNameOf(outcome.token)}.html`;
+  return failureText(accountFor(outcome, trace), { impl: IMPL, paint: paintFor(false), timeline }).slice(1);
+}

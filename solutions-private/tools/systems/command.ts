@@ -1,0 +1,54 @@
+/** A command of the built kit, run by the Node that runs this process. */
+import { spawn, type ChildProcess } from "node:child_process";
+import { join } from "node:path";
+import { builtPath } from "../../../tester/base/outputs";
+import { kitRoot } from "../../../tester/base/kit-root";
+
+/** How long a command may take to print what is waited for, ms. */
+const PATIENCE_MS = 180_000;
+const LOOK_EVERY_MS = 100;
+
+export class Command {
+  /** Both streams, as they came. */
+  printed = "";
+  private readonly child: ChildProcess;
+  private readonly ended: Promise<number | null>;
+  private hasEnded = false;
+
+  /** `node ARGS`, in the kit's folder. */
+  constructor(args: readonly string[], variables: NodeJS.ProcessEnv = {}) {
+    const env = { ...process.env, NO_COLOR: "1", ...variables };
+    this.child = spawn(process.execPath, args, { cwd: kitRoot(), env, stdio: ["ignore", "pipe", "pipe"] });
+    for (const pipe of [this.child.stdout!, this.child.stderr!])
+      pipe.setEncoding("utf8").on("data", (text: string) => (this.printed += text));
+    this.ended = new Promise((resolve) => this.child.on("close", resolve));
+    void this.ended.then(() => (this.hasEnded = true));
+  }
+
+  /** @returns what it printed @throws Error if it ends with another exit code */
+  async ends(code = 0): Promise<string> {
+    const got = await this.ended;
+    if (got !== code) throw new Error(`The exit code is ${got} and not ${code}, after:\n${this.printed}`);
+    return this.printed;
+  }
+
+  /** Waits until it has printed this. @throws Error if it never does */
+  async prints(pattern: RegExp): Promise<RegExpExecArray> {
+    for (let waitedMs = 0; ; waitedMs += LOOK_EVERY_MS) {
+      const found = pattern.exec(this.printed);
+      if (found !== null) return found;
+      if (this.hasEnded || waitedMs > PATIENCE_MS) throw new Error(`It didn't print ${pattern}, but:\n${this.printed}`);
+      await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+    }
+  }
+
+  async stop(): Promise<void> {
+    this.child.kill();
+    await this.ended;
+  }
+}
+
+/** `raftlab ARGS` */
+export function raftlab(...args: string[]): Command {
+  return new Command([join(kitRoot(), builtPath("cli.js")), ...args]);
+}

@@ -1,0 +1,53 @@
+/** A small class gets the same grades under every Node, in every sandbox, and through the branches of other systems. */
+import { execFile } from "node:child_process";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { builtPath } from "../../../tester/base/outputs";
+import type { GradesFile } from "../../../tester/grade/result";
+import { kitRoot } from "../../../tester/base/kit-root";
+import { otherNode } from "../../../tester/run/rerun.fixture";
+import { findStrict } from "../../../tester/run/sandbox/self-test";
+
+const folder = mkdtempSync(join(tmpdir(), "nodes-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+cpSync(join(kitRoot(), "solutions-private", "reference"), join(folder, "class", "right"), { recursive: true });
+cpSync(join(kitRoot(), "starter", "raft.ts"), join(folder, "class", "unfinished", "raft.ts"));
+
+async function gradesWith(node: string, sandbox: string, system = ""): Promise<GradesFile["grades"]> {
+  const out = mkdtempSync(join(folder, "grades-"));
+  const little = ["--labs", "2a/re-election", "--seeds", "2", "--timelines", "none"];
+  const args = [builtPath("cli.js"), "grade", join(folder, "class"), "--out", out, "--sandbox", sandbox, ...little];
+  await promisify(execFile)(node, args, { cwd: kitRoot(), env: { ...process.env, RAFTLAB_SYSTEM: system } });
+  return (JSON.parse(readFileSync(join(out, "grades.json"), "utf8")) as GradesFile).grades;
+}
+
+/** Verdicts, and the hashes of the traces. */
+const testsIn = (grades: GradesFile["grades"]) =>
+  grades.map(({ labs }) => labs[0].tests.map(({ verdict, hash }) => ({ verdict, hash })));
+
+let expected: ReturnType<typeof testsIn>;
+beforeAll(async () => (expected = testsIn(await gradesWith(process.execPath, "none"))));
+
+test("with this Node and no sandbox, the right program passes", () => {
+  expect(expected).toMatchObject([[{ verdict: "pass" }], [{ verdict: "not-started" }]]);
+});
+
+const hasStrict = "sandbox" in findStrict();
+
+// Skipped where `npm run nodes` hasn't installed that Node.
+for (const major of [20, 22, 24, 26]) {
+  const isThis = process.versions.node.startsWith(`${major}.`);
+  const node = isThis ? process.execPath : otherNode(major);
+  for (const sandbox of isThis ? ["process", "strict"] : ["none", "process", "strict"]) {
+    const canRun = existsSync(node) && (sandbox !== "strict" || hasStrict);
+    (canRun ? test : test.skip)(`Node ${major}, sandbox ${sandbox}`, async () => {
+      expect(testsIn(await gradesWith(node, sandbox))).toEqual(expected);
+    });
+  }
+}
+
+test.each(["darwin", "win32"])("the branches of %s", async (system) => {
+  expect(testsIn(await gradesWith(process.execPath, "auto", system))).toEqual(expected);
+});

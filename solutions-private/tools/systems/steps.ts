@@ -1,0 +1,121 @@
+/** What students and instructors do, each as one step. A step returns what it saw, and throws if that is wrong. */
+import assert from "node:assert/strict";
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { isGraded, pointsOf, type GradesFile } from "../../../tester/grade/result";
+import { kitRoot } from "../../../tester/base/kit-root";
+import { Command, raftlab } from "./command";
+
+/** What the steps work with. */
+export interface Setting {
+  /** An empty folder. */
+  folder: string;
+  /** Copies of the reference that are graded. */
+  copies: number;
+  /** More options for `raftlab grade`. */
+  gradeOptions: readonly string[];
+}
+
+interface Manifest {
+  scripts: Record<string, string>;
+}
+
+type Step = (setting: Setting) => Promise<string>;
+
+const TOKEN = "2a/re-election/1";
+
+/** A copy of the reference as an editor on Windows saves it. The comment makes it a program of its own. */
+function copyOfReference(folder: string, comment = ""): string {
+  const reference = join(kitRoot(), "solutions-private", "reference");
+  mkdirSync(folder, { recursive: true });
+  // File by file: on Windows, cpSync of Node 22 garbles a folder's name that isn't ASCII.
+  for (const name of readdirSync(reference)) {
+    const text = `${readFileSync(join(reference, name), "utf8")}// ${comment}\n`;
+    writeFileSync(join(folder, name), text.replace(/\r?\n/g, "\r\n"));
+  }
+  return folder;
+}
+
+/** Paths of students' machines have spaces and letters beyond ASCII. */
+function studentsFolder({ folder }: Setting, step: string): string {
+  return copyOfReference(join(folder, `Zoë's ${step}`));
+}
+
+const doctor: Step = async () => {
+  const printed = await raftlab("doctor").ends();
+  return `the control passes: ${[...printed.matchAll(/^(\w+) +passed/gm)].map(([, sandbox]) => sandbox).join(", ")}`;
+};
+
+/** As `npm run test-2a` does it, through jest. */
+const test: Step = async (setting) => {
+  const { scripts } = JSON.parse(readFileSync(join(kitRoot(), "package.json"), "utf8")) as Manifest;
+  const args = [
+    join("node_modules", "jest", "bin", "jest.js"),
+    ...scripts["jest:labs"].split(" ").slice(1),
+    "./labs/2a",
+  ];
+  const printed = await new Command(args, { IMPL: studentsFolder(setting, "test") }).ends();
+  assert.match(printed, /100 of 100 points/);
+  return "Lab 2A has 100 of 100 points";
+};
+
+const watch: Step = async (setting) => {
+  const impl = studentsFolder(setting, "watch");
+  const watching = raftlab("test", "2a/initial-election", "--seed", "1", "--impl", impl, "--watch");
+  try {
+    await watching.prints(/Passed.*Waiting for a change/s);
+    appendFileSync(join(impl, "raft.ts"), "export const mistake: string = 1;\r\n");
+    await watching.prints(/raft\.ts:\d+:\d+ - error\s+TS2322/);
+  } finally {
+    await watching.stop();
+  }
+  return "a save is noticed, and its error is told";
+};
+
+const replay: Step = async (setting) => {
+  const [json, html] = ["run.json", "run.html"].map((name) => join(setting.folder, name));
+  const impl = studentsFolder(setting, "replay");
+  await raftlab("replay", TOKEN, "--impl", impl, "--json", json, "--html", html).ends();
+  assert.ok(existsSync(html));
+  await raftlab("replay", TOKEN, "--impl", impl, "--in-process", "--expect", json).ends();
+  return `${TOKEN} has trace ${/"traceHash": *"(\w{12})/.exec(readFileSync(json, "utf8"))![1]}`;
+};
+
+const submitCheck: Step = async (setting) => {
+  await raftlab("submit-check", "--impl", studentsFolder(setting, "files")).ends();
+  return "all lab parts can be graded";
+};
+
+const handout: Step = async ({ folder }) => {
+  const out = join(folder, "raft labs");
+  const printed = await raftlab("handout", out).ends();
+  assert.equal(await raftlab("handout", out, "--force").ends(), printed);
+  return `its hash is ${/\b([0-9a-f]{12})[0-9a-f]*\W*$/.exec(printed)![1]}`;
+};
+
+const live: Step = async (setting) => {
+  const data = join(setting.folder, "live");
+  const cluster = raftlab("live", "--impl", studentsFolder(setting, "live"), "--port", "0", "--data", data);
+  try {
+    await cluster.prints(/Ctrl-C ends everything/);
+    const [, leader] = await cluster.prints(/(S\d) leads term/);
+    await raftlab("live", "pause", leader, "--data", data).ends();
+    await cluster.prints(new RegExp(`(?!${leader})S\\d leads term`));
+    await raftlab("live", "resume", leader, "--data", data).ends();
+  } finally {
+    await cluster.stop();
+  }
+  return "a paused leader is replaced";
+};
+
+const grade: Step = async ({ folder, copies, gradeOptions }) => {
+  for (let i = 1; i <= copies; i++) copyOfReference(join(folder, "Zoë's class", `student ${i}`), `Copy ${i}.`);
+  const out = join(folder, "Zoë's grades");
+  await raftlab("grade", join(folder, "Zoë's class"), "--out", out, ...gradeOptions).ends();
+  const { grades } = JSON.parse(readFileSync(join(out, "grades.json"), "utf8")) as GradesFile;
+  const full = grades.filter((each) => isGraded(each) && pointsOf(each).earned === pointsOf(each).points);
+  assert.equal(full.length, copies, readFileSync(join(out, "grades.csv"), "utf8"));
+  return `${full.length} of ${copies} copies of the reference have all points`;
+};
+
+export const STEPS = { doctor, test, watch, replay, "submit-check": submitCheck, handout, live, grade };
