@@ -12,7 +12,7 @@ export {
   STATE_OVERHEAD_BYTES,
 } from "./engine/cluster/bounds";
 export type { Clerk } from "./engine/cluster/clerk";
-export type { Cluster } from "./engine/cluster/cluster";
+export type { ClusterEngine as Cluster } from "./engine/cluster/cluster";
 export type { Demands } from "./engine/cluster/demands";
 export type { Started } from "./engine/cluster/host";
 export { blackouts } from "./engine/faults/blackout";

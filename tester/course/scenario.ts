@@ -1,6 +1,6 @@
 import type { Point } from "../laws/points";
 import type { Clients } from "../engine/cluster/clients";
-import type { Cluster, ClusterSetting } from "../engine/cluster/cluster";
+import type { ClusterEngine, ClusterSetting } from "../engine/cluster/cluster";
 import type { Demands } from "../engine/cluster/demands";
 import type { FaultKind } from "../engine/faults/fault-kind";
 import type { Role } from "../engine/trace/event";
@@ -26,7 +26,7 @@ export interface ScenarioData extends ClusterSetting {
 
 /** What the story is told with. */
 export interface ScenarioContext {
-  cluster: Cluster;
+  cluster: ClusterEngine;
   demands: Demands;
   /** Of a key/value service. */
   clients: Clients;

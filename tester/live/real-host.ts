@@ -1,5 +1,5 @@
 /** Servers and clerks of a story as real processes: does for them what the simulator's host does for realms. */
-import type { HostOptions, Hosting, Request, Started } from "../engine/cluster/host";
+import type { HostOptions, Hosting, ClerkRequest, Started } from "../engine/cluster/host";
 import { Server } from "../engine/cluster/server";
 import type { Disk } from "../engine/cluster/disk";
 import type { Calls } from "../engine/net/calls";
@@ -120,7 +120,11 @@ export class RealHost implements Hosting {
     return Promise.resolve();
   }
 
-  operate(clerk: NodeId, { op, key, value }: Request, answered: (value: string | undefined) => void): Promise<void> {
+  operate(
+    clerk: NodeId,
+    { op, key, value }: ClerkRequest,
+    answered: (value: string | undefined) => void,
+  ): Promise<void> {
     const operation = ++this.operationNumber;
     this.operations.set(operation, answered);
     this.live.give(clerk, ["operation", operation, op, key, value]);

@@ -1,6 +1,6 @@
 /** One run of a scenario on real processes, with the story that the simulator also tells. */
 import { join } from "node:path";
-import { Cluster } from "../engine/cluster/cluster";
+import { ClusterEngine } from "../engine/cluster/cluster";
 import { reliable } from "../engine/net/profile";
 import { protocolOf } from "../protocols/protocols";
 import type { Program } from "../engine/realm/program";
@@ -57,7 +57,7 @@ export async function runReal({ program, scenario, seed, data, signal }: RealRun
     live.note(happening);
     if (happening.kind === "unmet") breakOff();
   };
-  const cluster = new Cluster({
+  const cluster = new ClusterEngine({
     ...scenario,
 
     seed,

@@ -1,4 +1,4 @@
-import { Cluster } from "../engine/cluster/cluster";
+import { ClusterEngine } from "../engine/cluster/cluster";
 import { Edits } from "../engine/trace/edits";
 import { reliable } from "../engine/net/profile";
 import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
@@ -108,7 +108,7 @@ describe("a leak of the host's clock", () => {
         },
       };
     };
-    const cluster: Cluster = new Cluster({
+    const cluster: ClusterEngine = new ClusterEngine({
       seed: 1,
       servers: 3,
       network: reliable,

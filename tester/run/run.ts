@@ -1,7 +1,7 @@
 import { judge } from "../laws/law";
 import type { Breach } from "../laws/violation";
 import { Clients } from "../engine/cluster/clients";
-import { Cluster } from "../engine/cluster/cluster";
+import { ClusterEngine } from "../engine/cluster/cluster";
 import { Demands } from "../engine/cluster/demands";
 import { cpuMs } from "../base/platform/cpu-clock";
 import { lawsOf, protocolOf } from "../protocols/protocols";
@@ -104,7 +104,7 @@ export async function runOnce(
     if (violation !== undefined) cluster.stop();
   };
   const realm = (): Mailbox => around(loaded.realm(), trace);
-  const cluster: Cluster = new Cluster({
+  const cluster: ClusterEngine = new ClusterEngine({
     ...scenario,
     seed,
     servers,
@@ -141,7 +141,7 @@ export async function runOnce(
 }
 
 /** Too many timers and calls have a line, too. */
-function located(violation: Breach | undefined, { events }: Trace, cluster: Cluster): Breach | undefined {
+function located(violation: Breach | undefined, { events }: Trace, cluster: ClusterEngine): Breach | undefined {
   const event = violation && events[violation.n];
   if (event?.kind !== "overrun" || !["timers", "calls", "events"].includes(event.budget)) return violation;
   return { ...violation!, frames: cluster.busyFrames(event.server) };
@@ -155,7 +155,7 @@ function shownViolation(violation: Breach | undefined, isHunt: true | undefined)
 
 /** Runs cluster and scenario side by side until the scenario ends, a law is broken or the scenario fails. */
 export async function play(
-  cluster: Cluster,
+  cluster: ClusterEngine,
   scenario: Scenario,
   record: (happening: Happening) => void,
   isBroken: () => boolean,
@@ -187,7 +187,7 @@ export async function play(
   if (failure !== undefined) throw failure;
 }
 
-function statsOf(cluster: Cluster, trace: Trace): RunStats {
+function statsOf(cluster: ClusterEngine, trace: Trace): RunStats {
   const { size, rpcs, bytes, sim } = cluster;
   const commits = Math.max(0, ...cluster.servers.map((id) => cluster.server(id).applied));
   return { virtualUs: sim.nowUs, servers: size, rpcs, bytes, commits, events: trace.events.length };

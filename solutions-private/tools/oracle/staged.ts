@@ -3,7 +3,7 @@
  * anything that the schedule doesn't say.
  */
 import { LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import type { Cluster } from "../../../tester/engine/cluster/cluster";
+import type { ClusterEngine } from "../../../tester/engine/cluster/cluster";
 import { reliable } from "../../../tester/engine/net/profile";
 import { scenario, type Scenario } from "../../../tester/course/scenario";
 import { SERVERS, type Action, type Schedule, type State } from "./model";
@@ -33,7 +33,7 @@ export function staged(schedule: Schedule, departs: () => void): Scenario {
   return { ...story, lab: "2c", name };
 }
 
-async function act(cluster: Cluster, { kind, by, peer }: Action): Promise<void> {
+async function act(cluster: ClusterEngine, { kind, by, peer }: Action): Promise<void> {
   if (kind === "start") return void (await cluster.start(by, cluster.command("model")));
   if (kind === "crash") return cluster.crash(by);
   if (kind === "replicate") {
@@ -52,14 +52,14 @@ async function act(cluster: Cluster, { kind, by, peer }: Action): Promise<void> 
 }
 
 /** The peer comes up, and its link opens, just in time for the next request. */
-async function meet(cluster: Cluster, by: number, peer: number, withinMs: number): Promise<void> {
+async function meet(cluster: ClusterEngine, by: number, peer: number, withinMs: number): Promise<void> {
   const sent = cluster.count({ from: by, to: peer, part: "request" });
   await cluster.until(() => sent() > 0, withinMs);
   cluster.partition([by, peer], cluster.except(by, peer));
   await cluster.restart(peer);
 }
 
-function isIn(cluster: Cluster, { servers, committed }: State): boolean {
+function isIn(cluster: ClusterEngine, { servers, committed }: State): boolean {
   const real = SERVERS.map((id) => cluster.server(id));
   const applied = Math.max(...real.flatMap((each) => [each.applied, each.appliedBefore]));
   return applied === committed.length && real.every(({ id, isLeader }) => isLeader === servers[id].isLeader);

@@ -1,21 +1,25 @@
 import type { NodeId } from "../trace/event";
-import type { Request } from "./host";
+import type { ClerkRequest } from "./host";
 
 /**
  * One client of the k/v service: a realm of its own, at most one operation open (docs/students/interface.md#clerks).
  */
 export class Clerk {
   /** What it waits for. */
-  open: Request | undefined;
+  open: ClerkRequest | undefined;
   /** What it asked for last, answered or not. */
-  last: Request | undefined;
+  last: ClerkRequest | undefined;
   /** How long its longest operation took so far, ms. */
   longestMs = 0;
 
   constructor(
     readonly id: NodeId,
     private readonly nowMs: () => number,
-    private readonly operate: (clerk: NodeId, request: Request, answered: (value: string | undefined) => void) => void,
+    private readonly operate: (
+      clerk: NodeId,
+      request: ClerkRequest,
+      answered: (value: string | undefined) => void,
+    ) => void,
   ) {}
 
   /** Resolves when the service has answered: perhaps never. */
@@ -31,7 +35,7 @@ export class Clerk {
     await this.ask({ op: "append", key, value });
   }
 
-  private ask(request: Request): Promise<string | undefined> {
+  private ask(request: ClerkRequest): Promise<string | undefined> {
     if (this.open !== undefined) throw new Error("this scenario asks a clerk for two things at once");
     this.open = this.last = request;
     const beganAtMs = this.nowMs();

@@ -1,5 +1,5 @@
 import { Clients } from "./clients";
-import type { Cluster } from "./cluster";
+import type { ClusterEngine } from "./cluster";
 import { Demands } from "./demands";
 import { LoneCluster, state, type Behaviour, type Effect } from "./lone-cluster.fixture";
 
@@ -34,7 +34,7 @@ function clerk(): (event: { kind: string; fields: string[] }) => Effect[] {
 
 async function play(
   behaviour: Behaviour,
-  story: (clients: Clients, cluster: Cluster) => Promise<void>,
+  story: (clients: Clients, cluster: ClusterEngine) => Promise<void>,
 ): Promise<LoneCluster> {
   const lone = new LoneCluster(behaviour, { role: "kv" });
   await lone.play((cluster) => story(new Clients(cluster, new Demands(cluster)), cluster));
@@ -81,7 +81,7 @@ test("an operation that isn't answered: who waits for what, and how the majority
 });
 
 test("an answer that no majority can have agreed on", async () => {
-  const story = (clients: Clients, cluster: Cluster) =>
+  const story = (clients: Clients, cluster: ClusterEngine) =>
     clients.clerk().then(async (clerk) => {
       cluster.partition([0, clerk.id], [1, 2]);
       void clerk.get("k");
@@ -107,7 +107,7 @@ test("an answer may only be demanded for a clerk that reaches the majority", asy
 });
 
 test("the longest wait and the speed", async () => {
-  const story = (limitMs: number) => async (clients: Clients, cluster: Cluster) => {
+  const story = (limitMs: number) => async (clients: Clients, cluster: ClusterEngine) => {
     const clerk = await clients.clerk();
     cluster.pause(0);
     void clerk.get("k");

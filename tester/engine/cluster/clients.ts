@@ -8,7 +8,7 @@ import {
   LEADER_WITHIN_MS,
 } from "./bounds";
 import type { Clerk } from "./clerk";
-import type { Cluster } from "./cluster";
+import type { ClusterEngine } from "./cluster";
 import type { Demands } from "./demands";
 
 /** The clients of the k/v service, and what a scenario demands for them. What they read is the laws' affair. */
@@ -16,7 +16,7 @@ export class Clients {
   private readonly clerks: Clerk[] = [];
 
   constructor(
-    private readonly cluster: Cluster,
+    private readonly cluster: ClusterEngine,
     private readonly demands: Demands,
   ) {}
 

@@ -3,7 +3,7 @@ import { reliable, unreliable } from "../net/profile";
 import { programOf, raftWith } from "../realm/lone-server.fixture";
 import { LoadedProgram, Realm } from "../realm/realm";
 import { Trace } from "../trace/trace";
-import { Cluster } from "./cluster";
+import { ClusterEngine } from "./cluster";
 import { echoing, LoneCluster, planned, silent, state, type Behaviour } from "./lone-cluster.fixture";
 
 /** Every server calls its neighbour every 10 ms, and answers what it is asked. */
@@ -177,10 +177,10 @@ test("what is done twice is done once: crash, restart, pause, resume", async () 
 });
 
 /** Plays a story with one server whose Raft has these members; what it printed. */
-async function printed(members: string, story: (cluster: Cluster) => Promise<void>): Promise<string[]> {
+async function printed(members: string, story: (cluster: ClusterEngine) => Promise<void>): Promise<string[]> {
   const program = new LoadedProgram(await programOf({ "raft.ts": raftWith(members) }));
   const trace = new Trace();
-  const cluster: Cluster = new Cluster({
+  const cluster: ClusterEngine = new ClusterEngine({
     seed: 1,
     servers: 1,
     network: reliable,

@@ -13,7 +13,7 @@ import { REAL_BOOT_MS, REAL_PATIENCE } from "./bounds";
 import { Clerk } from "./clerk";
 import type { Differences } from "./differences";
 import { healthyMajority, canDecide, majorityOf } from "./health";
-import { Host, type Hosting, type HostOptions, type Request, type Started } from "./host";
+import { Host, type Hosting, type HostOptions, type ClerkRequest, type Started } from "./host";
 import type { CrashPlan } from "./process";
 import type { Server } from "./server";
 import { Snapshotter, type Below } from "./snapshotter";
@@ -52,7 +52,7 @@ interface RealWorld {
 /** What a cluster is made from. */
 export interface ClusterOptions extends ClusterSetting {
   seed: number;
-  /** What the servers run; `kv` makes {@link Cluster.clerk} work. */
+  /** What the servers run; `kv` makes {@link ClusterEngine.clerk} work. */
   role: Role;
   unreachableMaxMs: number;
   /** Where the protocol isn't held to what Raft owes. */
@@ -72,7 +72,7 @@ export interface ClusterOptions extends ClusterSetting {
  * Servers, network and disk as one thing that a scenario commands. Every verb takes effect at the present virtual
  * instant; the scenario goes on between two events, never in the middle of one.
  */
-export class Cluster {
+export class ClusterEngine {
   readonly sim: RunClock;
   /** The scenario's own choices. */
   readonly dice: Stream;
@@ -383,7 +383,7 @@ export class Cluster {
   }
 
   /** An operation that the run's edits leave out is answered as if it had been there, by nothing. */
-  private operate(clerk: NodeId, request: Request, answered: (value: string | undefined) => void): void {
+  private operate(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): void {
     if (this.edits.next("command", clerk) === undefined) return answered("");
     this.sim.after(0, () => this.host.operate(clerk, request, (value) => this.waiting.resume(() => answered(value))));
   }

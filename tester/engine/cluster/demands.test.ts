@@ -1,5 +1,5 @@
 import { duplicating, unreliable } from "../net/profile";
-import type { Cluster } from "./cluster";
+import type { ClusterEngine } from "./cluster";
 import { Demands } from "./demands";
 import {
   apply,
@@ -15,7 +15,7 @@ import {
 /** Plays a story with planned servers; the demand that wasn't met, without its kind and place, or `undefined`. */
 async function unmet(
   plans: { [server: number]: Plan },
-  story: (demands: Demands, cluster: Cluster) => Promise<unknown> | void,
+  story: (demands: Demands, cluster: ClusterEngine) => Promise<unknown> | void,
   { onStart, ...options }: LoneOptions & { onStart?: (command: string) => Effect[] } = {},
 ): Promise<object | undefined> {
   const lone = new LoneCluster(planned(plans, onStart), options);
@@ -62,7 +62,7 @@ describe("leader", () => {
   });
 
   test("a leader outside the healthy majority doesn't count; of two the higher term does", async () => {
-    const away = (demands: Demands, cluster: Cluster): Promise<unknown> => {
+    const away = (demands: Demands, cluster: ClusterEngine): Promise<unknown> => {
       cluster.disconnect(0);
       return demands.leader();
     };
@@ -85,7 +85,7 @@ describe("leader", () => {
 
 describe("a scenario that demands what isn't owed is wrong", () => {
   test("without a healthy majority", async () => {
-    const story = (demands: Demands, cluster: Cluster): Promise<unknown> => {
+    const story = (demands: Demands, cluster: ClusterEngine): Promise<unknown> => {
       cluster.cut(0, 1);
       return demands.leader();
     };
@@ -93,7 +93,7 @@ describe("a scenario that demands what isn't owed is wrong", () => {
   });
 
   test("under loss of a bare majority", async () => {
-    const story = (demands: Demands, cluster: Cluster): Promise<unknown> => {
+    const story = (demands: Demands, cluster: ClusterEngine): Promise<unknown> => {
       cluster.disconnect(2);
       return demands.leader();
     };
@@ -101,7 +101,7 @@ describe("a scenario that demands what isn't owed is wrong", () => {
   });
 
   test("while it holds messages up among those who owe it", async () => {
-    const story = (demands: Demands, cluster: Cluster): Promise<unknown> => {
+    const story = (demands: Demands, cluster: ClusterEngine): Promise<unknown> => {
       cluster.hold({ from: 0, part: "request" });
       return demands.leader();
     };
@@ -142,7 +142,7 @@ describe("calm", () => {
 });
 
 describe("noLeader", () => {
-  const none = async (demands: Demands, cluster: Cluster): Promise<void> => {
+  const none = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
     await demands.leader();
     cluster.partition([0], [1, 2]);
     await demands.noLeader([0], 1_000);
@@ -162,7 +162,7 @@ describe("noLeader", () => {
   });
 
   test("is unmet by a server that becomes leader of the term that it had", async () => {
-    const minority = async (demands: Demands, cluster: Cluster): Promise<void> => {
+    const minority = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
       await demands.leader();
       cluster.disconnect(2);
       await demands.noLeader([2], 1_000);
@@ -183,7 +183,7 @@ describe("agree", () => {
 
   test("is met once everybody has applied the command where start took it", async () => {
     let index: unknown;
-    const story = async (demands: Demands, cluster: Cluster): Promise<void> => {
+    const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
       index = await agree(demands);
       expect(cluster.appliedBy(1)).toEqual([0, 1, 2]);
     };
@@ -259,7 +259,7 @@ describe("agree", () => {
   });
 
   test("so do entries that a random schedule started, and not a demand", async () => {
-    const story = async (demands: Demands, cluster: Cluster): Promise<void> => {
+    const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
       for (let i = 0; i < 4; i++) await cluster.start(0, i);
       await agree(demands);
     };
@@ -270,7 +270,7 @@ describe("agree", () => {
 
   test("comes to its end wherever it begins: fractions of a microsecond don't keep it from its deadline", async () => {
     for (let i = 0; i < 40; i++) {
-      const story = async (demands: Demands, cluster: Cluster): Promise<void> => {
+      const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
         await cluster.sleep(i * 0.313 + 300);
         await agree(demands);
       };
@@ -307,7 +307,7 @@ test("notCommitted: nobody applies at or above an index", async () => {
 });
 
 test("holds: every healthy server has this command at this index, keys in any order", async () => {
-  const story = async (demands: Demands, cluster: Cluster): Promise<void> => {
+  const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
     await cluster.sleep(1_000);
     demands.holds(1, { a: 1, b: 2 });
   };
@@ -353,7 +353,7 @@ describe("what rested on something that the run's edits left out isn't demanded"
   /** A right cluster: the followers hear of term 1 some time after its leader is there. */
   const late = { ...LED, 1: [[600, state(1, false)]] as Plan };
   /** Each demand would be a false alarm: the guard is what keeps it away, as the run without it shows. */
-  const alarms: [string, string, (demands: Demands, cluster: Cluster) => Promise<unknown> | void][] = [
+  const alarms: [string, string, (demands: Demands, cluster: ClusterEngine) => Promise<unknown> | void][] = [
     ["same-term", "w1", (demands) => demands.calm(100)],
     ["same-term", "w1.10", (demands) => demands.calm(100)],
     [

@@ -12,7 +12,7 @@ import {
   LEADER_WITHIN_MS,
   SETTLE_MS,
 } from "./bounds";
-import type { Cluster } from "./cluster";
+import type { ClusterEngine } from "./cluster";
 import { HALF } from "./differences";
 import type { Started } from "./host";
 
@@ -39,7 +39,7 @@ function ifTaken(started: Started | undefined): Started | undefined {
 
 /** What a scenario demands of a cluster: liveness, in bounds that every correct Raft keeps (bounds.ts). */
 export class Demands {
-  constructor(private readonly cluster: Cluster) {}
+  constructor(private readonly cluster: ClusterEngine) {}
 
   /** Whether the run's edits have left something out so far on which a demand of this kind rests: it isn't made then. */
   isWaived(...parts: readonly ScenarioPart[]): boolean {

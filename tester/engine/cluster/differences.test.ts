@@ -1,12 +1,15 @@
 /** What a protocol doesn't owe, and what the cluster therefore doesn't do to it. */
-import type { Cluster } from "./cluster";
+import type { ClusterEngine } from "./cluster";
 import { Demands } from "./demands";
 import { apply, LoneCluster, planned } from "./lone-cluster.fixture";
 
 /** Each server applies one entry, 100 ms after each boot. */
 const applying = planned({ 0: [[100, apply(1, "x")]], 1: [[100, apply(1, "x")]], 2: [[100, apply(1, "x")]] });
 
-async function crashes(forgets: string | undefined, story: (cluster: Cluster) => Promise<void>): Promise<number[]> {
+async function crashes(
+  forgets: string | undefined,
+  story: (cluster: ClusterEngine) => Promise<void>,
+): Promise<number[]> {
   const lone = new LoneCluster(applying, { differences: { forgets } });
   await lone.play(async (cluster) => {
     await cluster.sleep(250);
@@ -15,7 +18,7 @@ async function crashes(forgets: string | undefined, story: (cluster: Cluster) =>
   return lone.events("crash").map(({ server }) => server);
 }
 
-const allAtOnce = async (cluster: Cluster): Promise<void> => {
+const allAtOnce = async (cluster: ClusterEngine): Promise<void> => {
   for (const id of cluster.servers) cluster.crash(id);
 };
 
@@ -25,7 +28,7 @@ test("where the log isn't on the disk, a majority remembers it at any time", asy
 });
 
 test("a server that applies again what it had applied remembers, and the next may crash", async () => {
-  const inTurn = async (cluster: Cluster): Promise<void> => {
+  const inTurn = async (cluster: ClusterEngine): Promise<void> => {
     for (const group of cluster.crashGroups) {
       for (const id of group) cluster.crash(id);
       await cluster.restart(...group);

@@ -1,7 +1,7 @@
 /** The law of randomness: when one fault is taken away, every other draw of the run stays. */
 import { unreliable } from "../net/profile";
 import type { NodeId, TraceEvent } from "../trace/event";
-import type { Cluster } from "./cluster";
+import type { ClusterEngine } from "./cluster";
 import { LoneCluster, type Behaviour, type Effect } from "./lone-cluster.fixture";
 
 /** Two circles of servers that talk only within themselves. What is done to the first is nothing to the second. */
@@ -30,7 +30,7 @@ const talking: Behaviour = ({ me }) => {
 };
 
 /** Each kind of fault, done to two servers for a while. */
-const FAULTS: Record<string, (cluster: Cluster, a: NodeId, b: NodeId) => Promise<unknown> | void> = {
+const FAULTS: Record<string, (cluster: ClusterEngine, a: NodeId, b: NodeId) => Promise<unknown> | void> = {
   crash: async (cluster, a) => {
     cluster.crash(a);
     await cluster.sleep(100);

@@ -62,7 +62,7 @@ export interface StateMachine {
 }
 
 /** What a clerk is asked for. */
-export interface Request {
+export interface ClerkRequest {
   op: OperationKind;
   key: string;
   /** What is put or appended. */
@@ -216,7 +216,7 @@ export class Host implements Nodes {
   }
 
   /** A clerk begins an operation, an event of its own; `answered` hears what a get read once it returns. */
-  async operate(clerk: NodeId, request: Request, answered: (value: string | undefined) => void): Promise<void> {
+  async operate(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): Promise<void> {
     const operation = ++this.operationNumber;
     this.operations.set(operation, { clerk, answered });
     this.options.record({ kind: "invoke", server: clerk, operation, ...request });

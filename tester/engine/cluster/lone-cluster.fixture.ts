@@ -6,7 +6,7 @@ import type { EventOf, Happening, NodeId, Role, TraceEvent } from "../trace/even
 import { decodeEffects } from "../realm/effects";
 import { encode } from "../realm/wire";
 import { Trace } from "../trace/trace";
-import { Cluster } from "./cluster";
+import { ClusterEngine } from "./cluster";
 import type { Differences } from "./differences";
 
 /** An effect, as its fields; what isn't one is refused as it is from a real realm. */
@@ -80,7 +80,7 @@ export interface LoneOptions {
 export class LoneCluster {
   readonly trace = new Trace();
   readonly heard: (Heard & { server: NodeId })[] = [];
-  readonly cluster: Cluster;
+  readonly cluster: ClusterEngine;
 
   constructor(behaviour: Behaviour, options: LoneOptions = {}) {
     const {
@@ -93,7 +93,7 @@ export class LoneCluster {
       differences,
     } = options;
     const hear = (server: NodeId, event: Heard): void => void this.heard.push({ server, ...event });
-    this.cluster = new Cluster({
+    this.cluster = new ClusterEngine({
       differences,
       seed,
       servers,
@@ -113,7 +113,7 @@ export class LoneCluster {
   }
 
   /** Boots all servers and plays a story to its end, or to a demand that isn't met. */
-  async play(story: (cluster: Cluster) => Promise<void> | void): Promise<void> {
+  async play(story: (cluster: ClusterEngine) => Promise<void> | void): Promise<void> {
     let failure: unknown;
     const { cluster } = this;
     void cluster

@@ -1,7 +1,7 @@
 /** What a realm that has been tampered with can't do: each forged effect is told, and nothing of it happens. */
 import type { TraceEvent } from "../trace/event";
 import type { Clerk } from "./clerk";
-import type { Cluster } from "./cluster";
+import type { ClusterEngine } from "./cluster";
 import {
   apply,
   LoneCluster,
@@ -106,7 +106,7 @@ describe("the answer to a request", () => {
   async function ask(
     handle: (request: number) => Effect[],
     later: { [server: number]: Effect[] } = {},
-    story: (cluster: Cluster) => Promise<void> = async () => {},
+    story: (cluster: ClusterEngine) => Promise<void> = async () => {},
   ): Promise<LoneCluster> {
     const behaviour: Behaviour = (boot) => {
       const plan = planned({ 2: [[200, ["send", 1, 1, "Raft.x", "null"]]], ...plansOf(later) })(boot);
@@ -176,7 +176,7 @@ describe("a clerk", () => {
   /** Clerks do at each operation what is said here, of the operation's number; their servers do nothing. */
   async function operate(
     effects: (operation: number, event: Heard) => Effect[],
-    story: (cluster: Cluster, one: Clerk, other: Clerk) => Promise<void>,
+    story: (cluster: ClusterEngine, one: Clerk, other: Clerk) => Promise<void>,
   ): Promise<LoneCluster> {
     const behaviour: Behaviour =
       ({ role }) =>

@@ -1,12 +1,12 @@
 /** The episodes of a random walk. Each brings about a state in which a protocol is fragile, and leaves the rest to the dice. */
-import type { Cluster } from "../cluster/cluster";
+import type { ClusterEngine } from "../cluster/cluster";
 import type { Message } from "../net/message";
 import type { NodeId } from "../trace/event";
 import { drawCrash } from "./crash";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS, type Walker } from "./walker";
 
 interface Stage {
-  cluster: Cluster;
+  cluster: ClusterEngine;
   walker: Walker;
   mayCrash: boolean;
   leader: NodeId;
@@ -38,7 +38,7 @@ async function busy({ cluster, work }: Stage, rounds: number): Promise<void> {
 }
 
 /** The instant at which a server leads a later term than any leader does now. */
-async function nextLeader(cluster: Cluster): Promise<void> {
+async function nextLeader(cluster: ClusterEngine): Promise<void> {
   const ledTerm = (id: NodeId): number => (cluster.server(id).isLeader ? cluster.server(id).term : -1);
   const before = Math.max(...cluster.servers.map(ledTerm));
   await cluster.untilOver(() => cluster.servers.some((id) => ledTerm(id) > before), 2 * ELECTION_MS);

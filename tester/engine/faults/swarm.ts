@@ -1,4 +1,4 @@
-import type { Cluster } from "../cluster/cluster";
+import type { ClusterEngine } from "../cluster/cluster";
 import type { NodeId } from "../trace/event";
 import type { Message } from "../net/message";
 import { reliable, type NetworkProfile } from "../net/profile";
@@ -53,7 +53,7 @@ const GAPS_MS = [
  * A random schedule of faults (swarm testing: each run omits some kinds, so that the others come in longer rows). Ends
  * with a drawn majority healed on a reliable network and every other server cut off, so that progress is owed.
  */
-export async function swarm(cluster: Cluster, options: SwarmOptions): Promise<void> {
+export async function swarm(cluster: ClusterEngine, options: SwarmOptions): Promise<void> {
   const { dice } = cluster;
   const kinds = drawKinds(cluster, options);
   cluster.step(`random faults: ${kinds.join(", ")}`);
@@ -75,14 +75,14 @@ export async function swarm(cluster: Cluster, options: SwarmOptions): Promise<vo
 }
 
 /** With crashes there is at least one kind of them. */
-function drawKinds({ dice }: Cluster, { crashes = false }: SwarmOptions): readonly Kind[] {
+function drawKinds({ dice }: ClusterEngine, { crashes = false }: SwarmOptions): readonly Kind[] {
   if (!crashes) return dice.sample(KINDS, dice.int(2, KINDS.length));
   const kinds = dice.sample(KINDS, dice.int(0, KINDS.length));
   return [...kinds, ...dice.sample(CRASHES, dice.int(1, CRASHES.length))];
 }
 
 /** A network that may be slow, and may lose, repeat and reorder messages. */
-export function drawProfile({ dice }: Cluster): NetworkProfile {
+export function drawProfile({ dice }: ClusterEngine): NetworkProfile {
   const maybe = (ppm: number): number => (dice.chance(500_000) ? dice.int(0, ppm) : 0);
   return {
     name: "a drawn one",
@@ -96,7 +96,7 @@ export function drawProfile({ dice }: Cluster): NetworkProfile {
   };
 }
 
-async function startSome(cluster: Cluster): Promise<void> {
+async function startSome(cluster: ClusterEngine): Promise<void> {
   const { dice } = cluster;
   for (const id of cluster.servers) {
     // Those who don't lead are asked too, now and then: they must not say that they do.
@@ -106,13 +106,13 @@ async function startSome(cluster: Cluster): Promise<void> {
   }
 }
 
-async function restartSome(cluster: Cluster): Promise<void> {
+async function restartSome(cluster: ClusterEngine): Promise<void> {
   const back = cluster.servers.filter((id) => !cluster.server(id).isUp && cluster.dice.chance(RESTART_PPM));
   if (back.length > 0) await cluster.restart(...back);
 }
 
 /** Nobody is down any more, and nobody is going to be. */
-export async function endCrashes(cluster: Cluster): Promise<void> {
+export async function endCrashes(cluster: ClusterEngine): Promise<void> {
   cluster.callOffCrashes();
   if (cluster.differences.forgets !== undefined) {
     // Who has lost its log needs the others to get it back.
@@ -123,7 +123,7 @@ export async function endCrashes(cluster: Cluster): Promise<void> {
 }
 
 async function inject(
-  cluster: Cluster,
+  cluster: ClusterEngine,
   kind: Exclude<Kind, "crash after commit">,
   requests: readonly Message[],
 ): Promise<void> {
@@ -174,7 +174,7 @@ async function inject(
 }
 
 /** Some of these requests arrive once more. */
-export async function repeatSome(cluster: Cluster, requests: readonly Message[]): Promise<void> {
+export async function repeatSome(cluster: ClusterEngine, requests: readonly Message[]): Promise<void> {
   const { dice } = cluster;
   if (requests.length === 0) return;
   const again = Array.from({ length: dice.int(1, OLD_REQUESTS) }, () => dice.pick(requests));
@@ -182,7 +182,7 @@ export async function repeatSome(cluster: Cluster, requests: readonly Message[])
 }
 
 /** What the leader has just committed must be on enough disks: it crashes at once, perhaps with another server. */
-async function crashAfterCommit(cluster: Cluster, { commands }: SwarmOptions): Promise<void> {
+async function crashAfterCommit(cluster: ClusterEngine, { commands }: SwarmOptions): Promise<void> {
   const leader = cluster.claimant();
   if (leader === undefined) return;
   const { applied } = cluster.server(leader);
@@ -192,17 +192,17 @@ async function crashAfterCommit(cluster: Cluster, { commands }: SwarmOptions): P
 }
 
 /** The leader more often than others. */
-function victim({ dice, servers }: Cluster, leader: NodeId | undefined): NodeId {
+function victim({ dice, servers }: ClusterEngine, leader: NodeId | undefined): NodeId {
   return leader !== undefined && dice.chance(400_000) ? leader : dice.pick(servers);
 }
 
-function away(cluster: Cluster, id: NodeId): void {
+function away(cluster: ClusterEngine, id: NodeId): void {
   if (cluster.dice.chance(500_000)) cluster.disconnect(id);
   else cluster.reconnect(id);
 }
 
 /** A drawn majority whole and reliable, everyone else cut off. */
-export function healMajority(cluster: Cluster): void {
+export function healMajority(cluster: ClusterEngine): void {
   const count = cluster.dice.int(cluster.majority, cluster.size);
   const members = cluster.dice.sample(cluster.servers, count);
   const outside = cluster.except(...members);

@@ -5,7 +5,7 @@
  * A walk has many short episodes, and progress is owed after each. A long row of faults would hide a server that is stuck:
  * the next election or crash frees it.
  */
-import type { Cluster } from "../cluster/cluster";
+import type { ClusterEngine } from "../cluster/cluster";
 import type { Server } from "../cluster/server";
 import { reliable, unreliable, type NetworkProfile } from "../net/profile";
 import type { NodeId } from "../trace/event";
@@ -33,7 +33,7 @@ const SIGNS = {
   apply: ({ applied }) => applied,
 } satisfies Record<string, (server: Readonly<Server>) => unknown>;
 
-export async function walk(cluster: Cluster, { episodes, mayCrash, work, demand }: WalkOptions): Promise<void> {
+export async function walk(cluster: ClusterEngine, { episodes, mayCrash, work, demand }: WalkOptions): Promise<void> {
   const { dice } = cluster;
   const walker = new Walker(cluster, cluster.capture({ to: cluster.servers, part: "request" }).seen);
   await cluster.until(() => cluster.claimant() !== undefined, ELECTION_MS);
@@ -61,13 +61,13 @@ export async function walk(cluster: Cluster, { episodes, mayCrash, work, demand 
   }
 }
 
-function drawUrn({ dice }: Cluster, mayCrash: boolean): Move[] {
+function drawUrn({ dice }: ClusterEngine, mayCrash: boolean): Move[] {
   const allowed: readonly Move[] = mayCrash ? [...MOVES, ...CRASHES] : MOVES;
   return ["isolate", "isolate leader", ...allowed.flatMap((move) => Array<Move>(dice.pick(WEIGHTS)).fill(move))];
 }
 
 /** A drawn majority goes on, often without the leader. Then all do. */
-async function settle(cluster: Cluster, demand: WalkOptions["demand"]): Promise<void> {
+async function settle(cluster: ClusterEngine, demand: WalkOptions["demand"]): Promise<void> {
   const leader = cluster.claimant();
   if (leader !== undefined && cluster.dice.chance(330_000)) {
     cluster.become(reliable);
@@ -84,7 +84,7 @@ async function settle(cluster: Cluster, demand: WalkOptions["demand"]): Promise<
  * Each link has a pace of its own, so the same link wins every race until a hold sets it back (Burckhardt et al., A Randomized
  * Scheduler with Probabilistic Guarantees of Finding Bugs, ASPLOS 2010).
  */
-function drawPriorities({ dice, servers }: Cluster): NetworkProfile {
+function drawPriorities({ dice, servers }: ClusterEngine): NetworkProfile {
   const links = servers.flatMap((from) => servers.map((to) => `${from}>${to}`));
   const paced = (paceUs: number): NetworkProfile => ({ ...reliable, minUs: paceUs, maxUs: paceUs });
   const paces = links.map((link) => [link, paced(dice.int(reliable.minUs, unreliable.maxUs))] as const);
@@ -92,7 +92,7 @@ function drawPriorities({ dice, servers }: Cluster): NetworkProfile {
 }
 
 /** Waits for something to happen. @returns the server to which it happened; any server if nothing did */
-async function nextMoment(cluster: Cluster): Promise<NodeId> {
+async function nextMoment(cluster: ClusterEngine): Promise<NodeId> {
   const { dice, servers } = cluster;
   const leader = cluster.claimant();
   const isLed = leader !== undefined && cluster.reachesMajority(leader);

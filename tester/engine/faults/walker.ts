@@ -1,5 +1,5 @@
 /** The moves of a random walk. */
-import type { Cluster } from "../cluster/cluster";
+import type { ClusterEngine } from "../cluster/cluster";
 import type { Message, Selector } from "../net/message";
 import type { Hold } from "../net/network";
 import type { NodeId } from "../trace/event";
@@ -37,7 +37,7 @@ export class Walker {
 
   /** @param requests all that servers were sent so far */
   constructor(
-    private readonly cluster: Cluster,
+    private readonly cluster: ClusterEngine,
     private readonly requests: readonly Message[],
   ) {}
 
