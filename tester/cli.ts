@@ -7,7 +7,7 @@ import { builtPath } from "./base/outputs";
 import { DEFAULT_IMPL } from "./report/command";
 import { TOPIC_NAMES } from "./report/topics";
 import { kitRoot } from "./base/kit-root";
-import { kitVersion } from "./run/kit";
+import { kitVersion } from "./run/kit-identity";
 import { SHRINK_WITHIN_S } from "./run/limits";
 import { BUDGET } from "./laws/linearizability/budget";
 import type { CheckHistoryOptions } from "./cli/student/check-history";
@@ -30,7 +30,7 @@ import { end, explain, watchOutput } from "./cli/ending";
 import { jobsOf, MEMORY, SANDBOX } from "./cli/shared-options";
 import { printAside } from "./cli/say";
 import { UsageError } from "./base/usage-error";
-import { optionsIn } from "./cli/variables";
+import { optionsIn } from "./cli/make-variables";
 import { shownLines } from "./base/text/shown";
 
 /* eslint-disable @typescript-eslint/no-require-imports -- lazily, see above; import() would be asynchronous ESM */

@@ -1,7 +1,7 @@
 import { lstatSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { withFile } from "./machine-error";
-import { makeFolder } from "./made-folder";
+import { makeFolder } from "./make-folder";
 
 /**
  * Writes a file that is there whole or not at all, whoever looks, and whenever we are killed or the disk is full. What is

@@ -4,8 +4,8 @@ import { existsSync, lstatSync, readdirSync, readFileSync, rmSync, statSync, wri
 import { dirname, join } from "node:path";
 import { few } from "./text/few";
 import { withFile } from "./machine-error";
-import { makeFolder } from "./made-folder";
-import { writeTyped } from "./as-typed";
+import { makeFolder } from "./make-folder";
+import { writeTyped } from "./typed-path";
 import { UsageError } from "./usage-error";
 
 /** Contents by path, with slashes, relative to the folder. */

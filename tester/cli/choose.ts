@@ -1,89 +1,16 @@
 import { existsSync, lstatSync } from "node:fs";
-import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { isZip } from "../grade/intake/file-name";
+import { isZip } from "../submission/file-name";
 import { projectRoot } from "../base/kit-root";
 import { TOKEN_FILE } from "../report/command";
 import { protocols } from "../protocols/protocols";
 import { Edits } from "../engine/trace/edits";
 import { TOKEN_FORM, parseToken, type RunName } from "../course/token";
 import { MAX_SEED, parseSeed, parseSeeds, SEED_FORMS, type SeedChoice } from "../course/tiers";
-import {
-  DEFAULT_PROTOCOL,
-  defaultLabs,
-  findScenario,
-  isLab,
-  labs,
-  protocolOfLab,
-  scenariosOf,
-  type Lab,
-} from "../course/registry";
-import { JOBS_DEFAULT_MAX } from "./shared-options";
-import { typedText } from "../base/as-typed";
-import { nearest, UsageError } from "../base/usage-error";
-
-/** A scenario, as the registry has it. */
-export type Scenario = ReturnType<typeof scenariosOf>[number];
-
-/** More children than this would only be in each other's way. */
-const JOBS_MAX = 64;
-
-/** @throws UsageError */
-export function checkLab(lab: string): void {
-  if (!isLab(lab)) throw new UsageError(`There is no lab "${lab}". The labs are ${labs.join(", ")}.`);
-}
-
-/** The lab part of that name, or all parts of a lab: those of `2`, those of `vr`. @throws UsageError */
-export function partsNamed(name: string): readonly Lab[] {
-  const parts = labs.filter((each) => each === name || each.replace(/-?.$/, "") === name);
-  if (parts.length === 0) checkLab(name);
-  return parts;
-}
-
-/** The scenario of that name. */
-export function scenarioNamed(lab: string, name: string): Scenario {
-  checkLab(lab);
-  const found = findScenario(lab, name);
-  if (found !== undefined) return found;
-  const near = nearest(
-    name,
-    scenariosOf(lab).map((scenario) => scenario.name),
-  );
-  const hint = near === undefined ? "It has no scenarios." : `Did you mean ${lab}/${near}?`;
-  throw new UsageError(`Lab ${lab} has no scenario "${name}". ${hint}`);
-}
-
-function scenariosNamed(what: string): readonly Scenario[] {
-  const [lab, name, ...rest] = what.split("/");
-  if (rest.length > 0) {
-    throw new UsageError(
-      `"${what}" is neither a lab (2a) nor a scenario (2a/initial-election). To run a token, use raftlab replay.`,
-    );
-  }
-  return name === undefined ? partsNamed(lab).flatMap((each) => scenariosOf(each)) : [scenarioNamed(lab, name)];
-}
-
-/**
- * What was asked for, each once, in the registry's order; all about the labs' own protocol if nothing was. One text may name
- * several, `"2a, 2B"`.
- */
-export function chooseScenarios(names: readonly string[]): Scenario[] {
-  const asked = names.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.trim());
-  const wanted = asked.filter((name) => name !== "");
-  const chosen = new Set((wanted.length === 0 ? defaultLabs : wanted).flatMap((name) => scenariosNamed(name)));
-  return labs.flatMap((lab) => scenariosOf(lab)).filter((scenario) => chosen.has(scenario));
-}
-
-/** Those whose name or title has `part` in it; upper and lower case are the same. */
-export function filterScenarios(scenarios: readonly Scenario[], part: string): Scenario[] {
-  const wanted = part.toLowerCase();
-  const found = scenarios.filter(({ name, title }) =>
-    [name, title.toLowerCase()].some((text) => text.includes(wanted)),
-  );
-  if (found.length > 0) return found;
-  const words = scenarios.flatMap(({ name }) => name.split("-"));
-  throw new UsageError(`No test has "${part}" in its name. Did you mean "${nearest(wanted, words)}"?`);
-}
+import { DEFAULT_PROTOCOL, protocolOfLab } from "../course/registry";
+import { typedText } from "../base/typed-path";
+import { UsageError } from "../base/usage-error";
+import { scenarioNamed, type Scenario } from "../course/choose-tests";
 
 const TOKEN_BYTES_MOST = 16 * 1024 * 1024;
 
@@ -161,13 +88,4 @@ export function chooseSeed(text: string): number {
   const seed = parseSeed(text);
   if (seed === undefined) throw new UsageError(`"${text}" is not a seed. A seed is an integer from 0 to ${MAX_SEED}.`);
   return seed;
-}
-
-/** Children at a time. */
-export function chooseJobs(text: string | undefined): number {
-  if (text === undefined) return Math.min(availableParallelism(), JOBS_DEFAULT_MAX);
-  const jobs = /^\d{1,3}$/.test(text) ? Number(text) : 0;
-  if (jobs < 1 || jobs > JOBS_MAX)
-    throw new UsageError(`"${text}" is not a number of jobs. Use an integer from 1 to ${JOBS_MAX}.`);
-  return jobs;
 }

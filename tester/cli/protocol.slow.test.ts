@@ -5,10 +5,11 @@ import { paintFor } from "../report/terminal/paint";
 import { pageOfRun } from "../report/timeline/files";
 import type { SuiteResult } from "../run/result";
 import { runSuite } from "../run/suite";
-import { chooseRun, chooseScenarios } from "./choose";
-import { runAgain } from "./again";
+import { chooseRun } from "./choose";
+import { chooseScenarios } from "../course/choose-tests";
+import { runAgain } from "./rerun";
 import { raftlab } from "./command.fixture";
-import { comparedForFirst } from "./compared";
+import { comparedForFirst } from "./comparing-runs";
 
 const impl = join(__dirname, "..", "run", "alive");
 

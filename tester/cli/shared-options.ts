@@ -1,5 +1,6 @@
 /** Options that several commands have: the flag and its help. */
 import { MEMORY_LIMIT_MB } from "../run/limits";
+import { JOBS_DEFAULT_MAX } from "../run/jobs";
 
 export type Flag = readonly [flag: string, help: string];
 
@@ -8,9 +9,6 @@ export const SANDBOX: Flag = [
   "strict (Linux), process, none, or auto: the best that this machine has",
 ];
 export const MEMORY: Flag = ["--memory <mb>", `memory that one child process may use (default: ${MEMORY_LIMIT_MB})`];
-
-/** Children by default: one a core, up to this many. */
-export const JOBS_DEFAULT_MAX = 16;
 
 /** @param what is done side by side: "runs" */
 export function jobsOf(what: string): Flag {

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join, relative } from "node:path";
 import { BUILT } from "../base/outputs";
-import { showName } from "../grade/intake/file-name";
+import { showName } from "../submission/file-name";
 import { folderWithin } from "../grade/folder/older-folders";
 import { stage } from "../grade/intake/staging";
 import { collectSubmission, hashOf } from "../grade/intake/submission";

@@ -1,7 +1,7 @@
 /** What the page and its workers tell each other. */
 import type { Role } from "../submission/compiler/compile";
 import type { Program } from "../engine/realm/program";
-import type { FromChild, RunRequest } from "../run/message";
+import type { FromChild, RunRequest } from "../run/child/child-messages";
 import type { SeedChoice } from "../course/tiers";
 
 /** All that the workers need, loaded once. */

@@ -2,7 +2,7 @@
 import pLimit from "p-limit";
 import type { Program } from "../engine/realm/program";
 import { GivenUp, KitFault } from "../base/fault";
-import type { RunReply, RunRequest } from "../run/message";
+import type { RunReply, RunRequest } from "../run/child/child-messages";
 import { assets } from "./assets";
 import type { FromRunner, ToRunner } from "./messages";
 import { startWorker } from "./start-worker";

@@ -1,7 +1,7 @@
 /** A worker that does runs, as child.ts does them in a process: each server in a QuickJS of its own. */
 import { QuickJSProgram } from "../engine/realm/quickjs";
 import { perform } from "../run/perform";
-import type { RunRequest } from "../run/message";
+import type { RunRequest } from "../run/child/child-messages";
 import type { FromRunner, ToRunner } from "./messages";
 
 let program: Promise<QuickJSProgram> | undefined;

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { initialize, transform } from "esbuild";
 import { pageParts } from "../report/page-parts";
-import { endOf } from "../run/stuck";
+import { endOf } from "../run/early-stop";
 import { DEFAULT_IMPL, FAILURES } from "../report/command";
 import { paintFor } from "../report/terminal/paint";
 import { TerminalReport } from "../report/terminal/terminal";

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { readHistory } from "../history/read/history";
 import { costs } from "../cli/instructor/costs";
 import { readExpected } from "../cli/student/failure/expect";
-import { gradesFileIn } from "../cli/instructor/grade/grades-file";
+import { gradesFileIn } from "../grade/folder/grades-file";
 import { huntKeyIn } from "../cli/instructor/hunt";
 import { failuresFolder, keptFailure } from "../cli/kept-failure";
 import { LATEST_FILE, latestResults } from "../cli/latest-results";

@@ -1,6 +1,6 @@
 /** Runs in a process that has done nothing before. */
 import type { Program } from "../engine/realm/program";
-import type { RunRequest } from "./message";
+import type { RunRequest } from "./child/child-messages";
 import type { RunOutcome } from "./outcome";
 import { Pool } from "./child/pool";
 import type { Confinement } from "./sandbox/sandbox";

@@ -3,7 +3,7 @@ import type { Inspected } from "../engine/trace/inspected";
 import { choicesIn } from "./choices";
 import { CONTROL } from "./control/scenario";
 import { extentOf } from "./extent";
-import type { RunReply, RunRequest } from "./message";
+import type { RunReply, RunRequest } from "./child/child-messages";
 import { findScenario } from "../course/registry";
 import { runOnce, type RunOptions } from "./run";
 import { situationsIn } from "./situations";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import type { Program } from "../engine/realm/program";
 import { QuickJSProgram } from "../engine/realm/quickjs";
-import { builtFile } from "./kit";
+import { builtFile } from "./kit-identity";
 
 export function inQuickJS(program: Program): Promise<QuickJSProgram> {
   const wasm = readFileSync(require.resolve("quickjs-wasi/quickjs.wasm"));

@@ -5,7 +5,7 @@ import { compileIn } from "./gate/compile-in-child";
 import { GivenUp, KitFault } from "../base/fault";
 import type { StepOptions } from "./gate/gate-step";
 import { machineSentence } from "../base/machine-error";
-import type { RunReply } from "./message";
+import type { RunReply } from "./child/child-messages";
 import type { RunOutcome, Verdict } from "./outcome";
 import { Pool } from "./child/pool";
 import type { Problem, ScenarioCard, ScenarioResult, SuiteResult } from "./result";

@@ -1,5 +1,5 @@
 import { GivenUp } from "../base/fault";
-import type { RunRequest } from "../run/message";
+import type { RunRequest } from "../run/child/child-messages";
 import type { Pool } from "../run/child/pool";
 import { Deadline } from "./deadline";
 

@@ -1,6 +1,6 @@
 /** A time within which runs are made; when it is over, what is under way is given up. */
 import { GivenUp } from "../base/fault";
-import type { RunReply, RunRequest } from "../run/message";
+import type { RunReply, RunRequest } from "../run/child/child-messages";
 import type { Pool } from "../run/child/pool";
 
 export class Deadline {

@@ -1,5 +1,5 @@
 import type { Choice } from "../run/choices";
-import type { RunReply } from "../run/message";
+import type { RunReply } from "../run/child/child-messages";
 import { outcomeWith, VIOLATION } from "../run/result.fixture";
 import { Explorer, type Bounds, type Coverage, type Search } from "./explorer";
 

@@ -1,5 +1,5 @@
 import { labPart } from "../course/registry";
-import type { RunReply, RunRequest } from "../run/message";
+import type { RunReply, RunRequest } from "../run/child/child-messages";
 import type { RunOutcome } from "../run/outcome";
 import type { Choice } from "../run/choices";
 

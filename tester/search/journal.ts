@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { withFile } from "../base/machine-error";
-import { makeFolder } from "../base/made-folder";
+import { makeFolder } from "../base/make-folder";
 import type { Bounds } from "./explorer";
 
 /** Of what a search is a function. */

@@ -1,10 +1,12 @@
 /** What fakes earn: `raftlab mutants --fakes`. */
-import { chooseJobs, chooseScenarios, chooseSeed } from "../../../tester/cli/choose";
+import { chooseSeed } from "../../../tester/cli/choose";
+import { chooseScenarios } from "../../../tester/course/choose-tests";
+import { chooseJobs } from "../../../tester/run/jobs";
 import type { MutantsOptions } from "../../../tester/cli/instructor/mutants";
 import { writeAsked } from "../../../tester/cli/output";
 import { nearest, UsageError } from "../../../tester/base/usage-error";
 import { EXIT } from "../../../tester/run/outcome";
-import { kitIdentity } from "../../../tester/run/kit";
+import { kitIdentity } from "../../../tester/run/kit-identity";
 import { parseSeeds, SEED_FORMS, showSeeds } from "../../../tester/course/tiers";
 import type { Scenario } from "../../../tester/course/scenario";
 import { fakes } from "../../programs/fakes/fakes";

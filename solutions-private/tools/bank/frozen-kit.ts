@@ -2,7 +2,7 @@ import { cpSync, existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT, builtPath } from "../../../tester/base/outputs";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { kitIdentity, RUN_FILES } from "../../../tester/run/kit";
+import { kitIdentity, RUN_FILES } from "../../../tester/run/kit-identity";
 
 /** Where matrices keep what outlives a command. */
 export const MATRIX_FOLDER = join(kitRoot(), BUILT, "matrix");

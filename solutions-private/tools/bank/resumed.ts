@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import pLimit from "p-limit";
 import { interruptSignal } from "../../../tester/cli/interrupt";
 import { progressOn } from "../../../tester/report/terminal/progress";
-import { kitIdentity } from "../../../tester/run/kit";
+import { kitIdentity } from "../../../tester/run/kit-identity";
 import { EXIT } from "../../../tester/run/outcome";
 import { jsonFile } from "../../../tester/base/text/json";
 

@@ -1,7 +1,9 @@
 import { type Lab, labs, labsAbout, protocolOfLab } from "../../../tester/course/registry";
 import type { MutantsOptions } from "../../../tester/cli/instructor/mutants";
 import { nearest, UsageError } from "../../../tester/base/usage-error";
-import { chooseJobs, chooseProtocol, chooseScenarios, chooseSeed } from "../../../tester/cli/choose";
+import { chooseProtocol, chooseSeed } from "../../../tester/cli/choose";
+import { chooseScenarios } from "../../../tester/course/choose-tests";
+import { chooseJobs } from "../../../tester/run/jobs";
 import { DEMANDS } from "../../../tester/laws/demands";
 import { lawsOf, protocolOf } from "../../../tester/protocols/protocols";
 import type { Scenario } from "../../../tester/course/scenario";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { buildOutputs } from "../../../tester/build/bundling";
 import { builtPath } from "../../../tester/base/outputs";
 import { runNode } from "../../../tester/cli/command.fixture";
-import { gradesFileIn } from "../../../tester/cli/instructor/grade/grades-file";
+import { gradesFileIn } from "../../../tester/grade/folder/grades-file";
 import { isShown, shellBlocksOf } from "../../../tester/dev/docs/shell-block";
 import { newSalt } from "../../../tester/grade/salt";
 import { kitRoot } from "../../../tester/base/kit-root";

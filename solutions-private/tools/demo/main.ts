@@ -2,12 +2,12 @@
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { BUILT } from "../../../tester/base/outputs";
-import { gradesFileIn } from "../../../tester/cli/instructor/grade/grades-file";
+import { gradesFileIn } from "../../../tester/grade/folder/grades-file";
 import { timelineFile } from "../../../tester/grade/pages/reports";
 import { pageFolder } from "../../../tester/grade/pages/student-folder";
 import { pointsOf, type Grade } from "../../../tester/grade/result";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { builtFilePath } from "../../../tester/run/kit";
+import { builtFilePath } from "../../../tester/run/kit-identity";
 import { EXIT } from "../../../tester/run/outcome";
 import { writeSources } from "../classroom/classroom";
 import { DEMO_LAB, demoClass } from "./demo-class";

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import type { FromRunner } from "../../../tester/playground/messages";
 import { CHROMIUM, CHROMIUM_ARGS } from "../../../tester/report/browser";
-import { builtFile } from "../../../tester/run/kit";
+import { builtFile } from "../../../tester/run/kit-identity";
 import type { Host } from "./host";
 
 /** How each browser is started without a window, on a profile of its own. */

@@ -2,7 +2,7 @@
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import type { Program } from "../../../tester/engine/realm/program";
-import type { RunReply, RunRequest } from "../../../tester/run/message";
+import type { RunReply, RunRequest } from "../../../tester/run/child/child-messages";
 import { perform } from "../../../tester/run/perform";
 import { Pool } from "../../../tester/run/child/pool";
 import { inQuickJS } from "../../../tester/run/quickjs";

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Contents } from "../../../tester/base/written-folder";
 import { folderName } from "../../../tester/grade/intake/folder-name";
-import type { Exercise, HuntKey } from "../../../tester/grade/hunt-key";
+import type { Exercise, HuntKey } from "../../../tester/grade/hunt/hunt-key";
 import { studentKey } from "../../../tester/grade/roster/roster";
 import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import { compile, HUNT_FILE } from "../../../tester/run/gate/compile";

@@ -5,7 +5,7 @@ import type { HuntRequest } from "../../../tester/cli/instructor/hunt";
 import { interruptSignal } from "../../../tester/cli/interrupt";
 import { say } from "../../../tester/cli/say";
 import { writeFolder } from "../../../tester/base/written-folder";
-import type { Exercise } from "../../../tester/grade/hunt-key";
+import type { Exercise } from "../../../tester/grade/hunt/hunt-key";
 import { fingerprintOf } from "../../../tester/grade/salt";
 import { EXIT } from "../../../tester/run/outcome";
 import type { Lab } from "../../../tester/course/registry";

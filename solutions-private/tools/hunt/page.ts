@@ -1,5 +1,5 @@
 /** What a student gets beside the wrong program: the task, and the form for the answer. */
-import { FIX_LINES_MAX, HUNT_POINTS } from "../../../tester/grade/hunt-grade";
+import { FIX_LINES_MAX, HUNT_POINTS } from "../../../tester/grade/hunt/hunt-grade";
 import { RULES, type RuleName } from "../../../tester/explain/raft/rule";
 import { labName } from "../../../tester/report/terminal/test-lines";
 

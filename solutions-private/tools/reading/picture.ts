@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import type { Browser } from "playwright-core";
 import { pageParts } from "../../../tester/report/page-parts";
 import { pageOfRun } from "../../../tester/report/timeline/files";
-import type { RunReply } from "../../../tester/run/message";
+import type { RunReply } from "../../../tester/run/child/child-messages";
 import type { Failure } from "./failures";
 import { IMPL } from "./play";
 import { withPalette } from "./png";

@@ -3,7 +3,7 @@ import { accountFor } from "../../../tester/report/account";
 import { failureText } from "../../../tester/report/failure";
 import { paintFor } from "../../../tester/report/terminal/paint";
 import { fileNameOf } from "../../../tester/report/timeline/files";
-import type { RunReply } from "../../../tester/run/message";
+import type { RunReply } from "../../../tester/run/child/child-messages";
 import { labPart } from "../../../tester/course/registry";
 import { ChildRunner } from "../../../tester/run/child/child-runner";
 import { parseToken } from "../../../tester/course/token";

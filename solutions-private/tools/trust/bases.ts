@@ -9,7 +9,7 @@
 import { writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { kitIdentity } from "../../../tester/run/kit";
+import { kitIdentity } from "../../../tester/run/kit-identity";
 import { EXIT } from "../../../tester/run/outcome";
 import { defaultLabs, labPart, scenariosOf } from "../../../tester/course/registry";
 import { jsonFile } from "../../../tester/base/text/json";

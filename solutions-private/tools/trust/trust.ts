@@ -10,7 +10,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { kitIdentity } from "../../../tester/run/kit";
+import { kitIdentity } from "../../../tester/run/kit-identity";
 import { EXIT } from "../../../tester/run/outcome";
 import { CAMPAIGNS, campaignsLeft, RESULTS, type Campaign } from "./campaigns";
 import { nextOfClassic } from "./classic";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { zipSync, type Zippable, type ZippableFile } from "fflate";
 import { builtPath, outputsOf, packagesFor } from "../../base/outputs";
-import { kitVersion } from "../../run/kit";
+import { kitVersion } from "../../run/kit-identity";
 import { BUNDLED_NODE, withNode } from "./node";
 import { runtimeManifests, type LockFile } from "../runtime-lock";
 import { jsonFile } from "../../base/text/json";

@@ -5,7 +5,7 @@ import { OUTPUTS, outputsOf, packagesFor } from "../../base/outputs";
 import { closureOf, packagesIn } from "../sources";
 import { lockFor, type LockFile } from "../runtime-lock";
 import { labPart, labs } from "../../course/registry";
-import { courseSettings } from "../../cli/settings";
+import { courseSettings } from "../../grade/settings";
 import { UsageError } from "../../base/usage-error";
 import type { Contents } from "../../base/written-folder";
 import { forCourse } from "./course-text";

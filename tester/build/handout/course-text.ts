@@ -1,6 +1,6 @@
 /** What students read, with the limits and the rules of their course (raftlab.config.ts). */
 import { dialects } from "../../protocols/protocols";
-import type { Settings } from "../../cli/settings";
+import type { Settings } from "../../grade/settings";
 import { withBounds } from "./promises";
 
 /** A text of a handout for a course with these rules of Raft. @throws Error where the text lacks what should change */

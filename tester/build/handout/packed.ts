@@ -10,7 +10,7 @@ import { runtimeManifests, type LockFile } from "../runtime-lock";
 import { jsonFile } from "../../base/text/json";
 import type { Contents } from "../../base/written-folder";
 import { checkGaps, filesAt, README, settingsOf, type HandoutChoice } from "./contents";
-import { courseSettings } from "../../cli/settings";
+import { courseSettings } from "../../grade/settings";
 import { forCourse } from "./course-text";
 import { DESCRIPTION, TAKEN } from "./selection";
 

@@ -3,9 +3,9 @@ import { gradescopeBundle } from "../../build/gradescope/bundle";
 import { BUNDLED_NODE } from "../../build/gradescope/node";
 import { EXIT } from "../../run/outcome";
 import { joined, line, shown, shownLine } from "../../base/text/shown";
-import { visibilityFrom, writeWhole, type HiddenAsked } from "./grade/formats";
-import { secondsFrom } from "./grade/executor";
-import { planFrom, type PlanOptions } from "./grade/grade-plan";
+import { visibilityFrom, writeWhole, type HiddenAsked } from "../../grade/class/format-options";
+import { secondsFrom } from "../../grade/execute/executor";
+import { planFrom, type PlanOptions } from "../../grade/class/plan-options";
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 

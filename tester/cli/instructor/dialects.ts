@@ -7,7 +7,7 @@ import { studentKey, type Roster, type Student } from "../../grade/roster/roster
 import { dialects as all } from "../../protocols/protocols";
 import type { Dialect } from "../../protocols/raft/dialects/dialect";
 import { EXIT } from "../../run/outcome";
-import { rosterFrom } from "./grade/roster";
+import { rosterFrom } from "../../grade/roster/roster-options";
 import { saltKeyFrom } from "./salt";
 import { printData } from "../say";
 import { nearest, UsageError } from "../../base/usage-error";

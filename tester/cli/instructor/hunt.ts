@@ -1,15 +1,15 @@
 /** A bug hunt: each student gets a wrong program of the bank, and finds out what is wrong with it. */
-import { exerciseOf, huntKeySchema, huntOf, rosterOf, type HuntKey } from "../../grade/hunt-key";
-import { huntGrade } from "../../grade/hunt-grade";
+import { exerciseOf, huntKeySchema, huntOf, rosterOf, type HuntKey } from "../../grade/hunt/hunt-key";
+import { huntGrade } from "../../grade/hunt/hunt-grade";
 import type { Candidate } from "../../grade/execute/grader";
 import { objectionIn, type Grade } from "../../grade/result";
 import { Roster, studentKey, type Student } from "../../grade/roster/roster";
 import { DEFAULT_PROTOCOL } from "../../course/registry";
 import { parseStored } from "../../base/text/stored";
-import { typedText } from "../../base/as-typed";
-import { chooseJobs } from "../choose";
+import { typedText } from "../../base/typed-path";
+import { chooseJobs } from "../../run/jobs";
 import { runBank } from "./mutants";
-import { rosterFrom } from "./grade/roster";
+import { rosterFrom } from "../../grade/roster/roster-options";
 import { parsedJson } from "../../base/text/json";
 import { saltKeyFrom } from "./salt";
 import { UsageError } from "../../base/usage-error";

@@ -14,7 +14,7 @@ import type { JplagOptions } from "./jplag-export";
 import type { MergeOptions } from "./merge";
 import type { MutantsOptions } from "./mutants";
 import { addOldOptions } from "./grade/old-options";
-import type { Defaults } from "../settings";
+import type { Defaults } from "../../grade/settings";
 import { jobsOf, MEMORY, SANDBOX } from "../shared-options";
 import type { SubmissionAsked } from "../submission";
 import type { WorkerOptions } from "./worker";
@@ -28,7 +28,7 @@ const load = {
   merge: () => require("./merge") as typeof import("./merge"),
   worker: () => require("./worker") as typeof import("./worker"),
   costs: () => require("./costs") as typeof import("./costs"),
-  settings: () => require("../settings") as typeof import("../settings"),
+  settings: () => require("../../grade/settings") as typeof import("../../grade/settings"),
   salt: () => require("./salt") as typeof import("./salt"),
   handout: () => require("./handout") as typeof import("./handout"),
   dialects: () => require("./dialects") as typeof import("./dialects"),

@@ -1,11 +1,11 @@
 import { join } from "node:path";
-import { showName } from "../../grade/intake/file-name";
+import { showName } from "../../submission/file-name";
 import { collectSubmission, type SubmittedFile } from "../../grade/intake/submission";
 import { kitRoot } from "../../base/kit-root";
 import { EXIT } from "../../run/outcome";
 import { line, shown, shownLine, type Shown } from "../../base/text/shown";
 import { say, sayAside } from "../say";
-import { submissionsIn } from "./submissions";
+import { submissionsIn } from "../../grade/intake/open-submissions";
 import { UsageError } from "../../base/usage-error";
 import { writeFolder } from "../../base/written-folder";
 

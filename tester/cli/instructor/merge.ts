@@ -3,18 +3,18 @@ import { resolve } from "node:path";
 import { adjusted } from "../../grade/folder/adjustments-file";
 import { choicesIn } from "../../grade/folder/choices";
 import { ClassList } from "../../grade/folder/class-list";
-import { gatherSubmissions, gatherTimelines, ungradedIn } from "../../grade/folder/gathering";
+import { gatherSubmissions, gatherTimelines, ungradedIn } from "../../grade/folder/gather-shards";
 import { graderKit } from "../../grade/execute/grader-kit";
 import { mergeGrades, namesOf, type Merged } from "../../grade/merge";
 import { wantedTimelines } from "../../grade/pages/timelines";
 import { line, shown, shownLine } from "../../base/text/shown";
-import { contextFor, formatsFrom, HIDDEN_BY_DEFAULT } from "./grade/formats";
-import { adjustmentsIn, HeldFolder, makeOut, pastOf } from "./grade/graded-folder";
-import { gradesFileIn, hasGrades, tellGrades } from "./grade/grades-file";
-import { isFile } from "./grade/memory";
-import { Publication, type Wanted } from "./grade/publication";
+import { contextFor, formatsFrom, HIDDEN_BY_DEFAULT } from "../../grade/class/format-options";
+import { adjustmentsIn, HeldFolder, makeOut, pastOf } from "../../grade/folder/graded-folder";
+import { gradesFileIn, hasGrades, tellGrades } from "../../grade/folder/grades-file";
+import { isFile } from "../../grade/folder/recall";
+import { Publication, type Wanted } from "../../grade/class/publication";
 import { sayAside } from "../say";
-import type { PagesAsked } from "./grade/timelines";
+import type { PagesAsked } from "../../grade/class/draw-timelines";
 import { UsageError } from "../../base/usage-error";
 
 /** Options of `raftlab merge`, as typed. */

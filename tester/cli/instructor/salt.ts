@@ -2,7 +2,7 @@
 import { readFileUpTo, textIn } from "../../base/platform/text-file";
 import { isSalt, keyOf, newSalt, weaknessOf, type Weakness } from "../../grade/salt";
 import { shown } from "../../base/text/shown";
-import { readTyped } from "../../base/as-typed";
+import { readTyped } from "../../base/typed-path";
 import { say, sayAside } from "../say";
 import { readStandardInput } from "../student/standard-input";
 import { UsageError } from "../../base/usage-error";

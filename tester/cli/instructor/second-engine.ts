@@ -9,7 +9,7 @@ import { findScenario, labPart } from "../../course/registry";
 import { runOnce } from "../../run/run";
 import { cutShown, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { firstDifference, type Trace } from "../../engine/trace/trace";
-import { runAgain } from "../again";
+import { runAgain } from "../rerun";
 import { chooseRun } from "../choose";
 import { say } from "../say";
 import { submissionFolder, type SubmissionAsked } from "../submission";

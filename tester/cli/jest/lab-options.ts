@@ -2,16 +2,10 @@ import { DEFAULT_IMPL } from "../../report/command";
 import type { TerminalOptions } from "../../report/terminal/terminal";
 import type { SuiteOptions } from "../../run/suite";
 import type { SeedChoice } from "../../course/tiers";
-import {
-  chooseJobs,
-  chooseScenarios,
-  chooseSeed,
-  chooseSeeds,
-  filterScenarios,
-  protocolFor,
-  type Scenario,
-} from "../choose";
-import { endOf } from "../../run/stuck";
+import { chooseSeed, chooseSeeds, protocolFor } from "../choose";
+import { chooseScenarios, filterScenarios, type Scenario } from "../../course/choose-tests";
+import { chooseJobs } from "../../run/jobs";
+import { endOf } from "../../run/early-stop";
 import { checkImpl } from "../submission";
 
 /** What `make test-2a` was asked for: SEED, SEEDS, BASE, TEST, IMPL, PROTOCOL, JOBS, SHRINK, FIRST, ALL; one left empty counts as not given. */

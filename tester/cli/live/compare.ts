@@ -25,7 +25,9 @@ import {
   shownLine,
   type Shown,
 } from "../../base/text/shown";
-import { chooseJobs, chooseScenarios, chooseSeeds, protocolFor, type Scenario } from "../choose";
+import { chooseSeeds, protocolFor } from "../choose";
+import { chooseScenarios, type Scenario } from "../../course/choose-tests";
+import { chooseJobs } from "../../run/jobs";
 import { interruptSignal } from "../interrupt";
 import { programFor } from "./options";
 import { terminalReport } from "../output";

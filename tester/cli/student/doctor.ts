@@ -3,7 +3,7 @@ import { availableParallelism, release, tmpdir, totalmem } from "node:os";
 import { runControl } from "../../grade/execute/control";
 import { system, type System } from "../../base/platform/system";
 import { kitRoot } from "../../base/kit-root";
-import { kitIdentity } from "../../run/kit";
+import { kitIdentity } from "../../run/kit-identity";
 import { EXIT } from "../../run/outcome";
 import { abilities, promisesLacking } from "../../run/sandbox/node-abilities";
 import { UNCONFINED, type Sandbox } from "../../run/sandbox/sandbox";

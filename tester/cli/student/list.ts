@@ -4,7 +4,7 @@ import { widthOf } from "../../report/terminal/width";
 import { labs } from "../../course/registry";
 import { DEFAULT_SEEDS } from "../../course/tiers";
 import { aligned, joined, line, padded, paragraph, shownLine, type Shown } from "../../base/text/shown";
-import { chooseScenarios, type Scenario } from "../choose";
+import { chooseScenarios, type Scenario } from "../../course/choose-tests";
 import { say } from "../say";
 
 /** A name that is longer than this has a line of its own. */

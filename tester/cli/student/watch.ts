@@ -3,12 +3,12 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { emitKeypressEvents, type Key } from "node:readline";
 import { DEFAULT_IMPL } from "../../report/command";
 import { line, shownLine } from "../../base/text/shown";
-import { chooseScenarios, filterScenarios } from "../choose";
+import { chooseScenarios, filterScenarios } from "../../course/choose-tests";
 import { latestResults } from "../latest-results";
 import { onSave } from "./saves";
 import { say } from "../say";
 import { checkImpl } from "../submission";
-import { optionsIn } from "../variables";
+import { optionsIn } from "../make-variables";
 
 /** Runs a command anew whenever it is asked to; a run that is under way then is given up. */
 class Rerun {

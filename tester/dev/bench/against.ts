@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { resolve } from "node:path";
 import { buildAgainst } from "../../build/bundling";
 import { kitRoot } from "../../base/kit-root";
-import { chooseScenarios } from "../../cli/choose";
+import { chooseScenarios } from "../../course/choose-tests";
 import type { Ran, Wanted } from "./runner";
 import { spreadOf } from "./spread";
 

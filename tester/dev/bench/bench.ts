@@ -9,7 +9,7 @@ import { kitRoot } from "../../base/kit-root";
 import { LoadedProgram } from "../../engine/realm/realm";
 import { problemsText } from "../../report/problems";
 import { paintFor } from "../../report/terminal/paint";
-import { kitVersion } from "../../run/kit";
+import { kitVersion } from "../../run/kit-identity";
 import { compile } from "../../run/gate/compile";
 import { defaultLabs, labPart, scenariosOf } from "../../course/registry";
 import { against } from "./against";

@@ -9,7 +9,7 @@ import { hasChromium, launchChromium } from "../../report/browser";
 import { accountOf } from "../../report/account";
 import { timelinePage } from "../../report/timeline/html";
 import { timelineReport } from "../../report/timeline/report";
-import { builtFile } from "../../run/kit";
+import { builtFile } from "../../run/kit-identity";
 import { runOnce } from "../../run/run";
 import type { Inspected } from "../../engine/trace/inspected";
 import { idle } from "./workloads";

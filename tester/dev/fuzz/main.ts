@@ -11,7 +11,7 @@ import { say, sayAside } from "../../cli/say";
 import { writeWholeFile } from "../../base/whole-file";
 import { kitRoot } from "../../base/kit-root";
 import { progressOn } from "../../report/terminal/progress";
-import { builtFile } from "../../run/kit";
+import { builtFile } from "../../run/kit-identity";
 import { readLines } from "../../base/lines";
 import { EXIT } from "../../run/outcome";
 import { line, shown, shownLine } from "../../base/text/shown";

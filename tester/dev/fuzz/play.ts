@@ -15,7 +15,7 @@ import { runOnce, type MailboxWrapper } from "../../run/run";
 import { resultWith, suiteWith } from "../../run/result.fixture";
 import { tokenOf, type RunName } from "../../course/token";
 import type { SuiteResult } from "../../run/result";
-import { messageFrom } from "../../run/child/trusted";
+import { messageFrom } from "../../run/child/checked-answer";
 import { line, shown } from "../../base/text/shown";
 import { Trace } from "../../engine/trace/trace";
 

@@ -7,7 +7,7 @@ import { KitFault, MachineFault } from "../../base/fault";
 import { freshRuns } from "../../run/fresh-runs";
 import { GATE_CPU_LIMIT_MS } from "../../run/gate/gate-child";
 import { isOutOfTime } from "../../run/gate/gate-step";
-import { makeFolder } from "../../base/made-folder";
+import { makeFolder } from "../../base/make-folder";
 import type { Confinement } from "../../run/sandbox/sandbox";
 import { gate } from "../../run/suite";
 import type { Program } from "../../engine/realm/program";

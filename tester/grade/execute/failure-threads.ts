@@ -4,7 +4,7 @@
  */
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
-import { builtFilePath } from "../../run/kit";
+import { builtFilePath } from "../../run/kit-identity";
 import type { ScenarioResult } from "../../run/result";
 import { failureOf } from "./failure";
 import type { TestGrade } from "../result";

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { builtFile, kitIdentity } from "../../run/kit";
+import { builtFile, kitIdentity } from "../../run/kit-identity";
 import type { KitIdentity } from "../../run/result";
 
 /** What words a grade, and diagnoses a failure: beside what runs a submission. */

@@ -2,7 +2,7 @@ import { appendFileSync, existsSync, readFileSync, statSync, truncateSync } from
 import { dirname } from "node:path";
 import { MachineFault } from "../../base/fault";
 import { withFile } from "../../base/machine-error";
-import { makeFolder } from "../../base/made-folder";
+import { makeFolder } from "../../base/make-folder";
 import { parsedJson } from "../../base/text/json";
 import { parseStored } from "../../base/text/stored";
 import type { LabPlan } from "../plan";

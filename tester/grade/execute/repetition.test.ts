@@ -1,4 +1,4 @@
-import type { RunRequest } from "../../run/message";
+import type { RunRequest } from "../../run/child/child-messages";
 import type { RunOutcome } from "../../run/outcome";
 import { outcomeWith, resultWith, VIOLATION } from "../../run/result.fixture";
 import type { ScenarioResult } from "../../run/result";

@@ -9,7 +9,7 @@ import { createHash } from "node:crypto";
 import { wordsOfLaw } from "../../report/outline";
 import { replayCommand, DEFAULT_IMPL } from "../../report/command";
 import type { FreshRuns } from "../../run/fresh-runs";
-import type { RunRequest } from "../../run/message";
+import type { RunRequest } from "../../run/child/child-messages";
 import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import { line, paragraph, shown } from "../../base/text/shown";

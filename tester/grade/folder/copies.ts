@@ -2,7 +2,7 @@
 import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { withFile } from "../../base/machine-error";
-import { makeFolder } from "../../base/made-folder";
+import { makeFolder } from "../../base/make-folder";
 import type { Earlier } from "./earlier";
 import type { IsOfSubmission } from "./unlisted-outputs";
 

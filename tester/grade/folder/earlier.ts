@@ -2,7 +2,7 @@
 import { copyFileSync, existsSync, readdirSync, renameSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { withFile } from "../../base/machine-error";
-import { makeFolder } from "../../base/made-folder";
+import { makeFolder } from "../../base/make-folder";
 
 const EARLIER = "earlier";
 

@@ -2,7 +2,7 @@
 import { readdirSync, type Dirent } from "node:fs";
 import { join } from "node:path";
 import { ownNames } from "./canvas-versions";
-import { archiveEnding, isZip, showName } from "./file-name";
+import { archiveEnding, isZip, showName } from "../../submission/file-name";
 import { gradescopeExport, METADATA_FILE, type Exported } from "./gradescope-export";
 import type { Clues } from "../roster/owners";
 import { platformNames, type PlatformName } from "./platform-name";

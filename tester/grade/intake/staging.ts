@@ -1,7 +1,7 @@
 /** Writes a submission's files to where they are run. */
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { makeFolder } from "../../base/made-folder";
+import { makeFolder } from "../../base/make-folder";
 import { withFile } from "../../base/machine-error";
 import type { SubmittedFile } from "./submission";
 

@@ -4,7 +4,7 @@ import { folderName } from "../intake/folder-name";
 import { isGraded, pointsOf, type Grade, type TestGrade } from "../result";
 import { classPage } from "./class-page";
 import type { ClassData } from "./class-data";
-import { clustersOf, lawsOf } from "./cluster";
+import { clustersOf, lawsOf } from "./failure-clusters";
 import { distributionOf, medianOf } from "./distribution";
 import { headlineOf } from "./headline";
 import { columnsBy, rowsBy } from "./heat-order";

@@ -2,20 +2,20 @@ import { documentOf, escape, type PageParts } from "../../report/markup";
 import { displayed } from "../../base/text/displayed";
 import type { Grade } from "../result";
 import type { Student } from "../roster/roster";
-import { absentSection } from "./absent-section";
-import { adjustmentsSection } from "./adjustments-section";
-import { causesSection } from "./causes-section";
-import { clustersOf, lawsOf } from "./cluster";
+import { absentSection } from "./sections/absent-section";
+import { adjustmentsSection } from "./sections/adjustments-section";
+import { causesSection } from "./sections/causes-section";
+import { clustersOf, lawsOf } from "./failure-clusters";
 import { headlineOf } from "./headline";
-import { heatSection } from "./heat-section";
-import { leftOutSection } from "./left-out-section";
-import { pointsSection } from "./points-section";
+import { heatSection } from "./sections/heat-section";
+import { leftOutSection } from "./sections/left-out-section";
+import { pointsSection } from "./sections/points-section";
 import { classDataOf } from "./submission-data";
 import { BANNER } from "./student-folder";
-import { submissionsSection } from "./submissions-section";
+import { submissionsSection } from "./sections/submissions-section";
 import { columnsOf } from "./test-column";
-import { lawsSection, testsSection } from "./tests-section";
-import { thoroughnessSection } from "./thoroughness-section";
+import { lawsSection, testsSection } from "./sections/tests-section";
+import { thoroughnessSection } from "./sections/thoroughness-section";
 
 /** What the class's page depends on besides the grades. */
 export interface ClassPageOptions extends PageParts {

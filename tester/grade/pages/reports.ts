@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { parseToken } from "../../course/token";
 import type { OutputName } from "../../base/outputs";
-import { builtFile } from "../../run/kit";
+import { builtFile } from "../../run/kit-identity";
 import { folderName } from "../intake/folder-name";
 import type { Grade, TestGrade } from "../result";
 import type { Student } from "../roster/roster";

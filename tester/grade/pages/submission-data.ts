@@ -1,6 +1,6 @@
 import { isGraded, pointsOf, type Grade } from "../result";
 import type { ClassData, SubmissionData, TestColumn } from "./class-data";
-import type { Cluster } from "./cluster";
+import type { Cluster } from "./failure-clusters";
 import { pageLink } from "./student-folder";
 import { markOf } from "./test-column";
 import { visibleName } from "./visible-name";

@@ -3,7 +3,7 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, 
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
 import type { Program } from "../../engine/realm/program";
-import { kitIdentity } from "../../run/kit";
+import { kitIdentity } from "../../run/kit-identity";
 import { readLines } from "../../base/lines";
 import type { FromHost, Signal, ToHost } from "./far-frame";
 import { FRAME_MAX_BYTES, type FromNode, type ToNode } from "../frame";

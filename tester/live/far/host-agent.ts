@@ -14,7 +14,7 @@ import {
 } from "node:fs";
 import { createServer, type AddressInfo, type Socket } from "node:net";
 import { join } from "node:path";
-import { kitIdentity } from "../../run/kit";
+import { kitIdentity } from "../../run/kit-identity";
 import { readLines } from "../../base/lines";
 import { parsedJson } from "../../base/text/json";
 import { isClusterId, type FromHost, type ToHost } from "./far-frame";

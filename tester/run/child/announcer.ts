@@ -1,5 +1,5 @@
 import { writeSync } from "node:fs";
-import { SIGHTING_FD, type Sighting } from "../message";
+import { SIGHTING_FD, type Sighting } from "./child-messages";
 
 /** Says before each event which server is about to run, and when: the last word before an endless loop names it. */
 export class Announcer {

@@ -3,15 +3,15 @@ import type { Program } from "../../engine/realm/program";
 import { kitRoot } from "../../base/kit-root";
 import { RUN_CPU_LIMIT_MS, WATCH_INTERVAL_MS } from "../limits";
 import { readLines } from "../../base/lines";
-import { MESSAGE_FD, MESSAGE_MAX_BYTES, SIGHTING_FD, SIGHTING_MAX_BYTES } from "../message";
-import type { Mode, RunReply, RunRequest, Sighting, ToChild } from "../message";
+import { MESSAGE_FD, MESSAGE_MAX_BYTES, SIGHTING_FD, SIGHTING_MAX_BYTES } from "./child-messages";
+import type { Mode, RunReply, RunRequest, Sighting, ToChild } from "./child-messages";
 import { Meter } from "../sandbox/meter";
 import { runCommand } from "../sandbox/child-command";
 import { launchOf } from "../sandbox/launch";
 import { endInWords, isFromOutside, signalOf, type ProcessEnd } from "../sandbox/process-end";
 import { ProcessGroup } from "../sandbox/process-group";
 import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
-import { Distrusted, messageFrom, sightingFrom } from "./trusted";
+import { Distrusted, messageFrom, sightingFrom } from "./checked-answer";
 import { Standstill, STOOD_STILL } from "../sandbox/standstill";
 
 /** How a run ended in a child. */

@@ -14,7 +14,7 @@ import { endIfOrphaned } from "../../engine/realm/orphan";
 import { LoadedProgram } from "../../engine/realm/realm";
 import { Announcer } from "./announcer";
 import { linesOf, writeLine } from "./blocking-pipe";
-import { MESSAGE_FD, type FromChild, type Mode, type RunRequest, type ToChild } from "../message";
+import { MESSAGE_FD, type FromChild, type Mode, type RunRequest, type ToChild } from "./child-messages";
 import { perform } from "../perform";
 import { Watch } from "./watch";
 

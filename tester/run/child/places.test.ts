@@ -1,4 +1,4 @@
-import { SIGHTING_MAX_BYTES } from "../message";
+import { SIGHTING_MAX_BYTES } from "./child-messages";
 import { commonFrames, type Place } from "./places";
 
 const place = (name: string, line: number): Place => ({ name, start: `${name}:0`, line, column: 5 });

@@ -1,7 +1,7 @@
 import type { Program } from "../../engine/realm/program";
 import { compile } from "../gate/compile";
 import { GivenUp, KitFault } from "../../base/fault";
-import type { RunRequest } from "../message";
+import type { RunRequest } from "./child-messages";
 import { Pool } from "./pool";
 import { Folders, LONE, toyRaft } from "../toy.fixture";
 

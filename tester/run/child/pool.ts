@@ -4,7 +4,7 @@ import { kitRoot } from "../../base/kit-root";
 import { Positions } from "../../engine/realm/source-map";
 import { CONTROL_REQUEST } from "../control/scenario";
 import { GivenUp, KitFault } from "../../base/fault";
-import type { Mode, RunReply, RunRequest } from "../message";
+import type { Mode, RunReply, RunRequest } from "./child-messages";
 import { brokenDownOutcome, runawayOutcome, unknownOutcome, unloadableOutcome } from "./runaway";
 import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
 import { ChildRunner, type Ending } from "./child-runner";

@@ -1,7 +1,7 @@
 import { ENDLESS_EVENT } from "../../laws/endless-event";
 import type { Positions } from "../../engine/realm/source-map";
 import { RUN_CPU_LIMIT_MS, type Limits } from "../limits";
-import type { RunRequest, Sighting } from "../message";
+import type { RunRequest, Sighting } from "./child-messages";
 import type { RunOutcome, Verdict } from "../outcome";
 import { tokenOf } from "../../course/token";
 

@@ -1,7 +1,7 @@
 /** For tests whose child is a stub: it is asked for a run of a program that is none. */
 import type { Program } from "../../engine/realm/program";
 import { interfaceOf } from "../gate/compile";
-import type { RunRequest } from "../message";
+import type { RunRequest } from "./child-messages";
 import { LONE } from "../toy.fixture";
 
 export const PROGRAM: Program = {

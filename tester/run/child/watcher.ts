@@ -9,7 +9,7 @@ import { writeSync } from "node:fs";
 import { workerData } from "node:worker_threads";
 import { RUN_CPU_LIMIT_MS } from "../limits";
 import { MainThread } from "./main-thread";
-import { SIGHTING_FD, type Sighting } from "../message";
+import { SIGHTING_FD, type Sighting } from "./child-messages";
 import { commonFrames, type Place } from "./places";
 import { cpuMs } from "../../base/platform/cpu-clock";
 import { Watch } from "./watch";

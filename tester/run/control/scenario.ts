@@ -1,7 +1,7 @@
 /** The run with which the kit tests the machine. It belongs to no lab part and demands nothing, so no setting changes it. */
 import { reliable } from "../../engine/net/profile";
 import type { Scenario } from "../../course/scenario";
-import type { RunRequest } from "../message";
+import type { RunRequest } from "../child/child-messages";
 
 const STEP_MS = 300;
 

@@ -1,5 +1,5 @@
 import type { Extent } from "../../run/extent";
-import type { RunReply, RunRequest } from "../../run/message";
+import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import type { Happening } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";

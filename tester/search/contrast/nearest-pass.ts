@@ -1,7 +1,7 @@
 /** Looks for the run nearest to a failing one that passes: the same run with one fault less, or another seed. */
 import type { Extent } from "../../run/extent";
 import { GivenUp, KitFault } from "../../base/fault";
-import type { RunReply, RunRequest } from "../../run/message";
+import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import type { Contrast } from "../../run/result";
 import type { RunName } from "../../course/token";
 import { nameOf, type TraceEvent } from "../../engine/trace/event";

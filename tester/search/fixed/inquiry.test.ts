@@ -1,4 +1,4 @@
-import type { RunReply, RunRequest } from "../../run/message";
+import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import { VIOLATION } from "../../run/result.fixture";
 import type { RunName } from "../../course/token";
 import { Inquiry, type Finding, type NoAnswer, type Programs } from "./inquiry";

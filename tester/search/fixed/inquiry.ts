@@ -1,6 +1,6 @@
 /** Whether an edit fixed a failure: the code before and after it on the failed run and on the runs near it. */
 import { GivenUp, KitFault } from "../../base/fault";
-import type { RunReply, RunRequest } from "../../run/message";
+import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import type { RunName } from "../../course/token";
 import { furtherSeeds, neighboursOf } from "./neighbours";
 

@@ -1,5 +1,5 @@
 import { cpuMs } from "../../base/platform/cpu-clock";
-import type { RunReply } from "../../run/message";
+import type { RunReply } from "../../run/child/child-messages";
 
 /** CPU time for a search: that of its runs in their children, and all that this process spends meanwhile. */
 export class CpuBudget {

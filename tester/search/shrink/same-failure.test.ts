@@ -1,5 +1,5 @@
 import { runEvent } from "../../engine/trace/run-event.fixture";
-import type { RunReply } from "../../run/message";
+import type { RunReply } from "../../run/child/child-messages";
 import { VIOLATION } from "../../run/result.fixture";
 import { Trace } from "../../engine/trace/trace";
 import type { Diagnosis } from "../../explain/diagnosis";

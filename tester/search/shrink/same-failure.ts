@@ -1,4 +1,4 @@
-import type { RunReply } from "../../run/message";
+import type { RunReply } from "../../run/child/child-messages";
 import type { Violation } from "../../laws/violation";
 import type { TraceEvent } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";

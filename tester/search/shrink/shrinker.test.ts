@@ -1,6 +1,6 @@
 import { Edits } from "../../engine/trace/edits";
 import { GivenUp, KitFault } from "../../base/fault";
-import type { RunReply, RunRequest } from "../../run/message";
+import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import type { RunName } from "../../course/token";
 import type { Diagnosis } from "../../explain/diagnosis";
 import { sameFailureBy } from "./same-failure";

@@ -1,6 +1,6 @@
 import type { Extent } from "../../run/extent";
 import { GivenUp, KitFault } from "../../base/fault";
-import type { RunReply, RunRequest } from "../../run/message";
+import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import { tokenOf, type RunName } from "../../course/token";
 import { editsIn, editsWith, editText } from "./edit-list";
 

@@ -9,7 +9,7 @@ import { writeAsked } from "../../../../tester/cli/output";
 import { kitRoot } from "../../../../tester/base/kit-root";
 import { progressOn } from "../../../../tester/report/terminal/progress";
 import { EXIT } from "../../../../tester/run/outcome";
-import { kitIdentity } from "../../../../tester/run/kit";
+import { kitIdentity } from "../../../../tester/run/kit-identity";
 import { frozen } from "../../../programs/mutants/frozen";
 import type { Mutant } from "../../../programs/change";
 import { diagnoseMutant, type DiagnosedRow } from "./diagnosed";

@@ -1,7 +1,7 @@
 /** Plays the bank's programs against the tests, and sums up which test catches which. */
 import { join } from "node:path";
 import { progressOn } from "../../../../tester/report/terminal/progress";
-import { kitIdentity } from "../../../../tester/run/kit";
+import { kitIdentity } from "../../../../tester/run/kit-identity";
 import { showSeeds } from "../../../../tester/course/tiers";
 import { labs, labsAbout, scenariosOf } from "../../../../tester/course/registry";
 import { playRows, rowOfMutant, type Row } from "./campaign";

@@ -6,7 +6,7 @@ import { Inquiry, type Answer } from "../../../../tester/search/fixed/inquiry";
 import { inScratchFolder } from "../../../../tester/base/platform/scratch-folder";
 import type { Program } from "../../../../tester/engine/realm/program";
 import { compile } from "../../../../tester/run/gate/compile";
-import type { RunReply } from "../../../../tester/run/message";
+import type { RunReply } from "../../../../tester/run/child/child-messages";
 import { Pool } from "../../../../tester/run/child/pool";
 import { scenariosOf } from "../../../../tester/course/registry";
 import type { RunName } from "../../../../tester/course/token";

@@ -6,7 +6,7 @@
 import { writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { progressOn } from "../../../../tester/report/terminal/progress";
-import { kitIdentity } from "../../../../tester/run/kit";
+import { kitIdentity } from "../../../../tester/run/kit-identity";
 import { allMutants } from "../../../programs/bank";
 import { searchMutant, type SearchBounds, type Searched } from "./searched";
 import { jsonFile } from "../../../../tester/base/text/json";

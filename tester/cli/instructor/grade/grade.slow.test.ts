@@ -2,7 +2,7 @@
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
-import { Lock } from "../../../grade/folder/lock";
+import { FolderLock } from "../../../grade/folder/folder-lock";
 import { newSalt } from "../../../grade/salt";
 import { kitRoot } from "../../../base/kit-root";
 import { killedAfter, raftlab, type Printed } from "../../command.fixture";
@@ -147,7 +147,7 @@ test("--only names a submission that is there, and a second grader waits", async
   const { stderr } = await raftlab(argsFor("calm", "--only", "type-eror"));
   expect(stderr).toContain(`raftlab: There is no submission "type-eror". Did you mean type-error?\n`);
   const file = join(folder, "calm", "lock");
-  const lock = Lock.take(file);
+  const lock = FolderLock.take(file);
   const locked = await raftlab(sandboxed("calm"));
   lock.release();
   expect(locked.code).toBe(1);

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { parsedJson } from "../../../base/text/json";
 import { parseStored } from "../../../base/text/stored";
-import { typedText } from "../../../base/as-typed";
+import { typedText } from "../../../base/typed-path";
 import { UsageError } from "../../../base/usage-error";
 
 /** What a replay is to be the same as. */

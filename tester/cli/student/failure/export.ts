@@ -8,7 +8,7 @@ import { exitCodeOf } from "../../../run/verdict";
 import { EXIT, type RunOutcome } from "../../../run/outcome";
 import { line, shownLine, shownLines } from "../../../base/text/shown";
 import { Trace } from "../../../engine/trace/trace";
-import { runAgain } from "../../again";
+import { runAgain } from "../../rerun";
 import { chooseRun } from "../../choose";
 import { terminalReport, writeAsked } from "../../output";
 import { isLiveRecord } from "../../live/replay";

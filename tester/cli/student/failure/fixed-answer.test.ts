@@ -1,5 +1,5 @@
 import type { Finding } from "../../../search/fixed/inquiry";
-import type { RunReply } from "../../../run/message";
+import type { RunReply } from "../../../run/child/child-messages";
 import { answerText } from "./fixed-answer";
 
 const failed = { outcome: { token: "2a/re-election/1", violation: { title: "Somebody leads" } } } as RunReply;

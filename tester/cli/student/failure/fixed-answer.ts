@@ -2,7 +2,7 @@
 import { CREDIBLE, type Finding, type NoAnswer } from "../../../search/fixed/inquiry";
 import { plural } from "../../../report/terminal/test-lines";
 import { replayCommand } from "../../../report/command";
-import type { RunReply } from "../../../run/message";
+import type { RunReply } from "../../../run/child/child-messages";
 import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
 
 export function whyNoAnswer({ reply: { outcome }, why }: NoAnswer): Shown {

@@ -9,7 +9,7 @@ import { widthOf } from "../../../report/terminal/width";
 import { EXIT, type RunOutcome } from "../../../run/outcome";
 import { tokenOf } from "../../../course/token";
 import { joined, line, paragraph, shown, shownLine, type Shown } from "../../../base/text/shown";
-import { runAgain } from "../../again";
+import { runAgain } from "../../rerun";
 import { chooseRun } from "../../choose";
 import { fieldsOf } from "./hinted-fields";
 import { paintOfOutput, say } from "../../say";

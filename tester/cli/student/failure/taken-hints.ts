@@ -4,7 +4,7 @@ import { join } from "node:path";
 import * as z from "zod";
 import { writeWholeFile } from "../../../base/whole-file";
 import { projectRoot } from "../../../base/kit-root";
-import { typedText } from "../../../base/as-typed";
+import { typedText } from "../../../base/typed-path";
 import { UsageError } from "../../../base/usage-error";
 import { jsonFile, parsedJson } from "../../../base/text/json";
 

@@ -1,0 +1,63 @@
+/** Finds the lab parts and tests that somebody named. */
+import { nearest, UsageError } from "../base/usage-error";
+import { defaultLabs, findScenario, isLab, labs, scenariosOf, type Lab } from "./registry";
+
+/** A scenario, as the registry has it. */
+export type Scenario = ReturnType<typeof scenariosOf>[number];
+
+/** @throws UsageError */
+export function checkLab(lab: string): void {
+  if (!isLab(lab)) throw new UsageError(`There is no lab "${lab}". The labs are ${labs.join(", ")}.`);
+}
+
+/** The lab part of that name, or all parts of a lab: those of `2`, those of `vr`. @throws UsageError */
+export function partsNamed(name: string): readonly Lab[] {
+  const parts = labs.filter((each) => each === name || each.replace(/-?.$/, "") === name);
+  if (parts.length === 0) checkLab(name);
+  return parts;
+}
+
+/** The scenario of that name. */
+export function scenarioNamed(lab: string, name: string): Scenario {
+  checkLab(lab);
+  const found = findScenario(lab, name);
+  if (found !== undefined) return found;
+  const near = nearest(
+    name,
+    scenariosOf(lab).map((scenario) => scenario.name),
+  );
+  const hint = near === undefined ? "It has no scenarios." : `Did you mean ${lab}/${near}?`;
+  throw new UsageError(`Lab ${lab} has no scenario "${name}". ${hint}`);
+}
+
+function scenariosNamed(what: string): readonly Scenario[] {
+  const [lab, name, ...rest] = what.split("/");
+  if (rest.length > 0) {
+    throw new UsageError(
+      `"${what}" is neither a lab (2a) nor a scenario (2a/initial-election). To run a token, use raftlab replay.`,
+    );
+  }
+  return name === undefined ? partsNamed(lab).flatMap((each) => scenariosOf(each)) : [scenarioNamed(lab, name)];
+}
+
+/**
+ * What was asked for, each once, in the registry's order; all about the labs' own protocol if nothing was. One text may name
+ * several, `"2a, 2B"`.
+ */
+export function chooseScenarios(names: readonly string[]): Scenario[] {
+  const asked = names.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.trim());
+  const wanted = asked.filter((name) => name !== "");
+  const chosen = new Set((wanted.length === 0 ? defaultLabs : wanted).flatMap((name) => scenariosNamed(name)));
+  return labs.flatMap((lab) => scenariosOf(lab)).filter((scenario) => chosen.has(scenario));
+}
+
+/** Those whose name or title has `part` in it; upper and lower case are the same. */
+export function filterScenarios(scenarios: readonly Scenario[], part: string): Scenario[] {
+  const wanted = part.toLowerCase();
+  const found = scenarios.filter(({ name, title }) =>
+    [name, title.toLowerCase()].some((text) => text.includes(wanted)),
+  );
+  if (found.length > 0) return found;
+  const words = scenarios.flatMap(({ name }) => name.split("-"));
+  throw new UsageError(`No test has "${part}" in its name. Did you mean "${nearest(wanted, words)}"?`);
+}

@@ -1,0 +1,62 @@
+/** Draws the timelines of a grading, and says how that went. */
+import { statSync } from "node:fs";
+import { join } from "node:path";
+import { showName } from "../../submission/file-name";
+import {
+  makeTimelines,
+  missingTimelines,
+  TIMELINE_CHOICES,
+  type TimelineChoice,
+  type TimelineMeans,
+  type WantedTimeline,
+} from "../pages/timelines";
+import { progressOn } from "../../report/terminal/progress";
+import { fixed, line, shown, shownLine, type Shown } from "../../base/text/shown";
+import { EXIT } from "../../run/outcome";
+import { pageParts } from "../../report/page-parts";
+import { say, sayAside } from "../../cli/say";
+import { UsageError } from "../../base/usage-error";
+
+/** What pages tell, as typed. */
+export interface PagesAsked {
+  /** All of a hidden run, for students too. */
+  showHiddenRuns?: boolean;
+}
+
+export function timelinesFrom(text: string): TimelineChoice {
+  const found = TIMELINE_CHOICES.find((each) => each === text);
+  if (found === undefined) throw new UsageError(`--timelines takes ${TIMELINE_CHOICES.join(", ")}, not "${text}".`);
+  return found;
+}
+
+/** Draws the timelines that aren't there yet. @returns the exit code */
+export async function drawTimelines(
+  wanted: readonly WantedTimeline[],
+  { out, ...means }: { out: string } & Pick<TimelineMeans, "atOnce" | "confinement" | "signal">,
+): Promise<number> {
+  const missing = missingTimelines(wanted, out);
+  const progress = progressOn(process.stderr, "timelines");
+  let count = 0;
+  const done = (): void => progress.update(++count, missing.length);
+  const parts = pageParts("timeline-page");
+  const missed = await makeTimelines(missing, { ...means, folder: out, parts, done });
+  progress.clear();
+  const drawn = wanted.length - missingTimelines(wanted, out).length;
+  if (wanted.length > 0) say(summary(drawn, wanted, out));
+  for (const { wanted, fault } of missed) {
+    const what = line`${shownLine(wanted.token)} of ${showName(wanted.submission)}`;
+    if (fault === undefined) sayAside(line`There is no timeline of ${what}, because it didn't fail as before.`);
+  }
+  const faults = new Set(missed.flatMap(({ fault }) => fault ?? []));
+  for (const fault of faults) sayAside(line`raftlab: ${shown(fault)}`);
+  const isWhole = drawn + missed.length === wanted.length && faults.size === 0;
+  if (!isWhole) sayAside(line`Stopped before all timelines were drawn. The same command continues from here.`);
+  return faults.size > 0 ? EXIT.testerError : isWhole ? EXIT.pass : EXIT.unknown;
+}
+
+function summary(drawn: number, wanted: readonly WantedTimeline[], out: string): Shown {
+  const sizeOf = (file: string): number => statSync(join(out, file), { throwIfNoEntry: false })?.size ?? 0;
+  const bytes = wanted.reduce((sum, { file }) => sum + sizeOf(file), 0);
+  const size = fixed(bytes / 1_048_576, 1);
+  return line`${drawn} of ${wanted.length} timelines drawn, ${size} MB: ${shownLine(join(out, "report.html"))}`;
+}

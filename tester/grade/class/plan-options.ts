@@ -1,0 +1,39 @@
+/** The plan of a grading, from its options as typed. */
+import { planLabs, type Credit, type Plan } from "../plan";
+import { fingerprintOf } from "../salt";
+import { chooseScenarios } from "../../course/choose-tests";
+import { saltFrom } from "../../cli/instructor/salt";
+import { UsageError } from "../../base/usage-error";
+
+export interface PlanOptions {
+  labs?: string;
+  salt?: string | undefined;
+  seeds?: string;
+  credit: string;
+  runAll?: boolean;
+}
+
+export function planFrom({ labs, salt, seeds, credit, runAll = false }: PlanOptions): Plan {
+  if (credit !== "all" && credit !== "fraction") {
+    throw new UsageError(`--credit takes "all" (every seed must pass) or "fraction", not "${credit}".`);
+  }
+  const scenarios = chooseScenarios(labs === undefined ? [] : [labs]);
+  const count = seeds === undefined || seeds === "grade" ? undefined : countFrom(seeds, "--seeds");
+  const { key, phrase } = saltFrom(salt ?? process.env.RAFTLAB_SALT);
+  const labPlans = planLabs(scenarios, { key, phrase, count }, credit as Credit);
+  return { labs: labPlans, runsAll: runAll, salt: key && fingerprintOf(key) };
+}
+
+/** `2/8`; one of one by default. */
+export function shardFrom(text = "1/1"): { number: number; of: number } {
+  const [, number, of] = (/^(\d{1,4})\/(\d{1,4})$/.exec(text) ?? []).map(Number);
+  if (!(number >= 1 && number <= of))
+    throw new UsageError(`--shard takes a part of the class, such as 2/8, not "${text}".`);
+  return { number, of };
+}
+
+export function countFrom(text: string, option: string): number {
+  const count = /^\d{1,6}$/.test(text) ? Number(text) : 0;
+  if (count < 1) throw new UsageError(`${option} takes a number, such as 20, not "${text}".`);
+  return count;
+}

@@ -1,0 +1,162 @@
+/** Writes all outputs of a graded folder from one set of grades, and says what it replaces. `grade` and `merge` use it. */
+import { join } from "node:path";
+import { compare, type Change } from "../comparison";
+import { FILE_CHOICES, type Memory } from "../folder/choices";
+import type { Copies } from "../folder/copies";
+import { Earlier } from "../folder/earlier";
+import { MEMORY_FILE, memoryText } from "../folder/memory-file";
+import { CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
+import { classFiles, type FormatContext, type FormatName } from "../formats/formats";
+import { gradesCsv } from "../formats/grades-csv";
+import { waysToDiffer } from "../provenance";
+import { withoutNames } from "../pages/anonymous";
+import { reportFiles } from "../pages/reports";
+import type { GradesFile } from "../result";
+import { removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
+import { few } from "../../base/text/few";
+import { count } from "../../history/report/words";
+import { displayed } from "../../base/text/displayed";
+import { jsonFile } from "../../base/text/json";
+import { joined, line, shown, shownLine, type Shown } from "../../base/text/shown";
+import { filledGradebook, type GradebookAsked } from "./format-options";
+import type { Past } from "../folder/graded-folder";
+import { say, sayAside } from "../../cli/say";
+
+/** What a folder is to hold besides its grades. */
+export interface Wanted extends GradebookAsked {
+  out: string;
+  memory: Memory;
+  showHidden: boolean;
+  anonymous?: boolean | undefined;
+  formats: readonly FormatName[];
+  context: FormatContext;
+  gradebook?: string | undefined;
+  /** Set if the gradebook was named with the older option. */
+  canvas?: string | undefined;
+  timelines: readonly WantedTimeline[];
+}
+
+const ANONYMOUS = "anonymous";
+
+/** A message lists this many changes or files. */
+const SHOWN_MAX = 10;
+
+export class Publication {
+  private readonly earlier: Earlier;
+  private readonly outputs: Outputs;
+  private readonly gradebook: ReturnType<typeof filledGradebook> | undefined;
+  /** All outputs but the pages, which link to the timelines that are there. */
+  private readonly files: ReadonlyMap<string, string>;
+
+  /** Makes the outputs, and writes nothing. @throws UsageError if the gradebook can't be filled */
+  constructor(
+    private readonly graded: GradesFile,
+    private readonly wanted: Wanted,
+    private readonly past: Past,
+  ) {
+    const { out, memory, gradebook } = wanted;
+    const inputs = FILE_CHOICES.flatMap((name) => memory.choices[name] ?? []);
+    this.earlier = new Earlier(out);
+    this.outputs = new Outputs(out, past.written, this.earlier, inputs);
+    this.gradebook = gradebook === undefined ? undefined : filledGradebook(gradebook, graded.grades, wanted);
+    this.files = new Map([
+      [MEMORY_FILE, memoryText(memory, out)],
+      [GRADES_FILE, jsonFile(graded)],
+      ["grades.csv", gradesCsv(graded.grades, graded.absent)],
+      ...this.gradebookFiles(),
+      ...this.formatFiles(),
+      ...this.anonymousFiles(),
+    ]);
+  }
+
+  /** Says which totals change, keeps the old grades, and replaces every output. Timelines of other grades go. */
+  write(copies: Copies): void {
+    this.tellNewTotals();
+    copies.settle(this.earlier, this.past.isOfSubmission);
+    removeOtherTimelines(this.wanted.timelines, this.wanted.out);
+    const edited = this.replace();
+    if (this.earlier.path !== undefined)
+      sayAside(line`What was there before is kept in ${shownLine(this.earlier.path)}.`);
+    if (edited.length > 0)
+      sayAside(
+        line`That includes files that raftlab didn't write like this: ${joined(few(edited.map(shownLine), SHOWN_MAX), ", ")}.`,
+      );
+    if (this.gradebook === undefined && [GRADEBOOK_FILE, CANVAS_FILE].some((path) => this.past.written.has(path)))
+      sayAside(line`The old gradebook is removed, because this grading has no --gradebook.`);
+  }
+
+  /** Writes the pages again, with links to the timelines that were drawn since. */
+  linkTimelines(): void {
+    this.replace();
+  }
+
+  /** Says where the optional outputs are. */
+  tell(): void {
+    const { out, anonymous, formats } = this.wanted;
+    if (anonymous) say(line`The report without names: ${shownLine(join(out, ANONYMOUS, "report.html"))}`);
+    for (const name of formats) say(line`${name}: ${shownLine(join(out, name))}`);
+    if (this.gradebook === undefined) return;
+    for (const note of this.gradebook.notes) say(line`gradebook: ${shown(note)}`);
+    const file = shownLine(join(out, GRADEBOOK_FILE));
+    say(line`gradebook: ${this.gradebook.filled} of ${this.graded.grades.length} grades filled in: ${file}`);
+  }
+
+  private replace(): string[] {
+    const { grades, absent } = this.graded;
+    const pages = reportFiles(grades, this.wanted.out, { showHidden: this.wanted.showHidden, absent });
+    return this.outputs.replace(new Map([...this.files, ...pages]));
+  }
+
+  private gradebookFiles(): [string, string][] {
+    const { gradebook, wanted, past } = this;
+    const hasOldName = wanted.canvas !== undefined || past.written.has(CANVAS_FILE);
+    const names = [GRADEBOOK_FILE, ...(hasOldName ? [CANVAS_FILE] : [])];
+    return gradebook === undefined ? [] : names.map((name) => [name, gradebook.csv]);
+  }
+
+  private formatFiles(): [string, string][] {
+    const { formats, context } = this.wanted;
+    return formats.flatMap((format) =>
+      classFiles(format, this.graded.grades, context).map(({ name, text }): [string, string] => [
+        `${format}/${name}`,
+        text,
+      ]),
+    );
+  }
+
+  private anonymousFiles(): [string, string][] {
+    if (!this.wanted.anonymous) return [];
+    const { grades, absent } = this.graded;
+    const options = { showHidden: false, isAnonymous: true, absent };
+    const pages = reportFiles(withoutNames(grades), join(this.wanted.out, ANONYMOUS), options);
+    return [...pages].map(([path, text]) => [`${ANONYMOUS}/${path}`, text]);
+  }
+
+  private tellNewTotals(): void {
+    const changes = this.past.before === undefined ? [] : compare(this.past.before.grades, this.graded.grades);
+    if (changes.length === 0) return;
+    sayAside(line`The total changes for ${count(changes.length, "submission", "submissions")}:`);
+    const lines = changes.map((change) => {
+      const [first = "", ...more] = change.because;
+      return line`${totalsOf(change)}. ${shownLine(first)}${more.length === 0 ? "" : line` (and ${more.length} more)`}`;
+    });
+    for (const each of few(lines, SHOWN_MAX)) sayAside(line`  ${each}`);
+  }
+}
+
+function totalsOf({ submission, before, after }: Change): Shown {
+  return line`${shownLine(submission)}: ${before ?? "no grade"} → ${after ?? "no grade"}`;
+}
+
+/** `--compare`: says how two gradings differ, whose total changed, and why. */
+export function tellComparison(before: GradesFile, after: GradesFile): void {
+  const ways = before.provenance && after.provenance ? waysToDiffer(before.provenance, after.provenance) : [];
+  for (const way of ways) say(line`Graded with ${shown(way)}.`);
+  const changes = compare(before.grades, after.grades);
+  for (const change of changes) {
+    say(totalsOf(change));
+    for (const sentence of displayed(change.because)) say(line`    ${sentence}`);
+  }
+  const all = new Set([...before.grades, ...after.grades].map(({ submission }) => submission));
+  say(line`${changes.length} of ${all.size} grades changed.`);
+}

@@ -1,0 +1,60 @@
+// Who runs the lab parts of a grading: children of this process, or the workers of a queue.
+import { hostname } from "node:os";
+import { resolve } from "node:path";
+import { ANEW, type Means } from "./grader";
+import { graderKit } from "./grader-kit";
+import { LocalExecutor } from "./local";
+import { QueueError, queueAddress } from "./queue/address";
+import { QueueExecutor } from "./queue/executor";
+import type { Confinement } from "../../run/sandbox/sandbox";
+import { shownLine } from "../../base/text/shown";
+import { chooseJobs } from "../../run/jobs";
+import { sayAside } from "../../cli/say";
+import { UsageError } from "../../base/usage-error";
+
+/** The options of `raftlab grade` that choose the executor, as typed. */
+export interface ExecutorOptions {
+  out: string;
+  jobs?: string;
+  timeout: string;
+  queue?: string | undefined;
+}
+
+/** Who grades lab parts, and how many submissions at a time. */
+export type Executor = Pick<Means, "atOnce" | "execute"> & { close(): Promise<void> };
+
+export async function executorFor(
+  candidates: number,
+  options: ExecutorOptions,
+  confinement: Confinement,
+  signal: AbortSignal,
+): Promise<Executor> {
+  if (options.queue !== undefined) return queueExecutor(options.queue, options.out, signal);
+  const atOnce = chooseJobs(options.jobs);
+  // Of few submissions each gets several children, so that no core waits for the last one.
+  const jobs = Math.max(1, Math.floor(atOnce / candidates));
+  const local = new LocalExecutor({ jobs, timeoutMs: secondsFrom(options.timeout) * 1_000, confinement, signal });
+  const execute: Means["execute"] = (candidate, lab, key) => local.execute(candidate, lab, key !== ANEW);
+  return { atOnce, execute, close: async () => local.close() };
+}
+
+async function queueExecutor(url: string, out: string, signal: AbortSignal): Promise<Executor> {
+  try {
+    const address = queueAddress(url, process.env.RAFTLAB_QUEUE_PASSWORD);
+    const queue = await QueueExecutor.open(address, graderKit(), signal, (sentence) => sayAside(shownLine(sentence)));
+    // A result is taken once: two graders of one class each have their own jobs, which they find again by their folder.
+    const grader = `${hostname()}\n${resolve(out)}`;
+    const execute: Means["execute"] = (candidate, lab, key) => queue.execute(candidate, lab, `${grader}\n${key}`);
+    // All are handed out at once: how many are graded at a time is the workers' affair.
+    return { atOnce: Infinity, execute, close: () => queue.close() };
+  } catch (error) {
+    if (error instanceof QueueError) throw new UsageError(error.message);
+    throw error;
+  }
+}
+
+export function secondsFrom(text: string): number {
+  const seconds = /^\d{1,6}$/.test(text) ? Number(text) : 0;
+  if (seconds < 1) throw new UsageError(`--timeout takes a number of seconds for each lab part, not "${text}".`);
+  return seconds;
+}

@@ -1,0 +1,59 @@
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { hostname, tmpdir } from "node:os";
+import { join } from "node:path";
+import { FolderLock, LockedError } from "./folder-lock";
+
+let file: string;
+beforeEach(() => (file = join(mkdtempSync(join(tmpdir(), "lock-")), "lock")));
+afterEach(() => rmSync(join(file, ".."), { recursive: true }));
+
+test("is held by one at a time, and the message says who holds it, where, and since when", () => {
+  const lock = FolderLock.take(file);
+  const { since } = JSON.parse(readFileSync(file, "utf8")) as { since: string };
+  const nowMs = performance.timeOrigin + performance.now();
+  expect(Math.abs(Date.parse(since) - nowMs)).toBeLessThan(10_000);
+  expect(() => FolderLock.take(file)).toThrow(
+    new LockedError(
+      `Process ${process.pid} on ${hostname()} has been grading into this folder since ${since} (it holds ${file}): wait for it, or end it`,
+    ),
+  );
+  lock.release();
+  expect(existsSync(file)).toBe(false);
+  FolderLock.take(file).release();
+});
+
+test.each([
+  ["empty, as a full disk leaves it", ""],
+  ["with the number of a process that has nothing to do with it", `${process.ppid}\n`],
+  ["with the number of a process that is gone", "999999999\n"],
+  ["with half a text", '{"pid":12'],
+  ["with somebody else's", '{"pid":1,"host":"elsewhere","since":"2020-01-01T00:00:00.000Z"}\n'],
+])("a file that is there, %s, keeps nobody off", (_what, text) => {
+  writeFileSync(file, text);
+  const lock = FolderLock.take(file);
+  expect(JSON.parse(readFileSync(file, "utf8"))).toMatchObject({ pid: process.pid, host: hostname() });
+  lock.release();
+});
+
+test("a holder that can't be named is told of all the same", () => {
+  const lock = FolderLock.take(file);
+  writeFileSync(file, "");
+  expect(() => FolderLock.take(file)).toThrow(
+    `Another grader is writing into this folder (it holds ${file}): wait for it`,
+  );
+  lock.release();
+});
+
+test("a lock whose folder was removed is no lock of the folder that took its place", () => {
+  const lock = FolderLock.take(file);
+  rmSync(file);
+  const second = FolderLock.take(file);
+  lock.release();
+  expect(() => FolderLock.take(file)).toThrow(LockedError);
+  second.release();
+});
+
+test("a folder in its place is the machine's error", () => {
+  mkdirSync(file);
+  expect(() => FolderLock.take(file)).toThrow(/EISDIR/);
+});

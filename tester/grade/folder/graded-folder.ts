@@ -1,0 +1,107 @@
+/** Opens the folder of a grading: what earlier commands left there, its lock, and the instructor's adjustments. */
+import { existsSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { ADJUSTMENTS_FILES, AdjustmentsTable, type Adjustments } from "./adjustments-file";
+import type { Memory } from "./choices";
+import type { ClassList } from "./class-list";
+import { Copies } from "./copies";
+import { inferredMemory } from "./inferred-memory";
+import { memoryIn } from "./memory-file";
+import { listedOutputs, type Written } from "./outputs";
+import { submissionsEverIn, unlistedOutputs, type IsOfSubmission } from "./unlisted-outputs";
+import { FolderLock, LockedError } from "./folder-lock";
+import type { GradesFile } from "../result";
+import { count } from "../../history/report/words";
+import { MachineFault } from "../../base/fault";
+import { makeFolder } from "../../base/make-folder";
+import { line, shown, shownLine } from "../../base/text/shown";
+import { writeTyped } from "../../base/typed-path";
+import { gradesFileIn, hasGrades } from "./grades-file";
+import { readTable, tellAccount } from "../roster/roster-options";
+import { sayAside } from "../../cli/say";
+import { UsageError } from "../../base/usage-error";
+
+/** What earlier commands left in a folder. */
+export interface Past {
+  /** Absent if no grading has come to its end there. */
+  before: GradesFile | undefined;
+  memory: Memory | undefined;
+  written: Written;
+  isOfSubmission: IsOfSubmission;
+}
+
+/** Reads a folder, which need not exist, and changes nothing. @throws MachineFault */
+export function pastOf(out: string): Past {
+  const recorded = memoryIn(out);
+  const before = oldGradesIn(out, recorded !== undefined);
+  const isOfSubmission = submissionsEverIn(out, before);
+  const written = listedOutputs(out) ?? unlistedOutputs(out, before, isOfSubmission);
+  const memory = recorded ?? (before && inferredMemory(before, out, [...written.keys()]));
+  return { before, memory, written, isOfSubmission };
+}
+
+/** A damaged grades.json doesn't stop a grading, because a grading is what mends it. */
+function oldGradesIn(out: string, hasMemory: boolean): GradesFile | undefined {
+  try {
+    return hasGrades(out) ? gradesFileIn(out) : undefined;
+  } catch (error) {
+    if (!(error instanceof MachineFault)) throw error;
+    sayAside(line`The grades.json in ${shownLine(out)} is damaged. The command keeps it, and writes a new one.`);
+    if (!hasMemory) sayAside(line`Nothing else says how that folder was graded, so only the typed options count.`);
+    return undefined;
+  }
+}
+
+/** Makes the folder for grades. @throws UsageError if a file is in its place, or if it can't be made */
+export function makeOut(out: string): void {
+  if (existsSync(out) && !statSync(out).isDirectory())
+    throw new UsageError(`--out ${out} is a file. Name a folder that is empty or new.`);
+  writeTyped(out, () => makeFolder(out));
+}
+
+/** A folder that one command works in. It is locked, and its old copies of the submissions wait aside. */
+export class HeldFolder {
+  readonly copies: Copies;
+  private readonly lock: FolderLock;
+
+  /** @throws UsageError if another grader holds it */
+  constructor(out: string) {
+    this.lock = lockOf(out);
+    try {
+      this.copies = new Copies(out);
+    } catch (error) {
+      this.lock.release();
+      throw error;
+    }
+  }
+
+  /** Without new grades, the old copies return. */
+  release(): void {
+    try {
+      this.copies.restore();
+    } finally {
+      this.lock.release();
+    }
+  }
+}
+
+function lockOf(out: string): FolderLock {
+  try {
+    const lock = FolderLock.take(join(out, "lock"));
+    if (lock.notice !== undefined) sayAside(shown(lock.notice));
+    return lock;
+  } catch (error) {
+    if (error instanceof LockedError) throw new UsageError(`${error.message}.`);
+    throw error;
+  }
+}
+
+/** Reads the folder's table of adjustments, if it has one. @throws UsageError */
+export function adjustmentsIn(out: string, list: ClassList): Adjustments {
+  const [file, other] = ADJUSTMENTS_FILES.map((name) => join(out, name)).filter((each) => existsSync(each));
+  if (other !== undefined) throw new UsageError(`There are both ${file} and ${other}: keep one of the two.`);
+  if (file === undefined || statSync(file).size === 0) return new Map();
+  const { table, account } = readTable(file, "table of adjustments", (source) => new AdjustmentsTable(source, list));
+  tellAccount(line`Adjustments ${shownLine(file)}: ${count(table.adjustments.size, "grade", "grades")}.`, account);
+  return table.adjustments;
+}

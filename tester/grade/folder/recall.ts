@@ -1,0 +1,209 @@
+/** Fills in the options of `raftlab grade` from what the folder remembers, and says so. */
+import { existsSync, statSync } from "node:fs";
+import { isAbsolute, relative } from "node:path";
+import { DateTime, IANAZone } from "luxon";
+import {
+  CHOICES,
+  choicesIn,
+  FILE_CHOICES,
+  namesIn,
+  optionOf,
+  recalled,
+  saltObjection,
+  SOME_SALT,
+  type Choice,
+  type Choices,
+  type Memory,
+} from "./choices";
+import { hasOtherHiddenSeeds, mayHaveHiddenSeeds } from "./inferred-memory";
+import { momentFrom } from "../roster/parse-date";
+import type { Plan } from "../plan";
+import { line, shownLine } from "../../base/text/shown";
+import type { Past } from "./graded-folder";
+import { sayAside } from "../../cli/say";
+import { withSettings, type Defaults } from "../settings";
+import { nearest, UsageError } from "../../base/usage-error";
+
+/** The options that concern the folder's memory, as typed. */
+export interface MemoryAsked extends Choices {
+  out: string;
+  forget?: string[];
+  salt?: string | undefined;
+  only?: string[];
+}
+
+/** The settings that a folder keeps, because its grades depend on them. The others follow raftlab.config.ts. */
+const KEPT_SETTINGS = ["labs", "credit", "due", "latePenalty"] as const;
+
+const SALT = "salt";
+const COLUMNS = 80;
+
+/** The options of one command, from what was typed, then from the folder, and then from the settings. */
+export class Recall<T extends MemoryAsked> {
+  options: T & Defaults;
+  private readonly forgotten: readonly string[];
+  private readonly remembered: Choices;
+
+  /** Makes the folder's time zone that of this process. @throws UsageError */
+  constructor(
+    private readonly typed: T,
+    private readonly past: Past,
+  ) {
+    this.forgotten = forgottenFrom(typed.forget);
+    const dropped = CHOICES.filter((name) => this.forgotten.includes(optionOf(name)));
+    this.remembered = past.memory === undefined ? {} : withShortPaths(recalled(past.memory, choicesIn(typed), dropped));
+    this.checkFiles();
+    this.tell();
+    const zone = zoneFrom(typed.timeZone) ?? this.remembered.timeZone;
+    if (zone !== undefined && zone !== ownZone()) process.env.TZ = zone;
+    this.options = withSettings({ ...typed, ...this.remembered });
+    this.tellOtherSettings();
+  }
+
+  /** Stops a command that would lose the folder's salt, its roster or its hunt by accident. @throws UsageError */
+  check(plan: Plan): void {
+    this.checkSalt(plan);
+    this.checkUnnamed();
+    if (this.remembered.due !== undefined && this.past.memory!.choices.timeZone === undefined && !this.typed.timeZone)
+      sayAside(line`The old grades don't name their time zone. If it wasn't ${shownLine(ownZone())}, use --time-zone.`);
+  }
+
+  private checkSalt(plan: Plan): void {
+    const { typed, past } = this;
+    const fingerprint = plan.salt;
+    if (past.memory === undefined) return;
+    const isForgotten = this.forgotten.includes(SALT);
+    const given = { fingerprint, isTyped: typed.salt !== undefined, isForSome: typed.only !== undefined };
+    const mayBeSame =
+      past.memory.salt === SOME_SALT && past.before !== undefined && !hasOtherHiddenSeeds(past.before, plan);
+    const objection =
+      isForgotten || (mayBeSame && fingerprint !== undefined) ? undefined : saltObjection(past.memory.salt, given);
+    if (objection !== undefined) throw new UsageError(`${typed.out} ${objection}`);
+    if (fingerprint === undefined && !isForgotten && past.before !== undefined && mayHaveHiddenSeeds(past.before))
+      sayAside(line`The old grades don't say whether they had hidden seeds. This command has no salt, and uses none.`);
+    if (this.remembered.showHiddenRuns && fingerprint !== past.memory.salt) {
+      delete this.remembered.showHiddenRuns;
+      this.options = withSettings({ ...typed, ...this.remembered });
+      sayAside(line`--show-hidden-runs was for another salt, and is forgotten.`);
+    }
+  }
+
+  /** Returns what the folder is to remember of this command. */
+  memory(salt: string | undefined, dueMs: number | undefined): Memory {
+    const named = { ...this.remembered, ...choicesIn(this.typed) };
+    const all = { ...choicesIn(this.options, KEPT_SETTINGS), ...named };
+    const deadline = dueMs === undefined ? { latePenalty: undefined } : { due: instantOf(dueMs), timeZone: ownZone() };
+    // A hunt's key names its lab part.
+    const choices = choicesIn({ ...all, ...deadline, ...(all.hunt === undefined ? {} : { labs: undefined }) });
+    const fromSettings = namesIn(choices).filter(
+      (name) => KEPT_SETTINGS.some((each) => each === name) && (named[name] === undefined || this.isOldSetting(name)),
+    );
+    return { choices, fromSettings, salt };
+  }
+
+  private isOldSetting(name: Choice): boolean {
+    return this.remembered[name] !== undefined && this.past.memory!.fromSettings.includes(name);
+  }
+
+  private checkUnnamed(): void {
+    const name = this.past.memory?.unnamed?.find(
+      (each) => this.typed[each] === undefined && !this.forgotten.includes(optionOf(each)),
+    );
+    if (name === undefined) return;
+    throw new UsageError(
+      `${this.typed.out} was graded with --${name}, and doesn't say with which file: name it once more, or add --forget ${name} to grade without it.`,
+    );
+  }
+
+  private checkFiles(): void {
+    for (const name of FILE_CHOICES) {
+      const file = this.remembered[name];
+      if (file === undefined || isFile(file)) continue;
+      throw new UsageError(
+        `${this.typed.out} was graded with --${name} ${file}, and that file isn't there: name it once more, or add --forget ${name} to grade without it.`,
+      );
+    }
+  }
+
+  private tell(): void {
+    const words = namesIn(this.remembered).map((name) => typedForm(name, this.remembered));
+    if (words.length === 0) return;
+    sayAside(line`As ${shownLine(this.typed.out)} was graded before (--forget drops an option):`);
+    for (const each of inLines(words, COLUMNS - 2)) sayAside(line`  ${shownLine(each)}`);
+  }
+
+  /** An instructor who has edited the settings must hear that the folder doesn't follow them. */
+  private tellOtherSettings(): void {
+    for (const name of KEPT_SETTINGS.filter((each) => this.isOldSetting(each))) {
+      const others = { ...this.remembered, [name]: undefined };
+      const set = withSettings({ ...choicesIn(others), ...choicesIn(this.typed) })[name];
+      const isSame =
+        set !== undefined && (name === "due" ? instantOf(momentFrom(set)!) : set) === this.remembered[name];
+      const option = shownLine(optionOf(name));
+      if (!isSame)
+        sayAside(line`raftlab.config.ts has changed what --${option} is. To follow it, add --forget ${option}.`);
+    }
+  }
+}
+
+/** Returns the names of options, without dashes. @throws UsageError */
+function forgottenFrom(typed: readonly string[] = []): string[] {
+  const known = [...CHOICES.map(optionOf), SALT];
+  const names = typed.flatMap((text) => text.split(",")).map((name) => name.trim().replace(/^--/, ""));
+  const strange = names.find((name) => name !== "all" && !known.includes(name));
+  if (strange !== undefined)
+    throw new UsageError(
+      `A folder remembers no "${strange}" that --forget could drop. Did you mean ${nearest(strange, known)}?`,
+    );
+  return names.includes("all") ? known : names;
+}
+
+/** @throws UsageError */
+function zoneFrom(text: string | undefined): string | undefined {
+  if (text === undefined) return undefined;
+  if (!/^[a-z]/i.test(text) || !IANAZone.isValidZone(text))
+    throw new UsageError(`--time-zone takes a name such as Europe/Berlin or UTC, not "${text}".`);
+  // TZ takes a name only in its own letter case.
+  return new Intl.DateTimeFormat("en", { timeZone: text }).resolvedOptions().timeZone;
+}
+
+/** TZ may hold a rule that has no name, or the path of a file on this machine. */
+function ownZone(): string {
+  const { TZ = "" } = process.env;
+  return /^[a-z<]/i.test(TZ) ? TZ : Intl.DateTimeFormat().resolvedOptions().timeZone;
+}
+
+function instantOf(ms: number): string {
+  return DateTime.fromMillis(ms).toISO({ suppressMilliseconds: true })!;
+}
+
+/** A pipe can be read only once, so it is no file to remember. */
+export function isFile(path: string): boolean {
+  return existsSync(path) && statSync(path).isFile();
+}
+
+/** Returns the choices with paths from the working directory, where that is shorter. */
+function withShortPaths(choices: Choices): Choices {
+  const paths = FILE_CHOICES.flatMap((name) => {
+    const path = choices[name];
+    const near = path !== undefined && isAbsolute(path) ? relative(process.cwd(), path) : undefined;
+    return near !== undefined && near.length < path!.length ? [[name, near]] : [];
+  });
+  return { ...choices, ...(Object.fromEntries(paths) as Choices) };
+}
+
+function typedForm(name: Choice, choices: Choices): string {
+  const value = choices[name];
+  if (typeof value !== "string") return `--${optionOf(name)}`;
+  return `--${optionOf(name)} ${/\s/.test(value) ? `"${value}"` : value}`;
+}
+
+/** Joins words to lines of at most `width` characters. A longer word has a line to itself. */
+function inLines(words: readonly string[], width: number): string[] {
+  const lines: string[] = [];
+  for (const word of words) {
+    if (lines.length > 0 && `${lines.at(-1)} ${word}`.length <= width) lines.push(`${lines.pop()} ${word}`);
+    else lines.push(word);
+  }
+  return lines;
+}

@@ -1,0 +1,117 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { FAILED_TEST, FAULT_LAB, gradeWith, labWith, REJECTED_LAB, testWith, UNKNOWN_TEST } from "../grade.fixture";
+import { changedLines, huntGrade, ruleIn } from "./hunt-grade";
+import { exerciseOf, rosterOf, type Exercise } from "./hunt-key";
+import type { Grade, LabGrade } from "../result";
+
+const PROGRAM = `import { sleep } from "raftlab";
+export class Raft {
+  start(): number {
+    void sleep(1);
+    return 1;
+  }
+}
+`;
+
+const EXERCISE: Exercise = {
+  student: { name: "", id: "", login: "ada", section: "" },
+  folder: "ada",
+  program: PROGRAM,
+  bug: "votes-twice",
+  sin: "It votes twice.",
+  rules: ["vote-kept-in-its-term", "one-vote-a-term"],
+  token: "2a/initial-election/1",
+};
+
+let impl: string;
+beforeEach(() => (impl = mkdtempSync(join(tmpdir(), "raftlab-hunt-"))));
+afterEach(() => rmSync(impl, { recursive: true }));
+
+const write = (file: string, text: string): void => writeFileSync(join(impl, file), text);
+
+test.each([
+  [`export const rule = "one-vote-a-term";`, "one-vote-a-term"],
+  [`export const rule: string = 'One vote a term ';`, "one-vote-a-term"],
+  [`/** such as "applied-once-in-order" */\nexport const rule = "";`, undefined],
+  ["", undefined],
+])("an answer is read as it was meant: %s", (answer, rule) => expect(ruleIn(answer)).toBe(rule));
+
+describe("lines that differ", () => {
+  test("layout, comments, types and files that nobody imports are none", () => {
+    write(
+      "raft.ts",
+      `// mine\n${PROGRAM.replace("start(): number {", "start()\n  {").replace("return 1", "return (1)")}`,
+    );
+    write("notes.ts", "export const notes = [1, 2, 3];\n");
+    expect(changedLines(PROGRAM, impl)).toBe(0);
+  });
+
+  test("what is changed, added or taken away counts, in an imported file too", () => {
+    write("raft.ts", PROGRAM.replace("return 1", "return 2"));
+    expect(changedLines(PROGRAM, impl)).toBe(1);
+    write("raft.ts", PROGRAM.replace("    void sleep(1);\n", ""));
+    expect(changedLines(PROGRAM, impl)).toBeGreaterThanOrEqual(1);
+    write("own.ts", `export class Raft {\n${"  x = 1;\n".repeat(30)}}\n`);
+    write("raft.ts", `export { Raft } from "./own";\n`);
+    expect(changedLines(PROGRAM, impl)).toBeGreaterThanOrEqual(30);
+  });
+});
+
+describe("points", () => {
+  const earned = (lab: LabGrade, exercise: Exercise | undefined = EXERCISE): LabGrade["tests"] =>
+    huntGrade(gradeWith([lab]), exercise, impl).labs[0].tests;
+
+  beforeEach(() => {
+    write("raft.ts", PROGRAM.replace("return 1", "return 2"));
+    write("hunt.ts", `export const rule = "one-vote-a-term";`);
+  });
+
+  test("all, for a program that passes and a rule that it broke, whichever of them", () => {
+    const grade: Grade = huntGrade(gradeWith([labWith([testWith()])]), EXERCISE, impl);
+    expect(grade.labs[0]).toMatchObject({ lab: "2a", status: "graded", points: 100, earned: 100 });
+  });
+
+  test("none for a fix with which one test fails, which is shown", () => {
+    const [fix, rule] = earned(labWith([testWith(), FAILED_TEST]));
+    expect(fix).toMatchObject({ earned: 0, verdict: "fail", failure: FAILED_TEST.failure });
+    expect(fix.note).toBe("1 of 2 tests don't pass.");
+    expect(rule.earned).toBe(30);
+  });
+
+  test("none for another program, however right", () => {
+    write("raft.ts", `export class Raft {\n${Array.from({ length: 40 }, (_, i) => `  x${i} = 1;\n`).join("")}}\n`);
+    expect(earned(labWith([testWith()]))[0]).toMatchObject({ earned: 0, verdict: "fail", failure: undefined });
+  });
+
+  test("none for another rule, and the student learns which one it was", () => {
+    write("hunt.ts", `export const rule = "majority-elects";`);
+    expect(earned(labWith([testWith()]))[1]).toMatchObject({
+      earned: 0,
+      verdict: "fail",
+      note: "You named majority-elects. The program broke vote-kept-in-its-term: It votes twice.",
+    });
+  });
+
+  test("no verdict where a test has none", () => {
+    expect(earned(labWith([testWith(), UNKNOWN_TEST]))[0]).toMatchObject({ verdict: "unknown", earned: 0 });
+  });
+
+  test("errors and faults stay what they are, and a stranger gets nothing", () => {
+    expect(huntGrade(gradeWith([REJECTED_LAB]), EXERCISE, impl).labs[0]).toEqual(REJECTED_LAB);
+    expect(huntGrade(gradeWith([FAULT_LAB]), undefined, impl).labs[0]).toEqual(FAULT_LAB);
+    expect(huntGrade(gradeWith([labWith([testWith()])]), undefined, impl).labs[0]).toMatchObject({
+      status: "rejected",
+      earned: 0,
+      tests: [],
+    });
+  });
+});
+
+test("a submission's owner is found by name, number or login", () => {
+  const bob = { ...EXERCISE, student: { name: "Bob B", id: "7", login: "bb1", section: "" }, folder: "bb1" };
+  const key = { format: "raftlab/hunt/1" as const, lab: "2a", salt: "", exercises: [EXERCISE, bob] };
+  const found = ["ada", "bbob", "bb1", "7", "eve"].map((name) => exerciseOf(name, key, rosterOf(key))?.folder);
+  expect(found).toEqual(["ada", "bb1", "bb1", "bb1", undefined]);
+});

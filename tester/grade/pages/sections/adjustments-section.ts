@@ -1,0 +1,27 @@
+/** The class page's list of totals that the instructor adjusted. */
+import { isolated, table } from "../../../report/markup";
+import { adjustmentInWords } from "../../adjustment";
+import { isGraded, pointsOf, type Grade } from "../../result";
+import { nameLink } from "../name";
+
+const HEAD = `<th scope="col">submission</th><th scope="col" class="number">before</th><th scope="col" class="number">after</th><th scope="col">why</th>`;
+
+/** Returns nothing if no total was adjusted. */
+export function adjustmentsSection(grades: readonly Grade[]): string {
+  const rows = grades.filter(({ adjustments }) => adjustments !== undefined).map(rowOf);
+  if (rows.length === 0) return "";
+  return `<section id="adjustments">
+<h2>Adjustments</h2>
+<div class="frame" tabindex="0" role="region" aria-label="Adjustments">
+${table('class="lines"', HEAD, rows)}
+</div>
+</section>`;
+}
+
+function rowOf(grade: Grade): string {
+  const totals = [{ ...grade, adjustments: [] }, grade].map(
+    (each) => `<td class="number">${isGraded(each) ? pointsOf(each).earned : "?"}</td>`,
+  );
+  const why = grade.adjustments!.map((each) => isolated(adjustmentInWords(each))).join("<br>");
+  return `<tr><td class="name">${nameLink(grade.submission)}</td>${totals.join("")}<td class="because">${why}</td></tr>`;
+}

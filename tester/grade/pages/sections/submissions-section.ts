@@ -1,0 +1,97 @@
+/** The class page's table of submissions. */
+import { escape, table } from "../../../report/markup";
+import { statusOf } from "../../formats/grades-csv";
+import { TOGETHER } from "../../intake/gradescope-export";
+import { hasAllPoints, isGraded, pointsOf, type Grade, type LabGrade } from "../../result";
+import { nameLink } from "../name";
+import { visibleName } from "../visible-name";
+
+const STATUS_WORDS = { graded: "graded", rejected: "rejected", "grade again": "no grade yet" } as const;
+
+/** All submissions, to be sorted and filtered. */
+export function submissionsSection(grades: readonly Grade[]): string {
+  const labs = grades[0].labs.map(({ lab, points }) => ({ title: lab, most: points }));
+  const columns = [{ title: "total", most: pointsOf(grades[0]).points }, ...labs];
+  const heads = columns.map(({ title, most }) => sortHead(title, "number", `of ${most}`));
+  const hasSections = grades.some(({ students = [] }) => students.some(({ section }) => section !== ""));
+  const hasLate = grades.some(({ lateness }) => lateness !== undefined);
+  const more = [...(hasSections ? [sectionCell] : []), ...(hasLate ? [lateCell] : [])];
+  const moreHeads = [
+    ...(hasSections ? [sortHead("section", "")] : []),
+    ...(hasLate ? [sortHead("days late", "number")] : []),
+  ];
+  return `<section id="submissions">
+<h2>Submissions</h2>
+<div class="controls">
+<label>Name has <input type="search" id="filter-name" autocomplete="off" spellcheck="false"></label>
+<label>Show <select id="filter-status">${filterOptions(grades)}</select></label>
+<span id="filter-count" class="faint" aria-live="polite"></span>
+</div>
+<div class="frame" tabindex="0" role="region" aria-label="Submissions">
+${table(
+  'class="sortable lines" id="submissions-table"',
+  `${sortHead("name", "", "", "ascending")}${heads.join("")}${sortHead("status", "")}${moreHeads.join("")}`,
+  grades.map((grade) => rowOf(grade, more)),
+)}
+</div>
+</section>`;
+}
+
+/** A head that sorts its column, if the script runs. */
+export function sortHead(title: string, kind: "number" | "", below = "", order = "none"): string {
+  const more = below === "" ? "" : ` <span class="faint">${escape(below)}</span>`;
+  return `<th scope="col" class="${kind}" aria-sort="${order}"><button type="button">${escape(title)}${more}</button></th>`;
+}
+
+function filterOptions(grades: readonly Grade[]): string {
+  const options = new Map<string, number>([["all", grades.length]]);
+  for (const kind of grades.flatMap(kindsOf)) options.set(kind, (options.get(kind) ?? 0) + 1);
+  return [...options].map(([kind, found]) => `<option value="${kind}">${kind} (${found})</option>`).join("");
+}
+
+/** What a submission can be chosen by. */
+function kindsOf(grade: Grade): string[] {
+  const isPartlyRun = grade.labs.some(({ status }) => status === "not-run");
+  return [
+    STATUS_WORDS[statusOf(grade)],
+    ...(hasAllPoints(grade) ? ["all points"] : []),
+    ...(isPartlyRun ? ["labs not run"] : []),
+    ...(grade.adjustments === undefined ? [] : ["adjusted"]),
+  ];
+}
+
+/** Names in the roster, where a platform or a student called the submission something else. */
+function studentsOf({ students = [] }: Grade): string {
+  return students.map(({ name }) => name).join(TOGETHER);
+}
+
+function sectionCell({ students = [] }: Grade): string {
+  return `<td>${escape([...new Set(students.map(({ section }) => section))].join(", "))}</td>`;
+}
+
+function lateCell({ lateness }: Grade): string {
+  return lateness === undefined ? numberCell(0, "") : numberCell(lateness.days ?? 1, String(lateness.days ?? "late"));
+}
+
+function rowOf(grade: Grade, more: readonly ((grade: Grade) => string)[]): string {
+  const kinds = kindsOf(grade);
+  const { earned } = pointsOf(grade);
+  const total = isGraded(grade)
+    ? numberCell(earned, hasAllPoints(grade) ? `<b>${earned}</b> ✓` : String(earned))
+    : numberCell(-1, "?");
+  const student = studentsOf(grade);
+  const name = `<td class="name" data-value="${escape(`${visibleName(grade.submission)} ${student}`.trim())}">${nameLink(grade.submission)}${student === "" ? "" : ` <span class="faint">${escape(student)}</span>`}</td>`;
+  return `<tr data-kinds="${kinds.join(",")}">${name}${total}${grade.labs.map(labCell).join("")}<td>${kinds[0]}${grade.adjustments === undefined ? "" : ", adjusted"}</td>${more.map((cell) => cell(grade)).join("")}</tr>`;
+}
+
+function labCell(lab: LabGrade): string {
+  if (!isGraded({ labs: [lab] })) return numberCell(-1, "?", lab.because ?? "a test is unknown");
+  if (lab.status === "graded") return numberCell(lab.earned, String(lab.earned));
+  const word = lab.status === "rejected" ? "rejected" : "not run";
+  return numberCell(0, `<span class="faint">${word}</span>`, lab.because);
+}
+
+function numberCell(value: number, markup: string, because?: string): string {
+  const title = because === undefined ? "" : ` title="${escape(because)}"`;
+  return `<td class="number" data-value="${value}"${title}>${markup}</td>`;
+}

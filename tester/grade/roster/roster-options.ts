@@ -1,0 +1,108 @@
+/** The roster and the rule for late submissions, as typed, and what they say of a class. */
+import type { Attributed } from "./attribution";
+import { showName } from "../../submission/file-name";
+import type { LateRule } from "./lateness";
+import { momentFrom } from "./parse-date";
+import { Roster, type Student } from "./roster";
+import { spreadsheetIn } from "./spreadsheet";
+import { RowError, TableError } from "./table/sheet";
+import type { Source } from "./table/table";
+import { DATE_ORDERS, type DateOrder } from "./time/day";
+import { FileError } from "../../base/platform/text-file";
+import { few } from "../../base/text/few";
+import { count } from "../../history/report/words";
+import { joined, line, shownLine, type Shown } from "../../base/text/shown";
+import { say, sayAside } from "../../cli/say";
+import { UsageError } from "../../base/usage-error";
+
+/** Options about students and their deadline, as typed. */
+export interface RosterAsked {
+  roster?: string;
+  due?: string;
+  latePenalty: string;
+  dateOrder?: string;
+}
+
+function dateOrderFrom(text: string | undefined): DateOrder | undefined {
+  const found = DATE_ORDERS.find((each) => each === text);
+  if (text === undefined || found !== undefined) return found;
+  throw new UsageError(`--date-order takes ${DATE_ORDERS.join(" or ")}, not "${text}".`);
+}
+
+/** @throws UsageError */
+export function lateRuleFrom({ due, latePenalty, dateOrder: order }: Omit<RosterAsked, "roster">): LateRule {
+  const dateOrder = dateOrderFrom(order);
+  const dueMs = due === undefined ? undefined : momentFrom(due, dateOrder);
+  if (due !== undefined && dueMs === undefined)
+    throw new UsageError(`--due takes a time, such as "2026-12-07 23:59" or 2026-12-07T23:59+01:00, not "${due}".`);
+  const percentADay = /^\d{1,3}(\.\d+)?$/.test(latePenalty) ? Number(latePenalty) : 101;
+  if (percentADay > 100) throw new UsageError(`--late-penalty takes a percentage, such as 10, not "${latePenalty}".`);
+  if (percentADay > 0 && dueMs === undefined)
+    throw new UsageError("--late-penalty needs --due, the time when a day begins to count.");
+  return { dueMs, percentADay, ...(dateOrder && { dateOrder }) };
+}
+
+/**
+ * Reads the table in a file that somebody named. The result's account also says if the encoding is a guess.
+ * @param kind what the file should be
+ * @throws UsageError
+ */
+export function readTable<T extends { account: readonly string[] }>(
+  file: string,
+  kind: string,
+  read: (source: Source) => T,
+): { table: T; account: string[] } {
+  try {
+    const { source, isLegacy } = spreadsheetIn(file);
+    const table = read(source);
+    const guess = "It isn't in UTF-8, and was read as Windows-1252. If names look wrong, save it as “CSV UTF-8”.";
+    return { table, account: [...(isLegacy ? [guess] : []), ...table.account] };
+  } catch (error) {
+    if (error instanceof FileError) throw new UsageError(error.message);
+    if (error instanceof RowError) throw new UsageError(`${file}, ${error.message}.`);
+    if (error instanceof TableError) throw new UsageError(`${file} is not a ${kind}: ${error.message}.`);
+    throw error;
+  }
+}
+
+/** Says what was read of a table, and what wasn't. */
+export function tellAccount(heading: Shown, account: readonly string[]): void {
+  sayAside(heading);
+  for (const sentence of account) sayAside(line`  ${shownLine(sentence)}`);
+}
+
+/**
+ * Returns the roster in a file, or another one if none is named.
+ * @throws UsageError if the file is no roster, before anything is graded
+ */
+export function rosterFrom(file: string | undefined, rule: LateRule, otherwise?: Roster): Roster | undefined {
+  if (file === undefined) return otherwise;
+  const { table: roster, account } = readTable(file, "roster", (source) => new Roster(source, rule));
+  tellAccount(line`Roster ${shownLine(file)}: ${count(roster.students.length, "student", "students")}.`, account);
+  return roster;
+}
+
+/** Names that are told. */
+const NAMES_SHOWN = 10;
+
+function nameOf({ name, login, id }: Student): Shown {
+  return shownLine(name || login || id);
+}
+
+function listOf(names: readonly Shown[]): Shown {
+  return joined(few(names, NAMES_SHOWN), "; ");
+}
+
+/** Says who of the roster is missing or has several submissions, and which submissions are nobody's or have no time. */
+export function tellRoster({ absent = [], strangers, doubles, untimed }: Attributed): void {
+  if (absent.length > 0)
+    say(line`${count(absent.length, "student", "students")} handed in nothing: ${listOf(absent.map(nameOf))}.`);
+  if (strangers.length > 0) say(line`Not in the roster: ${listOf(strangers.map(showName))}.`);
+  for (const { student, submissions } of doubles) {
+    const many = submissions.length === 2 ? line`two` : submissions.length;
+    say(line`${nameOf(student)} has ${many} submissions, and so no grade: ${listOf(submissions.map(showName))}.`);
+  }
+  if (doubles.length > 0) say(line`Remove those that don't count, and run the command again.`);
+  if (untimed.length > 0)
+    say(line`No time of handing in is known, so no late days are counted: ${listOf(untimed.map(showName))}.`);
+}

@@ -1,0 +1,135 @@
+/** The settings of a course, raftlab.config.ts, read and checked where grades depend on them. */
+import { existsSync, statSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import * as z from "zod";
+import { builtPath } from "../base/outputs";
+import { momentFrom } from "./roster/parse-date";
+import { LAB_POINTS, objectionIn } from "./result";
+import { kitRoot } from "../base/kit-root";
+import { dialects } from "../protocols/protocols";
+import { isLab, labs, scenariosOf } from "../course/registry";
+import type { Bounds, Grading, RaftRules, TestSettings } from "../settings";
+import { chooseScenarios } from "../course/choose-tests";
+import { nearest, UsageError } from "../base/usage-error";
+
+const FILE = "raftlab.config.ts";
+
+/** What the file exports. */
+export interface Settings {
+  bounds: Bounds;
+  raft: RaftRules;
+  tests: Readonly<Record<string, TestSettings>>;
+  grading: Grading;
+  /** Where the course shows its playground; `""` if it has none. */
+  playground: string;
+}
+
+const whole = z.number().int().positive();
+const bound = z.strictObject({ is: whole, because: z.string().min(1) });
+const moment = z.string().refine((text) => momentFrom(text) !== undefined, {
+  error: "not a time such as 2026-12-07 23:59",
+});
+
+const settingsSchema: z.ZodType<Settings> = z.object({
+  bounds: z.strictObject({
+    leaderWithinMs: bound,
+    leaderUnderLossWithinMs: bound,
+    agreeWithinMs: bound,
+    agreeUnderLossWithinMs: bound,
+    quietMessagesASecond: bound,
+  }),
+  raft: z.enum(["raft", ...dialects.map(({ name }) => name)]) as z.ZodType<RaftRules>,
+  tests: z.record(
+    z.string(),
+    z.strictObject({
+      points: z.number().int().nonnegative().optional(),
+      quick: whole.optional(),
+      grade: whole.optional(),
+    }) as z.ZodType<TestSettings>,
+  ),
+  grading: z.strictObject({
+    labs: z.record(z.string(), z.number().positive()),
+    credit: z.enum(["all", "fraction"]),
+    pages: z.strictObject({ timelines: z.enum(["first", "all", "none"]), showHiddenRuns: z.boolean() }),
+    late: z.strictObject({ due: z.record(z.string(), moment), percentADay: z.number().min(0).max(100) }),
+  }),
+  playground: z.union([
+    z.literal(""),
+    z.url({ protocol: /^https?$/, error: "not an address that begins with https://" }),
+  ]),
+});
+
+/** A name in the settings that nothing has, in a clause. */
+function strangeName({ tests, grading }: Settings): string | undefined {
+  const known = labs.flatMap((lab) => scenariosOf(lab).map(({ name }) => `${lab}/${name}`));
+  const test = Object.keys(tests).find((name) => !known.includes(name));
+  if (test !== undefined) return `there is no test "${test}"; did you mean ${nearest(test, known)}?`;
+  const lab = [...Object.keys(grading.labs), ...Object.keys(grading.late.due)].find((name) => !isLab(name));
+  return lab === undefined ? undefined : `there is no lab part "${lab}", but ${labs.join(", ")}`;
+}
+
+/** What is wrong with settings, in a clause; `undefined` for nothing. */
+export function objectionToSettings(settings: unknown): string | undefined {
+  const read = settingsSchema.safeParse(settings);
+  if (!read.success) return objectionIn(read.error);
+  const strange = strangeName(read.data);
+  if (strange !== undefined) return strange;
+  const { tests } = read.data;
+  // Without points of the course's own, the kit's hold, which its tests add up.
+  const changed = labs.filter((lab) =>
+    scenariosOf(lab).some(({ name }) => tests[`${lab}/${name}`]?.points !== undefined),
+  );
+  for (const lab of changed) {
+    const points = scenariosOf(lab).reduce(
+      (sum, test) => sum + (tests[`${lab}/${test.name}`]?.points ?? test.points),
+      0,
+    );
+    if (points !== LAB_POINTS) return `the tests of lab ${lab} have ${points} points together, and not ${LAB_POINTS}`;
+  }
+  return undefined;
+}
+
+/** @throws UsageError where the file makes no sense, or was changed since the kit was built */
+export function courseSettings(): Settings {
+  const built = join(kitRoot(), builtPath("settings.js"));
+  const source = join(kitRoot(), FILE);
+  if (existsSync(source) && statSync(source).mtimeMs > statSync(built).mtimeMs)
+    throw new UsageError(`${FILE} has changed. Run make build, so that it counts.`);
+  const settings: unknown = createRequire(built)(built);
+  const objection = objectionToSettings(settings);
+  if (objection !== undefined) throw new UsageError(`${FILE} makes no sense: ${objection.replace(/[^?]$/, "$&.")}`);
+  return settings as Settings;
+}
+
+/** What options say where they aren't typed. */
+export interface Defaults {
+  labs: string;
+  credit: string;
+  timelines: string;
+  showHiddenRuns: boolean;
+  due?: string;
+  latePenalty: string;
+  /** A bug hunt comes after the deadline of its lab part. */
+  hunt?: string;
+}
+
+/** Options of a command that grades, with what the course's settings say of the others. @throws UsageError */
+export function withSettings<T extends Partial<Defaults>>(options: T): T & Defaults {
+  const { labs: counted, credit, pages, late } = courseSettings().grading;
+  const chosen = options.labs ?? Object.keys(counted).join(",");
+  const labsDue = options.hunt === undefined ? chooseScenarios([chosen]) : [];
+  const due = lastOf(labsDue.flatMap(({ lab }) => late.due[lab] ?? []));
+  return {
+    labs: chosen,
+    credit,
+    ...pages,
+    latePenalty: String(due === undefined ? 0 : late.percentADay),
+    ...(due === undefined ? {} : { due }),
+    ...options,
+  };
+}
+
+function lastOf(times: readonly string[]): string | undefined {
+  return [...times].sort((a, b) => momentFrom(b)! - momentFrom(a)!)[0];
+}

@@ -1,0 +1,47 @@
+import { createHash } from "node:crypto";
+import { programOf, raftWith } from "../../engine/realm/lone-server.fixture";
+import { LoadedProgram } from "../../engine/realm/realm";
+import { findScenario } from "../../course/registry";
+import type { RunReply, RunRequest } from "./child-messages";
+import { runOnce } from "../run";
+import { Distrusted, messageFrom } from "./checked-answer";
+
+const REQUEST: RunRequest = { lab: "2a", scenario: "lone-server", seed: 3, edits: "", trace: "always" };
+
+let reply: RunReply;
+beforeAll(async () => {
+  const loaded = new LoadedProgram(await programOf({ "raft.ts": raftWith("begin() { throw new Error('no'); }") }));
+  const { outcome, trace } = await runOnce(loaded, findScenario("2a", "lone-server")!, 3, "");
+  reply = { outcome, trace: trace.jsonl() };
+});
+
+/** What is read of a reply whose trace is this one, with its own hash unless another is given. */
+function read(trace: string, traceHash = createHash("sha256").update(trace).digest("hex")) {
+  const outcome = { ...reply.outcome, traceHash };
+  return messageFrom(JSON.stringify({ kind: "reply", reply: { outcome, trace }, residentMb: 1 }), REQUEST);
+}
+
+test("a run's own trace is believed", () => {
+  expect(read(reply.trace!)).toMatchObject({ kind: "reply", reply: { trace: reply.trace } });
+});
+
+test.each<[string, (trace: string) => string, string]>([
+  ["is no trace", () => "nonsense\n", "line 1 is not event 0 of a trace"],
+  ["lacks an event", (trace) => trace.replace(/\n.*\n/, "\n"), "line 2 is not event 1 of a trace"],
+  ["has a misshapen event", (trace) => trace.replace('"incarnation":1', '"incarnation":"1"'), "line 2 is not event 1"],
+  [
+    "goes back in time",
+    (trace) => `${trace}{"n":${trace.split("\n").length - 1},"atUs":0,"kind":"end"}\n`,
+    "is not event",
+  ],
+  ["is another run's", (trace) => trace.replace('"seed":3', '"seed":4'), "the trace is another run's"],
+  ["has an older format", (trace) => trace.replace('"format":2', '"format":1'), "the trace has an older format"],
+  ["ends before the violation", (trace) => trace.split("\n", 1)[0], "the trace ends before the violation"],
+])("a trace that %s is not", (_, change, complaint) => {
+  expect(() => read(change(reply.trace!))).toThrow(Distrusted);
+  expect(() => read(change(reply.trace!))).toThrow(complaint);
+});
+
+test("nor is one with another hash", () => {
+  expect(() => read(reply.trace!, "0".repeat(64))).toThrow("trace has another hash");
+});

@@ -1,0 +1,147 @@
+/**
+ * What a child says, looked at before it is believed.
+ *
+ * A child runs a submission. Should that get out of its realm, the child is its own, and says what it likes. It can't be
+ * kept from forging its own outcomes; but it can answer for no other run than the one that was asked for, and nothing it
+ * sends has another shape than an answer has. Only the fields that the schemas know are copied.
+ */
+import * as z from "zod";
+import { sha256 } from "../../base/platform/sha256";
+import { count, list, text, texts } from "../../engine/trace/bounded";
+import type { Inspected } from "../../engine/trace/inspected";
+import { Trace } from "../../engine/trace/trace";
+import type { Choices } from "../choices";
+import type { Extent } from "../extent";
+import type { FromChild, RunReply, RunRequest, Sighting } from "./child-messages";
+import type { RunOutcome } from "../outcome";
+import { outcomeSchema } from "../outcome-schema";
+import type { Situation } from "../situations";
+import { tokenOf, type RunName } from "../../course/token";
+
+/** A message that no child of ours would send; the text says what is wrong with it. */
+export class Distrusted extends Error {}
+
+const edit = text(200);
+
+const choices = z.object({
+  choices: list(z.object({ n: count, edit })),
+  shape: text(200),
+}) satisfies z.ZodType<Choices>;
+
+const extent = z.object({
+  servers: count,
+  faults: count,
+  commands: count,
+  delivered: count,
+  lengthUs: count,
+  dispensable: list(edit),
+  halvable: list(edit),
+}) satisfies z.ZodType<Extent>;
+
+const situation = z.object({ id: count, fault: count }) satisfies z.ZodType<Situation>;
+
+const inspected = z.object({
+  n: count,
+  server: count,
+  fields: z.string(),
+  printedAt: z.array(text()).optional(),
+}) satisfies z.ZodType<Inspected>;
+
+const reply = z.object({
+  outcome: outcomeSchema,
+  trace: z.string().optional(),
+  choices: choices.optional(),
+  extent: extent.optional(),
+  situations: list(situation).optional(),
+  states: list(inspected).optional(),
+}) satisfies z.ZodType<RunReply>;
+
+const message = z.discriminatedUnion("kind", [
+  z.object({ kind: z.literal("reply"), reply, residentMb: z.number().nonnegative() }),
+  z.object({ kind: z.literal("unloadable"), text: text() }),
+  z.object({ kind: z.literal("fault"), text: text() }),
+]) satisfies z.ZodType<FromChild>;
+
+const sighting = z.object({
+  server: z.int().min(-1),
+  atUs: count,
+  frames: texts.optional(),
+  goesOn: z.literal(true).optional(),
+}) satisfies z.ZodType<Sighting>;
+
+/** What a child adds to an outcome where it is asked to, and the word of the request that asks. */
+const ASKED_BY = { choices: "choices", extent: "extent", situations: "situations", states: "inspects" } as const;
+
+/** True if an outcome, or a trace's first event, names the run that was asked for. */
+function isOf(request: RunName, run: RunName): boolean {
+  const names = ["lab", "scenario", "seed", "edits"] as const;
+  return names.every((name) => run[name] === request[name]);
+}
+
+function holdAgainst(request: RunRequest, { outcome, trace, ...added }: RunReply): void {
+  const { verdict, violation, traceHash } = outcome;
+  if (!/^[0-9a-f]{64}$/.test(traceHash)) throw new Distrusted("traceHash is no hash");
+  const isBroken = verdict === "fail" || verdict === "not-started";
+  if (isBroken !== (violation !== undefined)) throw new Distrusted("verdict and violation contradict each other");
+  if (trace !== undefined && request.trace === "never") throw new Distrusted("a trace that nobody asked for");
+  for (const [name, word] of Object.entries(ASKED_BY) as [keyof typeof ASKED_BY, keyof RunRequest][]) {
+    if (added[name] !== undefined && request[word] === undefined) throw new Distrusted(`${name} that nobody asked for`);
+  }
+  if (trace !== undefined) holdTrace(trace, outcome, request);
+}
+
+/** A trace that is that run's, event by event: who reads it, for a picture or a diagnosis, needn't ask again. */
+function holdTrace(jsonl: string, { traceHash, violation }: RunOutcome, request: RunRequest): void {
+  if (sha256([jsonl]) !== traceHash) throw new Distrusted("trace has another hash");
+  const { events, isMigrated } = parsedTrace(jsonl);
+  if (isMigrated) throw new Distrusted("the trace has an older format");
+  const [run] = events;
+  if (run?.kind !== "run" || !isOf(request, run)) throw new Distrusted("the trace is another run's");
+  if (violation !== undefined && violation.n >= events.length)
+    throw new Distrusted("the trace ends before the violation");
+}
+
+function parsedTrace(jsonl: string): Trace {
+  try {
+    return Trace.parse(jsonl);
+  } catch (error) {
+    throw new Distrusted((error as Error).message);
+  }
+}
+
+/**
+ * A child's answer to `request`.
+ * @throws Distrusted
+ */
+export function messageFrom(line: string, request: RunRequest): FromChild {
+  const { data, error } = message.safeParse(parsed(line));
+  if (error !== undefined) {
+    const [{ path, message: complaint }] = error.issues;
+    throw new Distrusted(`${["message", ...path].join(".")}: ${complaint}`);
+  }
+  if (data.kind !== "reply") return data;
+  const { outcome } = data.reply;
+  const token = tokenOf(request);
+  if (outcome.token !== token || !isOf(request, outcome))
+    throw new Distrusted(`the answer is to another run than ${token}`);
+  holdAgainst(request, data.reply);
+  return data;
+}
+
+/** What a watched child says of itself; `undefined` for nonsense. */
+export function sightingFrom(line: string): Sighting | undefined {
+  try {
+    return sighting.safeParse(parsed(line)).data;
+  } catch (error) {
+    if (error instanceof Distrusted) return undefined;
+    throw error;
+  }
+}
+
+function parsed(line: string): unknown {
+  try {
+    return JSON.parse(line);
+  } catch {
+    throw new Distrusted("a message that isn't JSON");
+  }
+}

@@ -1,0 +1,51 @@
+import { limitsOf, MEMORY_LIMIT_MB } from "../limits";
+import { abilities, promisesLacking } from "./node-abilities";
+import type { Confinement, Sandbox } from "./sandbox";
+import { findStrict } from "./self-test";
+import { UsageError } from "../../base/usage-error";
+
+/** Least and most memory of a child, MB. */
+const MEMORY_MIN_MB = 256;
+const MEMORY_MAX_MB = 65_536;
+
+/** What `--sandbox` and `--memory` come to; `notice` says what `auto` chose, and what this Node can't promise. */
+export interface Confined {
+  confinement: Confinement;
+  notice?: string | undefined;
+}
+
+/** @throws UsageError when `strict` is asked for and isn't to be had: there is no silent falling back */
+export function confinementFrom(kind: string, memory?: string): Confined {
+  const { sandbox, notice: chosen } = sandboxFrom(kind);
+  const lacking = kind === "none" ? [] : promisesLacking(abilities());
+  const notice = [...(chosen === undefined ? [] : [chosen]), ...lacking].join("\n") || undefined;
+  return { confinement: { sandbox, limits: limitsOf(memoryFrom(memory)) }, notice };
+}
+
+function sandboxFrom(kind: string): { sandbox: Sandbox; notice?: string | undefined } {
+  if (kind === "none" || kind === "process") return { sandbox: { kind } };
+  if (kind !== "strict" && kind !== "auto") {
+    throw new UsageError(`--sandbox takes strict, process, none or auto, not "${kind}".`);
+  }
+  const found = findStrict();
+  if (kind === "strict" && "missing" in found) {
+    throw new UsageError(
+      `There is no strict sandbox on this machine: ${found.missing}. Fix that, or use --sandbox process.`,
+    );
+  }
+  if ("sandbox" in found) {
+    if (kind === "strict") return { sandbox: found.sandbox };
+    return { sandbox: found.sandbox, notice: "Sandbox: strict (bubblewrap, prlimit and Node's permission model)." };
+  }
+  const notice = `Sandbox: process, best effort (only Node's permission model). A strict sandbox isn't possible here: ${found.missing}.`;
+  return { sandbox: { kind: "process" }, notice };
+}
+
+function memoryFrom(text: string | undefined): number {
+  if (text === undefined) return MEMORY_LIMIT_MB;
+  const mb = /^\d{1,6}$/.test(text) ? Number(text) : 0;
+  if (mb >= MEMORY_MIN_MB && mb <= MEMORY_MAX_MB) return mb;
+  throw new UsageError(
+    `--memory takes a number of MB for each child process, at least ${MEMORY_MIN_MB}, not "${text}".`,
+  );
+}
