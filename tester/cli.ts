@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
 import { builtPath } from "./base/outputs";
-import { DEFAULT_IMPL } from "./report/command";
+import { DEFAULT_IMPL } from "./report/run-commands";
 import { TOPIC_NAMES } from "./report/topics";
 import { kitRoot } from "./base/kit-root";
 import { kitVersion } from "./run/kit-identity";

@@ -11,7 +11,7 @@ import { linkedIn } from "../playground/link";
 import { kitRoot } from "../base/kit-root";
 import { LoadedProgram } from "../engine/realm/realm";
 import { graveFaults } from "../report/accessibility.fixture";
-import { hasChromium, launchChromium, NO_CHROMIUM } from "../report/browser";
+import { hasChromium, launchChromium, NO_CHROMIUM } from "../report/chromium";
 import { compile } from "../run/gate/compile";
 import { findScenario } from "../course/registry";
 import { runOnce } from "../run/run";

@@ -2,7 +2,7 @@ import { existsSync, lstatSync } from "node:fs";
 import { join } from "node:path";
 import { isZip } from "../submission/file-name";
 import { projectRoot } from "../base/kit-root";
-import { TOKEN_FILE } from "../report/command";
+import { TOKEN_FILE } from "../report/run-commands";
 import { protocols } from "../protocols/protocols";
 import { Edits } from "../engine/trace/edits";
 import { TOKEN_FORM, parseToken, type RunName } from "../course/token";

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createHash } from "node:crypto";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { resultsSchema } from "../report/json";
+import { resultsSchema } from "../report/results-schema";
 import { BAD_SUBMISSIONS } from "../run/golden.fixture";
 import { Folders, toyRaft } from "../run/toy.fixture";
 import { raftlab } from "./command.fixture";

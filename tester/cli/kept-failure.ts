@@ -5,8 +5,8 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import { writeWholeFile } from "../base/whole-file";
 import type { Program } from "../engine/realm/program";
 import { projectRoot } from "../base/kit-root";
-import { FAILURES } from "../report/command";
-import { fileNameOf, filePrefixOf } from "../report/timeline/files";
+import { FAILURES } from "../report/run-commands";
+import { fileNameOf, filePrefixOf } from "./failure-files";
 import { machineSentence } from "../base/machine-error";
 import type { ScenarioResult } from "../run/result";
 

@@ -1,15 +1,15 @@
 import { join } from "node:path";
-import { accountFor } from "../report/account";
+import { accountFor } from "../explain/account";
 import { failureText } from "../report/failure";
 import { paintFor } from "../report/terminal/paint";
-import { pageOfRun } from "../report/timeline/files";
+import { pageOfRun } from "./failure-files";
 import type { SuiteResult } from "../run/result";
 import { runSuite } from "../run/suite";
 import { chooseRun } from "./choose";
 import { chooseScenarios } from "../course/choose-tests";
 import { runAgain } from "./rerun";
 import { raftlab } from "./command.fixture";
-import { comparedForFirst } from "./comparing-runs";
+import { comparedForFirst } from "../search/compare-failure";
 
 const impl = join(__dirname, "..", "run", "alive");
 

@@ -8,7 +8,7 @@ import { stage } from "../grade/intake/staging";
 import { collectSubmission, hashOf } from "../grade/intake/submission";
 import { projectRoot } from "../base/kit-root";
 import { protocolOf } from "../protocols/protocols";
-import { DEFAULT_IMPL } from "../report/command";
+import { DEFAULT_IMPL } from "../report/run-commands";
 import { DEFAULT_PROTOCOL } from "../course/registry";
 import type { SuiteResult } from "../run/result";
 import { Sources } from "../submission/sources";

@@ -2,7 +2,7 @@
 import type { JsonText, NodeId, Part } from "../engine/trace/event";
 import type { Numbers } from "../engine/trace/numbers";
 import type { Known, ServerState } from "./server-state";
-import type { Servers } from "./servers";
+import type { Servers } from "./server-tracker";
 
 /** One thing that is known of a server. */
 export interface Fact {

@@ -1,7 +1,7 @@
 import type { Violation } from "../laws/violation";
 import { DEMANDS } from "../laws/demands";
 import type { Finding } from "./finding";
-import type { Past } from "./past";
+import type { Past } from "./causal-past";
 
 /** Whether progress was owed and didn't come, rather than something wrong happened. */
 export function isAboutProgress({ law }: Violation): boolean {

@@ -1,5 +1,5 @@
 /** For tests: grades as a grading would leave them. */
-import { accountOf } from "../report/account";
+import { accountOf } from "../explain/account";
 import { FAILED, VIOLATION } from "../run/result.fixture";
 import { failureText } from "../report/failure";
 import { paintFor } from "../report/terminal/paint";

@@ -3,7 +3,7 @@
  * Everything here but `cost` is the same on every machine.
  */
 import * as z from "zod";
-import { problemSchema, thoroughnessSchema, violationSchema } from "../report/json";
+import { problemSchema, thoroughnessSchema, violationSchema } from "../report/results-schema";
 import { adjustedTotal, adjustmentInWords, adjustmentSchema } from "./adjustment";
 import { latenessInWords, latenessSchema } from "./roster/lateness";
 import { provenanceSchema } from "./provenance";

@@ -1,6 +1,6 @@
 import type { Contrast } from "../run/result";
 import { contrastLines, withParting } from "./contrast";
-import type { Mark } from "./timeline/timeline-report";
+import type { Mark } from "./timeline/timeline-data";
 
 const WHAT = "S2 answers S0's requestVote with";
 const CONTRAST: Contrast = {

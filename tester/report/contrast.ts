@@ -2,9 +2,9 @@ import type { Contrast } from "../run/result";
 import { fitted } from "./terminal/fitted";
 import { cutShown, line, shown, type Shown } from "../base/text/shown";
 import { secondsOf } from "../engine/trace/event";
-import { replayCommand } from "./command";
+import { replayCommand } from "./run-commands";
 import { WIDTH } from "./terminal/width";
-import type { Mark } from "./timeline/timeline-report";
+import type { Mark } from "./timeline/timeline-data";
 
 /** Longest sentence that is shown whole. */
 const TEXT_MAX = 240;

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Diagnosis } from "../explain/diagnosis";
-import { accountOf } from "./account";
+import { accountOf } from "../explain/account";
 import { failureText, logSection } from "./failure";
 import { paintFor } from "./terminal/paint";
 import { shown } from "../base/text/shown";

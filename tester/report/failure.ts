@@ -3,11 +3,11 @@ import type { Contrast, Smaller } from "../run/result";
 import { fitted } from "./terminal/fitted";
 import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
 import { secondsOf } from "../engine/trace/event";
-import type { Account, Failure } from "./account";
-import { linkCommand, replayCommand } from "./command";
+import type { Account, Failure } from "../explain/account";
+import { linkCommand, replayCommand } from "./run-commands";
 import { contrastLines } from "./contrast";
 import type { Paint } from "./terminal/paint";
-import { quotedFrom, withPaths } from "./place";
+import { quotedFrom, withPaths } from "./source-lines";
 import { WIDTH } from "./terminal/width";
 
 /** What the text of a failure depends on, apart from the run. */

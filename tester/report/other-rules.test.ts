@@ -1,7 +1,7 @@
 import type { Diagnosis } from "../explain/diagnosis";
 import { RULES } from "../explain/raft/rule";
 import { FAILED } from "../run/result.fixture";
-import { accountOf, type Account } from "./account";
+import { accountOf, type Account } from "../explain/account";
 import { otherRulesLines } from "./other-rules";
 
 function failedBy(rule: keyof typeof RULES, token: string, isHint?: true): Account {

@@ -1,6 +1,6 @@
 /** Rules that are broken in other tests than the one that is told in full: they may be faults of their own. */
 import { line, shown, shownLine, type Shown } from "../base/text/shown";
-import type { Account } from "./account";
+import type { Account } from "../explain/account";
 
 /** All of them stand below, with their tests. */
 const RULES_MAX = 2;

@@ -1,7 +1,7 @@
 import type { Diagnosis } from "../explain/diagnosis";
 import { RULES } from "../explain/raft/rule";
 import { FAILED, outcomeWith } from "../run/result.fixture";
-import { accountOf } from "./account";
+import { accountOf } from "../explain/account";
 import { outlineText } from "./outline";
 
 const SECRET = "said-by-the-submission";

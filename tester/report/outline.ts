@@ -1,7 +1,7 @@
 import { wordsOfLaw } from "../explain/law-words";
 import type { Violation } from "../run/result";
 import { line, paragraph, shown, type Shown } from "../base/text/shown";
-import { withSource, type Account } from "./account";
+import { withSource, type Account } from "../explain/account";
 import { adviceSection } from "./failure";
 
 export { wordsOfLaw } from "../explain/law-words";

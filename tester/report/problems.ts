@@ -3,7 +3,7 @@ import type { Problem } from "../run/result";
 import { fitted } from "./terminal/fitted";
 import { cutShown, line as words, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
 import type { Paint } from "./terminal/paint";
-import { pathIn, sourceLine } from "./place";
+import { pathIn, sourceLine } from "./source-lines";
 import { WIDTH } from "./terminal/width";
 
 /** As tsc words it: `raft.ts(12,5): error TS2322: …`. Sentences without a place stand alone. */

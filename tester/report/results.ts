@@ -1,9 +1,9 @@
 import type { RunOutcome } from "../run/outcome";
 import type { KitIdentity, ScenarioResult, SuiteResult } from "../run/result";
 import { thoroughnessOfTests } from "../run/thoroughness";
-import { accountFor } from "./account";
+import { accountFor } from "../explain/account";
 // Types only: the schema's library is loaded by those alone who read such a file.
-import type { Results } from "./json";
+import type { Results } from "./results-schema";
 import { labScores } from "./terminal/summary";
 
 /** What the file says apart from the results themselves. */

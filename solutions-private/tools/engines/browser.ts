@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import type { FromRunner } from "../../../tester/playground/messages";
-import { CHROMIUM, CHROMIUM_ARGS } from "../../../tester/report/browser";
+import { CHROMIUM, CHROMIUM_ARGS } from "../../../tester/report/chromium";
 import { builtFile } from "../../../tester/run/kit-identity";
 import type { Host } from "./host";
 

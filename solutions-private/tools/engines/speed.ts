@@ -6,7 +6,7 @@ import { serveFolder } from "../../../tester/build/folder-server";
 import { medianOf } from "../../../tester/grade/pages/distribution";
 import { sampleOf } from "../../../tester/grade/execute/verification";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { launchChromium } from "../../../tester/report/browser";
+import { launchChromium } from "../../../tester/report/chromium";
 import { defaultLabs, labPart, scenariosOf } from "../../../tester/course/registry";
 import { allMutants, REFERENCE, sourcesOf } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";

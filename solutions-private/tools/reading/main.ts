@@ -1,7 +1,7 @@
 /** `make reading`: writes docs/students/reading-a-failure.md anew, and takes its pictures. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { hasChromium, launchChromium, NO_CHROMIUM } from "../../../tester/report/browser";
+import { hasChromium, launchChromium, NO_CHROMIUM } from "../../../tester/report/chromium";
 import { FAILURES } from "./failures";
 import { PAGE, pictureFile, readingPage } from "./page";
 import { pictureOf } from "./picture";

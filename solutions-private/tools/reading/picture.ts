@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser } from "playwright-core";
 import { pageParts } from "../../../tester/report/page-parts";
-import { pageOfRun } from "../../../tester/report/timeline/files";
+import { pageOfRun } from "../../../tester/cli/failure-files";
 import type { RunReply } from "../../../tester/run/child/child-messages";
 import type { Failure } from "./failures";
 import { IMPL } from "./play";

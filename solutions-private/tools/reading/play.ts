@@ -1,8 +1,8 @@
 /** The failures that stand in docs/students/reading-a-failure.md: their runs, played again. */
-import { accountFor } from "../../../tester/report/account";
+import { accountFor } from "../../../tester/explain/account";
 import { failureText } from "../../../tester/report/failure";
 import { paintFor } from "../../../tester/report/terminal/paint";
-import { fileNameOf } from "../../../tester/report/timeline/files";
+import { fileNameOf } from "../../../tester/cli/failure-files";
 import type { RunReply } from "../../../tester/run/child/child-messages";
 import { labPart } from "../../../tester/course/registry";
 import { ChildRunner } from "../../../tester/run/child/child-runner";

@@ -1,4 +1,4 @@
-import { DEFAULT_IMPL } from "../../report/command";
+import { DEFAULT_IMPL } from "../../report/run-commands";
 import type { TerminalOptions } from "../../report/terminal/terminal";
 import type { SuiteOptions } from "../../run/suite";
 import type { SeedChoice } from "../../course/tiers";

@@ -1,4 +1,4 @@
-import { accountFor } from "../../report/account";
+import { accountFor } from "../../explain/account";
 import { failureText } from "../../report/failure";
 import { notStartedText } from "../../report/terminal/not-started";
 import { paintFor } from "../../report/terminal/paint";
@@ -8,7 +8,7 @@ import { runSuite } from "../../run/suite";
 import { shown } from "../../base/text/shown";
 import { labOptions, type LabOptions } from "./lab-options";
 import { giveUp, NAME_PATTERN, SKIP_REST, told, TOLD_MARK, type SuiteMessage } from "./channel";
-import { comparedForFirst } from "../comparing-runs";
+import { comparedForFirst } from "../../search/compare-failure";
 import { keepFailure } from "../kept-failure";
 import { keepLatest } from "../latest-results";
 import { UsageError } from "../../base/usage-error";

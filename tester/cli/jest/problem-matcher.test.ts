@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { labs } from "../../course/registry";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
-import { accountOf } from "../../report/account";
+import { accountOf } from "../../explain/account";
 import { failureText } from "../../report/failure";
 import { paintFor } from "../../report/terminal/paint";
 import { problemsText, warningsText } from "../../report/problems";

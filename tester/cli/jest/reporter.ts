@@ -2,7 +2,7 @@
 import type { Reporter, Test, TestCaseResult, TestResult } from "@jest/reporters";
 import { reportChoice } from "./lab-options";
 import { giveUp, told, TOLD_MARK, type SuiteMessage } from "./channel";
-import { DEFAULT_IMPL } from "../../report/command";
+import { DEFAULT_IMPL } from "../../report/run-commands";
 import { line, shown } from "../../base/text/shown";
 import { watchOutput } from "../ending";
 import { forgetRuns } from "../kept-failure";

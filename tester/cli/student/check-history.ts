@@ -7,7 +7,7 @@ import type { HistoryReport, PageOperation } from "../../history/report/history-
 import type { HistoryResults } from "../../history/report/json";
 import { historyText } from "../../history/report/terminal";
 import { smallestOf, stuckOf } from "../../history/report/words";
-import { quoted } from "../../report/command";
+import { quoted } from "../../report/run-commands";
 import { EXIT } from "../../run/outcome";
 import { decodeInPieces } from "../../base/text/decode";
 import { line, shown, shownLine } from "../../base/text/shown";

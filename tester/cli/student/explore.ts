@@ -3,7 +3,7 @@ import { BUILT } from "../../base/outputs";
 import { Explorer, type Bounds, type Coverage } from "../../search/explorer";
 import { Journal } from "../../search/journal";
 import { projectRoot } from "../../base/kit-root";
-import { accountOf } from "../../report/account";
+import { accountOf } from "../../explain/account";
 import { failureText } from "../../report/failure";
 import { progressOn } from "../../report/terminal/progress";
 import { GivenUp } from "../../base/fault";

@@ -5,7 +5,7 @@ import { BUILT } from "../../base/outputs";
 import { GuidedSearch, walksOf, type Knowledge, type Story } from "../../search/guided-search";
 import { writeWholeFile } from "../../base/whole-file";
 import { projectRoot } from "../../base/kit-root";
-import { accountFor } from "../../report/account";
+import { accountFor } from "../../explain/account";
 import { failureText } from "../../report/failure";
 import { progressOn } from "../../report/terminal/progress";
 import { GivenUp } from "../../base/fault";

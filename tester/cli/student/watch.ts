@@ -1,7 +1,7 @@
 /** `raftlab test … --watch`: the tests again after each change of the submission. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { emitKeypressEvents, type Key } from "node:readline";
-import { DEFAULT_IMPL } from "../../report/command";
+import { DEFAULT_IMPL } from "../../report/run-commands";
 import { line, shownLine } from "../../base/text/shown";
 import { chooseScenarios, filterScenarios } from "../../course/choose-tests";
 import { latestResults } from "../latest-results";

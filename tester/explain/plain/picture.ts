@@ -2,7 +2,7 @@
 import { methodName } from "../../engine/trace/event";
 import { briefJson, inWords, type Picture } from "../picture";
 import { BLANK_STATE } from "../server-state";
-import { Servers } from "../servers";
+import { Servers } from "../server-tracker";
 
 export const picture: Picture = {
   protocol: "plain",

@@ -2,15 +2,15 @@
 import type { Violation } from "../../laws/violation";
 import type { Broken, Explanation, Waiting } from "../diagnosis";
 import { brokenFrom, type Finding } from "../finding";
-import { Past } from "../past";
+import { Past } from "../causal-past";
 import { isAboutProgress, ranked } from "../ranking";
 import { viewOf } from "../run-view";
 import { storyOf } from "../story";
 import type { TraceEvent } from "../../engine/trace/event";
 import { messageWords } from "../../protocols/px/message-words";
 import { RULES, type RuleName } from "./rule";
-import { suspicions } from "./suspicion";
-import { Watch } from "./watch";
+import { suspicions } from "./hints";
+import { Watch } from "./detector";
 
 /** Most rules that a diagnosis names. */
 const BROKEN_MAX = 6;

@@ -3,7 +3,7 @@ import { methodName } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import { briefJson, inWords, type Labelled, type Picture } from "../picture";
 import { BLANK_STATE } from "../server-state";
-import { Servers } from "../servers";
+import { Servers } from "../server-tracker";
 import { numbers } from "../../protocols/px/numbers";
 
 export const picture: Picture = {

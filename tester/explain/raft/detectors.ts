@@ -1,15 +1,15 @@
 import type { DetectorOf } from "./findings";
-import { appends } from "./rules/appends";
-import { commits } from "./rules/commits";
-import { elections } from "./rules/elections";
-import { handlers } from "./rules/handlers";
-import { lateCuts } from "./rules/late-cuts";
-import { ownLog } from "./rules/own-log";
-import { persistence } from "./rules/persistence";
-import { snapshots } from "./rules/snapshots";
-import { terms } from "./rules/terms";
-import { toldLogs } from "./rules/told-logs";
-import { votes } from "./rules/votes";
+import { appends } from "./detectors/appends";
+import { commits } from "./detectors/commits";
+import { elections } from "./detectors/elections";
+import { handlers } from "./detectors/handlers";
+import { lateCuts } from "./detectors/late-cuts";
+import { ownLog } from "./detectors/own-log";
+import { persistence } from "./detectors/persistence";
+import { snapshots } from "./detectors/snapshots";
+import { terms } from "./detectors/terms";
+import { toldLogs } from "./detectors/reported-logs";
+import { votes } from "./detectors/votes";
 
 /** All that is looked for in a trace, whatever it ended with. */
 export const DETECTORS: readonly DetectorOf[] = [

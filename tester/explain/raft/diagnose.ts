@@ -4,14 +4,14 @@ import { DETECTORS } from "./detectors";
 import type { Broken, Explanation } from "../diagnosis";
 import { brokenFrom } from "../finding";
 import { Findings, type Finding } from "./findings";
-import { hiddenIn } from "./hidden";
-import { Past } from "../past";
+import { hiddenIn } from "./unreadable-parts";
+import { Past } from "../causal-past";
 import { isAboutProgress, ranked } from "../ranking";
 import { messageWordsIn } from "./message-words";
 import { originsOf } from "./origins";
 import { RULES, type RuleName } from "./rule";
 import { storyOf } from "../story";
-import { suspicions } from "./suspicion";
+import { suspicions } from "./hints/hints";
 import { waitingAt } from "./waiting";
 import { World } from "./world";
 

@@ -1,6 +1,6 @@
 /** Whether a program keeps some entries that its snapshot covers. */
 import type { EventOf } from "../../engine/trace/event";
-import { lastIndex } from "./saved";
+import { lastIndex } from "./saved-state";
 import type { World } from "./world";
 
 /**

@@ -2,7 +2,7 @@
 import { methodName } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import { briefJson, inWords, logWords, type Labelled, type Picture } from "../picture";
-import { raftServers, type RaftState } from "./servers";
+import { raftServers, type RaftState } from "./server-tracker";
 
 export const picture: Picture<RaftState> = {
   protocol: "raft",

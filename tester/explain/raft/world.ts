@@ -1,9 +1,9 @@
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { endOf, mayCarryMore, type RaftReply, type RaftRequest } from "./message";
-import type { Misplaced } from "./reading/placing";
+import type { Misplaced } from "./reading/log-offset";
 import { readingsOf, type Readings } from "./reading/readings";
-import { lastIndex, NOTHING, type Saved } from "./saved";
-import { ToldLog } from "./told-log";
+import { lastIndex, NOTHING, type Saved } from "./saved-state";
+import { ToldLog } from "./reported-log";
 import { isTurn, type Trigger, type Turn } from "../../engine/trace/turns";
 
 /** What a server was at one instant. */

@@ -1,7 +1,7 @@
 /** What a replica owes when it becomes primary of a view: what it was told for that, held against what it does. */
 import type { ReplicaSeen } from "./replica-seen";
 import type { RuleName } from "./rule";
-import { passedOver, type ToldLogs } from "./told-logs";
+import { passedOver, type ToldLogs } from "./view-change-logs";
 
 export interface Breach {
   rule: RuleName;

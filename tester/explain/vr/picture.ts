@@ -4,7 +4,7 @@ import { fieldsOf } from "../../engine/trace/json-text";
 import { briefJson, inWords, type Labelled, type Picture } from "../picture";
 import { messageOf, replyOf } from "../../protocols/vr/message";
 import { BLANK_STATE, type Known, type ServerState } from "../server-state";
-import { Servers } from "../servers";
+import { Servers } from "../server-tracker";
 import { numbers } from "../../protocols/vr/numbers";
 
 interface VrState extends ServerState {

@@ -1,7 +1,7 @@
 /** What one replica has let others know of itself. */
 import type { NodeId } from "../../engine/trace/event";
 import type { Message } from "../../protocols/vr/message";
-import type { ToldLog } from "./told-logs";
+import type { ToldLog } from "./view-change-logs";
 
 export class ReplicaSeen {
   incarnation = 0;

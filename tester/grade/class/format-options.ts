@@ -6,7 +6,7 @@ import { VISIBILITIES, type Visibility } from "../formats/gradescope";
 import { isHiddenSeed, type Plan } from "../plan";
 import type { Grade } from "../result";
 import { writeWholeFile } from "../../base/whole-file";
-import { DEFAULT_IMPL } from "../../report/command";
+import { DEFAULT_IMPL } from "../../report/run-commands";
 import { line, shownLine } from "../../base/text/shown";
 import { readTable, tellAccount } from "../roster/roster-options";
 import { writeTyped } from "../../base/typed-path";

@@ -1,5 +1,5 @@
-import { DEFAULT_IMPL } from "../../report/command";
-import { accountFor, accountOf, type Account } from "../../report/account";
+import { DEFAULT_IMPL } from "../../report/run-commands";
+import { accountFor, accountOf, type Account } from "../../explain/account";
 import { failureText } from "../../report/failure";
 import { fitted } from "../../report/terminal/fitted";
 import { outlineText } from "../../report/outline";

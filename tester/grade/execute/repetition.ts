@@ -7,7 +7,7 @@
  */
 import { createHash } from "node:crypto";
 import { wordsOfLaw } from "../../report/outline";
-import { replayCommand, DEFAULT_IMPL } from "../../report/command";
+import { replayCommand, DEFAULT_IMPL } from "../../report/run-commands";
 import type { FreshRuns } from "../../run/fresh-runs";
 import type { RunRequest } from "../../run/child/child-messages";
 import type { RunOutcome } from "../../run/outcome";

@@ -1,4 +1,4 @@
-import { replayCommand } from "../../report/command";
+import { replayCommand } from "../../report/run-commands";
 import { escape } from "../../report/markup";
 
 /** A command as markup. One click chooses all of it. */

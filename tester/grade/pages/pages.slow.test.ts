@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import type { Grade } from "../result";
-import { hasChromium, launchChromium, NO_CHROMIUM } from "../../report/browser";
+import { hasChromium, launchChromium, NO_CHROMIUM } from "../../report/chromium";
 import { writeReports } from "./reports.fixture";
 import { sampleGrades } from "./class-grades.fixture";
 

@@ -1,4 +1,4 @@
-import { DEFAULT_IMPL, linkCommand } from "../../report/command";
+import { DEFAULT_IMPL, linkCommand } from "../../report/run-commands";
 import { isOnline } from "../../course/registry";
 import { count } from "../../history/report/words";
 import { documentOf, escape, escapeLines, isolated, table } from "../../report/markup";

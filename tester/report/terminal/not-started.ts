@@ -3,7 +3,7 @@ import type { Violation } from "../../run/result";
 import { fitted } from "./fitted";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import type { Paint } from "./paint";
-import { pathIn } from "../place";
+import { pathIn } from "../source-lines";
 import { labName } from "./test-lines";
 import { WIDTH } from "./width";
 

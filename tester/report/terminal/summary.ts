@@ -1,6 +1,6 @@
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { fixed, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
-import { testCommand } from "../command";
+import { testCommand } from "../run-commands";
 import { labName, plural } from "./test-lines";
 import type { Paint } from "./paint";
 

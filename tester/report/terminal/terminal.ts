@@ -1,17 +1,17 @@
 import type { Problem, ScenarioResult, SuiteResult, Violation } from "../../run/result";
 import { fitted } from "./fitted";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
-import { accountFor, traceOf } from "../account";
+import { accountFor, traceOf } from "../../explain/account";
 import { failureText, logSection } from "../failure";
 import { notStartedText } from "./not-started";
 import { otherRulesLines } from "../other-rules";
-import { printedIn } from "./printed";
+import { printedIn } from "./server-logs";
 import { problemsText, warningsText } from "../problems";
 import { noProgress, type Progress } from "./progress";
-import { simplestOf } from "../simplest";
+import { simplestOf } from "../../explain/simplest";
 import { summaryText, type SummaryOptions } from "./summary";
 import { groupedLines, labName, passedLine, tableHead } from "./test-lines";
-import { writeTimeline, type FailureFiles } from "../timeline/files";
+import { writeTimeline, type FailureFiles } from "../../cli/failure-files";
 import { WIDTH } from "./width";
 
 /** Where and how a report is printed. */

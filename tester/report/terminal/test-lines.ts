@@ -13,7 +13,7 @@ import {
   type Spoken,
 } from "../../base/text/shown";
 import { secondsOf } from "../../engine/trace/event";
-import { accountFor } from "../account";
+import { accountFor } from "../../explain/account";
 import { fitted } from "./fitted";
 import type { Paint } from "./paint";
 import { WIDTH } from "./width";

@@ -3,7 +3,7 @@ import { pictureOf } from "../../explain/pictures";
 import { OF_THE_INTERFACE, withNumbers, type Numbers } from "../../engine/trace/numbers";
 import { documentOf, escape, type PageParts } from "../markup";
 import { packed } from "./packing";
-import type { TimelineReport } from "./timeline-report";
+import type { TimelineReport } from "./timeline-data";
 
 const KEYS: readonly [keys: string, what: string][] = [
   ["n, p", "next and previous event of the story"],

@@ -2,8 +2,8 @@
 import type { TraceEvent } from "../../engine/trace/event";
 import { protocolIn } from "../../protocols/protocols";
 import { Teller } from "../../engine/trace/teller";
-import type { Failure } from "../account";
-import type { Mark, MarkKind } from "./timeline-report";
+import type { Failure } from "../../explain/account";
+import type { Mark, MarkKind } from "./timeline-data";
 
 /** Of one event, in this order. */
 const ORDER: readonly MarkKind[] = ["turning point", "story", "rule", "violation"];

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { packed, unpacked } from "./packing";
 import { longRun } from "./long-run.fixture";
-import type { TimelineData } from "./timeline-report";
+import type { TimelineData } from "./timeline-data";
 
 const dataOf = (changes: Partial<TimelineData>): TimelineData => ({
   protocol: "raft",

@@ -5,7 +5,7 @@
  */
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
-import type { TimelineData } from "./timeline-report";
+import type { TimelineData } from "./timeline-data";
 
 /** Shorter texts are written whole. */
 const WHOLE_MAX = 40;

@@ -1,4 +1,4 @@
-import { raftServers, type RaftState } from "../../explain/raft/servers";
+import { raftServers, type RaftState } from "../../explain/raft/server-tracker";
 import type { Happening } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { Trace } from "../../engine/trace/trace";

@@ -1,6 +1,6 @@
 /** The states of servers over a run, at any event. */
 import type { ServerState } from "../../explain/server-state";
-import type { Servers } from "../../explain/servers";
+import type { Servers } from "../../explain/server-tracker";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 

@@ -7,7 +7,7 @@ import type { RunName } from "../../course/token";
 import { nameOf, type TraceEvent } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
 import { editsIn, editText } from "../shrink/edit-list";
-import { partingOf } from "./parting";
+import { partingOf } from "./first-divergence";
 
 /** Faults that are left out, one in each run: the last ones, as what came long before mattered less. */
 const FAULTS_MAX = 10;

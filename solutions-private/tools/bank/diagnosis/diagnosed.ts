@@ -1,6 +1,6 @@
 /** What the diagnosis says of each caught mutant's first failing run, held against the rule that was planted. */
 import type { Explanation } from "../../../../tester/explain/diagnosis";
-import { accountFor, type Account } from "../../../../tester/report/account";
+import { accountFor, type Account } from "../../../../tester/explain/account";
 import { failureText } from "../../../../tester/report/failure";
 import { paintFor } from "../../../../tester/report/terminal/paint";
 import type { Program } from "../../../../tester/engine/realm/program";

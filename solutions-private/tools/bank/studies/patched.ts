@@ -1,8 +1,8 @@
 /** What `raftlab fixed` says of patches whose worth is known: one that heals a wrong program, and two that don't. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { comparePrograms } from "../../../../tester/search/compare-programs";
-import { Inquiry, type Answer } from "../../../../tester/search/fixed/inquiry";
+import { comparePrograms } from "../../../../tester/search/fixed/compare-programs";
+import { Inquiry, type Answer } from "../../../../tester/search/fixed/fix-check";
 import { inScratchFolder } from "../../../../tester/base/platform/scratch-folder";
 import type { Program } from "../../../../tester/engine/realm/program";
 import { compile } from "../../../../tester/run/gate/compile";

@@ -6,7 +6,7 @@ import { builtPath } from "../../../../tester/base/outputs";
 import { judgeRecord, resultOfRecord } from "../../../../tester/live/record/judged-record";
 import { inScratchFolder } from "../../../../tester/base/platform/scratch-folder";
 import { kitRoot } from "../../../../tester/base/kit-root";
-import { accountFor } from "../../../../tester/report/account";
+import { accountFor } from "../../../../tester/explain/account";
 import { MAX_RAFT_STATE } from "../../../../labs/shared/small-state";
 import { rulesBrokenBy } from "../../../programs/also-broken";
 import { writeProgram } from "../../../programs/build";

@@ -1,4 +1,4 @@
-import type { Finding } from "../../../search/fixed/inquiry";
+import type { Finding } from "../../../search/fixed/fix-check";
 import type { RunReply } from "../../../run/child/child-messages";
 import { answerText } from "./fixed-answer";
 

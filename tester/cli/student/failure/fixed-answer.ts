@@ -1,7 +1,7 @@
 /** What `raftlab fixed` says of the code before and after an edit. */
-import { CREDIBLE, type Finding, type NoAnswer } from "../../../search/fixed/inquiry";
+import { CREDIBLE, type Finding, type NoAnswer } from "../../../search/fixed/fix-check";
 import { plural } from "../../../report/terminal/test-lines";
-import { replayCommand } from "../../../report/command";
+import { replayCommand } from "../../../report/run-commands";
 import type { RunReply } from "../../../run/child/child-messages";
 import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
 

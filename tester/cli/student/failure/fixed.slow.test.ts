@@ -1,6 +1,6 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { FAILURES } from "../../../report/command";
+import { FAILURES } from "../../../report/run-commands";
 import { Folders, toyRaft } from "../../../run/toy.fixture";
 import { raftlab } from "../../command.fixture";
 

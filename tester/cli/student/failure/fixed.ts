@@ -1,5 +1,5 @@
-import { Inquiry, type Finding } from "../../../search/fixed/inquiry";
-import { keepToken } from "../../../report/kept-token";
+import { Inquiry, type Finding } from "../../../search/fixed/fix-check";
+import { keepToken } from "../../kept-token";
 import { progressOn } from "../../../report/terminal/progress";
 import { FIXED_WITHIN_S } from "../../../run/limits";
 import { EXIT } from "../../../run/outcome";
@@ -7,7 +7,7 @@ import { parseToken, tokenOf } from "../../../course/token";
 import { line } from "../../../base/text/shown";
 import { chooseRun } from "../../choose";
 import { chooseJobs } from "../../../run/jobs";
-import { comparePrograms } from "../../../search/compare-programs";
+import { comparePrograms } from "../../../search/fixed/compare-programs";
 import { compiledFor } from "../../compiled-program";
 import { interruptSignal } from "../../interrupt";
 import { answerText, whyNoAnswer } from "./fixed-answer";

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { accountFor } from "../../../report/account";
+import { accountFor } from "../../../explain/account";
 import { notStartedText } from "../../../report/terminal/not-started";
-import { pathIn } from "../../../report/place";
+import { pathIn } from "../../../report/source-lines";
 import { problemsText } from "../../../report/problems";
 import { fitted } from "../../../report/terminal/fitted";
 import { widthOf } from "../../../report/terminal/width";

@@ -1,6 +1,6 @@
-import { traceOf } from "../../../report/account";
+import { traceOf } from "../../../explain/account";
 import { logText } from "../../../report/log";
-import { pageOfRun } from "../../../report/timeline/files";
+import { pageOfRun } from "../../failure-files";
 import { widthOf } from "../../../report/terminal/width";
 import type { ChooseHandedEvent } from "../../../run/debugger/in-process";
 import { kitIdentity } from "../../../run/kit-identity";

@@ -1,11 +1,11 @@
 import { CpuBudget } from "../../../search/shrink/cpu-budget";
 import { sameFailureBy } from "../../../search/shrink/same-failure";
 import { Shrinker, type Search, type Shrunk } from "../../../search/shrink/shrinker";
-import { extentInWords, storyLeft } from "../../../search/shrink/words";
-import { replayCommand } from "../../../report/command";
-import { accountOf } from "../../../report/account";
+import { extentInWords, storyLeft } from "../../../search/shrink/describe-run";
+import { replayCommand } from "../../../report/run-commands";
+import { accountOf } from "../../../explain/account";
 import { failureText } from "../../../report/failure";
-import { keepToken } from "../../../report/kept-token";
+import { keepToken } from "../../kept-token";
 import { progressOn } from "../../../report/terminal/progress";
 import { diagnose } from "../../../explain/explainers";
 import { GivenUp } from "../../../base/fault";

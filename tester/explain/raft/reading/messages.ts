@@ -2,10 +2,10 @@
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
 import type { LogEnd, RaftRequest, SeenEntry } from "../message";
-import type { Saved } from "../saved";
+import type { Saved } from "../saved-state";
 import { entryOf } from "./entries";
 import type { Evidence } from "./evidence";
-import { Forms } from "./forms";
+import { Forms } from "./message-forms";
 import { Ids } from "./ids";
 import { isInteger, isObject, listsIn, nameAt, rowOf, scalarsIn, valueAt } from "./json";
 import { RequestReader, type Sample, type Shape } from "./request-reader";

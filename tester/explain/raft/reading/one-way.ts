@@ -2,7 +2,7 @@
 import { methodName, type EventOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
 import { isTurn, turnsOf, type Turn } from "../../../engine/trace/turns";
-import { Forms } from "./forms";
+import { Forms } from "./message-forms";
 import { isObject, scalarsIn, valueAt } from "./json";
 
 /** Share of replies that must be empty. */

@@ -8,7 +8,7 @@ import { withAnswers } from "./one-way";
 import { Replies } from "./replies";
 import { SavedStates } from "./saves";
 import { withNumbers } from "./text-numbers";
-import { together } from "./together";
+import { together } from "./simultaneous-turns";
 
 export interface Readings {
   /** The trace as if all servers used calls with replies. */

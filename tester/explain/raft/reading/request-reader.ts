@@ -1,12 +1,12 @@
 /** Learns how the requests of one form are read: what they ask for, and where its parts stand. */
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import type { RaftRequest } from "../message";
-import { lastIndex, lastTerm, type Saved } from "../saved";
+import { lastIndex, lastTerm, type Saved } from "../saved-state";
 import { entryShapeOf, shiftOf, type EntryShape } from "./entries";
 import type { Evidence } from "./evidence";
-import { KIND } from "./forms";
+import { KIND } from "./message-forms";
 import { commonest, isInteger, listsIn, nameAt, rowOf, scalarsIn, valueAt, type List } from "./json";
-import { namedLikeTerm } from "./own-word";
+import { namedLikeTerm } from "./term-names";
 
 /** Requests from which a form is learned: so many, spread over the run. */
 const SAMPLES = 200;

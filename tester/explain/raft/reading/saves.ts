@@ -2,13 +2,13 @@ import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { bytesOf } from "../../../base/text/base64";
 import { parseJson } from "../../../engine/trace/json-text";
 import type { SeenEntry } from "../message";
-import type { Saved } from "../saved";
+import type { Saved } from "../saved-state";
 import { entryOf, entryShapeOf, isBorneOut, type EntryShape } from "./entries";
 import type { Evidence } from "./evidence";
 import type { Ids } from "./ids";
-import { linesOf } from "./lines";
-import { namedLikeTerm } from "./own-word";
-import { BASE, EARLY, Placing, shiftIn, type Misplaced, type Place, type Sample } from "./placing";
+import { linesOf } from "./saved-text";
+import { namedLikeTerm } from "./term-names";
+import { BASE, EARLY, Placing, shiftIn, type Misplaced, type Place, type Sample } from "./log-offset";
 import { isInteger, isObject, listOf, listsIn, nameAt, scalarsIn, valueAt, type List } from "./json";
 
 /** Saves from which shapes are learned: so many, spread over the run. */

@@ -1,7 +1,7 @@
 import { nodeOf } from "../../../engine/trace/turns";
 import { find } from "./element";
 import type { Choice } from "./choice";
-import type { Mark } from "../timeline-report";
+import type { Mark } from "../timeline-data";
 import type { Run } from "./run";
 import type { View } from "./view";
 

@@ -2,7 +2,7 @@
 import { bytesOf } from "../../../base/text/base64";
 import { shownLine } from "../../../base/text/shown";
 import { ALL, nodeOf } from "../../../engine/trace/turns";
-import type { Mark } from "../timeline-report";
+import type { Mark } from "../timeline-data";
 import { unpacked } from "../packing";
 import { Cards } from "./cards";
 import { Detail } from "./detail";

@@ -1,5 +1,5 @@
 import { secondsOf } from "../../../engine/trace/event";
-import type { Mark } from "../timeline-report";
+import type { Mark } from "../timeline-data";
 import { element } from "./element";
 import { SIGNS } from "./remarks";
 import type { Run } from "./run";

@@ -1,6 +1,6 @@
 import { notesOf, type Note } from "../notes";
 import { firstFrom } from "../rows";
-import type { Mark } from "../timeline-report";
+import type { Mark } from "../timeline-data";
 import { ALL } from "../../../engine/trace/turns";
 import { fitting } from "./arrows";
 import { FONT, line, READABLE_PX } from "./canvas";

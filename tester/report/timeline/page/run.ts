@@ -6,7 +6,7 @@ import { Teller } from "../../../engine/trace/teller";
 import { spansOf, type Span } from "../../../engine/trace/turns";
 import { messagesOf, type Message } from "../messages";
 import { History } from "../states";
-import type { Mark, TimelineData } from "../timeline-report";
+import type { Mark, TimelineData } from "../timeline-data";
 
 /** A message, and the turns at which it begins and ends. */
 export interface Flight extends Message {

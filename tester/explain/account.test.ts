@@ -1,0 +1,75 @@
+import { join } from "node:path";
+import type { Diagnosis } from "./diagnosis";
+import { RULES } from "./raft/rule";
+import { FAILED, FAILED_RESULT, suiteWith, VIOLATION } from "../run/result.fixture";
+import type { Happening } from "../engine/trace/event";
+import { runEvent } from "../engine/trace/run-event.fixture";
+import { Trace } from "../engine/trace/trace";
+import { accountOf } from "./account";
+import { failureText } from "../report/failure";
+import { paintFor } from "../report/terminal/paint";
+import { resultsOf } from "../report/results";
+import { TerminalReport } from "../report/terminal/terminal";
+import { timelineReport } from "../report/timeline/page-content";
+
+const trace = new Trace();
+const HAPPENINGS: Happening[] = [
+  runEvent({ lab: "2a", scenario: "re-election", seed: 7 }),
+  { kind: "boot", server: 0, incarnation: 1 },
+  { kind: "state", server: 0, term: 1, isLeader: true },
+  { kind: "state", server: 2, term: 1, isLeader: true },
+];
+for (const happening of HAPPENINGS) trace.record(1_000, happening);
+
+const broken = { rule: "handlers-return", ...RULES["one-vote-a-term"], servers: [0], n: 2, atUs: 1_000 };
+const DIAGNOSIS: Diagnosis = {
+  broken: [
+    { ...broken, what: "S0 votes twice" },
+    { ...broken, n: 3, what: "S2 votes twice, too" },
+  ],
+  story: [
+    { n: 1, atUs: 1_000, text: "S0 boots" },
+    { n: 2, atUs: 1_000, text: "S0 votes twice" },
+  ],
+  waiting: [{ server: 1, sinceUs: 500, text: "has heard nobody" }],
+  hidden: ["Its saved state can't be read."],
+  readAgain: "labs/2a/README.md",
+};
+const DIAGNOSES: Record<string, Diagnosis | undefined> = {
+  "no diagnosis": undefined,
+  "a rule broken for certain": DIAGNOSIS,
+  "a guess": { ...DIAGNOSIS, broken: DIAGNOSIS.broken.map((each) => ({ ...each, isHint: true as const })) },
+  "no rule broken": { ...DIAGNOSIS, broken: [] },
+  "a story of one line": { ...DIAGNOSIS, story: DIAGNOSIS.story.slice(1) },
+};
+const CASES = Object.entries(DIAGNOSES).flatMap(([name, diagnosis]) =>
+  ["one-leader-a-term", "submission", "budget"].map((law) => [law, name, diagnosis] as const),
+);
+
+test.each(CASES)("%s, %s: the terminal says all that the page says", (law, _, diagnosis) => {
+  const violation = { ...VIOLATION, law, n: 3, frames: ["at Raft.start (raft.ts:12:3)"], evidence: ["S0 leads"] };
+  const account = accountOf({ ...FAILED, violation }, diagnosis);
+  const printed = failureText(account, { impl: "starter", paint: paintFor(false), width: 1_000 });
+  const terminal = printed.replace("starter/raft.ts", "raft.ts");
+  const { headline, facts, data } = timelineReport({ account, events: trace.events, impl: "starter" });
+  const marks = data.marks.filter(({ kind }) => kind === "rule" || kind === "story").map(({ text }) => text);
+  for (const text of [headline, ...facts, ...marks]) expect(terminal).toContain(text);
+  expect(data.marks.at(-1)).toEqual({ n: 3, kind: "violation", text: `${VIOLATION.title}: ${VIOLATION.what}` });
+});
+
+test("a failed run's trace is read once for terminal, page, log and JSON", () => {
+  const parse = jest.spyOn(Trace, "parse");
+  const result = { ...FAILED_RESULT, shown: { ...FAILED }, trace: trace.jsonl() };
+  const suite = suiteWith([{ ...result, runs: [result.shown] }]);
+  const failures = {
+    folder: join(__filename, "none"),
+    parts: () => ({ script: "", style: "" }),
+    refused: () => undefined,
+  };
+  const write = (): void => undefined;
+  new TerminalReport({ write, failures, impl: "starter", paint: paintFor(false), verbose: true }).scenario(result);
+  const kit = { version: "", hash: "", nodeMajor: 22 };
+  const { scenarios } = resultsOf(suite, { kit, seeds: { choice: "", base: 1 }, verdict: "fail", exitCode: 1 });
+  expect(scenarios[0].runs[0].diagnosis).toBeDefined();
+  expect(parse).toHaveBeenCalledTimes(1);
+});

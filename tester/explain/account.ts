@@ -1,0 +1,190 @@
+/** What there is to say of a run that is shown: worked out once, and only laid out by terminal, page, files and grades. */
+import type { Diagnosis, StoryLine } from "./diagnosis";
+import { dialects, protocolIn } from "../protocols/protocols";
+import { diagnose } from "./explainers";
+import type { RunOutcome } from "../run/outcome";
+import { readAgainFor } from "./read-again";
+import type { Violation } from "../run/result";
+import { displayed, type Displayed } from "../base/text/displayed";
+import { joined, line, shown, shownLine, type Shown } from "../base/text/shown";
+import { nameOf, secondsOf } from "../engine/trace/event";
+import { Trace } from "../engine/trace/trace";
+
+/** The rule that was broken first, or that may have been. */
+interface Origin {
+  /** The events of the run prove it; otherwise it is a hint. */
+  isCertain: boolean;
+  /** Number of the event at which it shows, and its instant. */
+  n: number;
+  at: Shown;
+  what: Shown;
+  /** Whether it says more than the law. */
+  isNews: boolean;
+}
+
+/** A failure in words; a text is empty where there is nothing to say. */
+export interface Failure {
+  /** The law, and where it stands. */
+  title: Shown;
+  /** `at 1.204 s, S0 and S2` */
+  place: Shown;
+  violation: Displayed<Violation>;
+  /** By what failures can be put together: the words of the rule that was broken first, or else the law's title. */
+  cause: string;
+  origin?: Origin | undefined;
+  /** A server that was busy all the time, though no command came, and its lines; absent where there is none. */
+  storm?: { what: Shown; frames: readonly Shown[] } | undefined;
+  /** `Broken first: a server votes … (Raft §5.2)`, `Perhaps: …` or `No broken rule seen.` */
+  rule: Shown;
+  /** The events that led to it; none where the diagnosis knows too little, and `before` counts. */
+  story: readonly Displayed<StoryLine>[];
+  /** The events that came before it, a line each. */
+  before: readonly Shown[];
+  /** For each server that waited for something at the end; nothing where the cause is certain. */
+  waiting: readonly Shown[];
+  /** What can't be seen for the submission's own shapes, where that may have hidden the origin. */
+  hidden: readonly Shown[];
+  logs: readonly Shown[];
+  /** `Often: …`; nothing where an event of the run points at a rule. */
+  often: Shown;
+  /** `Read again: …` */
+  readAgain: Shown;
+}
+
+export interface Account {
+  run: RunOutcome;
+  /** As programs read it. */
+  diagnosis?: Diagnosis | undefined;
+  /** Absent where no law was broken. */
+  failure?: Failure;
+}
+
+const accounts = new WeakMap<RunOutcome, Account>();
+const traces = new WeakMap<RunOutcome, WeakRef<Trace>>();
+
+/** A run's trace, read once for all who show the run. */
+export function traceOf(run: RunOutcome, jsonl: string): Trace {
+  const known = traces.get(run)?.deref();
+  if (known !== undefined) return known;
+  const trace = Trace.parse(jsonl);
+  traces.set(run, new WeakRef(trace));
+  return trace;
+}
+
+/** The account of a run, worked out once, with a diagnosis if it failed and left a trace. */
+export function accountFor(run: RunOutcome, jsonl: string | undefined): Account {
+  let account = accounts.get(run);
+  if (account === undefined) accounts.set(run, (account = accountOf(run, diagnosisOf(run, jsonl))));
+  return account;
+}
+
+function diagnosisOf(run: RunOutcome, jsonl: string | undefined): Diagnosis | undefined {
+  const { violation, verdict } = run;
+  if (violation === undefined || jsonl === undefined || verdict !== "fail") return undefined;
+  const { events } = traceOf(run, jsonl);
+  const [first] = events;
+  if (first.kind === "run" && first.facts.isHunt) return undefined;
+  const explanation = diagnose(events, violation);
+  return { ...explanation, readAgain: readAgainFor(explanation.broken[0]?.rule, protocolIn(events).name) };
+}
+
+/** These speak for themselves: own errors, as the student's frames say more than a rule could, and a dialect's own rule. */
+const OWN_ERRORS: ReadonlySet<string> = new Set([
+  "submission",
+  "endless-event",
+  "budget",
+  "runaway",
+  ...dialects.map(({ changed }) => changed),
+]);
+
+/** All that is said of a run, with a diagnosis or without. */
+export function accountOf(run: RunOutcome, diagnosis?: Diagnosis): Account {
+  const { violation: found, stats } = run;
+  if (found === undefined) return { run };
+  const { violation, story: before, logs } = displayed(run);
+  const origin = originOf(found, diagnosis);
+  return {
+    run,
+    diagnosis,
+    failure: {
+      title: withSource(shownLine(found.title), shownLine(found.source)),
+      place: placeOf(found, stats.servers),
+      violation: violation!,
+      storm: stormOf(run),
+      cause: origin?.isCertain === true ? diagnosis!.broken[0].words : found.title,
+      origin,
+      before,
+      logs,
+      ...explained(found, origin, diagnosis, stats.servers),
+      often: found.often === "" || origin?.isNews === true ? line`` : line`Often: ${violation!.often}`,
+    },
+  };
+}
+
+/** What the diagnosis names first. An own error speaks for itself, so that only a certain rule is named beside it. */
+function originOf({ law, what }: Violation, diagnosis: Diagnosis | undefined): Origin | undefined {
+  const first = diagnosis?.broken[0];
+  if (first === undefined) return undefined;
+  const isCertain = first.isHint !== true;
+  if (!isCertain && OWN_ERRORS.has(law)) return undefined;
+  const isNews = `${first.what}.` !== what;
+  return { isCertain, n: first.n, at: secondsOf(first.atUs), what: shown(first.what), isNews };
+}
+
+function stormOf({ storm, stats, violation }: RunOutcome): Failure["storm"] {
+  if (storm === undefined || violation?.law === "budget") return undefined;
+  const { server, second, timers, calls, frames } = storm;
+  const counts = [
+    ...(timers > 0 ? [line`set ${timers} timers`] : []),
+    ...(calls > 0 ? [line`sent ${calls} calls`] : []),
+  ];
+  const done = joined(counts, " and ");
+  const when = secondsOf(second * 1_000_000);
+  return {
+    what: line`${nameOf(server, stats.servers)} ${done} in the second from ${when} on, though no command came.`,
+    frames: frames.map(shown),
+  };
+}
+
+type Explained = Pick<Failure, "rule" | "story" | "waiting" | "hidden" | "readAgain">;
+
+/** What the diagnosis tells beside the rule. `servers` counts those of the run. */
+function explained(
+  { law }: Violation,
+  origin: Origin | undefined,
+  diagnosis: Diagnosis | undefined,
+  servers: number,
+): Explained {
+  if (diagnosis === undefined) return { rule: line``, story: [], waiting: [], hidden: [], readAgain: line`` };
+  const { story, waiting, hidden, readAgain } = displayed(diagnosis);
+  const isOwnError = OWN_ERRORS.has(law);
+  const isStory = story.length > 1 && (origin !== undefined || diagnosis.broken.length === 0);
+  return {
+    rule:
+      origin === undefined ? line`${isOwnError ? "" : "No broken rule seen."}` : ruleOf(origin, diagnosis.broken[0]),
+    story: isStory ? story.filter(({ text }) => origin?.isNews !== false || text !== origin.what) : [],
+    waiting: (origin?.isCertain === true ? [] : waiting).map(({ server, sinceUs, text }) => {
+      return line`${nameOf(server, servers)}  since ${secondsOf(sinceUs)}  ${text}`;
+    }),
+    hidden: origin?.isCertain === true || isOwnError ? [] : hidden,
+    readAgain: origin === undefined || readAgain.length === 0 ? line`` : line`Read again: ${readAgain}`,
+  };
+}
+
+function ruleOf({ isCertain }: Origin, { words, source }: Diagnosis["broken"][number]): Shown {
+  return line`${isCertain ? "Broken first" : "Perhaps"}: ${withSource(shown(words), shown(source))}`;
+}
+
+/** A law or a rule, and where it stands. */
+export function withSource(words: Shown, source: Shown): Shown {
+  return source.length === 0 ? words : line`${words} (${source})`;
+}
+
+/** When a law was broken, and by whom. `all` counts the servers of the run. */
+function placeOf({ atUs, servers }: Violation, all: number): Shown {
+  // A run that was killed counts no servers, and no clerks speak of it.
+  const names = [...new Set(servers)].map((id) => nameOf(id, all === 0 ? id + 1 : all));
+  if (names.length === 0) return line`at ${secondsOf(atUs)}`;
+  const who = names.length === 1 ? names[0] : line`${joined(names.slice(0, -1), ", ")} and ${names.at(-1)!}`;
+  return line`at ${secondsOf(atUs)}, ${who}`;
+}

@@ -1,0 +1,149 @@
+/** What is likely to have kept a run of Multi-Paxos from going on. Hints only: nothing here is proven. */
+import type { Violation } from "../../laws/violation";
+import type { Finding } from "../finding";
+import { isAboutProgress } from "../ranking";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import { points } from "../../protocols/px/points";
+import { readTwice } from "../clerk-reads";
+import type { RuleName } from "./rule";
+import type { Watch } from "./detector";
+
+/** What a law or a demand points at by itself. */
+const LAWS: { readonly [law: string]: RuleName } = {
+  "index-of-start": "start-keeps-its-word",
+  "start-keeps-its-promise": "start-keeps-its-word",
+  "applied-in-order": "applied-once-in-order",
+  "killed-is-silent": "silent-when-killed",
+  "elected-by-a-majority": "majority-promises",
+  "committed-by-a-majority": "majority-decides",
+  "terms-never-go-back": "promise-only-higher-ballots",
+  "one-leader-a-term": "ballots-are-unique",
+  "state-size": "forgotten-slots-are-in-a-snapshot",
+  traffic: "messages-in-measure",
+};
+
+/** The last part of a run, in which what hangs can be seen to hang. */
+const RECENT_US = 2_000_000;
+/** So many ballots in that time, and none that lasted, are a duel. */
+const DUEL = 5;
+
+type Prepare = EventOf<"send">;
+
+export function suspicions(events: readonly TraceEvent[], watch: Watch, violation: Violation): Finding<RuleName>[] {
+  const { n, atUs, servers, what } = violation;
+  const law = what === points.compaction.what ? "state-size" : violation.law;
+  const hint = (rule: RuleName, who: NodeId[], words: string): Finding<RuleName>[] => {
+    return [{ rule, n, atUs, servers: who, what: words, isHint: true }];
+  };
+  const read = readTwice(events, watch.servers, violation);
+  if (read !== undefined) return [{ ...read, rule: "operation-executed-once", isHint: true }];
+  const known = LAWS[law];
+  if (known !== undefined) return hint(known, servers, what.replace(/\.$/, ""));
+  if (!isAboutProgress(violation) || watch.unread > 0) return [];
+  const leader = lastLeader(events, watch, atUs);
+  if (leader !== undefined) return stuckUnder(leader, events, watch, hint);
+  const prepares = recentPrepares(events, watch, atUs);
+  if (prepares.length === 0) {
+    const misled = heedsOldBallots(events, watch, atUs);
+    if (misled !== undefined) return hint("accept-at-the-promise-or-above", [misled.server], misled.what);
+    return hint("leadership-is-sought", [], "nobody leads, and nobody has run for leader lately");
+  }
+  const runners = [...new Set(prepares.map(({ server }) => server))];
+  const ballots = new Set(prepares.map(({ args }) => args));
+  if (runners.length < 2 || ballots.size < DUEL) return [];
+  const names = runners.map((id) => watch.findings.name(id)).join(" and ");
+  return hint(
+    "duels-end",
+    runners,
+    `${names} have run for leader ${ballots.size} times in the last 2 s, and none of them is the leader now`,
+  );
+}
+
+function recentPrepares(events: readonly TraceEvent[], watch: Watch, untilUs: number): Prepare[] {
+  return events.filter(
+    (event): event is Prepare =>
+      event.kind === "send" &&
+      event.atUs > untilUs - RECENT_US &&
+      watch.calls.get(event.call)?.request.kind === "prepare",
+  );
+}
+
+/** A server that has heard of nothing but lower ballots than it has promised, and yet doesn't miss a leader. */
+function heedsOldBallots(
+  events: readonly TraceEvent[],
+  watch: Watch,
+  untilUs: number,
+): { server: NodeId; what: string } | undefined {
+  const promised = new Map(events.flatMap((event) => (event.kind === "state" ? [[event.server, event.term]] : [])));
+  const heard = new Map<NodeId, number>();
+  for (const event of events) {
+    if (event.kind !== "deliver" || event.atUs <= untilUs - RECENT_US) continue;
+    const request = watch.calls.get(event.call)?.request;
+    if (request !== undefined) heard.set(event.server, Math.max(request.ballot, heard.get(event.server) ?? 0));
+  }
+  const [misled] = [...heard].filter(([server, ballot]) => ballot < (promised.get(server) ?? 0));
+  if (misled === undefined) return undefined;
+  const [server, ballot] = misled;
+  const hears = `hears nothing above ballot ${ballot} any more, and doesn't run for leader`;
+  return {
+    server,
+    what: `${watch.findings.name(server)}, which has promised ballot ${promised.get(server)}, ${hears}`,
+  };
+}
+
+/** Who says that it leads when the run ends. One that has reached nobody lately leads nobody. */
+function lastLeader(events: readonly TraceEvent[], watch: Watch, untilUs: number): EventOf<"state"> | undefined {
+  const leaders = new Map<NodeId, EventOf<"state">>();
+  for (const event of events) {
+    if (event.kind === "crash") leaders.delete(event.server);
+    if (event.kind !== "state") continue;
+    if (event.isLeader) leaders.set(event.server, event);
+    else leaders.delete(event.server);
+  }
+  const heard = events.filter((event) => event.kind === "deliver" && event.atUs > untilUs - RECENT_US);
+  const isHeard = ({ server }: EventOf<"state">): boolean =>
+    heard.some((event) => event.kind === "deliver" && watch.calls.get(event.call)?.send.server === server);
+  return [...leaders.values()].filter(isHeard).sort((a, b) => b.term - a.term)[0];
+}
+
+/** A leader is there and nothing goes on: it is refused, has left a slot out, or gave a proposal up. */
+function stuckUnder(
+  leader: EventOf<"state">,
+  events: readonly TraceEvent[],
+  watch: Watch,
+  hint: (rule: RuleName, who: NodeId[], words: string) => Finding<RuleName>[],
+): Finding<RuleName>[] {
+  const { server, term } = leader;
+  const leads = `${watch.findings.name(server)} leads with ballot ${term}`;
+  const refused = watch.refused.get(server);
+  if (refused?.ballot === term) {
+    const words = `${leads}, and has been told that ballot ${refused.higher} is promised`;
+    return hint("pre-empted-leader-steps-down", [server], words);
+  }
+  const next = appliedBy(server, events) + 1;
+  const slots = slotsOf(leader, watch);
+  if (slots.includes(next)) {
+    return hint("proposals-are-driven-on", [server], `${leads}, and its proposal for slot ${next} isn't decided`);
+  }
+  return slots.some((slot) => slot > next)
+    ? hint("holes-are-filled", [server], `${leads}, and has proposed nothing for slot ${next}`)
+    : hint("decisions-reach-everybody", [], `${leads} and has applied all that it proposed, and others have not`);
+}
+
+/** The last slot that a server has applied in its present life. */
+function appliedBy(server: NodeId, events: readonly TraceEvent[]): number {
+  let applied = 0;
+  for (const event of events) {
+    if (event.kind === "boot" && event.server === server) applied = 0;
+    if ((event.kind === "apply" || event.kind === "applySnapshot") && event.server === server) applied = event.index;
+  }
+  return applied;
+}
+
+/** Slots for which a leader has proposed something with its present ballot. */
+function slotsOf({ server, term }: EventOf<"state">, watch: Watch): number[] {
+  return [...watch.calls.values()].flatMap(({ send, request }) => {
+    const isIts = send.server === server && request.kind === "accept" && request.ballot === term;
+    return isIts ? request.proposals.map(({ slot }) => slot) : [];
+  });
+}

@@ -1,0 +1,32 @@
+/** Whether it is certain that an entry was committed too early. */
+import type { NodeId } from "../../../engine/trace/event";
+import type { Finding } from "../findings";
+import { mayCarryMore } from "../message";
+import { lastIndex, termOfEntry } from "../saved-state";
+import type { World } from "../world";
+
+/**
+ * If a majority may store the entry, its leader may have been told so in a way that can't be read. Then only the law proves
+ * that nobody can have told it.
+ */
+export function proofOf(world: World, leader: NodeId, index: number): Pick<Finding, "provenBy"> {
+  const others = Array.from({ length: world.servers }, (_, id) => id).filter((id) => id !== leader);
+  const { disk, savesNothing } = world.server(leader);
+  const term = disk === undefined || savesNothing ? undefined : termOfEntry(disk, index);
+  const isStored = others.filter((id) => mayStore(world, id, index, term)).length + 1 >= world.majority;
+  return isStored ? { provenBy: "committed-by-a-majority" } : {};
+}
+
+/** @param term of the leader's entry; `undefined` where that isn't known */
+function mayStore(world: World, id: NodeId, index: number, term: number | undefined): boolean {
+  const { disk, savesNothing } = world.server(id);
+  if (disk !== undefined && !savesNothing) {
+    const own = termOfEntry(disk, index);
+    return lastIndex(disk) >= index && (own === undefined || term === undefined || own === term);
+  }
+  return [...world.calls.values()].some(({ send, delivery, request }) => {
+    if (send.to !== id || send.server >= world.servers || delivery === undefined) return false;
+    if (request?.kind === "append") return request.prevLogIndex + request.entries.length >= index;
+    return mayCarryMore(request);
+  });
+}

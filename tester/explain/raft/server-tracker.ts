@@ -1,0 +1,284 @@
+/**
+ * What each server remembers at each event: read from its own fields where they were told, else inferred from what it
+ * sends, saves and applies, else unknown.
+ */
+import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
+import { fieldsOf } from "../../engine/trace/json-text";
+import { BLANK_STATE, inferred } from "../server-state";
+import type { Entry, Known, Log, Role, ServerState } from "../server-state";
+import { Servers } from "../server-tracker";
+
+/** A server of Raft: Figure 2. */
+export interface RaftState extends ServerState {
+  /** `null`: it hasn't voted in this term. */
+  votedFor: Known<NodeId | null>;
+  /** As JSON; of a leader. */
+  nextIndex: Known<JsonText>;
+  matchIndex: Known<JsonText>;
+}
+
+const BLANK: RaftState = { ...BLANK_STATE, votedFor: {}, nextIndex: {}, matchIndex: {} };
+
+/** Names of a field under which programs keep the last index that a snapshot covers. */
+const SNAPSHOT_INDEX = ["lastIncludedIndex", "snapshotIndex"] as const;
+
+type Fields = { [name: string]: unknown };
+
+/** What is remembered of a server beside its state. */
+interface Aside {
+  /** Its Raft's fields as they were told last, in this incarnation. */
+  fields: Fields;
+  entries: Entry[];
+  /** The log begins with an entry that stands for nothing, as index 0 does. */
+  hasDummy: boolean | undefined;
+  /** Whom it voted for, and in which term, as far as messages show. */
+  vote?: { term: number; candidate: NodeId };
+  hasSnapshot: boolean;
+}
+
+function roleIn(fields: Fields): Role | undefined {
+  for (const name of ["role", "state", "status"]) {
+    const text = fields[name];
+    const found = typeof text === "string" && /leader|candidate|follower/i.exec(text);
+    if (found) return found[0].toLowerCase() as Role;
+  }
+  return undefined;
+}
+
+function integer(value: unknown): number | undefined {
+  return Number.isInteger(value) ? (value as number) : undefined;
+}
+
+function entryOf(told: unknown): Entry {
+  const { term, command, index, ...rest } = (typeof told === "object" && told !== null ? told : {}) as Fields;
+  return { term: integer(term), command: JSON.stringify(command ?? rest), index: integer(index) };
+}
+
+/** Goes through a run of Raft, event by event. */
+class RaftServers extends Servers<RaftState> {
+  private readonly asides: Aside[];
+  /** The servers' requests by call: what answers are read with. */
+  private readonly requests = new Map<number, { method: string; args: JsonText }>();
+  constructor(servers: number) {
+    super(servers, BLANK);
+    this.asides = Array.from({ length: servers }, newAside);
+  }
+
+  protected override ofServer(id: NodeId, event: TraceEvent & { server: NodeId }): void {
+    switch (event.kind) {
+      case "boot":
+        return this.boot(id, event.incarnation);
+      case "state":
+        return this.state(id, event);
+      case "send":
+        this.requests.set(event.call, event);
+        return this.send(id, event.method, fieldsOf(event.args));
+      case "answer":
+        return this.answer(id, event);
+      case "started":
+        return this.started(id, event);
+      case "apply":
+        return this.applied(id, event.index);
+      case "applySnapshot":
+        this.asides[id].hasSnapshot = true;
+        return this.applied(id, event.index);
+      case "snapshot":
+        this.asides[id].hasSnapshot = true;
+        return;
+      case "save":
+        return this.save(id, event.state);
+      default:
+        super.ofServer(id, event);
+    }
+  }
+
+  protected override boot(id: NodeId, incarnation: number): void {
+    const { hasSnapshot, hasDummy } = this.asides[id];
+    const { isCut, votedFor, log } = this.states[id];
+    this.asides[id] = { ...newAside(), hasSnapshot, hasDummy };
+    const isFirst = incarnation === 1;
+    // What it saved it may have read again; what it kept in memory is gone.
+    this.states[id] = {
+      ...BLANK,
+      isUp: true,
+      isCut,
+      role: inferred<Role>("follower"),
+      votedFor: isFirst ? inferred(null) : asInferred(votedFor),
+      log: isFirst ? inferred({ first: 1, length: 0, entries: [] }) : asInferred(log),
+      commitIndex: hasSnapshot ? {} : inferred(0),
+      lastApplied: hasSnapshot ? {} : inferred(0),
+    };
+  }
+
+  private state(id: NodeId, { term, isLeader }: EventOf<"state">): void {
+    const { role: before, term: earlier, votedFor } = this.states[id];
+    const { vote, fields } = this.asides[id];
+    const hasVoted = vote?.term === term;
+    const isCandidate = hasVoted && vote.candidate === id && before.value !== "leader";
+    const role: Role = isLeader ? "leader" : isCandidate ? "candidate" : "follower";
+    this.change(id, { term: { value: term } });
+    if (roleIn(fields) === undefined) this.change(id, { role: isLeader ? { value: role } : inferred(role) });
+    const isFree = earlier.value !== undefined && term > earlier.value && !hasVoted;
+    if (!("votedFor" in fields)) {
+      const known = hasVoted ? inferred(vote.candidate) : isFree ? inferred(null) : votedFor;
+      this.change(id, { votedFor: known });
+    }
+  }
+
+  private votes(id: NodeId, term: unknown, candidate: unknown): void {
+    if (typeof term !== "number" || typeof candidate !== "number") return;
+    this.asides[id].vote = { term, candidate };
+    const { term: own } = this.states[id];
+    if (own.value === term && !("votedFor" in this.asides[id].fields)) {
+      this.change(id, { votedFor: inferred(candidate) });
+    }
+  }
+
+  private send(id: NodeId, method: string, args: Fields): void {
+    if (method === "Raft.requestVote" && args.candidateId === id) {
+      this.votes(id, args.term, id);
+      if (roleIn(this.asides[id].fields) === undefined && this.states[id].role.value !== "leader") {
+        this.change(id, { role: inferred<Role>("candidate") });
+      }
+    }
+    if (method === "Raft.appendEntries") this.commits(id, integer(args.leaderCommit));
+  }
+
+  private answer(id: NodeId, { call, reply }: EventOf<"answer">): void {
+    const request = this.requests.get(call);
+    if (request === undefined) return;
+    const said = fieldsOf(reply);
+    if (said.voteGranted === true) {
+      const args = fieldsOf(request.args);
+      return this.votes(id, args.term, args.candidateId);
+    }
+    if (said.success === true) this.accepted(id, fieldsOf(request.args));
+  }
+
+  /** A follower took these entries in (Figure 2, AppendEntries 3 to 5). */
+  private accepted(id: NodeId, { prevLogIndex, entries, leaderCommit }: Fields): void {
+    const previous = integer(prevLogIndex);
+    if (previous === undefined || !Array.isArray(entries)) return;
+    const { log, role } = this.states[id];
+    if (role.isInferred && role.value === "candidate") this.change(id, { role: inferred<Role>("follower") });
+    const last = previous + entries.length;
+    const commit = integer(leaderCommit);
+    if (commit !== undefined) this.commits(id, Math.min(commit, last));
+    if (!log.isInferred || log.value === undefined || entries.length === 0) return;
+    this.change(id, { log: inferred(overwritten(log.value, previous + 1, entries.map(entryOf))) });
+  }
+
+  private started(id: NodeId, { index, term, isLeader }: EventOf<"started">): void {
+    const { log } = this.states[id];
+    if (!isLeader || !log.isInferred || log.value === undefined) return;
+    this.change(id, { log: inferred(overwritten(log.value, index, [{ term, command: "" }])) });
+  }
+
+  /** The commit index is at least this. */
+  private commits(id: NodeId, index: number | undefined): void {
+    if (index === undefined || "commitIndex" in this.asides[id].fields) return;
+    const { commitIndex } = this.states[id];
+    this.change(id, { commitIndex: inferred(Math.max(index, commitIndex.value ?? 0)) });
+  }
+
+  private applied(id: NodeId, index: number): void {
+    if (!("lastApplied" in this.asides[id].fields)) this.change(id, { lastApplied: { value: index } });
+    this.commits(id, index);
+  }
+
+  /** What was saved shows vote and log, where it is an object with fields of these names. */
+  private save(id: NodeId, state: string): void {
+    const { fields } = this.asides[id];
+    if ("votedFor" in fields && "log" in fields) return;
+    const saved = fieldsOf(state);
+    if (!("votedFor" in fields) && "votedFor" in saved) {
+      const node = integer(saved.votedFor);
+      this.change(id, { votedFor: inferred(node === undefined || node < 0 ? null : node) });
+    }
+    if ("log" in fields || !Array.isArray(saved.log)) return;
+    const log = this.logOf(id, saved, saved.log.map(entryOf));
+    this.change(id, { log: log === undefined ? {} : inferred(log) });
+  }
+
+  /** Its own fields. */
+  protected override tell(id: NodeId, told: Fields): void {
+    const aside = this.asides[id];
+    Object.assign(aside.fields, told);
+    const { fields } = aside;
+    const change: { -readonly [K in keyof RaftState]?: RaftState[K] } = {};
+    if (Array.isArray(told.log)) {
+      const [kept, ...later] = told.log as [number, ...unknown[]];
+      aside.entries = [...aside.entries.slice(0, kept), ...later.map(entryOf)];
+    }
+    const isShifted = SNAPSHOT_INDEX.some((name) => name in told);
+    if (told.log !== undefined || isShifted) {
+      const log = this.logOf(id, fields, aside.entries);
+      change.log = log === undefined ? {} : { value: log };
+    }
+    if ("votedFor" in told) {
+      const node = integer(told.votedFor);
+      change.votedFor = { value: node === undefined || node < 0 ? null : node };
+    }
+    const role = roleIn(told);
+    if (role !== undefined) change.role = { value: role };
+    for (const name of ["commitIndex", "lastApplied"] as const) {
+      const value = integer(told[name]);
+      if (value !== undefined) change[name] = { value };
+    }
+    const term = integer(told.currentTerm);
+    if (term !== undefined) change.term = { value: term };
+    for (const name of ["nextIndex", "matchIndex"] as const) {
+      if (name in told) change[name] = { value: JSON.stringify(told[name]) };
+    }
+    this.change(id, change);
+  }
+
+  /** `undefined` where nobody knows which index its first entry has. */
+  private logOf(id: NodeId, fields: Fields, entries: readonly Entry[]): Log | undefined {
+    const aside = this.asides[id];
+    const { value: before } = this.states[id].log;
+    const index = entries[0]?.index;
+    if (index !== undefined && index > 0) return grown(before, index, entries);
+    if (entries.length > 0) aside.hasDummy ??= !entries[0].term;
+    else aside.hasDummy ??= false;
+    const name = SNAPSHOT_INDEX.find((each) => integer(fields[each]) !== undefined);
+    if (name === undefined && aside.hasSnapshot) return undefined;
+    const covered = name === undefined ? 0 : Math.max(0, fields[name] as number);
+    return grown(before, covered + 1, entries.slice(aside.hasDummy ? 1 : 0));
+  }
+}
+
+function asInferred<T>({ value }: Known<T>): Known<T> {
+  return value === undefined ? {} : inferred(value);
+}
+
+function newAside(): Aside {
+  return { fields: {}, entries: [], hasDummy: undefined, hasSnapshot: false };
+}
+
+/** A log of these entries. Where they go on from those of the log before, both share them. */
+function grown(before: Log | undefined, first: number, entries: readonly Entry[]): Log {
+  const { length } = entries;
+  if (before?.first !== first || before.length > length || before.entries.length !== before.length) {
+    return { first, length, entries: [...entries] };
+  }
+  for (let i = 0; i < before.length; i++) {
+    const [a, b] = [before.entries[i], entries[i]];
+    if (a !== b && (a.term !== b.term || a.command !== b.command)) return { first, length, entries: [...entries] };
+  }
+  (before.entries as Entry[]).push(...entries.slice(before.length));
+  return { first, length, entries: before.entries };
+}
+
+/** The log with these entries from an index on: what conflicts goes, and all that follows it. */
+function overwritten(log: Log, from: number, later: readonly Entry[]): Log {
+  const entries = log.entries.slice(0, log.length);
+  const before = entries.slice(0, Math.max(0, from - log.first));
+  const beyond = entries.slice(before.length);
+  const fits = later.slice(Math.max(0, log.first - from));
+  const conflicts = fits.some((entry, i) => beyond[i] !== undefined && beyond[i].term !== entry.term);
+  const kept = conflicts ? [] : beyond.slice(fits.length);
+  return grown(log, log.first, [...before, ...fits, ...kept]);
+}
+
+export const raftServers = (servers: number): Servers<RaftState> => new RaftServers(servers);

@@ -1,0 +1,42 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { readAgainFor } from "./read-again";
+import { RULES } from "./raft/rule";
+import { RULES as RULES_OF_VR } from "./vr/rule";
+
+const names = Object.keys(RULES);
+
+/** Whether a handout has the section, and the hint of that number. */
+function stands(passage: string): boolean {
+  const [, file, section, hint] = /^(labs\/[\w-]+\/README\.md), "(.+)"(?:, (\d+))?$/.exec(passage) ?? [];
+  const text = readFileSync(join(__dirname, "..", "..", file), "utf8");
+  const [, body] = text.split(`\n## ${section}\n`);
+  return body !== undefined && (hint === undefined || body.split("\n## ")[0].includes(`\n${hint}. `));
+}
+
+test("every rule of Raft and of the service has a passage, and it stands in the handout", () => {
+  const without = names.filter((name) => readAgainFor(name) === "");
+  expect(without).toEqual(["no-error"]);
+  const lost = names.filter((name) => readAgainFor(name) !== "" && !stands(readAgainFor(name)));
+  expect(lost).toEqual([]);
+});
+
+test("so has every rule of Viewstamped Replication", () => {
+  const passages = Object.keys(RULES_OF_VR).map((name) => [name, readAgainFor(name, "vr")]);
+  expect(passages.filter(([, passage]) => passage === "")).toEqual([["no-error", ""]]);
+  expect(passages.filter(([name, passage]) => name !== "no-error" && !stands(passage))).toEqual([]);
+});
+
+test("a passage that a handout hasn't got is noticed", () => {
+  expect(stands('labs/2a/README.md, "Hints", 3')).toBe(true);
+  expect(stands('labs/2a/README.md, "Hints", 33')).toBe(false);
+  expect(stands('labs/2a/README.md, "Advice"')).toBe(false);
+});
+
+test("no rule, nothing to read", () => {
+  expect(readAgainFor(undefined)).toBe("");
+});
+
+test("a rule of elections is read in lab 2A", () => {
+  expect(readAgainFor("one-vote-a-term")).toBe('labs/2a/README.md, "What to build"');
+});

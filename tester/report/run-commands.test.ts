@@ -1,0 +1,38 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { replayCommand, testCommand } from "./run-commands";
+import { keepToken } from "../cli/kept-token";
+
+test.each([
+  ["starter", "npx raftlab replay 2a/x/7"],
+  ["../other/raft", "npx raftlab replay 2a/x/7 --impl ../other/raft"],
+  ["C:\\my labs", 'npx raftlab replay 2a/x/7 --impl "C:\\my labs"'],
+])("the command for %s works in any shell", (impl, command) => {
+  expect(replayCommand("2a/x/7", impl)).toBe(command);
+});
+
+test("the command for a run's test names its protocol, where that isn't the lab's own", () => {
+  expect(testCommand("2a/x/7+c12", "starter")).toBe("npx raftlab test 2a/x");
+  expect(testCommand("vr:3a/x/7", "starter/vr")).toBe("npx raftlab test 3a/x --protocol vr");
+});
+
+test("edits stand as they are", () => {
+  expect(replayCommand("2a/x/7+c12.p3", "starter")).toBe("npx raftlab replay 2a/x/7+c12.p3");
+});
+
+test("a long token is named by the file that it is kept in", () => {
+  const token = `2b/random-faults/7+${Array.from({ length: 80 }, (_, i) => `f${3 * i}`).join(",")}`;
+  const folder = mkdtempSync(join(tmpdir(), "tokens-"));
+  try {
+    keepToken(token, folder);
+    keepToken("2a/x/7", folder);
+    const [file, ...others] = readdirSync(folder);
+    expect(others).toEqual([]);
+    expect(readFileSync(join(folder, file), "utf8")).toBe(`${token}\n`);
+    expect(replayCommand(token, "starter")).toBe(`npx raftlab replay .raftlab/failures/${file}`);
+    expect(file.length).toBeLessThan(60);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+});

@@ -1,0 +1,73 @@
+import { inflateRawSync } from "node:zlib";
+import type { Diagnosis } from "../../explain/diagnosis";
+import { RULES } from "../../explain/raft/rule";
+import { FAILED, VIOLATION } from "../../run/result.fixture";
+import { fileNameOf } from "../../cli/failure-files";
+import { accountOf } from "../../explain/account";
+import { timelinePage } from "./html";
+import { unpacked } from "./packing";
+import { timelineReport } from "./page-content";
+import { longRun } from "./long-run.fixture";
+
+const { events } = longRun(500, 3);
+const outcome = {
+  ...FAILED,
+  violation: { ...VIOLATION, n: events.length - 1, what: '</script><b>&"' },
+  stats: { ...FAILED.stats, servers: 3 },
+};
+
+const account = accountOf(outcome);
+
+const DIAGNOSIS: Diagnosis = {
+  broken: [
+    { rule: "one-vote-a-term", ...RULES["one-vote-a-term"], servers: [1], n: 450, atUs: 1, what: "S1 votes twice" },
+  ],
+  story: [
+    { n: 20, atUs: 1, text: "S1 votes for S0" },
+    { n: 450, atUs: 1, text: "S1 votes twice" },
+  ],
+  waiting: [],
+  hidden: [],
+  readAgain: "labs/2a/README.md",
+};
+
+test("with a diagnosis its story and its broken rules are marked, and the violation last", () => {
+  const { data, facts } = timelineReport({ account: accountOf(outcome, DIAGNOSIS), events, impl: "starter" });
+  expect(data.marks.map(({ n, kind }) => [n, kind])).toEqual([
+    [20, "story"],
+    [450, "rule"],
+    [events.length - 1, "violation"],
+  ]);
+  expect(facts.join("\n")).toContain("Broken first: a server votes for at most one candidate");
+});
+
+test("without one: faults and new leaders", () => {
+  const { data } = timelineReport({ account, events, impl: "starter" });
+  expect(data.marks.map(({ kind }) => kind)).toContain("turning point");
+  expect(data.marks.map(({ text }) => text)).toContain("S1 is leader of term 1");
+  expect(data.marks.at(-1)!.kind).toBe("violation");
+});
+
+test("whatever a run says stays data, and all of the run is in the page", () => {
+  const report = timelineReport({ account, events, impl: "starter" });
+  const page = timelinePage(report, { script: "run();", style: "p{}" });
+  expect(page.match(/<\/script>/g)).toHaveLength(2);
+  expect(page).not.toContain("<b>");
+  expect(page).toContain("default-src 'none'");
+  const [, base64] = /id="data">([^<]*)</.exec(page)!;
+  expect(unpacked(inflateRawSync(Buffer.from(base64, "base64")).toString())).toEqual(report.data);
+});
+
+test("of a run that is longer than a page can hold the last part", () => {
+  const { data } = timelineReport({ account, events, impl: "starter" }, 100);
+  expect(data.events).toHaveLength(100);
+  expect(data.events[0].n).toBe(data.omitted);
+  expect(data.marks.every(({ n }) => n >= data.omitted)).toBe(true);
+});
+
+test("a long token makes a short name of its own", () => {
+  const [a, b] = ["1", "2"].map((seed) => fileNameOf(`2a/x/1+${"m0-1.17,".repeat(40)}${seed}`));
+  expect(a.length).toBeLessThan(140);
+  expect(a).not.toBe(b);
+  expect(fileNameOf("2a/x/7")).toBe("2a-x-7");
+});

@@ -1,0 +1,66 @@
+/** What the page of a run says and draws. */
+import { protocolIn } from "../../protocols/protocols";
+import type { Contrast } from "../../run/result";
+import { line, shown, type Shown } from "../../base/text/shown";
+import type { TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
+import type { Account, Failure } from "../../explain/account";
+import { replayCommand } from "../run-commands";
+import { withParting } from "../contrast";
+import { marksOf } from "./marks";
+import { sourcesOf } from "./sources";
+import type { TimelineReport } from "./timeline-data";
+
+/** A page takes so many events; of a longer run it shows the last ones. */
+const EVENTS_MAX = 200_000;
+
+/** What a page is made of. */
+export interface Drawn {
+  account: Account;
+  events: readonly TraceEvent[];
+  /** What the servers' Rafts remembered, where it was asked for. */
+  states?: readonly Inspected[] | undefined;
+  /** The nearest run that passes, where there is one. */
+  contrast?: Contrast | undefined;
+  /** The submission's folder, as it was given. */
+  impl: string;
+}
+
+/** The account's lines but for those that are drawn: the story is marked, and what was printed stands in the lanes. */
+function factsOf({ violation, place, rule, often, waiting, hidden, readAgain, storm }: Failure): Shown[] {
+  const { what, expected, got, frames, evidence = [] } = violation;
+  const facts = [what, place, ...frames];
+  if (expected.length > 0) facts.push(line`expected  ${expected}`);
+  if (got.length > 0) facts.push(line`got       ${got}`);
+  facts.push(...evidence);
+  if (storm !== undefined) facts.push(storm.what, ...storm.frames);
+  facts.push(rule);
+  return [...facts, ...waiting, ...hidden, often, readAgain].filter((text) => text.length > 0);
+}
+
+/** All that the page of a run says and draws. */
+export function timelineReport(
+  { account, events, states = [], contrast, impl }: Drawn,
+  eventsMax = EVENTS_MAX,
+): TimelineReport {
+  const { token, verdict, reason, stats } = account.run;
+  const { failure } = account;
+  const omitted = Math.max(0, events.length - eventsMax);
+  const marks = withParting(marksOf(events, stats.servers, failure), contrast);
+  return {
+    token,
+    headline: failure?.title ?? (verdict === "pass" ? line`No law was broken` : shown(reason ?? verdict)),
+    isFailure: verdict === "fail",
+    facts: failure === undefined ? [] : factsOf(failure),
+    replay: replayCommand(token, impl),
+    data: {
+      protocol: protocolIn(events).name,
+      servers: stats.servers,
+      events: events.slice(omitted),
+      states: states.filter(({ n, fields }) => n >= omitted && fields !== "{}"),
+      sources: sourcesOf(events.slice(omitted), states),
+      marks: marks.filter(({ n }) => n >= omitted),
+      omitted,
+    },
+  };
+}

@@ -1,0 +1,70 @@
+/** Explains the simplest failure of a suite by other runs: the nearest that passes, and a smaller one that fails alike. */
+import { contrastTo } from "./contrast/nearest-pass";
+import { sameFailureBy } from "./shrink/same-failure";
+import { Shrinker } from "./shrink/shrinker";
+import { extentInWords } from "./shrink/describe-run";
+import { diagnose } from "../explain/explainers";
+import { GivenUp } from "../base/fault";
+import { COMPARE_TRACE_MAX, CONTRAST_SHARE, SHRINK_WITHIN_S } from "../run/limits";
+import type { RunReply, RunRequest } from "../run/child/child-messages";
+import type { Compared, Smaller } from "../run/result";
+import type { Comparer } from "../run/suite";
+import { parseToken, type RunName } from "../course/token";
+import { line } from "../base/text/shown";
+import { keepToken } from "../cli/kept-token";
+import { simplestOf } from "../explain/simplest";
+import { Deadline } from "./deadline";
+import { failuresFolder } from "../cli/kept-failure";
+import { sayAside } from "../cli/say";
+import { isStuck } from "../run/early-stop";
+
+type Run = (request: RunRequest) => Promise<RunReply>;
+
+/** Makes runs, and says whether that share of the time is over. */
+interface Attempts {
+  run: Run;
+  isOver(share?: number): boolean;
+}
+
+/** For the simplest failure of the first lab part that has any; it takes {@link SHRINK_WITHIN_S} at most. */
+export function comparedForFirst(): Comparer {
+  let isFirst = true;
+  return async (failed, pool) => {
+    const simplest = isFirst ? simplestOf(failed) : undefined;
+    isFirst = false;
+    const { shown, trace } = simplest ?? {};
+    // An endless loop explains itself. To compare long traces takes too long.
+    if (shown === undefined || isStuck(simplest!) || trace === undefined || trace.length > COMPARE_TRACE_MAX)
+      return undefined;
+    if (process.stderr.isTTY)
+      sayAside(line`\r\x1b[KComparing the failure with other runs for at most ${SHRINK_WITHIN_S} s …`);
+    const deadline = new Deadline(SHRINK_WITHIN_S * 1_000, pool);
+    const run: Run = (request) => deadline.run(pool, request);
+    const compared: Compared = {};
+    try {
+      // With the protocol, where the token names one: other runs are of the same.
+      await compare(parseToken(shown.token)!, { run, isOver: (share) => deadline.isPast(share) }, compared);
+    } catch (error) {
+      if (!(error instanceof GivenUp)) throw error;
+    } finally {
+      deadline.end();
+    }
+    return { ...simplest!, ...compared };
+  };
+}
+
+/** Fills in what it finds. */
+async function compare(name: RunName, { run, isOver }: Attempts, compared: Compared): Promise<void> {
+  const failed = await run({ ...name, trace: "always", extent: true });
+  compared.contrast = await contrastTo(name, failed, { run, isOver: () => isOver(CONTRAST_SHARE) });
+  compared.smaller = await smallerThan(name, { run, isOver });
+}
+
+async function smallerThan(name: RunName, { run, isOver }: Attempts): Promise<Smaller | undefined> {
+  const search = { run, isSameFailure: sameFailureBy(diagnose), isOver: () => isOver() };
+  const { first, best, token, isComplete } = await new Shrinker(name, search).shrink();
+  if (best === undefined || best === first) return undefined;
+  keepToken(token, failuresFolder());
+  const size = `${extentInWords(best.extent)}${isComplete ? "" : `; after ${SHRINK_WITHIN_S} s of shrinking`}`;
+  return { token, size };
+}

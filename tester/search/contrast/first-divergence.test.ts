@@ -1,0 +1,30 @@
+import { runEvent } from "../../engine/trace/run-event.fixture";
+import { Trace } from "../../engine/trace/trace";
+import { partingOf } from "./first-divergence";
+
+const [YES, NO] = ['{"voteGranted":true}', '{"voteGranted":false}'];
+
+/** S0 asks S2 for its vote after that time, is answered so, and S1 leads or doesn't. */
+function runWith(reply: string, { atUs = 1_000, leader = 1, args = '{"term":3}' } = {}): Trace {
+  const trace = new Trace();
+  trace.record(0, runEvent({ scenario: "s" }));
+  trace.record(atUs, { kind: "send", server: 0, to: 2, call: 1, method: "Raft.requestVote", args });
+  trace.record(atUs, { kind: "state", server: leader, term: 2, isLeader: true });
+  trace.record(atUs, { kind: "answer", server: 2, to: 0, call: 1, reply });
+  return trace;
+}
+
+test("two runs part where a server answers the same request otherwise, whenever that is", () => {
+  const parting = partingOf(runWith(NO).events, runWith(YES, { atUs: 7_000, leader: 2 }).events);
+  expect(parting).toEqual({ n: 3, atUs: 1_000, what: "S2 answers S0's requestVote with", here: NO, there: YES });
+});
+
+test("leaders count where no answer differs; another request is another situation", () => {
+  const other = runWith(YES, { leader: 2, args: '{"term":4}' });
+  expect(partingOf(runWith(NO).events, other.events)).toMatchObject({
+    what: "the leader of term 2 is",
+    here: "S1",
+    there: "S2",
+  });
+  expect(partingOf(runWith(NO).events, runWith(NO).events)).toBeUndefined();
+});
