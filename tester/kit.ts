@@ -1,5 +1,6 @@
 /** "raftlab/kit": what labs, their scenarios and their laws are written with. A submission can't import it. */
-export { worth, type LabPart } from "./course/lab-part";
+export { law } from "./course/lab-law";
+export { lab, worth } from "./course/lab-part";
 export { scenario, type ScenarioContext } from "./course/scenario";
 export {
   AGREE_WITHIN_MS,

@@ -1,5 +1,5 @@
 /** Lab 2A: what the kit knows of this lab part. */
-import type { LabPart } from "raftlab/kit";
+import { lab } from "raftlab/kit";
 import initialElection from "./scenarios/initial-election";
 import reElection from "./scenarios/re-election";
 import manyElections from "./scenarios/many-elections";
@@ -23,11 +23,8 @@ import lossyNetwork from "./scenarios/lossy-network";
 import repeatedAndLateMessages from "./scenarios/repeated-and-late-messages";
 import randomFaults from "./scenarios/random-faults";
 
-export default {
+export default lab({
   title: "leader election",
-  role: "raft",
-  protocol: "raft",
-  standsOn: [],
   search: { mayStart: false, mayCrash: false },
   gaps: ["starter/raft.ts"],
   targetCpuMs: 15,
@@ -74,4 +71,4 @@ export default {
     "repeated-and-late-messages": repeatedAndLateMessages,
     "random-faults": randomFaults,
   },
-} satisfies LabPart;
+});

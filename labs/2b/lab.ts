@@ -1,5 +1,5 @@
 /** Lab 2B: what the kit knows of this lab part. */
-import type { LabPart } from "raftlab/kit";
+import { lab } from "raftlab/kit";
 import basicAgreement from "./scenarios/basic-agreement";
 import rpcBytes from "./scenarios/rpc-bytes";
 import followerFailure from "./scenarios/follower-failure";
@@ -34,10 +34,8 @@ import oneWayCuts from "./scenarios/one-way-cuts";
 import randomFaults from "./scenarios/random-faults";
 import kill from "./scenarios/kill";
 
-export default {
+export default lab({
   title: "log replication",
-  role: "raft",
-  protocol: "raft",
   standsOn: ["2a"],
   search: { mayStart: true, mayCrash: false },
   gaps: ["starter/raft.ts"],
@@ -99,4 +97,4 @@ export default {
     "random-faults": randomFaults,
     kill,
   },
-} satisfies LabPart;
+});

@@ -1,5 +1,5 @@
 /** Lab 2C: what the kit knows of this lab part. */
-import type { LabPart } from "raftlab/kit";
+import { lab } from "raftlab/kit";
 import serversRestart from "./scenarios/servers-restart";
 import majoritiesTakeTurns from "./scenarios/majorities-take-turns";
 import partitionedPairCrashes from "./scenarios/partitioned-pair-crashes";
@@ -25,10 +25,8 @@ import reliableChurn from "./scenarios/reliable-churn";
 import unreliableChurn from "./scenarios/unreliable-churn";
 import randomFaults from "./scenarios/random-faults";
 
-export default {
+export default lab({
   title: "persistence",
-  role: "raft",
-  protocol: "raft",
   standsOn: ["2b"],
   search: { mayStart: true, mayCrash: true },
   gaps: ["starter/raft.ts"],
@@ -64,4 +62,4 @@ export default {
     "unreliable-churn": unreliableChurn,
     "random-faults": randomFaults,
   },
-} satisfies LabPart;
+});

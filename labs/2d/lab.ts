@@ -1,5 +1,5 @@
 /** Lab 2D: what the kit knows of this lab part. */
-import type { LabPart } from "raftlab/kit";
+import { lab } from "raftlab/kit";
 import snapshotBasic from "./scenarios/snapshot-basic";
 import loneServer from "./scenarios/lone-server";
 import installAfterDisconnect from "./scenarios/install-after-disconnect";
@@ -23,10 +23,8 @@ import installUnreliable from "./scenarios/install-unreliable";
 import installUnreliableCrash from "./scenarios/install-unreliable-crash";
 import randomFaults from "./scenarios/random-faults";
 
-export default {
+export default lab({
   title: "snapshots",
-  role: "raft",
-  protocol: "raft",
   standsOn: ["2b"],
   search: { mayStart: true, mayCrash: true },
   gaps: ["starter/raft.ts"],
@@ -63,4 +61,4 @@ export default {
     "install-unreliable-crash": installUnreliableCrash,
     "random-faults": randomFaults,
   },
-} satisfies LabPart;
+});

@@ -1,5 +1,5 @@
 /** Lab 3A: what the kit knows of this lab part. */
-import type { LabPart } from "raftlab/kit";
+import { lab } from "raftlab/kit";
 import basic from "./scenarios/basic";
 import anyKeyAndValue from "./scenarios/any-key-and-value";
 import speed from "./scenarios/speed";
@@ -28,10 +28,9 @@ import persistPartitionUnreliableLinearizable from "./scenarios/persist-partitio
 import randomFaults from "./scenarios/random-faults";
 import kill from "./scenarios/kill";
 
-export default {
+export default lab({
   title: "the k/v service",
   role: "kv",
-  protocol: "raft",
   standsOn: ["2b"],
   gaps: ["starter/server.ts", "starter/client.ts"],
   targetCpuMs: 150,
@@ -73,4 +72,4 @@ export default {
     "random-faults": randomFaults,
     kill,
   },
-} satisfies LabPart;
+});

@@ -1,5 +1,5 @@
 /** Lab 3B: what the kit knows of this lab part. */
-import type { LabPart } from "raftlab/kit";
+import { lab } from "raftlab/kit";
 import snapshotRpc from "./scenarios/snapshot-rpc";
 import snapshotSize from "./scenarios/snapshot-size";
 import speed from "./scenarios/speed";
@@ -16,10 +16,9 @@ import unreliableRecoverConcurrentPartition from "./scenarios/unreliable-recover
 import unreliableRecoverConcurrentPartitionLinearizable from "./scenarios/unreliable-recover-concurrent-partition-linearizable";
 import kill from "./scenarios/kill";
 
-export default {
+export default lab({
   title: "the k/v service with snapshots",
   role: "kv",
-  protocol: "raft",
   standsOn: ["3a", "2d"],
   gaps: ["starter/server.ts"],
   targetCpuMs: 150,
@@ -44,4 +43,4 @@ export default {
     "unreliable-recover-concurrent-partition-linearizable": unreliableRecoverConcurrentPartitionLinearizable,
     kill,
   },
-} satisfies LabPart;
+});

@@ -1,5 +1,5 @@
 /** Lab PX-1: what the kit knows of this lab part. */
-import { worth, type LabPart } from "raftlab/kit";
+import { lab, worth } from "raftlab/kit";
 import initialElection from "../2a/scenarios/initial-election";
 import reElection from "../2a/scenarios/re-election";
 import manyElections from "../2a/scenarios/many-elections";
@@ -35,11 +35,9 @@ import lateProposals from "./scenarios/late-proposals";
 import proposalOvertakesPrepare from "./scenarios/proposal-overtakes-prepare";
 import answersToAnEarlierBallot from "./scenarios/answers-to-an-earlier-ballot";
 
-export default {
+export default lab({
   title: "ballots and slots",
-  role: "raft",
   protocol: "px",
-  standsOn: [],
   search: { mayStart: true, mayCrash: false },
   gaps: ["starter/px/replica.ts"],
   targetCpuMs: 60,
@@ -100,4 +98,4 @@ export default {
     "proposal-overtakes-prepare": proposalOvertakesPrepare,
     "answers-to-an-earlier-ballot": answersToAnEarlierBallot,
   },
-} satisfies LabPart;
+});

@@ -1,5 +1,5 @@
 /** Lab PX-2: what the kit knows of this lab part. */
-import { worth, type LabPart } from "raftlab/kit";
+import { lab, worth } from "raftlab/kit";
 import serversRestart from "../2c/scenarios/servers-restart";
 import majoritiesTakeTurns from "../2c/scenarios/majorities-take-turns";
 import partitionedPairCrashes from "../2c/scenarios/partitioned-pair-crashes";
@@ -25,9 +25,8 @@ import forgottenSlots from "./scenarios/forgotten-slots";
 import staleSnapshots from "../2d/scenarios/stale-snapshots";
 import promiseOutlivesCrash from "./scenarios/promise-outlives-crash";
 
-export default {
+export default lab({
   title: "crashes and forgotten slots",
-  role: "raft",
   protocol: "px",
   standsOn: ["px-1"],
   search: { mayStart: true, mayCrash: true },
@@ -60,4 +59,4 @@ export default {
     "forgotten-slots": forgottenSlots,
     "promise-outlives-crash": promiseOutlivesCrash,
   },
-} satisfies LabPart;
+});

@@ -1,5 +1,5 @@
 /** Lab VR-1: what the kit knows of this lab part. */
-import { worth, type LabPart } from "raftlab/kit";
+import { lab, worth } from "raftlab/kit";
 import initialElection from "../2a/scenarios/initial-election";
 import reElection from "../2a/scenarios/re-election";
 import heartbeats from "../2a/scenarios/heartbeats";
@@ -29,11 +29,9 @@ import laggardBecomesPrimary from "./scenarios/laggard-becomes-primary";
 import lateViewChanges from "./scenarios/late-view-changes";
 import operationOfTheOldView from "./scenarios/operation-of-the-old-view";
 
-export default {
+export default lab({
   title: "normal operation, view changes",
-  role: "raft",
   protocol: "vr",
-  standsOn: [],
   search: { mayStart: true, mayCrash: false },
   gaps: ["starter/vr/replica.ts"],
   targetCpuMs: 40,
@@ -87,4 +85,4 @@ export default {
     "late-view-changes": lateViewChanges,
     "operation-of-the-old-view": operationOfTheOldView,
   },
-} satisfies LabPart;
+});

@@ -1,5 +1,5 @@
 /** Lab VR-2: what the kit knows of this lab part. */
-import { worth, type LabPart } from "raftlab/kit";
+import { lab, worth } from "raftlab/kit";
 import longAbsence from "../2b/scenarios/long-absence";
 import serversRestart from "../2c/scenarios/servers-restart";
 import majoritiesTakeTurns from "../2c/scenarios/majorities-take-turns";
@@ -25,9 +25,8 @@ import logKeptUntilReplaced from "./scenarios/log-kept-until-replaced";
 import majoritiesAtRandom from "./scenarios/majorities-at-random";
 import checkpointInPlaceOfTheLog from "./scenarios/checkpoint-in-place-of-the-log";
 
-export default {
+export default lab({
   title: "recovery, state transfer, checkpoints",
-  role: "raft",
   protocol: "vr",
   standsOn: ["vr-1"],
   search: { mayStart: true, mayCrash: true },
@@ -67,4 +66,4 @@ export default {
     "majorities-at-random": majoritiesAtRandom,
     "checkpoint-in-place-of-the-log": checkpointInPlaceOfTheLog,
   },
-} satisfies LabPart;
+});

@@ -1,43 +1,93 @@
-/** What the kit knows of one lab part: the record in its folder, `labs/2a/lab.ts`. */
+/** Defines a lab part: the default export of `labs/2a/lab.ts`. */
 import type { Role } from "../engine/trace/event";
-import type { ScenarioDefinition } from "./scenario";
+import type { Law } from "../laws/law";
+import {
+  checkDefinition,
+  checkValue,
+  COUNT,
+  isObject,
+  listOf,
+  NAME,
+  OBJECT,
+  optional,
+  TEXT,
+  TITLE,
+  type Rule,
+} from "./definition";
+import { isLaw } from "./lab-law";
+import { isScenario, type Scenario, type ScenarioDefinition } from "./scenario";
 
-/** A scenario of another lab part, with the points that it has in this one. */
+/** What a search for failures may do, beside changing the fate of messages. */
+export interface Search {
+  /** The search gives commands to servers. */
+  mayStart: boolean;
+  /** The search crashes servers. */
+  mayCrash: boolean;
+}
+
+/** What a course says about a lab part. The part's name is the name of its folder. */
+export interface LabDefinition {
+  /** The subject in a few words: `leader election`. */
+  title: string;
+  /** Its tests in order. A test's name is the middle of its replay tokens. */
+  scenarios?: Readonly<Record<string, ScenarioDefinition>>;
+  /** Laws that judge all of its runs, beside the laws of the protocol. */
+  laws?: readonly Law[];
+  /** Which files a submission is loaded from; `kv` also means that clerks ask a key/value service. */
+  role?: Role;
+  /** The name of the protocol that the servers speak. The default is `raft`. */
+  protocol?: string;
+  /** The lab parts that this one needs. A grader that sees one of them fail doesn't run this one. */
+  standsOn?: readonly string[];
+  /** Allows `raftlab explore` and `raftlab search` in a lab part without a service. */
+  search?: Search;
+  /** The starter files that must have a `todo` for this lab part. */
+  gaps?: readonly string[];
+  /** The CPU time that the benchmark allows the median run of a classic test, ms. */
+  targetCpuMs?: number;
+  /** For each rule of the protocol, where the handout teaches it: "What to build", or the hint with this number. */
+  teaches?: Readonly<Record<string, "build" | number>>;
+}
+
+/** A lab part with its defaults filled in. */
+export interface LabPart
+  extends Required<Omit<LabDefinition, "laws" | "search">>, Pick<LabDefinition, "laws" | "search"> {}
+
+const FIELDS: Readonly<Record<keyof LabDefinition, Rule>> = {
+  title: TITLE,
+  scenarios: optional({ ...OBJECT, wanted: "an object with a scenario under each name" }),
+  laws: optional(listOf("laws made with law()", isLaw)),
+  role: optional(NAME),
+  protocol: optional(NAME),
+  standsOn: optional(listOf("names of lab parts", NAME.fits)),
+  search: optional({
+    wanted: "{ mayStart, mayCrash }, each true or false",
+    fits: (value) => isObject(value) && typeof value.mayStart === "boolean" && typeof value.mayCrash === "boolean",
+  }),
+  gaps: optional(listOf("paths", TEXT.fits)),
+  targetCpuMs: optional(COUNT),
+  teaches: optional(OBJECT),
+};
+
+/** Defines a lab part. It needs only a title and scenarios, which may also be files in its folder. */
+export function lab(definition: LabDefinition): LabPart {
+  const owner = typeof definition?.title === "string" ? `the lab "${definition.title}"` : "a lab";
+  checkDefinition(owner, definition, FIELDS);
+  const { scenarios = {}, laws = [], role = "raft", protocol = "raft", standsOn = [], gaps = [] } = definition;
+  const { targetCpuMs = 150, teaches = {} } = definition;
+  for (const [name, story] of Object.entries(scenarios)) {
+    checkValue(owner, "the name of a scenario", name, NAME);
+    checkValue(owner, `the scenario "${name}"`, story, { wanted: "made with scenario()", fits: isScenario });
+  }
+  return { ...definition, scenarios, laws, role, protocol, standsOn, gaps, targetCpuMs, teaches };
+}
+
+/** Returns a scenario of another lab part, with the points that it has in this one. */
 export function worth(points: number, story: ScenarioDefinition): ScenarioDefinition {
   return { ...story, points };
 }
 
-/** A passage of a handout: its section "What to build", or one of its hints, by number. */
-type Passage = "build" | number;
-
-/** What a search for failures may do, beside bending the network. */
-export interface Search {
-  /** Servers are given commands. */
-  mayStart: boolean;
-  /** Servers crash. */
-  mayCrash: boolean;
-}
-
-export interface LabPart {
-  /** In a few words: `leader election`. */
-  title: string;
-  /** Which files a submission is loaded from; `kv` also means that clerks ask a key/value service. */
-  role: Role;
-  /** The protocol that servers speak, by its name. */
-  protocol: string;
-  /** The lab parts without which this one can't work. A grader that sees one of them fail doesn't run this one. */
-  standsOn: readonly string[];
-  /** For `raftlab explore`, which doesn't search lab parts without it. */
-  search?: Search;
-  /** Files of the starter in which a student finds a gap of this lab part. */
-  gaps: readonly string[];
-  /** CPU time that one classic scenario-run may take at the median, ms. */
-  targetCpuMs: number;
-  /** Where this lab part's handout comes nearest to a rule of the protocol, by the rule's name. */
-  teaches: Readonly<Record<string, Passage>>;
-  /**
-   * Its tests in order, by name: the middle of a replay token. They come from `tester/scenarios/`, or from the lab part's
-   * own folder.
-   */
-  scenarios: Readonly<Record<string, ScenarioDefinition>>;
+/** Returns what a scenario carries of its lab part, so that a run needs nothing else. */
+export function carriedFrom({ role, laws }: LabPart): Pick<Scenario, "role" | "laws"> {
+  return { role, laws };
 }

@@ -2,7 +2,7 @@
 import * as listed from "../../labs/labs";
 import { playground, raft, tests } from "../../raftlab.config";
 import { familyOf } from "../protocols/family";
-import type { LabPart } from "./lab-part";
+import { carriedFrom, type LabPart } from "./lab-part";
 import { explored } from "./explored";
 import type { Scenario } from "./scenario";
 import { walkIn } from "./walks";
@@ -28,7 +28,8 @@ const named = new Map<string, readonly Scenario[]>(
       const grade = gradeSeeds[`${lab}/${name}`];
       return { ...(grade !== undefined && { grade }), ...tests[`${lab}/${name}`] };
     };
-    return [lab, Object.entries(PARTS[lab].scenarios).map(([name, story]) => ({ ...story, ...set(name), lab, name }))];
+    const stories = Object.entries(PARTS[lab].scenarios);
+    return [lab, stories.map(([name, story]) => ({ ...story, ...set(name), ...carriedFrom(PARTS[lab]), lab, name }))];
   }),
 );
 
@@ -73,7 +74,7 @@ export function findScenario(lab: string, name: string): Scenario | undefined {
   if (found !== undefined || !isLab(lab)) return found;
   const { search } = PARTS[lab];
   const story = walkIn(PARTS[lab], name) ?? (search && explored(name, search));
-  return story && { ...story, lab, name };
+  return story && { ...story, ...carriedFrom(PARTS[lab]), lab, name };
 }
 
 /** Whether the course has a playground with this lab part. */

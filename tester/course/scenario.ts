@@ -1,41 +1,45 @@
-import type { Point } from "../laws/points";
+/** Defines a scenario: the story of one test. */
+import type { Law } from "../laws/law";
+import { POINTS, type Point } from "../laws/points";
 import type { Clients } from "../engine/cluster/clients";
 import type { ClusterEngine, ClusterSetting } from "../engine/cluster/cluster";
 import type { Demands } from "../engine/cluster/demands";
 import type { FaultKind } from "../engine/faults/fault-kind";
 import type { Role } from "../engine/trace/event";
+import { checkFields, checkValue, COUNT, FUNCTION, isObject, listOf, optional, TITLE, type Rule } from "./definition";
 
-/** What a scenario is, apart from its story: lists, score sheets and tables come from here. */
+/** The settings of a scenario. Lists, score sheets and tables are made from them. */
 export interface ScenarioData extends ClusterSetting {
-  /** Of its lab part's 100. */
+  /** What the test is worth. The tests of a built-in lab part add up to 100. */
   points: number;
   /**
-   * What it is about: a run that doesn't show all of it isn't passed, whatever else it demands. Empty for a story that is
-   * no test, a bench's for example.
+   * What must happen in a run for it to pass, so that a program which does nothing fails. It is empty for a story that is
+   * no test, such as a benchmark.
    */
   shows: readonly Point[];
-  /** One of the classic suite's tests. */
+  /** The test answers one of the classic suite's tests. */
   classic?: true;
-  /** Seeds of the quick tier, where the kit's default doesn't fit. Those of a grade follow from evidence: run/grade-seeds.json. */
+  /** The number of seeds in the quick tier. The default is 5. */
   quick?: number;
-  /** Faults that happen in its runs, or in some of them: run/promises.long.test.ts holds it to that. */
+  /** The faults that happen in at least some of its runs. Some of them rule out a run on real processes. */
   promises?: readonly FaultKind[];
-  /** It measures how fast operations are: on a real machine it would measure the disk. */
+  /** The test measures the speed of operations, so it doesn't run on real processes. */
   measuresSpeed?: true;
 }
 
-/** What the story is told with. */
+/** What the story of a scenario works with. */
 export interface ScenarioContext {
   cluster: ClusterEngine;
   demands: Demands;
-  /** Of a key/value service. */
+  /** The clerks of the lab part's service. */
   clients: Clients;
 }
 
-/** What a scenario's file tells. Any lab part may list it. */
+/** A scenario as its file exports it. Any lab part may list it. */
 export interface ScenarioDefinition extends ScenarioData {
-  /** As students read it: `initial election`. */
+  /** The words that students read: `initial election`. */
   title: string;
+  /** The story. */
   body: (stage: ScenarioContext) => Promise<void>;
 }
 
@@ -45,8 +49,10 @@ export interface Scenario extends ScenarioDefinition {
   lab: string;
   /** Its name in that lab part's list: the middle of a replay token. */
   name: string;
-  /** The role of the program, in a run that belongs to no lab part. */
-  role?: Role;
+  /** What its lab part runs a submission as; `raft` if absent. */
+  role?: Role | undefined;
+  /** The laws of its lab part. */
+  laws?: readonly Law[] | undefined;
   /** Seeds of the grade tier, where they aren't the kit's default. */
   grade?: number;
 }
@@ -59,7 +65,31 @@ export function canBeReal({ promises = [], measuresSpeed }: ScenarioData): boole
   return !measuresSpeed && !promises.some((fault) => STEERED.includes(fault));
 }
 
-/** Defines a scenario; lab part and name come from the lab part that lists it. */
+const FIELDS: Readonly<Partial<Record<keyof ScenarioData, Rule>>> = {
+  points: { wanted: "a number from 0 on", fits: (value) => Number.isFinite(value) && (value as number) >= 0 },
+  shows: listOf(`some of ${Object.keys(POINTS).join(", ")}`, (point) => Object.hasOwn(POINTS, point as string)),
+  servers: COUNT,
+  network: {
+    wanted: "a profile such as reliable, without quotes",
+    fits: (value) => isObject(value) && "minUs" in value,
+  },
+  quick: optional(COUNT),
+  snapshotEvery: optional(COUNT),
+};
+
+/**
+ * Defines a scenario. Its name is the name of its file, or the name under which a lab part lists it.
+ * @param title the words that students read: `initial election`
+ * @param body the story. It starts when all servers have booted, and the run ends when it returns.
+ */
 export function scenario(title: string, data: ScenarioData, body: ScenarioDefinition["body"]): ScenarioDefinition {
+  checkValue("a scenario", "the title", title, TITLE);
+  checkFields(`the scenario "${title}"`, data, FIELDS);
+  checkValue(`the scenario "${title}"`, "the third argument", body, FUNCTION);
   return { ...data, title, body };
+}
+
+/** Tells a scenario from anything else that a course's file may export. */
+export function isScenario(value: unknown): value is ScenarioDefinition {
+  return isObject(value) && typeof value.title === "string" && typeof value.body === "function";
 }

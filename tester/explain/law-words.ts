@@ -1,3 +1,4 @@
+import { labPart, labs } from "../course/registry";
 import { DEMANDS } from "../laws/demands";
 import type { Law } from "../laws/law";
 import { lawsOf, protocols } from "../protocols/protocols";
@@ -15,18 +16,26 @@ const OF_PROGRAMS: { readonly [name: string]: LawWords } = {
 };
 
 /** Of all protocols. Of two with one name the first protocol's counts. */
-const everyLaw: readonly Law[] = protocols.flatMap(lawsOf);
+const everyLaw: readonly Law[] = protocols.flatMap((protocol) => lawsOf(protocol));
 
 const WORDS = new Map<string, LawWords>([...Object.entries(OF_PROGRAMS), ...Object.entries(DEMANDS)]);
 
 const UNNAMED: LawWords = { title: "A law was broken", source: "", often: "" };
+
+/** A law of a lab part. Two lab parts may each have a law of this name, and the title tells them apart. */
+function lawOfLab(name: string, said?: LawWords): Law | undefined {
+  const named = labs.flatMap((lab) => labPart(lab).laws ?? []).filter((law) => law.name === name);
+  return named.find(({ title }) => title === said?.title) ?? named[0];
+}
 
 /**
  * The words of a law, or of a scenario's demand, by its name: the kit's own, and nothing that came out of a run.
  * @param said the words that a run brought, to tell which protocol's they are
  */
 export function wordsOfLaw(name: string, said?: LawWords): LawWords {
-  const { title, source, often } = WORDS.get(name) ?? everyLaw.find((law) => law.name === name) ?? UNNAMED;
+  const ofKit = WORDS.get(name) ?? everyLaw.find((law) => law.name === name);
+  const ofLab = lawOfLab(name, said);
+  const { title, source, often } = (ofLab?.title === said?.title ? ofLab : undefined) ?? ofKit ?? ofLab ?? UNNAMED;
   const general = { title, source, often };
   const own = protocols.flatMap(({ lawWords }) => {
     return lawWords !== undefined && Object.hasOwn(lawWords, name) ? { ...general, ...lawWords[name] } : [];

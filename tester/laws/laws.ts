@@ -38,11 +38,13 @@ export const laws: readonly Law[] = [
 
 /**
  * These laws with those that one protocol owes besides, which come after the first about leaders. A protocol's own law
- * takes the place of a general one of the same name: it asks for more.
+ * takes the place of a general one of the same name: it asks for more. A lab's laws come before the demands, because
+ * a broken law says more than the unmet demand that follows from it.
  */
-export function lawsWith(own: readonly Law[]): readonly Law[] {
+export function lawsWith(own: readonly Law[], ofLab: readonly Law[] = []): readonly Law[] {
   const names = new Set(own.map(({ name }) => name));
   const general = laws.filter(({ name }) => !names.has(name));
   const place = general.indexOf(oneLeaderATerm) + 1;
-  return [...general.slice(0, place), ...own, ...general.slice(place)];
+  const last = general.indexOf(demands);
+  return [...general.slice(0, place), ...own, ...general.slice(place, last), ...ofLab, ...general.slice(last)];
 }

@@ -31,9 +31,9 @@ export function protocolIn([run]: readonly TraceEvent[]): Protocol {
   return protocolOf((run?.kind === "run" ? run.protocol : undefined) ?? raft.name);
 }
 
-/** The laws that a program of this protocol owes, in the words of its papers. */
-export function lawsOf({ laws, lawWords, words }: Protocol): readonly Law[] {
-  const all = lawsWith(laws);
+/** The laws that a program of this protocol owes, with those of a lab part, in the words of the protocol's papers. */
+export function lawsOf({ laws, lawWords, words }: Protocol, ofLab: readonly Law[] = []): readonly Law[] {
+  const all = lawsWith(laws, ofLab);
   if (lawWords === undefined) return all;
   return all.map((law) => worded(law, lawWords, words?.numbers ?? OF_THE_INTERFACE));
 }

@@ -12,7 +12,6 @@ import { TRACE_FORMAT, type EventOf, type Happening, type Role } from "../engine
 import type { Inspected } from "../engine/trace/inspected";
 import { Trace } from "../engine/trace/trace";
 import type { RunOutcome, RunStats } from "./outcome";
-import { labPart } from "../course/registry";
 import { storyOf, printedBefore } from "./story";
 import { tokenOf } from "../course/token";
 import { verdictOfBreach } from "./verdict";
@@ -51,7 +50,7 @@ export function firstEvent(
     shows,
     snapshotEvery,
     maxRaftState,
-    role = labPart(lab).role,
+    role = "raft",
   }: Pick<Scenario, "lab" | "name" | "shows" | "snapshotEvery" | "maxRaftState" | "role">,
   { seed, edits, servers }: Pick<EventOf<"run">, "seed" | "edits" | "servers">,
   { protocol, isHunt }: Bootable["program"],
@@ -85,13 +84,13 @@ export async function runOnce(
 ): Promise<{ outcome: RunOutcome; trace: Trace; edited: Edits }> {
   const before = cpuMs();
   const trace = new Trace();
-  const { lab, name, role = labPart(lab).role } = scenario;
+  const { lab, name, role = "raft" } = scenario;
   const edited = new Edits(edits);
   const servers = edited.servers ?? scenario.servers;
   const { protocol, isHunt } = loaded.program;
   const told = firstEvent(scenario, { seed, edits, servers }, loaded.program);
   const run = trace.record(0, told) as EventOf<"run">;
-  const judged = judge(lawsOf(protocolOf(protocol)), run, without);
+  const judged = judge(lawsOf(protocolOf(protocol), scenario.laws), run, without);
   let violation: Breach | undefined;
   let isBroken = false;
   // A story that is still waiting goes on for a moment when the run has ended: nothing of that belongs to it.

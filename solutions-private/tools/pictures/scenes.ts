@@ -1,6 +1,7 @@
 /** The stories that the pictures show, played by the reference. They are no tests: nobody is given points for them. */
 import { reliable } from "../../../tester/engine/net/profile";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { carriedFrom } from "../../../tester/course/lab-part";
 import { labPart } from "../../../tester/course/registry";
 import { runOnce } from "../../../tester/run/run";
 import type { Scenario } from "../../../tester/course/scenario";
@@ -143,7 +144,15 @@ async function play(name: keyof typeof SCENES, seed: number): Promise<readonly T
   const { role } = labPart(lab);
   const key = `${protocol} ${role}`;
   if (!programs.has(key)) programs.set(key, load(role, protocol));
-  const whole: Scenario = { ...SCENES[name], name, title: name, points: 0, shows: [], network: reliable };
+  const whole: Scenario = {
+    ...SCENES[name],
+    ...carriedFrom(labPart(lab)),
+    name,
+    title: name,
+    points: 0,
+    shows: [],
+    network: reliable,
+  };
   const { outcome, trace } = await runOnce(await programs.get(key)!, whole, seed, "");
   return outcome.verdict === "pass" ? trace.events : [];
 }

@@ -92,6 +92,8 @@ const FIELDS: { readonly [K in Happening["kind"]]: Readonly<Record<string, Fits>
   end: {},
 };
 
+export const EVENT_KINDS = Object.keys(FIELDS) as readonly Happening["kind"][];
+
 const STAMP = { n: count, atUs: count };
 
 /** What is wrong with the `run` event of a newer version's trace, after "line 1 …"; `undefined` for any other. */

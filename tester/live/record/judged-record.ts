@@ -8,7 +8,8 @@ import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import type { Scenario } from "../../course/scenario";
 import type { HandedEvent } from "../../run/debugger/handed-events";
-import { findScenario } from "../../course/registry";
+import { carriedFrom } from "../../course/lab-part";
+import { findScenario, labPart } from "../../course/registry";
 import { firstEvent } from "../../run/run";
 import { printedBefore, storyOf } from "../../run/story";
 import { verdictOfBreach } from "../../run/verdict";
@@ -22,12 +23,12 @@ type RunHead = Pick<RecordedHead, "facts" | "program">;
 
 /** What is told of a run that no scenario has steered. */
 function unsteered({ lab, maxRaftState }: LiveFacts): Steered {
-  const card = { lab, name: "live", title: "real processes", points: 0 };
+  const card = { lab, name: "live", title: "real processes", points: 0, ...carriedFrom(labPart(lab)) };
   return { ...card, shows: [], maxRaftState: maxRaftState < 0 ? undefined : maxRaftState };
 }
 
 type Steered = Parameters<typeof firstEvent>[0] &
-  Pick<Scenario, "title" | "points"> &
+  Pick<Scenario, "title" | "points" | "laws"> &
   Partial<Pick<Scenario, "network">>;
 
 function steeredBy(facts: LiveFacts): Steered {
@@ -42,7 +43,7 @@ function headEvent({ facts, program }: RunHead): Happening {
 /** The laws that such a run owes; given each of its events in order, they answer with a breach. */
 export function lawsFor(head: RunHead): ReturnType<typeof judge> {
   const run = { n: 0, atUs: 0, ...headEvent(head) } as EventOf<"run">;
-  return judge(lawsOf(protocolOf(head.program.protocol)), run);
+  return judge(lawsOf(protocolOf(head.program.protocol), steeredBy(head.facts).laws), run);
 }
 
 /** What happened in the run, in order, each with its instant. */

@@ -1,0 +1,75 @@
+/** Checks what a course hands to `scenario`, `law`, `lab` and `service`. Its files may run without a type check. */
+import { didYouMean } from "../engine/realm/near-name";
+
+/** A mistake in a course's definitions. Its message is one sentence for the instructor. */
+export class DefinitionError extends Error {
+  override readonly name = "DefinitionError";
+}
+
+/** What a field must be: a test, and the words for it. */
+export interface Rule {
+  wanted: string;
+  fits(value: unknown): boolean;
+}
+
+export function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+export const TEXT: Rule = { wanted: "a string", fits: (value) => typeof value === "string" };
+export const TITLE: Rule = { wanted: "a few words", fits: (value) => typeof value === "string" && value.trim() !== "" };
+export const OBJECT: Rule = { wanted: "an object", fits: isObject };
+export const FUNCTION: Rule = { wanted: "a function", fits: (value) => typeof value === "function" };
+export const COUNT: Rule = {
+  wanted: "a whole number from 1 on",
+  fits: (value) => Number.isSafeInteger(value) && (value as number) >= 1,
+};
+
+/** A name that fits into a replay token. */
+export const NAME = matching(/^[a-z0-9-]+$/, "made of lowercase letters, digits and hyphens");
+
+export function matching(form: RegExp, wanted: string): Rule {
+  return { wanted, fits: (value) => typeof value === "string" && form.test(value) };
+}
+
+export function optional({ wanted, fits }: Rule): Rule {
+  return { wanted, fits: (value) => value === undefined || fits(value) };
+}
+
+export function listOf(wanted: string, fits: Rule["fits"]): Rule {
+  return { wanted: `a list of ${wanted}`, fits: (value) => Array.isArray(value) && value.every(fits) };
+}
+
+function show(value: unknown): string {
+  if (value === undefined) return "missing";
+  if (typeof value === "function") return "a function";
+  if (isObject(value)) return "an object";
+  if (Array.isArray(value)) return `[${value.map(show).join(", ")}]`;
+  return typeof value === "string" ? JSON.stringify(value) : String(value);
+}
+
+/** @param owner what is being defined, after "In": `the lab "leases"` */
+export function checkValue(owner: string, name: string, value: unknown, { wanted, fits }: Rule): void {
+  if (!fits(value)) throw new DefinitionError(`In ${owner}, ${name} must be ${wanted}, but is ${show(value)}.`);
+}
+
+/** Checks each field that has a rule. */
+export function checkFields(owner: string, given: unknown, rules: Readonly<Record<string, Rule>>): void {
+  checkValue(owner, "the definition", given, OBJECT);
+  for (const [name, rule] of Object.entries(rules)) {
+    checkValue(owner, name, (given as Record<string, unknown>)[name], rule);
+  }
+}
+
+/** Refuses a misspelled field, which would otherwise be ignored in silence. */
+export function checkNames(owner: string, noun: string, given: unknown, known: readonly string[]): void {
+  const stray = Object.keys(isObject(given) ? given : {}).find((name) => !known.includes(name));
+  if (stray === undefined) return;
+  throw new DefinitionError(`In ${owner}, "${stray}" is no ${noun}${didYouMean(stray, known) || "."}`);
+}
+
+/** Checks a definition that has these fields and no others. */
+export function checkDefinition(owner: string, given: unknown, rules: Readonly<Record<string, Rule>>): void {
+  checkNames(owner, "known field", given, Object.keys(rules));
+  checkFields(owner, given, rules);
+}

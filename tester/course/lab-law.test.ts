@@ -1,0 +1,61 @@
+/** A lab part's own laws, and what is said of bad definitions. */
+import { lab, law, reliable, scenario } from "raftlab/kit";
+import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
+import { LoadedProgram } from "../engine/realm/realm";
+import type { Law } from "../laws/law";
+import type { RunOutcome } from "../run/outcome";
+import { runOnce } from "../run/run";
+import { carriedFrom } from "./lab-part";
+
+const DATA = { points: 1, shows: [], servers: 1, network: reliable };
+const idle = scenario("idle", DATA, ({ cluster }) => cluster.sleep(10));
+
+async function outcomeWith(own: Law, term: number): Promise<RunOutcome> {
+  const raft = raftWith(`getState() { return { term: ${term}, isLeader: true }; }`);
+  const program = new LoadedProgram(await programOf({ "raft.ts": raft }, "raft"));
+  const part = lab({ title: "mine", scenarios: { idle }, laws: [own] });
+  return (await runOnce(program, { ...idle, ...carriedFrom(part), lab: "mine", name: "idle" }, 1, "")).outcome;
+}
+
+test("a lab's law fails the run that breaks it, and no other", async () => {
+  const oddTerms = law("Leaders have odd terms", { source: "Lecture 4", often: "a term is skipped." }, (run) => ({
+    state: ({ server, term }) => (term % 2 === 0 ? `${run.nameOf(server)} leads term ${term}.` : undefined),
+  }));
+  expect((await outcomeWith(oddTerms, 1)).verdict).toBe("pass");
+  expect((await outcomeWith(oddTerms, 2)).violation).toMatchObject({
+    law: "leaders-have-odd-terms",
+    title: "Leaders have odd terms",
+    source: "Lecture 4",
+    what: "S0 leads term 2.",
+    servers: [0],
+    often: "a term is skipped.",
+  });
+});
+
+test.each([
+  [() => JSON.parse("{") as never, /^In the law "x", state threw at event \d+: SyntaxError/],
+  [() => true as never, /the result of state must be a sentence, a finding or undefined, but is true\.$/],
+  [() => ({ servers: [0] }) as never, /^In a finding of the law "x", what must be a string, but is missing\.$/],
+])("a law that is itself wrong gives no verdict (%#)", async (state, sentence) => {
+  const wrong = law("x", {}, () => ({ state }));
+  await expect(outcomeWith(wrong, 1)).rejects.toThrow(sentence);
+});
+
+test.each([
+  [
+    () => law("x", {}, () => ({ aply() {} }) as never),
+    `In the law "x", "aply" is no kind of event. Did you mean apply?`,
+  ],
+  [() => law("x", {}, undefined as never), `In the law "x", the third argument must be a function, but is missing.`],
+  [() => lab({} as never), "In a lab, title must be a few words, but is missing."],
+  [() => lab({ title: "x", standOn: [] } as never), `"standOn" is no known field. Did you mean standsOn?`],
+  [() => lab({ title: "x", scenarios: { myTest: idle } }), `lowercase letters, digits and hyphens, but is "myTest".`],
+  [
+    () => lab({ title: "x", laws: [idle as never] }),
+    "laws must be a list of laws made with law(), but is [an object].",
+  ],
+  [() => scenario("x", { ...DATA, servers: 0 }, idle.body), "servers must be a whole number from 1 on, but is 0."],
+  [() => scenario("x", { ...DATA, shows: ["fun" as never] }, idle.body), "shows must be a list of some of election, "],
+])("a bad definition gets one sentence (%#)", (define, sentence) => {
+  expect(define).toThrow(sentence);
+});

@@ -1,0 +1,121 @@
+/** Makes a law from a lab's handlers for the events of a run. */
+import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
+import { EVENT_KINDS } from "../engine/trace/shape";
+import type { Finding, Law } from "../laws/law";
+import {
+  checkDefinition,
+  checkFields,
+  checkNames,
+  checkValue,
+  DefinitionError,
+  FUNCTION,
+  isObject,
+  listOf,
+  NAME,
+  OBJECT,
+  optional,
+  TEXT,
+  TITLE,
+} from "./definition";
+
+/** What a failure says about a law, beside its title. */
+export interface LawData {
+  /** The name in JSON reports. By default it is the name of the law's file in `laws/`, or is made from the title. */
+  name?: string;
+  /** Where the law is written down: `Raft §5.2`. */
+  source?: string;
+  /** One likely cause, which a failure shows after "Often:". */
+  often?: string;
+}
+
+/** The run that a law watches. */
+export interface LawContext {
+  /** The number of servers. Servers are numbered from 0, and clerks come after them. */
+  servers: number;
+  /** Returns the name that students see: `S0` for a server, `C0` for a clerk. */
+  nameOf: (node: NodeId) => string;
+}
+
+/** What a law reports about the event that breaks it. */
+export interface LawFinding {
+  /** One sentence that says who did what. */
+  what: string;
+  /** The servers involved. By default it is the server of the event. */
+  servers?: readonly NodeId[];
+  /** What a correct program would have done. */
+  expected?: string;
+  /** What this program did instead. */
+  got?: string;
+}
+
+/** A function for each kind of event that a law looks at. It returns a finding or a sentence if the law is broken. */
+export type LawHandlers = {
+  [Kind in Exclude<TraceEvent["kind"], "run">]?: (event: EventOf<Kind>) => LawFinding | string | undefined;
+};
+
+const DATA = { name: optional(NAME), source: optional(TEXT), often: optional(TEXT) };
+
+const FINDING = {
+  what: TEXT,
+  servers: optional(listOf("server numbers", (id) => Number.isSafeInteger(id) && (id as number) >= 0)),
+  expected: optional(TEXT),
+  got: optional(TEXT),
+};
+
+/**
+ * Defines a law: something that holds at every event of every run of a correct program. A run fails at the first event
+ * that breaks it.
+ * @param title the law in a few words: `Nobody leads term 0`
+ * @param watch is called once for each run, so the law's memory belongs in its local variables
+ */
+export function law(title: string, data: LawData, watch: (run: LawContext) => LawHandlers): Law {
+  checkValue("a law", "the title", title, TITLE);
+  const owner = `the law "${title}"`;
+  checkDefinition(owner, data, DATA);
+  checkValue(owner, "the third argument", watch, FUNCTION);
+  const handlersFor = (servers: number): LawHandlers =>
+    checked(owner, watch({ servers, nameOf: (node) => nameOf(node, servers) }));
+  // A misspelled kind of event shows when the course is loaded, and not in a student's run.
+  handlersFor(3);
+  const { name = nameFrom(title), source = "", often = "" } = data;
+  const fold: Law["fold"] = ({ servers }) => {
+    const handlers = handlersFor(servers);
+    return (event) => look(owner, handlers, event);
+  };
+  return { name, title, source, often, fold };
+}
+
+/** Tells a law from anything else that a course's file may export. */
+export function isLaw(value: unknown): value is Law {
+  return isObject(value) && typeof value.title === "string" && typeof value.fold === "function";
+}
+
+function nameFrom(title: string): string {
+  return (title.toLowerCase().match(/[a-z0-9]+/g) ?? ["law"]).join("-");
+}
+
+function checked(owner: string, handlers: LawHandlers): LawHandlers {
+  checkValue(owner, "the result of the third argument", handlers, OBJECT);
+  const kinds = EVENT_KINDS.filter((kind) => kind !== "run");
+  checkNames(owner, "kind of event", handlers, kinds);
+  for (const [kind, handler] of Object.entries(handlers)) checkValue(owner, kind, handler, FUNCTION);
+  return handlers;
+}
+
+/** A law that throws is the course's mistake, so the run gets no verdict. */
+function look(owner: string, handlers: LawHandlers, event: TraceEvent): Finding | undefined {
+  const handler = (handlers as Record<string, ((event: TraceEvent) => unknown) | undefined>)[event.kind];
+  if (handler === undefined) return undefined;
+  let said: unknown;
+  try {
+    said = handler.call(handlers, event);
+  } catch (cause) {
+    throw new DefinitionError(`In ${owner}, ${event.kind} threw at event ${event.n}: ${String(cause)}`, { cause });
+  }
+  if (said === undefined) return undefined;
+  const found = typeof said === "string" ? { what: said } : said;
+  checkValue(owner, `the result of ${event.kind}`, found, { ...OBJECT, wanted: "a sentence, a finding or undefined" });
+  checkFields(`a finding of ${owner}`, found, FINDING);
+  const { what, servers = "server" in event ? [event.server] : [], expected = "", got = "" } = found as LawFinding;
+  return { what, servers: [...servers], expected, got };
+}
