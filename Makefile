@@ -22,12 +22,13 @@ LABS := $(JEST) --config labs/jest.config.json --watchman=false --runInBand --re
 RAFTLAB := node .raftlab/cli.js
 IMPL_OPTION = $(if $(IMPL),--impl "$(IMPL)")
 
-SOURCES := $(shell find tester labs \( -name '*.ts' -o -name '*.css' -o -name '*.json' \) ! -name '*.test.ts')
+# The date of a folder changes when a file is added to it or removed.
+SOURCES := $(shell find tester labs \( -name '*.ts' -o -name '*.css' -o -name '*.json' \) ! -name '*.test.ts'; find labs -type d)
 INSTALLED := node_modules/.raftlab-installed
 NPM_CI := npm ci --ignore-scripts --no-audit --no-fund
 BUILT := .raftlab/built
 # The parts of labs/, and the labs that they belong to: 2a, 2b and 2.
-PARTS := $(shell ls -d labs/*/ | sed -E 's|labs/(.*)/|\1|; p; s/-?.$$//' | sort -u)
+PARTS := $(shell ls labs/*/lab.ts | sed -E 's|labs/(.*)/.*|\1|; p; s/([0-9])[a-z]$$|-[0-9]$$/\1/' | sort -u)
 
 .PHONY: help build clean live progress replay fixed hint list submit-check
 
@@ -41,8 +42,9 @@ help: ## show this list
 	@echo 'Variables:'
 	@sed -n 's/^#   \([A-Z]*=.*\)/  \1/p' Makefile
 
+# A lab part that you have added needs no jest suite.
 $(PARTS:%=test-%): test-%: build
-	@$(LABS) ./labs/$*
+	@$(if $(wildcard labs/$**/*.test.ts),$(LABS) ./labs/$*,$(RAFTLAB) test $* --variables)
 
 replay: build ## repeat a run exactly: TOKEN=2a/x/7
 	@$(RAFTLAB) replay "$(TOKEN)" $(IMPL_OPTION) $(if $(VERBOSE),--verbose)

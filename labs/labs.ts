@@ -1,4 +1,7 @@
-/** The lab parts, a line each: a part's name is that of its folder, and they are done in the order of their names. */
+/**
+ * The kit's lab parts, for the type checker. The build replaces this list with all that it finds in the folders of labs/
+ * (tester/build/course/lab-list.ts), so it needs no edit.
+ */
 export { default as "2a" } from "./2a/lab";
 export { default as "2b" } from "./2b/lab";
 export { default as "2c" } from "./2c/lab";

@@ -12,7 +12,8 @@ function namesFor(word: string): OutputName[] {
   throw new Error(`tester/base/outputs.ts has no output "${word}"`);
 }
 
-buildOutputs(join(__dirname, "..", ".."), process.argv.slice(2).flatMap(namesFor)).catch(() => {
-  // esbuild has said why.
+buildOutputs(join(__dirname, "..", ".."), process.argv.slice(2).flatMap(namesFor)).catch((error: Error) => {
+  // esbuild has printed its own errors.
+  if (!("errors" in error)) process.stderr.write(`raftlab: ${error.message}\n`);
   process.exitCode = 1;
 });

@@ -3,6 +3,8 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type BuildOptions, type OutputFile } from "esbuild";
 import { BUILT, EXTERNALS, OUTPUTS, type OutputName, type Runner } from "../base/outputs";
+import { findLabs, type Folders } from "./course/lab-files";
+import { withLabs } from "./course/lab-list";
 
 /** How a file is bundled for what runs it. */
 const BUNDLING = {
@@ -27,22 +29,30 @@ function replace({ path, contents }: OutputFile): void {
 }
 
 /**
- * Builds these files into the kit's folder of built files. esbuild prints what is wrong with a source.
- * @param more options that only these files need
+ * Returns these files as they are built, and writes nothing. esbuild prints what is wrong with a source.
+ * @param more options that only these files need; its plugins come before the one that finds the labs
  * @throws Error if one can't be built
+ * @throws UsageError if a file in labs/ can't be added to its lab part
  */
+export async function bundled(
+  folders: Folders,
+  names: readonly OutputName[],
+  more: BuildOptions = {},
+): Promise<OutputFile[]> {
+  const plugins = [...(more.plugins ?? []), withLabs(folders, findLabs(folders))];
+  const built = (Object.keys(BUNDLING) as Runner[]).map(async (runner) => {
+    const own = names.filter((name) => OUTPUTS[name].runner === runner);
+    const entryPoints = own.map((name) => ({ in: OUTPUTS[name].entry, out: name.replace(/\.\w+$/, "") }));
+    const places = { entryPoints, absWorkingDir: folders.kit, outdir: BUILT };
+    const options = { ...BUNDLING[runner], ...places, logLevel: "warning", ...more, plugins } as const;
+    return (await build({ ...options, write: false })).outputFiles;
+  });
+  return (await Promise.all(built)).flat();
+}
+
+/** Builds these files into the kit's folder of built files. It throws as {@link bundled} does. */
 export async function buildOutputs(kit: string, names: readonly OutputName[], more: BuildOptions = {}): Promise<void> {
-  const runners = Object.keys(BUNDLING) as Runner[];
-  await Promise.all(
-    runners.map(async (runner) => {
-      const own = names.filter((name) => OUTPUTS[name].runner === runner);
-      const entryPoints = own.map((name) => ({ in: OUTPUTS[name].entry, out: name.replace(/\.\w+$/, "") }));
-      const places = { entryPoints, absWorkingDir: kit, outdir: BUILT };
-      const options = { ...BUNDLING[runner], ...places, logLevel: "warning", ...more } as const;
-      const { outputFiles } = await build({ ...options, write: false });
-      outputFiles.forEach(replace);
-    }),
-  );
+  (await bundled({ kit, course: kit }, names, more)).forEach(replace);
 }
 
 /**

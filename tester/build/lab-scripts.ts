@@ -1,17 +1,22 @@
 /** The npm scripts of the labs, which package.json must list one by one. `npm run lab-scripts` writes them anew. */
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonFile } from "../base/text/json";
+import { findLabs } from "./course/lab-files";
 
 type Scripts = Readonly<Record<string, string>>;
 
 /** The names of those scripts: `test-2a`, `test-2`, `watch-2a`, `test-vr-1`. */
 const LAB_SCRIPT = /^(pretest|test|watch)-/;
 
-/** The lab parts of the kit in `root`: the folders of labs/ that have a handout. */
+/** The lab parts of the kit in `root`. */
 export function labParts(root: string): string[] {
-  const names = readdirSync(join(root, "labs")).sort();
-  return names.filter((name) => existsSync(join(root, "labs", name, "README.md")));
+  return findLabs({ kit: root, course: root }).map(({ lab }) => lab);
+}
+
+/** These parts, and the labs that they belong to: `2` for `2a`, and `vr` for `vr-1`. The Makefile has the same rule. */
+export function withWholeLabs(parts: readonly string[]): string[] {
+  return [...new Set([...parts, ...parts.map((part) => part.replace(/(\d)[a-z]$|-\d$/, "$1"))])].sort();
 }
 
 /**
@@ -19,8 +24,7 @@ export function labParts(root: string): string[] {
  * also look for the pattern in the folders above the kit.
  */
 function scriptsOf(parts: readonly string[]): Scripts {
-  const labs = [...new Set(parts.map((part) => part.replace(/-?.$/, "")))];
-  const tests = [...parts, ...labs].sort().flatMap((name) => [
+  const tests = withWholeLabs(parts).flatMap((name) => [
     [`pretest-${name}`, "npm run --silent build"],
     [`test-${name}`, `npm run --silent jest:labs -- ./labs/${name}`],
   ]);

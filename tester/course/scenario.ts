@@ -41,6 +41,10 @@ export interface ScenarioDefinition extends ScenarioData {
   title: string;
   /** The story. */
   body: (stage: ScenarioContext) => Promise<void>;
+  /** The build has found its file beside the lab part's own tests. It keeps its points. */
+  isAdded?: true;
+  /** Its file lies in `hidden/`: it counts for the grade, and students get nothing of it. */
+  isHidden?: true;
 }
 
 /** A scenario as one lab part's test. */

@@ -21,7 +21,7 @@ IMPL_OPTION = $(if $(IMPL),--impl "$(IMPL)")
 INSTALLED := node_modules/.raftlab-installed
 NPM_CI := npm ci --ignore-scripts --no-audit --no-fund
 # The parts of labs/, and the labs that they belong to: 2a, 2b and 2.
-PARTS := $(shell ls -d labs/*/ | sed -E 's|labs/(.*)/|\1|; p; s/-?.$$//' | sort -u)
+PARTS := $(shell ls labs/*/README.md | sed -E 's|labs/(.*)/.*|\1|; p; s/([0-9])[a-z]$$|-[0-9]$$/\1/' | sort -u)
 
 .PHONY: help check live progress replay fixed hint list submit-check clean
 

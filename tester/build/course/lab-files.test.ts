@@ -1,0 +1,75 @@
+import { build } from "esbuild";
+import { kitRoot } from "../../base/kit-root";
+import { folderWith } from "./course.fixture";
+import { findLabs } from "./lab-files";
+import { LAB_LIST, withLabs } from "./lab-list";
+
+const TEST = "export default {};\n";
+
+function over(files: Record<string, string>) {
+  return { kit: kitRoot(), course: folderWith(files) };
+}
+
+test("a course adds tests, laws and lab parts by their files, and helpers are none of these", () => {
+  const found = findLabs(
+    over({
+      "labs/2a/scenarios/mine.ts": TEST,
+      "labs/2a/scenarios/again.ts": 'export { default } from "./mine";\n',
+      "labs/2a/scenarios/helper.ts": "// export default\nexport const x = 1;\n",
+      "labs/2a/scenarios/steps/deep.ts": TEST,
+      "labs/2a/scenarios/mine.test.ts": TEST,
+      "labs/2a/scenarios/._mine.ts": TEST,
+      "labs/2a/hidden/secret.ts": "const it = {};\r\nexport { it as default };\r\n",
+      "labs/2a/laws/strict.ts": TEST,
+      "labs/9z/lab.ts": 'import listed from "./scenarios/listed";\n// import off from "./scenarios/off";\n',
+      "labs/9z/scenarios/listed.ts": TEST,
+      "labs/9z/scenarios/off.ts": TEST,
+      "labs/shared/helper.ts": TEST,
+    }),
+  );
+  const added = found.flatMap(({ scenarios, hidden, laws }) => [...scenarios, ...hidden, ...laws]);
+  expect(added.map(([name]) => name)).toEqual(["again", "mine", "secret", "strict", "off"]);
+  expect(found.map(({ lab }) => lab)).toEqual(expect.arrayContaining(["2a", "9z", "vr-2"]));
+  expect(found.map(({ lab }) => lab)).not.toContain("shared");
+});
+
+test.each([
+  ["labs/2a/hidden/My Test.ts", "Rename labs/2a/hidden/My Test.ts: a name has only small letters, digits and hyphens."],
+  [
+    "labs/2a/hidden/re-election.ts",
+    "Rename labs/2a/hidden/re-election.ts: its lab part has another file of that name.",
+  ],
+  ["labs/2a/scenarios/re-election.ts", "its lab part has another file of that name."],
+  ["labs/2e/hidden/x.ts", "labs/2e/hidden/x.ts belongs to no lab part, because there is no labs/2e/lab.ts."],
+  ["labs/2a/lab.ts", "The kit has a lab part 2a. Give your labs/2a/lab.ts another folder."],
+])("%s is refused", (path, sentence) => {
+  expect(() => findLabs(over({ [path]: TEST }))).toThrow(sentence);
+});
+
+test("only a hidden file may import from hidden/", async () => {
+  const bundle = (importer: string) => {
+    const folders = over({
+      "labs/9z/lab.ts": TEST,
+      "labs/9z/hidden/steps.ts": 'export const word = "sesame";\n',
+      [importer]: 'import { word } from "../hidden/steps";\nexport default word;\n',
+    });
+    const plugins = [
+      withLabs(
+        folders,
+        findLabs(folders).filter(({ lab }) => lab === "9z"),
+      ),
+    ];
+    return build({
+      entryPoints: [LAB_LIST],
+      absWorkingDir: kitRoot(),
+      bundle: true,
+      write: false,
+      logLevel: "silent",
+      plugins,
+    });
+  };
+  expect((await bundle("labs/9z/hidden/x.ts")).outputFiles[0].text).toContain("sesame");
+  await expect(bundle("labs/9z/laws/x.ts")).rejects.toThrow(
+    "labs/9z/laws/x.ts imports labs/9z/hidden/steps, but students get nothing from hidden/.",
+  );
+});

@@ -1,0 +1,40 @@
+import { withAdded, withSharedPoints } from "./added";
+import { labPart, labs } from "./registry";
+import type { ScenarioDefinition } from "./scenario";
+
+const part = labPart("2a");
+const worth = (points: number): ScenarioDefinition => ({ ...part.scenarios["re-election"], points });
+const added = (points: number): ScenarioDefinition => ({ ...worth(points), isAdded: true });
+
+function shared(tests: ScenarioDefinition[], set: ScenarioDefinition[] = []): number[] {
+  return withSharedPoints(tests, (test) => set.includes(test)).map(({ points }) => points);
+}
+
+test.each(labs)("without additions, lab %s has the points of its files", (lab) => {
+  const own = Object.values(labPart(lab).scenarios).filter(({ isAdded }) => !isAdded);
+  expect(shared(own)).toEqual(own.map(({ points }) => points));
+});
+
+test("an added test keeps its points, and the others share the rest", () => {
+  expect(shared([worth(60), worth(40), added(10)])).toEqual([54, 36, 10]);
+  expect(shared([worth(98), worth(1), worth(1), worth(0), added(90)])).toEqual([8, 1, 1, 0, 90]);
+});
+
+test("a test whose points the settings name keeps them, and settings alone move no points", () => {
+  const set = worth(50);
+  expect(shared([set, worth(20), worth(20), added(10)], [set])).toEqual([50, 20, 20, 10]);
+  expect(shared([set, worth(60)], [set])).toEqual([50, 60]);
+});
+
+test("hidden tests come last, and a file must export what its folder says", () => {
+  const { scenarios } = withAdded(part, { lab: "2a", hidden: { a: worth(5) }, scenarios: { b: worth(2) } });
+  expect(Object.entries(scenarios).slice(-2)).toMatchObject([
+    ["b", { isAdded: true }],
+    ["a", { isAdded: true, isHidden: true }],
+  ]);
+  expect(() => withAdded(part, { lab: "2a", hidden: { a: {} as never } })).toThrow(
+    "The default export of labs/2a/hidden/a.ts must be a scenario().",
+  );
+  expect(() => withAdded(part, { lab: "2a", hidden: { a: worth(2.5) } })).toThrow("must be a whole number");
+  expect(() => withAdded(part, { lab: "2a", laws: { a: worth(1) as never } })).toThrow("must be a law().");
+});

@@ -1,0 +1,76 @@
+/** Adds the tests and laws that the build has found in a lab part's folders, and shares the part's points among all tests. */
+import { UsageError } from "../base/usage-error";
+import type { Law } from "../laws/law";
+import type { LabPart } from "./lab-part";
+import type { ScenarioDefinition } from "./scenario";
+
+/** Points of all tests of a lab part. */
+export const LAB_POINTS = 100;
+
+/** The default exports of a lab part's files that its lab.ts doesn't list, by folder and name. */
+interface Found {
+  lab: string;
+  scenarios?: Readonly<Record<string, ScenarioDefinition>>;
+  hidden?: Readonly<Record<string, ScenarioDefinition>>;
+  laws?: Readonly<Record<string, Law>>;
+}
+
+/** Nothing has checked the types of a course's files. */
+function checkTest(part: LabPart, file: string, name: string, test: Partial<ScenarioDefinition> | undefined): void {
+  if (typeof test?.body !== "function") throw new UsageError(`The default export of ${file} must be a scenario().`);
+  if (!Number.isInteger(test.points) || test.points! < 0)
+    throw new UsageError(`The points of ${file} must be a whole number, 0 or more.`);
+  if (Object.hasOwn(part.scenarios, name))
+    throw new UsageError(`Rename ${file}: its lab part has a test of that name.`);
+}
+
+/**
+ * Returns the lab part with the found tests after its own, and the hidden ones last.
+ * @throws UsageError if a file exports something else than its folder says
+ */
+export function withAdded(part: LabPart, found: Found): LabPart {
+  const testsIn = (kind: "scenarios" | "hidden", marks: Pick<ScenarioDefinition, "isAdded" | "isHidden">) =>
+    Object.entries(found[kind] ?? {}).map(([name, test]): [string, ScenarioDefinition] => {
+      checkTest(part, `labs/${found.lab}/${kind}/${name}.ts`, name, test);
+      return [name, { ...test, ...marks }];
+    });
+  // In a lab part that lists no tests, the open ones are its own.
+  const open = testsIn("scenarios", Object.keys(part.scenarios).length > 0 ? { isAdded: true } : {});
+  const hidden = testsIn("hidden", { isAdded: true, isHidden: true });
+  const laws = Object.entries(found.laws ?? {}).map(([name, law]) => {
+    if (typeof law?.fold === "function") return law;
+    throw new UsageError(`The default export of labs/${found.lab}/laws/${name}.ts must be a law().`);
+  });
+  return {
+    ...part,
+    scenarios: { ...part.scenarios, ...Object.fromEntries([...open, ...hidden]) },
+    ...(laws.length > 0 && { laws: [...(part.laws ?? []), ...laws] }),
+  };
+}
+
+/**
+ * Returns whole numbers that add up to `total`, in the proportions of `weights`. Each next point goes to the weight that has
+ * the smallest share so far, and to the earlier one in a tie (Adams's method). So every test gets one before any gets two.
+ */
+function apportioned(weights: readonly number[], total: number): number[] {
+  const points = weights.map(() => 0);
+  const takers = [...weights.keys()].filter((i) => weights[i] > 0);
+  for (let left = total; left > 0 && takers.length > 0; left--)
+    points[takers.reduce((best, i) => (points[i] * weights[best] < points[best] * weights[i] ? i : best))]++;
+  return points;
+}
+
+/**
+ * Returns a lab part's tests with their final points. Added tests keep their points, and so do those whose points the settings
+ * name. The others share the rest of the 100 in their own proportions. Settings alone move no other test's points.
+ */
+export function withSharedPoints<T extends ScenarioDefinition>(tests: readonly T[], isSet: (test: T) => boolean): T[] {
+  if (tests.some(isSet) && !tests.some(({ isAdded }) => isAdded)) return [...tests];
+  const sharing = tests.filter((test) => !test.isAdded && !isSet(test));
+  const kept = tests.reduce((sum, test) => sum + (sharing.includes(test) ? 0 : test.points), 0);
+  const points = apportioned(
+    sharing.map((test) => test.points),
+    LAB_POINTS - kept,
+  );
+  return tests.map((test) => ({ ...test, points: points[sharing.indexOf(test)] ?? test.points }));
+}
