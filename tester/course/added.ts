@@ -1,8 +1,9 @@
 /** Adds the tests and laws that the build has found in a lab part's folders, and shares the part's points among all tests. */
 import { UsageError } from "../base/usage-error";
 import type { Law } from "../laws/law";
+import { isLaw } from "./lab-law";
 import type { LabPart } from "./lab-part";
-import type { ScenarioDefinition } from "./scenario";
+import { isScenario, type ScenarioDefinition } from "./scenario";
 
 /** Points of all tests of a lab part. */
 export const LAB_POINTS = 100;
@@ -16,10 +17,9 @@ interface Found {
 }
 
 /** Nothing has checked the types of a course's files. */
-function checkTest(part: LabPart, file: string, name: string, test: Partial<ScenarioDefinition> | undefined): void {
-  if (typeof test?.body !== "function") throw new UsageError(`The default export of ${file} must be a scenario().`);
-  if (!Number.isInteger(test.points) || test.points! < 0)
-    throw new UsageError(`The points of ${file} must be a whole number, 0 or more.`);
+function checkTest(part: LabPart, file: string, name: string, test: unknown): void {
+  if (!isScenario(test)) throw new UsageError(`The default export of ${file} must be a scenario().`);
+  if (!Number.isInteger(test.points)) throw new UsageError(`The points of ${file} must be a whole number.`);
   if (Object.hasOwn(part.scenarios, name))
     throw new UsageError(`Rename ${file}: its lab part has a test of that name.`);
 }
@@ -38,13 +38,13 @@ export function withAdded(part: LabPart, found: Found): LabPart {
   const open = testsIn("scenarios", Object.keys(part.scenarios).length > 0 ? { isAdded: true } : {});
   const hidden = testsIn("hidden", { isAdded: true, isHidden: true });
   const laws = Object.entries(found.laws ?? {}).map(([name, law]) => {
-    if (typeof law?.fold === "function") return law;
+    if (isLaw(law)) return law;
     throw new UsageError(`The default export of labs/${found.lab}/laws/${name}.ts must be a law().`);
   });
   return {
     ...part,
     scenarios: { ...part.scenarios, ...Object.fromEntries([...open, ...hidden]) },
-    ...(laws.length > 0 && { laws: [...(part.laws ?? []), ...laws] }),
+    laws: [...(part.laws ?? []), ...laws],
   };
 }
 

@@ -3,6 +3,7 @@ import * as listed from "../../labs/labs";
 import { playground, raft, tests } from "../../raftlab.config";
 import { familyOf } from "../protocols/family";
 import { carriedFrom, type LabPart } from "./lab-part";
+import { withSharedPoints } from "./added";
 import { explored } from "./explored";
 import type { Scenario } from "./scenario";
 import { walkIn } from "./walks";
@@ -29,7 +30,8 @@ const named = new Map<string, readonly Scenario[]>(
       return { ...(grade !== undefined && { grade }), ...tests[`${lab}/${name}`] };
     };
     const stories = Object.entries(PARTS[lab].scenarios);
-    return [lab, stories.map(([name, story]) => ({ ...story, ...set(name), ...carriedFrom(PARTS[lab]), lab, name }))];
+    const own = stories.map(([name, story]) => ({ ...story, ...set(name), ...carriedFrom(PARTS[lab]), lab, name }));
+    return [lab, withSharedPoints(own, ({ name }) => set(name).points !== undefined)];
   }),
 );
 
