@@ -12,7 +12,7 @@ jest.setTimeout(300_000);
 const copy = new KitCopy();
 beforeAll(() => {
   copy.takeBuild();
-  // As docs/students/index.md calls another submission.
+  // As docs/students/running-tests.md calls another submission.
   cpSync(join(copy.root, "starter"), join(copy.root, "other-folder"), { recursive: true });
 });
 afterAll(() => copy.remove());

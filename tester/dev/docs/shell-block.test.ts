@@ -30,7 +30,7 @@ test.each(pagesOf(kitRoot()))("%s has its commands in blocks that a test runs", 
 /** A failure of the private bank, which a test there holds to what is printed today. */
 const FAILURE = /^ {2}At most one leader [\s\S]*?^ {2}Timeline: .*$/m;
 
-test.each(["README.md", "docs/students/index.md"])("%s shows a failure as it is printed", (page) => {
+test.each(["README.md", "docs/students/running-tests.md"])("%s shows a failure as it is printed", (page) => {
   const [printed] = FAILURE.exec(read("docs/students/reading-a-failure.md"))!;
   expect(FAILURE.exec(read(page))![0]).toBe(printed);
 });
