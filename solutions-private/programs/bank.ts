@@ -1,32 +1,10 @@
+/** The bank: the wrong and the correct programs of each protocol, and their source text. All are model-written. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { protocolOf } from "../../tester/protocols/protocols";
 import { kitRoot } from "../../tester/base/kit-root";
-import { backgroundSaves } from "./mutants/background-saves";
-import { clerk } from "./mutants/clerk";
-import { election } from "./mutants/election";
-import { frozen } from "./mutants/frozen";
-import { leaseReads } from "./mutants/lease-reads";
-import { log } from "./mutants/log";
-import { inPiecesVariant, outside } from "./mutants/outside";
-import { persistence } from "./mutants/persistence";
-import { secondOrder } from "./mutants/second-order";
-import { service } from "./mutants/service";
-import { sessionsAndPieces } from "./mutants/sessions-and-pieces";
-import { snapshots } from "./mutants/snapshots";
-import { transplanted } from "./mutants/transplanted";
-import { unforeseen1 } from "./mutants/unforeseen-1";
-import { unforeseen2 } from "./mutants/unforeseen-2";
-import { unforeseen3 } from "./mutants/unforeseen-3";
-import { unforeseen4 } from "./mutants/unforeseen-4";
-import { unforeseen5 } from "./mutants/unforeseen-5";
-import { unforeseen6 } from "./mutants/unforeseen-6";
-import { unforeseen7 } from "./mutants/unforeseen-7";
-import { unforeseen8 } from "./mutants/unforeseen-8";
-import { unforeseen9 } from "./mutants/unforeseen-9";
-import { unforeseen10 } from "./mutants/unforeseen-10";
-import { unforeseen11 } from "./mutants/unforeseen-11";
-import { unforeseen12 } from "./mutants/unforeseen-12";
+import { inPiecesVariant } from "./mutants/designs";
+import { mutants } from "./mutants/mutants";
 import { serviceVariants } from "./variants/service";
 import { styles } from "./variants/styles";
 import { variants } from "./variants/variants";
@@ -36,34 +14,8 @@ import { px } from "./px/bank";
 import { vr } from "./vr/bank";
 import { applyChanges, type Changed, type Mutant, type SourceFile, type Sources, type Variant } from "./change";
 
-/** Every wrong program, sorted by what it gets wrong. */
-export const allMutants: readonly Mutant[] = [
-  ...election,
-  ...log,
-  ...persistence,
-  ...snapshots,
-  ...service,
-  ...clerk,
-  ...secondOrder,
-  ...frozen,
-  ...outside,
-  ...leaseReads,
-  ...backgroundSaves,
-  ...sessionsAndPieces,
-  ...unforeseen1,
-  ...unforeseen2,
-  ...unforeseen3,
-  ...unforeseen4,
-  ...unforeseen5,
-  ...unforeseen6,
-  ...unforeseen7,
-  ...unforeseen8,
-  ...unforeseen9,
-  ...unforeseen10,
-  ...unforeseen11,
-  ...unforeseen12,
-  ...transplanted,
-];
+/** Every wrong Raft, k/v server and clerk. */
+export const allMutants: readonly Mutant[] = mutants;
 
 /** Every right program that isn't the reference. */
 export const allVariants: readonly Variant[] = [

@@ -1,10 +1,8 @@
-/** Wrong programs whose mistake is in the clerk. */
+/** Wrong programs whose mistake is about how a clerk finds the leader. */
 import type { Mutant } from "../change";
 
-const file = "client.ts";
 const NEXT = `      this.leader = (this.leader + 1) % this.servers.length;`;
 
-/** Wrong clerks. */
 export const clerk: readonly Mutant[] = [
   {
     name: "clerk-gives-up",
@@ -12,7 +10,7 @@ export const clerk: readonly Mutant[] = [
     sin: "After twenty tries the clerk says that it is done.",
     rule: "clerk-tries-on",
     source: "docs/students/interface.md#clerks",
-    changes: [{ file, find: NEXT, replace: `      if (tries === 20) return "";\n${NEXT}` }],
+    changes: [{ file: "client.ts", find: NEXT, replace: `      if (tries === 20) return "";\n${NEXT}` }],
   },
   {
     name: "clerk-stays-with-one-server",
@@ -20,7 +18,7 @@ export const clerk: readonly Mutant[] = [
     sin: "The clerk never tries another server.",
     rule: "clerk-tries-on",
     source: "Raft §8",
-    changes: [{ file, find: `${NEXT}\n`, replace: `` }],
+    changes: [{ file: "client.ts", find: `${NEXT}\n`, replace: `` }],
   },
   {
     name: "clerk-stays-with-a-silent-server",
@@ -30,55 +28,11 @@ export const clerk: readonly Mutant[] = [
     source: "Raft §8",
     changes: [
       {
-        file,
+        file: "client.ts",
         find: NEXT,
         replace: `      if (reply !== undefined) this.leader = (this.leader + 1) % this.servers.length;`,
       },
     ],
-  },
-  {
-    name: "new-request-for-each-try",
-    lab: "3a",
-    sin: "Each try is a request of its own: nobody can see that it is a retry.",
-    rule: "operation-executed-once",
-    source: "Raft §8",
-    changes: [
-      {
-        file,
-        find: `      const reply = await this.ask(operation);`,
-        replace: `      const reply = await this.ask({ ...operation, request: ++this.request });`,
-      },
-    ],
-  },
-  {
-    name: "all-clerks-are-the-same",
-    lab: "3a",
-    sin: "Every clerk has the same name.",
-    rule: "operation-executed-once",
-    source: "Raft §8",
-    changes: [{ file, find: `private readonly id = crypto.randomUUID();`, replace: `private readonly id = "clerk";` }],
-  },
-  {
-    name: "clerk-named-by-the-clock",
-    lab: "3a",
-    sin: "A clerk is known by the instant of its birth: two that begin at the same time have the same name.",
-    rule: "operation-executed-once",
-    source: "Raft §8",
-    changes: [
-      {
-        file,
-        find: `private readonly id = crypto.randomUUID();`,
-        replace: `private readonly id = String(Date.now());`,
-      },
-    ],
-  },
-  {
-    name: "request-counter-wraps",
-    lab: "3a",
-    sin: "The number of a request begins anew after eight: what comes then passes for done.",
-    rule: "operation-executed-once",
-    source: "Raft §8",
-    changes: [{ file, find: `request: ++this.request };`, replace: `request: (this.request++ % 8) + 1 };` }],
   },
   {
     name: "silence-is-success",
@@ -88,7 +42,7 @@ export const clerk: readonly Mutant[] = [
     source: "docs/students/interface.md#rpc",
     changes: [
       {
-        file,
+        file: "client.ts",
         find: `      if (reply?.status === "ok") return reply.value!;`,
         replace: `      if (reply === undefined || reply.status === "ok") return reply?.value ?? "";`,
       },
@@ -102,9 +56,95 @@ export const clerk: readonly Mutant[] = [
     source: "Raft §8",
     changes: [
       {
-        file,
+        file: "client.ts",
         find: `      if (reply?.status === "ok") return reply.value!;`,
         replace: `      if (reply !== undefined) return reply.value ?? "";`,
+      },
+    ],
+  },
+  // Of five, the leader S0 and S1 are cut off from the others, and the clerk reaches all. S0 steps down, the clerk
+  // goes on to S1, and S1 sends it back to S0, for ever.
+  {
+    name: "clerk-follows-hints-in-a-circle",
+    lab: "3a",
+    sin: "A clerk follows each server's hint at the last leader without a limit, and so may never ask the other servers.",
+    rule: "clerk-tries-on",
+    source: "Raft §8",
+    report: "rqlite/rqlite#2616",
+    folder: "variants/lease-reads",
+    changes: [
+      {
+        find: `  private isKilled = false;`,
+        replace: `  private isKilled = false;
+  lastLeader: number | undefined;`,
+      },
+      {
+        find: `    this.follow(leaderId);`,
+        replace: `    this.lastLeader = leaderId;
+    this.follow(leaderId);`,
+      },
+      {
+        find: `    this.role = "leader";`,
+        replace: `    this.role = "leader";
+    this.lastLeader = undefined;`,
+      },
+      {
+        file: "server.ts",
+        find: `  value?: string;`,
+        replace: `  value?: string;
+  hint?: number | undefined;`,
+      },
+      {
+        file: "server.ts",
+        find: `if (!isLeader) return {};`,
+        replace: `if (!isLeader) return { hint: this.raft.lastLeader };`,
+      },
+      {
+        file: "client.ts",
+        find: `  private leader = 0;`,
+        replace: `  private leader = 0;
+  private hint: number | undefined;`,
+      },
+      {
+        file: "client.ts",
+        find: `this.leader = (this.leader + 1)`,
+        replace: `this.leader = this.hint ?? (this.leader + 1)`,
+      },
+      {
+        file: "client.ts",
+        find: `    return (await Promise.race([call, sleep(PATIENCE_MS).then(() => undefined)]))?.value;`,
+        replace: `    const answer = await Promise.race([call, sleep(PATIENCE_MS).then(() => undefined)]);
+    this.hint = answer?.hint;
+    return answer?.value;`,
+      },
+    ],
+  },
+  // S0 takes a put while it is cut off, and steps down. S1 leads for a while and replaces the entry, but the clerk
+  // can't reach it, and then S0 is elected again. It answers each retry with the remembered failure, for ever.
+  {
+    name: "retry-cache-remembers-failures",
+    lab: "3a",
+    sin: "A server lets retries share the outcome of the first attempt, and keeps that outcome even if it was a failure.",
+    rule: "clerk-tries-on",
+    source: "Raft §8",
+    report: "apache/ratis#1339",
+    folder: "variants/flusher",
+    changes: [
+      {
+        file: "server.ts",
+        find: `  private noopTerm = 0;`,
+        replace: `  private noopTerm = 0;\n  private readonly attempts = new Map<string, { seq: number; outcome: Promise<boolean> }>();`,
+      },
+      {
+        file: "server.ts",
+        find: `    if (!this.raft.start(write).isLeader) return { ok: false };
+    return { ok: await this.waitUntil(() => this.wasExecuted(write)) };`,
+        replace: `    const attempt = this.attempts.get(write.clerk);
+    if (attempt?.seq === write.seq) return { ok: await attempt.outcome };
+    if (!this.raft.start(write).isLeader) return { ok: false };
+    const outcome = this.waitUntil(() => this.wasExecuted(write));
+    this.attempts.set(write.clerk, { seq: write.seq, outcome });
+    return { ok: await outcome };`,
       },
     ],
   },

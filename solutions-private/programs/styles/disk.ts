@@ -87,7 +87,7 @@ const forms: readonly Style[] = [
     labs: LAB_2,
     changes: onDisk({
       written: `{
-    ...{ currentTerm, votedFor, lastIncludedIndex, lastIncludedTerm },
+    currentTerm, votedFor, lastIncludedIndex, lastIncludedTerm,
     log: Object.fromEntries(log.map((entry, i) => [lastIncludedIndex + 1 + i, entry])),
   }`,
       readBack: `{ ...kept, log: Object.values(kept.log) }`,
@@ -99,7 +99,7 @@ const forms: readonly Style[] = [
     labs: LAB_2,
     changes: onDisk({
       written: `{
-    ...{ currentTerm, votedFor, lastIncludedIndex, lastIncludedTerm },
+    currentTerm, votedFor, lastIncludedIndex, lastIncludedTerm,
     log: [...new Map(log.map((entry, i) => [lastIncludedIndex + 1 + i, entry]))],
   }`,
       readBack: `{ ...kept, log: [...new Map<number, LogEntry>(kept.log).values()] }`,
@@ -111,11 +111,11 @@ const forms: readonly Style[] = [
     labs: LAB_2,
     changes: onDisk({
       written: `{
-    ...{ t: currentTerm, vote: votedFor, snap: [lastIncludedIndex, lastIncludedTerm] },
+    t: currentTerm, vote: votedFor, snap: [lastIncludedIndex, lastIncludedTerm],
     entries: log.map(({ term, command }) => ({ epoch: term, op: command })),
   }`,
       readBack: `{
-    ...{ currentTerm: kept.t, votedFor: kept.vote, lastIncludedIndex: kept.snap[0], lastIncludedTerm: kept.snap[1] },
+    currentTerm: kept.t, votedFor: kept.vote, lastIncludedIndex: kept.snap[0], lastIncludedTerm: kept.snap[1],
     log: kept.entries.map(({ epoch, op }: { epoch: number; op: Json }) => ({ term: epoch, command: op })),
   }`,
     }),

@@ -1,6 +1,6 @@
-/** Every style in which the reference, and most mutants with it, can be written, and Rafts by other hands. */
+/** Every style in which the reference and most mutants can be written, and the frozen Rafts. */
 import { labs, scenariosOf } from "../../../tester/course/registry";
-import { strangers } from "../frozen/strangers";
+import { frozenRafts } from "../frozen/frozen-rafts";
 import { diskStyles } from "./disk";
 import { LAB_2, type Style } from "./style";
 import { structureStyles } from "./structure";
@@ -17,4 +17,4 @@ function forItsLabs(style: Style): Style {
 /** The reference in other words. */
 export const stylesOfReference = [plain, ...diskStyles, ...wireStyles, ...structureStyles].map(forItsLabs);
 
-export const allStyles: readonly Style[] = [...stylesOfReference, ...strangers.map(forItsLabs)];
+export const allStyles: readonly Style[] = [...stylesOfReference, ...frozenRafts.map(forItsLabs)];

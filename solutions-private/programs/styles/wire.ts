@@ -72,12 +72,12 @@ const names: readonly Style[] = [
     },
     onDisk({
       written: `{
-    ...{ CurrentTerm: currentTerm, VotedFor: votedFor ?? -1, LastIncludedIndex: lastIncludedIndex },
+    CurrentTerm: currentTerm, VotedFor: votedFor ?? -1, LastIncludedIndex: lastIncludedIndex,
     Log: [{ term: lastIncludedTerm, command: null }, ...log].map(({ term, command }) => ({ Term: term, Command: command })),
   }`,
       readBack: `{
-    ...{ currentTerm: kept.CurrentTerm, votedFor: kept.VotedFor === -1 ? null : kept.VotedFor },
-    ...{ lastIncludedIndex: kept.LastIncludedIndex, lastIncludedTerm: kept.Log[0].Term },
+    currentTerm: kept.CurrentTerm, votedFor: kept.VotedFor === -1 ? null : kept.VotedFor,
+    lastIncludedIndex: kept.LastIncludedIndex, lastIncludedTerm: kept.Log[0].Term,
     log: kept.Log.slice(1).map((entry: { Term: number; Command: Json }) => ({ term: entry.Term, command: entry.Command })),
   }`,
     }),
@@ -243,7 +243,7 @@ const LATER = ["lastLogIndex", "lastLogTerm", "prevLogIndex", "prevLogTerm", "en
 const sent = (message: Message): Message =>
   Object.fromEntries(Object.entries(message).filter(([name]) => !LATER.includes(name)));
 const received = (message: Message): Message => ({
-  ...{ lastLogIndex: 0, lastLogTerm: 0, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 },
+  lastLogIndex: 0, lastLogTerm: 0, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0,
   ...message,
 });
 `),

@@ -21,7 +21,7 @@ import { OtherCheckout } from "./other-checkout";
 import { matrixText } from "./matrix/table";
 import { typeErrorsOf } from "../../programs/type-errors";
 import { creditsOf, weightsText } from "./points/weights";
-import { understand, type Selection } from "./selection";
+import { understand, type BankSelection } from "./selection";
 import { jsonFile } from "../../../tester/base/text/json";
 import { paintOfOutput } from "../../../tester/cli/say";
 
@@ -55,7 +55,7 @@ async function run({ names, options }: MutantsRequest): Promise<number> {
 }
 
 /** Runs the programs, and compares if that was asked for. */
-async function measureAll(selection: Selection, options: MutantsOptions): Promise<number> {
+async function measureAll(selection: BankSelection, options: MutantsOptions): Promise<number> {
   const { fresh: isFresh = false, canaries: withCanaries = false } = options;
   const circumstances = { isFresh, withCanaries, signal: interruptSignal() };
   if (isFolder(options.against)) return compare(selection, options.against, options, circumstances);
@@ -73,7 +73,7 @@ function isFolder(path: string | undefined): path is string {
 
 /** Runs what another checkout has, too, there and here, and says only what differs. */
 async function compare(
-  selection: Selection,
+  selection: BankSelection,
   folder: string,
   options: MutantsOptions,
   circumstances: Circumstances,

@@ -18,11 +18,11 @@ import type { Changed } from "../../programs/change";
 import { readMatrix } from "./comparison";
 import type { Matrix } from "./matrix/matrix";
 import { partsOfMutant, partsOfVariant, type Field, type Part } from "./matrix/part";
-import type { Selection } from "./selection";
+import type { BankSelection } from "./selection";
 
 /** What both checkouts have of a selection. */
 export interface Shared {
-  selection: Selection;
+  selection: BankSelection;
   /** The programs, by name. */
   names: readonly string[];
   /** The tests, as `2a/re-election`. */
@@ -40,7 +40,7 @@ function nameOf({ lab, name }: Scenario): string {
 
 /** Limits a selection to the tests in `tests`, and to the programs that `isThere`. */
 export function shareOf(
-  selection: Selection,
+  selection: BankSelection,
   tests: readonly string[],
   isThere: (program: Changed) => boolean,
 ): Shared {
@@ -105,7 +105,7 @@ export class OtherCheckout {
   }
 
   /** What of a selection is there, too: tests of the same name, and programs with the same text. */
-  async share(selection: Selection): Promise<Shared> {
+  async share(selection: BankSelection): Promise<Shared> {
     const texts = await this.programs(selection.protocol);
     const isThere = (program: Changed): boolean =>
       texts.get(program.name) === textOf(Object.values(sourcesOf(program)));

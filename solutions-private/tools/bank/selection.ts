@@ -19,7 +19,7 @@ import { partsOfMutant, partsOfVariant, type Field } from "./matrix/part";
 import { UNTIL, type Until } from "./matrix/until";
 
 /** What was asked for, understood. */
-export interface Selection {
+export interface BankSelection {
   mutants: readonly Mutant[];
   variants: readonly Variant[];
   /** The one that all of them speak. */
@@ -64,7 +64,7 @@ function isUntil(word: string): word is Until {
 }
 
 /** @throws UsageError naming what isn't there */
-export function understand(names: readonly string[], options: MutantsOptions): Selection {
+export function understand(names: readonly string[], options: MutantsOptions): BankSelection {
   const { scenario, classic, until = "cell", without } = options;
   const lab = options.lab?.toLowerCase();
   if (lab !== undefined && !labs.includes(lab as Lab))
@@ -97,7 +97,7 @@ export function understand(names: readonly string[], options: MutantsOptions): S
 /** @throws UsageError where a program that was named meets none of the scenarios: its silence would look like a pass */
 function checkRun(
   names: readonly string[],
-  { mutants, variants }: Pick<Selection, "mutants" | "variants">,
+  { mutants, variants }: Pick<BankSelection, "mutants" | "variants">,
   field: Field,
   rightField: Field,
 ): void {

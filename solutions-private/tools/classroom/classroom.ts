@@ -4,13 +4,14 @@
  */
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { sampleOf } from "../../../tester/grade/execute/verification";
 import { allMutants, allVariants, sourcesOf } from "../../programs/bank";
 import type { Sources } from "../../programs/change";
 import { REFERENCE } from "../../programs/bank";
 import { beasts, folderOf } from "../../programs/hostile/zoo";
 import { starter, unfinished } from "./unfinished";
 
-/** The first wrong programs of the bank fill the class up to this size. So its cost doesn't grow with the bank. */
+/** A sample of the wrong programs fills the class up to this size. So its cost doesn't grow with the bank. */
 const CLASS_SIZE = 303;
 
 export function writeSources(folder: string, sources: Sources): void {
@@ -39,7 +40,7 @@ export function writeClass(folder: string): number {
     cpSync(folderOf(beast), join(folder, `hostile-${beast.name}`), { recursive: true, verbatimSymlinks: true });
   }
   const others = plain.length + 1 + hostile.length;
-  const wrong = allMutants.slice(0, CLASS_SIZE - others);
+  const wrong = sampleOf(allMutants, CLASS_SIZE - others);
   for (const mutant of wrong) writeSources(join(folder, mutant.name), sourcesOf(mutant));
   return others + wrong.length;
 }

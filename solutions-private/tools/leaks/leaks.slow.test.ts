@@ -9,7 +9,7 @@ import { closureOf } from "../../../tester/build/sources";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { handoutOf } from "../../../tester/build/handout/contents";
 import { allMutants } from "../../programs/bank";
-import { LeakSearch, SAME_SHAPE, tokensOf, type Leak, type Text } from "./search";
+import { LeakSearch, SAME_SHAPE, tokensOf, type Leak, type FileText } from "./search";
 import { secrets } from "./secrets";
 
 jest.setTimeout(600_000);
@@ -25,7 +25,7 @@ const ALLOWED: readonly { path: string; excerpt: string; because: string }[] = [
 
 const all = secrets();
 const search = new LeakSearch(all);
-const handout: Text[] = [...handoutOf(kitRoot())].map(([path, bytes]) => ({ path, text: bytes.toString("utf8") }));
+const handout: FileText[] = [...handoutOf(kitRoot())].map(([path, bytes]) => ({ path, text: bytes.toString("utf8") }));
 const reference = all.programs.find(({ path }) => path.endsWith("reference/raft.ts"))!.text;
 
 function isAllowed({ path, excerpt }: Leak): boolean {

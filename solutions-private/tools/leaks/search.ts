@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import ts from "typescript";
 
 /** One text, by its path. */
-export interface Text {
+export interface FileText {
   path: string;
   text: string;
 }
@@ -11,15 +11,15 @@ export interface Text {
 /** What must not get out. */
 export interface Secrets {
   /** Solutions: their code in any dress, and their lines. */
-  programs: readonly Text[];
+  programs: readonly FileText[];
   /** Pieces of code that make a program wrong, and sentences that say how: found line by line. */
   snippets: readonly string[];
   /** Names of wrong programs, and identifiers of the reference's own: found as whole words. */
   words: readonly string[];
   /** Files whose checksums must not get out either. */
-  files: readonly Text[];
+  files: readonly FileText[];
   /** What programs and students rightly share: the starter, the interface. */
-  shared: readonly Text[];
+  shared: readonly FileText[];
 }
 
 /** Something found. */
@@ -90,7 +90,7 @@ function wordsOf(tokens: readonly Token[], from: number, count: number): string 
   return words;
 }
 
-function checksumsOf({ text }: Text): string[] {
+function checksumsOf({ text }: FileText): string[] {
   const bytes = Buffer.from(text);
   const blob = Buffer.concat([Buffer.from(`blob ${bytes.length}\0`), bytes]);
   const of = (name: string, what: Buffer, form: "hex" | "base64") => createHash(name).update(what).digest(form);
@@ -130,12 +130,12 @@ export class LeakSearch {
   }
 
   /** All that leaks through these texts; of code that goes on, its beginning. */
-  find(texts: readonly Text[]): Leak[] {
+  find(texts: readonly FileText[]): Leak[] {
     const all = texts.flatMap(({ path, text }) => readings(text).flatMap((each) => this.findIn({ path, text: each })));
     return [...new Map(all.map((leak) => [JSON.stringify(leak), leak])).values()];
   }
 
-  private findIn({ path, text }: Text): Leak[] {
+  private findIn({ path, text }: FileText): Leak[] {
     const leaks: Leak[] = [];
     const add = (kind: Leak["kind"], excerpt: string) => leaks.push({ path, kind, excerpt });
     const tokens = tokensOf(text);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import ts from "typescript";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { allMutants, allVariants } from "../../programs/bank";
-import type { Secrets, Text } from "./search";
+import type { Secrets, FileText } from "./search";
 
 /** Names that Figures 2 and 13 give, and that every Raft has: no secret. */
 const FIGURES = new Set(
@@ -16,18 +16,18 @@ const FIGURES = new Set(
   ]),
 );
 
-function textAt(path: string): Text {
+function textAt(path: string): FileText {
   return { path, text: readFileSync(join(kitRoot(), path), "utf8") };
 }
 
-function textsUnder(folder: string): Text[] {
+function textsUnder(folder: string): FileText[] {
   const entries = readdirSync(join(kitRoot(), folder), { recursive: true, withFileTypes: true });
   const files = entries.filter((entry) => entry.isFile());
   return files.map(({ parentPath, name }) => textAt(join(parentPath, name).slice(kitRoot().length + 1)));
 }
 
 /** What the reference calls its own methods and fields: two words or more, so that no everyday word is among them. */
-function namesOfIts(texts: readonly Text[], shared: readonly Text[]): string[] {
+function namesOfIts(texts: readonly FileText[], shared: readonly FileText[]): string[] {
   const names = new Set<string>();
   for (const { path, text } of texts) {
     const visit = (node: ts.Node): void => {

@@ -1,4 +1,4 @@
-/** Raft as somebody writes it who did the labs in Go before: loops that sleep, a dummy entry at log[0], exported names. */
+/** A model-written Raft in the manner of a port from Go: loops that sleep, a dummy entry at log[0], exported names. */
 import { sleep, type ApplyCh, type Json, type Peer, type Persister, type RaftState, type StartResult } from "raftlab";
 
 const TICK = 10;

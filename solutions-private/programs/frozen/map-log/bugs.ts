@@ -1,5 +1,5 @@
 /** Mistakes in the Raft beside this file. */
-import type { OwnBug } from "../strangers";
+import type { OwnBug } from "../frozen-rafts";
 
 export const bugs: readonly OwnBug[] = [
   {

@@ -234,7 +234,9 @@ export class Raft {
   private sendImage(peer: number): void {
     const to = this.progress[peer]!;
     this.tell(peer, {
-      ...{ kind: "image", index: this.base, indexTerm: this.baseTerm },
+      kind: "image",
+      index: this.base,
+      indexTerm: this.baseTerm,
       image: this.persister.readSnapshot()!,
     });
     to.next = this.base + 1;

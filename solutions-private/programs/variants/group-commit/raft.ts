@@ -263,7 +263,11 @@ export class Raft {
     if (prevLogIndex < lastIncludedIndex) return this.tellSnapshot(peer);
     const entries = this.after(prevLogIndex);
     const args: AppendArgs = {
-      ...{ term, leaderId: this.me, prevLogIndex, prevLogTerm: this.termAt(prevLogIndex), entries },
+      term,
+      leaderId: this.me,
+      prevLogIndex,
+      prevLogTerm: this.termAt(prevLogIndex),
+      entries,
       leaderCommit: this.commitIndex,
     };
     const reply = (await this.peers[peer].call("Raft.appendEntries", args)) as AppendReply | undefined;

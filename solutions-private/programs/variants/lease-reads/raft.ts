@@ -305,8 +305,12 @@ export class Raft {
     const prevLogIndex = this.next[peer]! - 1;
     const entries = this.log.slice(prevLogIndex + 1 - this.firstIndex);
     const args: AppendArgs = {
-      ...{ term: this.term, leaderId: this.me, prevLogIndex, prevLogTerm: this.termAt(prevLogIndex) },
-      ...{ entries, leaderCommit: this.committed },
+      term: this.term,
+      leaderId: this.me,
+      prevLogIndex,
+      prevLogTerm: this.termAt(prevLogIndex),
+      entries,
+      leaderCommit: this.committed,
     };
     this.next[peer] = this.lastIndex + 1;
     const sentAtMs = performance.now();
@@ -394,8 +398,10 @@ export class Raft {
 
   private async sendSnapshot(peer: number): Promise<void> {
     const args: SnapshotArgs = {
-      ...{ term: this.term, leaderId: this.me },
-      ...{ lastIncludedIndex: this.firstIndex, lastIncludedTerm: this.log[0]!.term },
+      term: this.term,
+      leaderId: this.me,
+      lastIncludedIndex: this.firstIndex,
+      lastIncludedTerm: this.log[0]!.term,
       data: this.persister.readSnapshot()!,
     };
     this.next[peer] = args.lastIncludedIndex + 1;

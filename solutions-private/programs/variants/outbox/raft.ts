@@ -285,8 +285,15 @@ export class Raft {
     const snapshot = { index, term: of, text: persister.readSnapshot() ?? "" };
     const now = { ms: performance.now(), dice: Math.random() };
     this.state = {
-      ...{ me, size: peers.length, term, votedFor, log, snapshot, commit: index },
-      ...{ role: { is: "follower" }, dueMs: electionDue(now) },
+      me,
+      size: peers.length,
+      term,
+      votedFor,
+      log,
+      snapshot,
+      commit: index,
+      role: { is: "follower" },
+      dueMs: electionDue(now),
     };
     this.arm();
   }

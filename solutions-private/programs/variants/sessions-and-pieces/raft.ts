@@ -252,8 +252,12 @@ export class Raft {
     const previous = reign.next[peer]! - 1;
     const entries = this.log.filter(({ index }) => index > previous);
     const reply = await this.ask<Appended>(peer, "Raft.appendEntries", {
-      ...{ term: reign.term, leaderId: this.me, prevLogIndex: previous, prevLogTerm: this.termAt(previous) },
-      ...{ entries, leaderCommit: this.commitIndex },
+      term: reign.term,
+      leaderId: this.me,
+      prevLogIndex: previous,
+      prevLogTerm: this.termAt(previous),
+      entries,
+      leaderCommit: this.commitIndex,
     });
     if (reply === undefined || this.reign !== reign || this.stepsDownFor(reply.term)) return false;
     if (reply.success) this.stored(peer, reign, previous + entries.length);

@@ -13,13 +13,13 @@ import { diagnoseRun } from "./diagnosed";
 import { frozenKit } from "../frozen-kit";
 import { partsOfLabs, type Field } from "../matrix/part";
 import { play } from "../matrix/runner";
-import type { Selection } from "../selection";
+import type { BankSelection } from "../selection";
 
 /** In the folder, if there is one: a line for each submission, its name and the lab parts that it is for. */
 const LIST = "labs.txt";
 
 /** Prints the first failing run of each submission in each lab part, and what the diagnosis says. @returns the exit code */
-export async function diagnoseFolder(folder: string, { rightField, jobs }: Selection): Promise<number> {
+export async function diagnoseFolder(folder: string, { rightField, jobs }: BankSelection): Promise<number> {
   if (!existsSync(folder)) throw new UsageError(`There is no folder "${folder}".`);
   const signal = interruptSignal();
   const kit = frozenKit();

@@ -16,7 +16,7 @@ import { matrixJournalOf } from "../matrix/measurement";
 import { listen, type Heard, type Silence } from "./silence";
 import { stylesText, styleRow, type StyleRow } from "./style-table";
 import { styledMutants, type StyledMutant } from "./styled-mutants";
-import { chooseStyles, type Selection } from "../selection";
+import { chooseStyles, type BankSelection } from "../selection";
 import { jsonFile } from "../../../../tester/base/text/json";
 
 /** Passing runs of right programs that are looked at, all styles together, where it isn't said how many. */
@@ -33,7 +33,7 @@ export interface StylesReport {
 }
 
 /** @returns the exit code */
-export async function diagnoseStyles(selection: Selection, options: MutantsOptions): Promise<number> {
+export async function diagnoseStyles(selection: BankSelection, options: MutantsOptions): Promise<number> {
   const signal = interruptSignal();
   const isFresh = options.fresh ?? false;
   const styles = chooseStyles(options.styles!).map((style) => ofLab(style, options.lab));
@@ -64,7 +64,7 @@ function reportOf(
   styles: readonly Style[],
   cells: readonly DiagnosedRow[][],
   silences: readonly Silence[],
-  { seeds, field: { base } }: Selection,
+  { seeds, field: { base } }: BankSelection,
 ): StylesReport {
   return {
     format: "raftlab/styles/1",
@@ -84,7 +84,7 @@ function numberOf(option: string, text: string | undefined, otherwise: number): 
 /** Diagnoses the mutants of each style. @returns `undefined` when it was given up */
 async function diagnoseCells(
   styled: readonly (readonly StyledMutant[])[],
-  { seeds, field: anyField, jobs }: Selection,
+  { seeds, field: anyField, jobs }: BankSelection,
   isFresh: boolean,
   signal: AbortSignal,
 ): Promise<DiagnosedRow[][] | undefined> {
@@ -118,7 +118,7 @@ async function diagnoseCells(
 async function listenTo(
   styles: readonly Style[],
   runs: number,
-  { field: { base } }: Selection,
+  { field: { base } }: BankSelection,
   isFresh: boolean,
   signal: AbortSignal,
 ): Promise<Silence[] | undefined> {

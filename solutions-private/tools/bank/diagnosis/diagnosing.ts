@@ -10,7 +10,7 @@ import { kitRoot } from "../../../../tester/base/kit-root";
 import { progressOn } from "../../../../tester/report/terminal/progress";
 import { EXIT } from "../../../../tester/run/outcome";
 import { kitIdentity } from "../../../../tester/run/kit-identity";
-import { frozen } from "../../../programs/mutants/frozen";
+import { frozen } from "../../../programs/frozen/reference-bugs";
 import type { Mutant } from "../../../programs/change";
 import { diagnoseMutant, type DiagnosedRow } from "./diagnosed";
 import { diagnosisPage, longestText, rowText, shareText, silenceText, type DiagnosisTable } from "./diagnosis-page";
@@ -19,14 +19,14 @@ import { isOwed } from "../matrix/matrix";
 import { MatrixJournal } from "../matrix/matrix-journal";
 import { matrixJournalOf } from "../matrix/measurement";
 import { listen, type Heard } from "./silence";
-import type { Selection } from "../selection";
+import type { BankSelection } from "../selection";
 import { jsonFile } from "../../../../tester/base/text/json";
 
 /** Runs of right programs that are looked at, where it isn't said how many. */
 const LISTEN = 1000;
 
 /** The bank without the frozen ones, these alone, or both; then runs of right programs. @returns the exit code */
-export async function diagnoseAll(selection: Selection, options: MutantsOptions): Promise<number> {
+export async function diagnoseAll(selection: BankSelection, options: MutantsOptions): Promise<number> {
   const signal = interruptSignal();
   const isFresh = options.fresh ?? false;
   const table: DiagnosisTable = { rows: [], frozen: [], silence: { runs: 0, alarms: [] } };
@@ -52,7 +52,7 @@ export function mutantsToDiagnose(mutants: readonly Mutant[], diagnose: string |
 }
 
 async function diagnoseBank(
-  { mutants, seeds, field }: Selection,
+  { mutants, seeds, field }: BankSelection,
   diagnose: string | true | undefined,
   isFresh: boolean,
   table: DiagnosisTable,
@@ -73,7 +73,7 @@ async function diagnoseBank(
 }
 
 async function listenToVariants(
-  { variants, field }: Selection,
+  { variants, field }: BankSelection,
   runs: number,
   isFresh: boolean,
   table: DiagnosisTable,

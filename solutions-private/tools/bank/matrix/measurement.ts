@@ -12,7 +12,7 @@ import { MatrixJournal } from "./matrix-journal";
 import { labsFrom, partsOfVariant } from "./part";
 import type { Played } from "./runner";
 import { tally, type Harvest } from "./tally";
-import { lawNamesOf, type Selection } from "../selection";
+import { lawNamesOf, type BankSelection } from "../selection";
 
 export interface Circumstances {
   /** Nothing of what was played before counts. */
@@ -22,7 +22,7 @@ export interface Circumstances {
 }
 
 /** Plays what was wished for, and counts. @returns `undefined` when it was given up, which is said */
-export async function measure(selection: Selection, circumstances: Circumstances): Promise<Matrix | undefined> {
+export async function measure(selection: BankSelection, circumstances: Circumstances): Promise<Matrix | undefined> {
   const { until, without, field } = selection;
   const harvest = await harvestOf(selection, circumstances);
   if (harvest === undefined) return undefined;
@@ -33,7 +33,7 @@ export async function measure(selection: Selection, circumstances: Circumstances
   return tally({ ...harvest, canaries: circumstances.withCanaries ? canaries : undefined }, conditions);
 }
 
-async function harvestOf(selection: Selection, circumstances: Circumstances): Promise<Harvest | undefined> {
+async function harvestOf(selection: BankSelection, circumstances: Circumstances): Promise<Harvest | undefined> {
   const { mutants, variants, protocol, field, rightField } = selection;
   const hasRuns = ({ parts }: Row): boolean => parts.length > 0;
   const wrong = mutants.map((mutant) => rowOfMutant(mutant, field)).filter(hasRuns);
@@ -56,7 +56,7 @@ async function harvestOf(selection: Selection, circumstances: Circumstances): Pr
  */
 async function canariesOf(
   { mutants }: Harvest,
-  selection: Selection,
+  selection: BankSelection,
   circumstances: Circumstances,
 ): Promise<Canary[] | undefined> {
   const canaries: Canary[] = [];
@@ -77,7 +77,7 @@ async function canariesOf(
 
 /** What has been played on this kit with these seeds. */
 export function matrixJournalOf(
-  { without, seeds, field }: Pick<Selection, "without" | "seeds" | "field">,
+  { without, seeds, field }: Pick<BankSelection, "without" | "seeds" | "field">,
   isFresh: boolean,
 ): MatrixJournal {
   const kit = kitIdentity().hash.slice(0, 12);
@@ -88,7 +88,7 @@ export function matrixJournalOf(
 /** Plays rows with a bar on a terminal, and a line a row elsewhere. */
 async function playAll(
   rows: readonly Row[],
-  { until, without, jobs, seeds, field }: Selection,
+  { until, without, jobs, seeds, field }: BankSelection,
   { isFresh, signal }: Circumstances,
 ): Promise<Played[] | undefined> {
   if (rows.length === 0) return [];

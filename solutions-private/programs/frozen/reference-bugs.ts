@@ -1,10 +1,10 @@
+/**
+ * Mistakes in the reference that measure the diagnosis. They and their rules were written before the diagnosis was. Don't tune
+ * the diagnosis on them, and don't change them to suit it.
+ */
 import type { Mutant } from "../change";
 import type { RuleName } from "../../../tester/explain/raft/rule";
 
-/**
- * Written down, with the rule that each breaks, before the diagnosis was begun, and not changed since: how well it names
- * sins that it wasn't made for. Whoever works on the diagnosis doesn't read this file.
- */
 export const frozen: readonly (Mutant & { rule: RuleName })[] = [
   {
     name: "refusals-counted-as-votes",

@@ -1,4 +1,4 @@
-/** Right Rafts that aren't the reference written in another way. The bank's mutants don't fit them, so each has its own. */
+/** Correct, model-written Rafts that share no text with the reference. The bank's mutants don't fit them, so each has its own. */
 import type { Mutant } from "../change";
 import type { Style } from "../styles/style";
 import { BUGS, STYLES } from "./bugs";
@@ -12,7 +12,7 @@ import { bugs as zeroBased } from "./zero-based/bugs";
 /** A mutant of one of them. */
 export type OwnBug = Omit<Mutant, "folder" | "source">;
 
-function stranger(name: string, way: string, labs: Style["labs"], bugs: readonly OwnBug[]): Style {
+function frozenRaft(name: string, way: string, labs: Style["labs"], bugs: readonly OwnBug[]): Style {
   const folder = `frozen/${name}`;
   const mutants = bugs.map((bug) => ({ ...bug, name: `${bug.name}@${name}`, folder, source: "" }));
   return { name, way, labs, folder, changes: [], mutants };
@@ -20,20 +20,20 @@ function stranger(name: string, way: string, labs: Style["labs"], bugs: readonly
 
 const first = STYLES.map((style) => {
   const bugs = BUGS.filter((bug) => bug.style === style).map(({ mistake, ...bug }) => ({ ...bug, sin: mistake }));
-  return stranger(style, "Written without a look at the diagnosis.", ["2a", "2b", "2c"], bugs);
+  return frozenRaft(style, "Written without a look at the diagnosis.", ["2a", "2b", "2c"], bugs);
 });
 
-export const strangers: readonly Style[] = [
+export const frozenRafts: readonly Style[] = [
   ...first,
-  stranger("map-log", "Closures, and a Map for the log, with a sentinel.", ["2a", "2b", "2c"], mapLog),
-  stranger("inbox", "An actor: all that happens is a letter in its inbox.", ["2a", "2b", "2c"], inbox),
-  stranger(
+  frozenRaft("map-log", "Closures, and a Map for the log, with a sentinel.", ["2a", "2b", "2c"], mapLog),
+  frozenRaft("inbox", "An actor: all that happens is a letter in its inbox.", ["2a", "2b", "2c"], inbox),
+  frozenRaft(
     "zero-based",
     "Counts from 0 on the wire, and keeps a snapshot's last entry.",
     ["2a", "2b", "2c", "2d"],
     zeroBased,
   ),
-  stranger("tuples", "Arrays for messages, entries and the saved state.", ["2a", "2b", "2c"], tuples),
-  stranger("one-way", "Answers by messages of its own, and has a heartbeat apart.", ["2a", "2b", "2c"], oneWay),
-  stranger("promise-chains", "Saves nothing, and looks at the clock every 15 ms.", ["2a", "2b"], promiseChains),
+  frozenRaft("tuples", "Arrays for messages, entries and the saved state.", ["2a", "2b", "2c"], tuples),
+  frozenRaft("one-way", "Answers by messages of its own, and has a heartbeat apart.", ["2a", "2b", "2c"], oneWay),
+  frozenRaft("promise-chains", "Saves nothing, and looks at the clock every 15 ms.", ["2a", "2b"], promiseChains),
 ];

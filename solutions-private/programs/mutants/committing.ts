@@ -1,0 +1,712 @@
+/** Wrong programs whose mistake is about when an entry is committed. */
+import type { Mutant } from "../change";
+import { readIndex, twoEntriesAMessage } from "./designs";
+
+export const committing: readonly Mutant[] = [
+  {
+    name: "older-term-committed-by-counting",
+    lab: "2b",
+    sin: "A leader commits an older term's entry as soon as a majority has it.",
+    rule: "own-term-commits",
+    source: "Raft §5.4.2, Figure 8",
+    changes: [
+      {
+        find: `if (index <= this.commitIndex || this.termAt(index) !== this.currentTerm) return;`,
+        replace: `if (index <= this.commitIndex) return;`,
+      },
+    ],
+  },
+  {
+    name: "heartbeat-carries-no-commit",
+    lab: "2b",
+    sin: "An empty AppendEntries doesn't tell the commit index: followers learn of the last commit with the next entry.",
+    rule: "commit-told-to-followers",
+    source: "Raft §5.3, Figure 2 (leaderCommit)",
+    changes: [
+      {
+        find: `leaderCommit: this.commitIndex,`,
+        replace: `leaderCommit: prevLogIndex < this.lastLogIndex() ? this.commitIndex : 0,`,
+      },
+    ],
+  },
+  {
+    name: "commit-index-to-the-own-end",
+    lab: "2b",
+    sin: "commitIndex follows leaderCommit up to the end of the follower's own log, past the last new entry.",
+    rule: "commit-to-the-last-new-entry",
+    source: "Raft §5.3, Figure 2 (AppendEntries 5)",
+    changes: [
+      ...twoEntriesAMessage,
+      {
+        find: `Math.min(args.leaderCommit, lastNewIndex)`,
+        replace: `Math.min(args.leaderCommit, Math.max(lastNewIndex, this.lastLogIndex()))`,
+      },
+    ],
+  },
+  {
+    name: "follower-applies-what-it-stores",
+    lab: "2b",
+    sin: "A follower takes all entries of a message for committed, not only those up to leaderCommit.",
+    rule: "commit-to-the-last-new-entry",
+    source: "Raft §5.3, Figure 2 (AppendEntries 5)",
+    changes: [
+      {
+        find: `    if (args.leaderCommit > this.commitIndex) {`,
+        replace: `    if (lastNewIndex > this.commitIndex) {`,
+      },
+      {
+        find: `Math.max(this.commitIndex, Math.min(args.leaderCommit, lastNewIndex))`,
+        replace: `lastNewIndex`,
+      },
+    ],
+  },
+  {
+    name: "acks-counted-by-message",
+    lab: "2b",
+    sin: "Successes are counted for each index without asking whose they are: one follower's two count twice.",
+    rule: "majority-commits",
+    source: "Raft §5.3, Figure 2 (Rules for Leaders)",
+    changes: [
+      {
+        find: `  private killed = false;`,
+        replace: `  private killed = false;\n  private acks = new Map<number, number>();`,
+      },
+      { find: `    this.role = "leader";\n`, replace: `    this.role = "leader";\n    this.acks.clear();\n` },
+      {
+        find: `      this.advanceCommitIndex();\n    } else {`,
+        replace: `      const end = prevLogIndex + args.entries.length;
+      const acks = (this.acks.get(end) ?? 1) + 1;
+      this.acks.set(end, acks);
+      if (this.isMajority(acks) && end > this.commitIndex && this.termAt(end) === this.currentTerm) {
+        this.commitIndex = end;
+        this.apply();
+      }
+    } else {`,
+      },
+    ],
+  },
+  {
+    name: "half-commits",
+    lab: "2b",
+    sin: "Half of the servers commit an entry, which in an even cluster is no majority.",
+    rule: "majority-commits",
+    source: "Raft §5.3",
+    changes: [
+      {
+        find: `const majority = Math.floor(this.peers.length / 2);`,
+        replace: `const majority = Math.floor((this.peers.length - 1) / 2);`,
+      },
+    ],
+  },
+  {
+    name: "one-copy-short",
+    lab: "2b",
+    sin: "An entry is committed with one copy less than a majority.",
+    rule: "majority-commits",
+    source: "Raft §5.3",
+    changes: [
+      {
+        find: `const majority = Math.floor(this.peers.length / 2);`,
+        replace: `const majority = Math.max(0, Math.floor(this.peers.length / 2) - 1);`,
+      },
+    ],
+  },
+  {
+    name: "leader-commits-at-once",
+    lab: "2b",
+    sin: "A leader commits an entry when it is started.",
+    rule: "majority-commits",
+    source: "Raft §5.3",
+    changes: [
+      {
+        find: `    this.advanceCommitIndex();\n    this.replicateToAll();`,
+        replace: `    this.commitIndex = this.lastLogIndex();\n    this.apply();\n    this.replicateToAll();`,
+      },
+    ],
+  },
+  {
+    name: "commit-index-goes-back",
+    lab: "2b",
+    sin: "An older leaderCommit takes commitIndex back, and entries are applied again from there.",
+    rule: "commit-index-only-grows",
+    source: "Raft §5.3, Figure 2 (commitIndex increases monotonically)",
+    changes: [
+      {
+        find: `    if (args.leaderCommit > this.commitIndex) {
+      this.commitIndex = Math.max(this.commitIndex, Math.min(args.leaderCommit, lastNewIndex));`,
+        replace: `    if (args.leaderCommit !== this.commitIndex) {
+      this.commitIndex = Math.min(args.leaderCommit, lastNewIndex);
+      this.lastApplied = Math.min(this.lastApplied, this.commitIndex);`,
+      },
+    ],
+  },
+  {
+    name: "commits-beyond-what-matches",
+    lab: "2b",
+    sin: "A follower commits up to the end of its log if the leader has committed that far, also entries that no message checked.",
+    rule: "commit-to-the-last-new-entry",
+    source: "Raft §5.3, Figure 2 (AppendEntries 5)",
+    report: "scylladb/scylladb#9965, rabbitmq/ra#508",
+    folder: "variants/background-saves",
+    changes: [{ find: `this.commit(Math.min(commit, upTo));`, replace: `this.commit(Math.min(commit, this.last));` }],
+  },
+  {
+    name: "entries-of-older-terms-counted",
+    lab: "2b",
+    sin: "A leader commits entries of older terms as soon as a majority has them.",
+    rule: "own-term-commits",
+    source: "Raft §5.4.2, Figure 8",
+    report: "nats-io/nats-server#7955, canonical/raft#336, microsoft/CCF#3950",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `    if (index > this.committed && this.termAt(index) === this.term) this.commit(index);`,
+        replace: `    if (index > this.committed) this.commit(index);`,
+      },
+    ],
+  },
+  {
+    name: "own-save-commits-nothing",
+    lab: "2b",
+    sin: "A leader looks for what is committed only when a follower answers, and not when its own save ends.",
+    rule: "majority-commits",
+    source: "Raft §5.3, Ongaro's thesis §10.2.1",
+    report: "databendlabs/openraft#1964, camunda/camunda#8324",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `    if (this.role === "leader") this.commitStored();\n    else if`,
+        replace: `    if (this.role === "leader") return;\n    if`,
+      },
+    ],
+  },
+  {
+    name: "heartbeat-commits-an-unchecked-log",
+    lab: "2b",
+    sin: "A heartbeat tells how far the log is committed, and the follower believes it without comparing logs.",
+    rule: "commit-to-the-last-new-entry",
+    source: "Raft §5.3, Figure 2 (AppendEntries 5)",
+    report: "talent-plan/tinykv#191, etcd-io/raft#139",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        find: `"Raft.heartbeat", { term: reign.term }`,
+        replace: `"Raft.heartbeat", { term: reign.term, commit: this.commitIndex }`,
+      },
+      {
+        find: `  heartbeat({ term }: { term: number }): number {
+    this.obeys(term);`,
+        replace: `  heartbeat({ term, commit }: { term: number; commit: number }): number {
+    if (this.obeys(term)) this.commit(Math.min(commit, this.last.index));`,
+      },
+    ],
+  },
+  {
+    name: "own-term-begins-an-entry-too-early",
+    lab: "2b",
+    sin: "A leader may commit from the last entry on that it had when it was elected. That one is still of an older term.",
+    rule: "own-term-commits",
+    source: "Raft §5.4.2, Figure 8",
+    report: "apache/kafka#10481",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      { find: `interface Reign {\n  term: number;`, replace: `interface Reign {\n  term: number;\n  start: number;` },
+      {
+        find: `const reign: Reign = { term: this.term, next`,
+        replace: `const reign: Reign = { term: this.term, start: this.last.index, next`,
+      },
+      {
+        find: `    if (index > this.commitIndex && this.termAt(index) === reign.term) this.commit(index);`,
+        replace: `    if (index > this.commitIndex && index >= reign.start) this.commit(index);`,
+      },
+    ],
+  },
+  {
+    name: "restart-applies-the-whole-log",
+    lab: "2c",
+    sin: "A server that restarts applies all that it has saved, also what was never committed.",
+    rule: "majority-commits",
+    source: "Raft §5.3, Figure 2 (commitIndex)",
+    report: "goraft/raft#69",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        find: `    this.commitIndex = this.lastApplied = this.covered.index;\n    void`,
+        replace: `    this.commitIndex = this.lastApplied = this.covered.index;\n    this.commit(this.last.index);\n    void`,
+      },
+    ],
+  },
+  // S0 crashes with several entries that only it knows as committed. S1 leads: S2 confirms them with one answer, and
+  // neither they nor any later ones are ever committed.
+  {
+    name: "answer-counts-for-the-last-entry-only",
+    lab: "2b",
+    sin: "An answer confirms only the last entry of its message. The ones before wait for answers of their own.",
+    rule: "majority-commits",
+    source: "Raft §5.3, Figure 2 (Leaders)",
+    report: "jgroups-extras/jgroups-raft#122",
+    changes: [
+      {
+        find: `  private matchIndex: number[] = [];`,
+        replace: `  private matchIndex: number[] = [];
+  /** Who has answered a message that ended with this entry. */
+  private acks = new Map<number, Set<number>>();`,
+      },
+      {
+        find: `    this.matchIndex = this.peers.map(() => 0);`,
+        replace: `    this.matchIndex = this.peers.map(() => 0);\n    this.acks = new Map();`,
+      },
+      {
+        find: `    } else if (reply.success) {`,
+        replace: `    } else if (reply.success) {
+      const end = prevLogIndex + args.entries.length;
+      this.acks.set(end, (this.acks.get(end) ?? new Set([this.me])).add(peer));`,
+      },
+      {
+        find: `    this.commitIndex = index;`,
+        replace: `    for (let each = this.commitIndex + 1; each <= index; each++) {
+      if (!this.isMajority(this.acks.get(each)?.size ?? 1)) return;
+    }
+    this.commitIndex = index;`,
+      },
+    ],
+  },
+  // Five servers. S0 sends an entry to S1 alone and crashes. S1 is elected, applies it, and is cut off. S2 leads, and
+  // commits another entry there.
+  {
+    name: "new-leader-takes-its-log-for-committed",
+    lab: "2b",
+    sin: "A new leader applies its whole log at once, before anybody has confirmed it.",
+    rule: "majority-commits",
+    source: "Raft §5.3, §5.4.2",
+    report: "redpanda-data/redpanda#5025",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `    this.role = "leader";\n    this.progress`,
+        replace: `    this.role = "leader";\n    this.commit(this.last);\n    this.progress`,
+      },
+    ],
+  },
+  // S0 has a write at 5 that nobody else has, and is cut off. S1 leads and commits another at 5. S0 returns, and a
+  // read at S1 reaches it before the entries: S0 executes its own write.
+  {
+    name: "confirmation-commits-an-unchecked-log",
+    lab: "3a",
+    sin: "The question that confirms a leader for a read tells how far to commit, and followers do so without a look at their log.",
+    rule: "commit-to-the-last-new-entry",
+    source: "Raft §5.3, Ongaro's thesis §6.4",
+    report: "scylladb/scylladb#10578",
+    changes: [
+      ...readIndex,
+      {
+        find: `    const args = { term, leaderId: this.me, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };`,
+        replace: `    const args = { term, leaderCommit: commitIndex };`,
+      },
+      {
+        find: `        const reply = (await this.peers[peer].call("Raft.appendEntries", args)) as AppendEntriesReply | undefined;`,
+        replace: `        const reply = (await this.peers[peer].call("Raft.confirm", args)) as { term: number } | undefined;`,
+      },
+      {
+        find: `  hasCommittedInTerm(): boolean {`,
+        replace: `  confirm(args: { term: number; leaderCommit: number }): { term: number } {
+    if (this.heeds(args)) {
+      this.commitIndex = Math.max(this.commitIndex, Math.min(args.leaderCommit, this.lastLogIndex()));
+      this.apply();
+    }
+    return { term: this.currentTerm };
+  }
+
+  hasCommittedInTerm(): boolean {`,
+      },
+    ],
+  },
+  // Of five servers only S1 can hear S0, which leads. S1 has the new entry, restarts, and confirms it again: S0 counts
+  // three copies and commits. Both crash, and the others go on without the entry.
+  {
+    name: "restarted-server-counts-as-another",
+    lab: "2c",
+    sin: "Servers are known by a name that they draw at each start, and the leader counts copies by these names.",
+    rule: "majority-commits",
+    source: "Raft §5.3, Figure 2 (Leaders)",
+    report: "jgroups-extras/jgroups-raft#24",
+    changes: [
+      { find: `  success: boolean;\n  /**`, replace: `  success: boolean;\n  name?: string;\n  /**` },
+      {
+        find: `  private killed = false;`,
+        replace: `  private killed = false;
+  private readonly name = Math.random().toString(36).slice(2);
+  private readonly copies = new Map<string, number>();`,
+      },
+      {
+        find: `    this.matchIndex = this.peers.map(() => 0);`,
+        replace: `    this.matchIndex = this.peers.map(() => 0);\n    this.copies.clear();`,
+      },
+      {
+        find: `    return { term: this.currentTerm, success: true };`,
+        replace: `    return { term: this.currentTerm, success: true, name: this.name };`,
+      },
+      {
+        find: `      this.matchIndex[peer] = Math.max(this.matchIndex[peer], prevLogIndex + args.entries.length);`,
+        replace: `      this.matchIndex[peer] = Math.max(this.matchIndex[peer], prevLogIndex + args.entries.length);
+      this.copies.set(reply.name!, Math.max(this.copies.get(reply.name!) ?? 0, prevLogIndex + args.entries.length));`,
+      },
+      {
+        find: `    const index = [...this.matchIndex].sort((a, b) => b - a)[majority];`,
+        replace: `    const index = [this.lastLogIndex(), ...this.copies.values()].sort((a, b) => b - a)[majority] ?? 0;`,
+      },
+    ],
+  },
+  // S0 commits an entry with S1, and crashes before it tells. S1 leads, and doesn't know that the entry is committed.
+  // Whatever it starts in its own term comes after that one, and is never counted.
+  {
+    name: "older-entry-stops-the-count",
+    lab: "2b",
+    sin: "A leader counts copies from its commit index on, entry by entry, and stops at the first that is of an older term.",
+    rule: "majority-commits",
+    source: "Raft §5.4.2, Figure 2 (Leaders)",
+    report: "zhebrak/raftos#30",
+    folder: "variants/peer-loops",
+    changes: [
+      {
+        find: `    for (let index = this.end(); index > this.commitIndex && this.termAt(index) === this.term; index--) {`,
+        replace: `    for (let index = this.commitIndex + 1; index <= this.end() && this.termAt(index) === this.term; index++) {`,
+      },
+      {
+        find: `      if (holders < this.majority()) continue;
+      this.commitIndex = index;
+      this.committed.ring();
+      return;`,
+        replace: `      if (holders < this.majority()) return;
+      this.commitIndex = index;
+      this.committed.ring();`,
+      },
+    ],
+  },
+  // S2 comes back, and gets committed entries together with their commit index. They aren't saved yet. No further
+  // command is started, and S2 never applies them.
+  {
+    name: "commit-heard-before-the-save-is-dropped",
+    lab: "2b",
+    sin: "A follower commits only what it has saved, and looks at the leader's commit index only when that has grown.",
+    rule: "commit-told-to-followers",
+    source: "Raft §5.3, Figure 2 (AppendEntries)",
+    report: "redpanda-data/redpanda#31642",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `  private isKilled = false;`,
+        replace: `  private isKilled = false;
+  private told = 0;`,
+      },
+      {
+        find: `    this.commit(Math.min(commit, upTo));`,
+        replace: `    if (Math.min(commit, upTo) > this.told) {
+      this.told = Math.min(commit, upTo);
+      this.commit(Math.min(this.told, this.durable));
+    }`,
+      },
+    ],
+  },
+  // All have applied the log. S2 restarts, and bare heartbeats keep it quiet. No further command is started, and S2
+  // never applies anything.
+  {
+    name: "restarted-follower-counts-as-informed",
+    lab: "2c",
+    sin: "A leader stops telling a follower what that has confirmed, though a restart makes the follower forget it.",
+    rule: "commit-told-to-followers",
+    source: "Raft §5.3, Figure 2 (AppendEntries)",
+    report: "tikv/tikv#6596",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        find: `  private isKilled = false;`,
+        replace: `  private isKilled = false;
+  private told: number[] = [];`,
+      },
+      {
+        find: `    this.role = "leader";`,
+        replace: `    this.role = "leader";
+    this.told = [];`,
+      },
+      {
+        find: `    const previous = reign.next[peer]! - 1;`,
+        replace: `    const { commitIndex } = this;
+    if (reign.match[peer] === this.last.index && this.told[peer] === commitIndex) return true;
+    const previous = reign.next[peer]! - 1;`,
+      },
+      {
+        find: `    if (reply.success) this.stored(peer, reign, previous + entries.length);`,
+        replace: `    if (reply.success) this.told[peer] = commitIndex;
+    if (reply.success) this.stored(peer, reign, previous + entries.length);`,
+      },
+    ],
+  },
+  // S2 stores the last entry, and the message which says that it is committed gets lost. No further command is
+  // started, and S2 never applies it.
+  {
+    name: "commit-index-is-sent-once",
+    lab: "2b",
+    sin: "A leader sends a new commit index once to a follower that has all entries, and doesn't look whether it has arrived.",
+    rule: "commit-told-to-followers",
+    source: "Raft §5.3, Figure 2 (AppendEntries)",
+    report: "cockroachdb/cockroach#125266",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        find: `  private isKilled = false;`,
+        replace: `  private isKilled = false;
+  private told: number[] = [];`,
+      },
+      {
+        find: `    this.role = "leader";`,
+        replace: `    this.role = "leader";
+    this.told = [];`,
+      },
+      {
+        find: `    const previous = reign.next[peer]! - 1;`,
+        replace: `    const { commitIndex } = this;
+    if (reign.match[peer] === this.last.index && this.told[peer] === commitIndex) return true;
+    const previous = reign.next[peer]! - 1;`,
+      },
+      {
+        find: `    const entries = this.log.filter(({ index }) => index > previous);`,
+        replace: `    const entries = this.log.filter(({ index }) => index > previous);
+    this.told[peer] = commitIndex;`,
+      },
+    ],
+  },
+  // S2 is gone. S0 takes 20 entries at once, and sends S1 two messages. The second comes while the first is being
+  // saved. Nothing more is started, and the last four entries are never committed.
+  {
+    name: "last-batch-of-a-catch-up-unsaved",
+    lab: "2b",
+    sin: "Entries that reach a follower during a save are saved, and acknowledged, only when still more entries come.",
+    rule: "majority-commits",
+    source: "Raft §5.3; Ongaro's thesis §10.2.1",
+    report: "redpanda-data/redpanda#503",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `    if (this.durable < this.last) this.saveSoon();`,
+        replace: `    if (this.role === "leader" && this.durable < this.last) this.saveSoon();`,
+      },
+    ],
+  },
+  // Three servers. S0 is cut off with its own entry 1. S1 commits another entry 1 in term 2. S0 comes back, gets a
+  // heartbeat first, and applies its own.
+  {
+    name: "bare-heartbeat-commits-an-unmatched-tail",
+    lab: "2b",
+    sin: "A heartbeat's commit index is limited by the length of the follower's log, not by what is known to match.",
+    rule: "commit-to-the-last-new-entry",
+    source: "Raft §5.3, Figure 2",
+    report: "scylladb/scylladb#9965",
+    folder: "variants/ready-loop",
+    changes: [
+      {
+        find: `Math.min(peer.match, this.log.committed)`,
+        replace: `this.log.committed`,
+      },
+      {
+        find: `commitTo(args.commit)`,
+        replace: `commitTo(Math.min(args.commit, this.log.last.index))`,
+      },
+    ],
+  },
+  // Three servers share entry 1. S0 is cut off with its own entry 2, and S1 commits another. S0 comes back, accepts the
+  // probe after entry 1 with commit index 2, and applies its own entry 2.
+  {
+    name: "empty-probe-commits-what-lies-behind-it",
+    lab: "2b",
+    sin: "Probes carry no entries, and a follower that accepts one commits up to the end of its own log.",
+    rule: "commit-to-the-last-new-entry",
+    source: "Raft §5.3, Figure 2",
+    report: "atomix/copycat#265",
+    folder: "variants/ready-loop",
+    changes: [
+      {
+        find: `after(prev.index, BATCH)`,
+        replace: `after(prev.index, peer.state === "probe" ? 0 : BATCH)`,
+      },
+      {
+        find: `Math.min(commit, match)`,
+        replace: `Math.min(commit, this.log.last.index)`,
+      },
+    ],
+  },
+  // S0 alone has x at 1 from term 1, and S2 alone has y at 1 from term 2. S0 wins term 3, copies x to S1, applies it,
+  // and is cut off before S1 hears of the commit. S2 wins term 4 with S1, and commits y.
+  {
+    name: "replicators-commit-inherited-entries",
+    lab: "2b",
+    sin: "A leader commits an entry of an earlier term by counting its copies.",
+    rule: "own-term-commits",
+    source: "Raft §5.4.2, Figure 8",
+    report: "logcabin/logcabin#44",
+    folder: "variants/replicators",
+    changes: [
+      {
+        find: `if (this.termAt(index) === this.term) this.commitTo`,
+        replace: `this.commitTo`,
+      },
+    ],
+  },
+  // S0 is cut off as leader and takes x at 1. S1 commits y at 1. S0 returns, gets a heartbeat before a batch, and
+  // applies x.
+  {
+    name: "ping-commits-an-unchecked-tail",
+    lab: "2b",
+    sin: "A heartbeat commits entries that its sender has not checked or sent.",
+    rule: "commit-to-the-last-new-entry",
+    source: "Raft §5.3",
+    report: "databendlabs/openraft#747",
+    folder: "variants/replicators",
+    changes: [
+      {
+        find: `Math.min(this.commitIndex, f.match)`,
+        replace: `this.commitIndex`,
+      },
+      {
+        find: `this.commitTo(args.leaderCommit)`,
+        replace: `this.commitTo(Math.min(args.leaderCommit, this.lastIndex))`,
+      },
+    ],
+  },
+  // S0 takes x in term 1 and S2 takes y in term 2, both alone and for the same index. S0 leads term 3, copies x to S1,
+  // applies it and is cut off. S1 elects S2, whose last term is higher, and y replaces x.
+  {
+    name: "inherited-entries-committed-by-count",
+    lab: "2b",
+    sin: "A leader commits an entry of an earlier term as soon as a majority has it.",
+    rule: "own-term-commits",
+    source: "Raft §5.4.2",
+    report: "nats-io/nats-server#7955",
+    folder: "variants/actor",
+    changes: [
+      { find: `if (this.log.termAt(index) === this.term) this.commitTo(index);`, replace: `this.commitTo(index);` },
+    ],
+  },
+  // S0 gets 40 entries to S1 without hearing back, and takes a 41st alone. S1 is elected and commits another 41st with
+  // S2. When S0 returns, the first batch holds only entries 1 to 32, but S0 applies its own 41st.
+  {
+    name: "commits-past-the-checked-batch",
+    lab: "2b",
+    sin: "A follower commits up to the end of its own log, and not only up to the end of the batch that it has checked.",
+    rule: "commit-to-the-last-new-entry",
+    source: "Raft §5.3",
+    report: "microsoft/CCF#8172",
+    folder: "variants/role-objects",
+    changes: [
+      {
+        find: `Math.min(leaderCommit, prevLogIndex + entries.length)`,
+        replace: `Math.min(leaderCommit, log.lastIndex)`,
+      },
+    ],
+  },
+  // S2 is away, and S1 flushes and acknowledges an entry before the leader S0 has flushed it. S0 applies it and crashes
+  // before its own flush. S0 and S2 then commit something else at that index.
+  {
+    name: "leader-counts-its-memory-as-a-copy",
+    lab: "2c",
+    sin: "The leader counts itself for every entry in its memory, whether or not it has saved it.",
+    rule: "majority-commits",
+    source: "Raft §5.3, thesis §10.2.1",
+    report: "deventlab/d-engine#444",
+    folder: "variants/flusher",
+    changes: [{ find: `this.quorumValue(this.durableIndex,`, replace: `this.quorumValue(this.lastIndex(),` }],
+  },
+  // S0 takes a command for index 2 while it is cut off, and S1 and S2 commit another one there. When S0 is back, the
+  // leader's empty probe fits at index 1 and says that index 2 is committed. S0 applies its own stale command.
+  {
+    name: "probe-commits-the-stale-tail",
+    lab: "2b",
+    sin: "A follower commits up to the end of its own log, and not only as far as the message has shown it to match.",
+    rule: "commit-to-the-last-new-entry",
+    source: "Raft §5.3",
+    report: "scylladb/scylladb#9965",
+    folder: "variants/actor",
+    changes: [
+      { find: `Math.min(args.leaderCommit, matched)`, replace: `Math.min(args.leaderCommit, this.log.lastIndex)` },
+    ],
+  },
+  // The leader S0 takes a command while its disk is busy, and S1 saves and confirms it first. S0 applies it and crashes
+  // before its own save. S1 is cut off, and the restarted S0 and S2 commit another command at that index.
+  {
+    name: "leader-counts-its-queued-write",
+    lab: "2c",
+    sin: "A leader counts its own copy of an entry before its disk has saved it.",
+    rule: "majority-commits",
+    source: "Raft §5.3",
+    report: "databendlabs/openraft#1125",
+    folder: "variants/actor",
+    changes: [{ find: `this.agreed(this.storedIndex,`, replace: `this.agreed(this.log.lastIndex,` }],
+  },
+  // S0 takes an entry alone in term 1, and S2 takes another alone in term 2. S0 leads term 3, copies its entry to S1,
+  // applies it and is cut off. S1 elects S2, which overwrites the entry.
+  {
+    name: "acks-commit-entries-of-any-term",
+    lab: "2b",
+    sin: "A leader commits whatever a majority has acknowledged, also entries of earlier terms.",
+    rule: "own-term-commits",
+    source: "Raft §5.4.2",
+    report: "nats-io/nats-server#7955",
+    folder: "variants/role-objects",
+    changes: [
+      {
+        find: `if (this.node.log.termAt(index) === this.node.term) this.node.commit(index);`,
+        replace: `this.node.commit(index);`,
+      },
+    ],
+  },
+  // S1 saves and acknowledges an entry before the slower writer of S0 has run, and S0 applies it. S0 crashes before
+  // its save, and S1 is cut off. S0 and S2 commit another command at that index.
+  {
+    name: "own-copy-tallied-ahead-of-the-writer",
+    lab: "2c",
+    sin: "A leader counts itself for entries that its writer has not saved yet.",
+    rule: "majority-commits",
+    source: "Raft §5.3",
+    report: "goraft/raft#150",
+    folder: "variants/signals",
+    changes: [
+      {
+        find: `this.quorum(this.disk.index, (link) => link.match)`,
+        replace: `this.quorum(this.lastIndex, (link) => link.match)`,
+      },
+    ],
+  },
+  // S0 led term 1 with forty entries that all hold but that it has not seen committed, and a few more of its own. A
+  // later leader replaces those few, and backs up to the start of term 1 for S0. The first batch matches and carries a
+  // high commit index, so S0 applies its obsolete tail.
+  {
+    name: "commit-runs-past-the-batch",
+    lab: "2b",
+    sin: "A follower commits up to the end of its log, and not only up to the last entry of the request.",
+    rule: "commit-to-the-last-new-entry",
+    source: "Raft Figure 2",
+    report: "scylladb/scylladb#9965",
+    folder: "variants/signals",
+    changes: [
+      {
+        find: `this.commit(Math.min(args.leaderCommit, lastNew));`,
+        replace: `this.commit(Math.min(args.leaderCommit, this.lastIndex));`,
+      },
+    ],
+  },
+  // S0 takes a command at index 2 while it is cut off, and S1 commits another one there. S0 comes back and gets a
+  // heartbeat before its log is repaired. It applies its own command.
+  {
+    name: "bare-beat-commits-unchecked-entries",
+    lab: "2b",
+    sin: "A heartbeat carries the leader's whole commit index, and the follower applies whatever it holds up to there.",
+    rule: "commit-to-the-last-new-entry",
+    source: "Raft Figure 2",
+    report: "atomix/copycat#265",
+    folder: "variants/signals",
+    changes: [
+      { find: `leaderCommit: Math.min(this.commitIndex, link.match)`, replace: `leaderCommit: this.commitIndex` },
+      { find: `this.commit(args.leaderCommit);`, replace: `this.commit(Math.min(args.leaderCommit, this.lastIndex));` },
+    ],
+  },
+];

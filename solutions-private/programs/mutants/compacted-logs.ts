@@ -1,0 +1,337 @@
+/** Wrong programs whose mistake is about how to count in a log that begins with a snapshot. */
+import type { Mutant } from "../change";
+
+export const compactedLogs: readonly Mutant[] = [
+  {
+    name: "last-applied-not-moved-by-a-snapshot",
+    lab: "2d",
+    sin: "A snapshot moves commitIndex and not lastApplied: entries that it covers are looked for in the log.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7, Figure 13",
+    changes: [
+      {
+        find: `    this.commitIndex = snapshotIndex;\n    this.lastApplied = snapshotIndex;\n`,
+        replace: `    this.commitIndex = snapshotIndex;\n`,
+      },
+    ],
+  },
+  {
+    name: "conflict-cut-by-the-plain-index",
+    lab: "2d",
+    sin: "Where an entry conflicts, the log is cut at its index, and not at its place after the snapshot: old entries stay.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7",
+    changes: [
+      {
+        find: `this.log.slice(0, index - 1 - this.lastIncludedIndex), ...`,
+        replace: `this.log.slice(0, index - 1), ...`,
+      },
+    ],
+  },
+  {
+    name: "conflict-looked-for-below-the-snapshot",
+    lab: "2d",
+    sin: "The first entry of a conflicting term is looked for in the part of the log that a snapshot has replaced.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7",
+    changes: [{ find: `while (index > this.lastIncludedIndex + 1 && `, replace: `while (index > 1 && ` }],
+  },
+  {
+    name: "term-of-the-own-entry-at-the-snapshot",
+    lab: "2d",
+    sin: "lastIncludedTerm is taken from the server's own entry at that index, which may conflict with the snapshot.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7, Figure 13 (lastIncludedTerm)",
+    changes: [
+      {
+        find: `    const isPrefix = this.matches(snapshotIndex, snapshotTerm);\n`,
+        replace: `    const ownTerm = snapshotIndex <= this.lastLogIndex() ? this.termAt(snapshotIndex) : snapshotTerm;\n    const isPrefix = this.matches(snapshotIndex, snapshotTerm);\n`,
+      },
+      {
+        find: `    this.lastIncludedTerm = snapshotTerm;\n`,
+        replace: `    this.lastIncludedTerm = ownTerm;\n`,
+      },
+    ],
+  },
+  {
+    name: "term-of-the-last-entry-for-the-snapshot",
+    lab: "2d",
+    sin: "A snapshot that is made takes the term of the log's last entry for that of the last entry it covers.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7, Figure 12 (lastIncludedTerm)",
+    changes: [
+      {
+        find: `    const term = this.termAt(index);\n    this.log = this.entriesFrom(index + 1);`,
+        replace: `    const term = this.lastLogTerm();\n    this.log = this.entriesFrom(index + 1);`,
+      },
+    ],
+  },
+  {
+    name: "current-term-at-the-snapshot",
+    lab: "2d",
+    sin: "The entry at lastIncludedIndex counts as one of the current term: a log that ends there looks newer than it is.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §5.4.1, §7",
+    changes: [
+      {
+        find: `index === this.lastIncludedIndex ? this.lastIncludedTerm : this.entryAt(index).term`,
+        replace: `index === this.lastIncludedIndex ? this.currentTerm : this.entryAt(index).term`,
+      },
+    ],
+  },
+  {
+    name: "last-included-term-not-saved",
+    lab: "2d",
+    sin: "lastIncludedTerm isn't saved: after a restart the entry before the log is of term 0.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7",
+    changes: [
+      { find: `    this.lastIncludedTerm = saved.lastIncludedTerm;\n`, replace: `    this.lastIncludedTerm = 0;\n` },
+    ],
+  },
+  {
+    name: "index-moved-before-the-log-is-cut",
+    lab: "2d",
+    sin: "lastIncludedIndex is moved first, and the log is then cut by the new offset.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7; Students' Guide to Raft",
+    changes: [
+      {
+        find: `    this.log = this.entriesFrom(index + 1);\n    this.lastIncludedIndex = index;\n`,
+        replace: `    this.lastIncludedIndex = index;\n    this.log = this.entriesFrom(index + 1);\n`,
+      },
+    ],
+  },
+  {
+    name: "vote-compares-entries-left",
+    lab: "2d",
+    sin: "A voter compares a candidate's last index with the number of entries that its snapshot has left in its log.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §5.4.1, §7",
+    changes: [
+      {
+        find: `    return args.lastLogIndex >= this.lastLogIndex();`,
+        replace: `    return args.lastLogIndex >= this.log.length;`,
+      },
+    ],
+  },
+  {
+    name: "late-entries-below-the-snapshot",
+    lab: "2d",
+    sin: "An AppendEntries that begins below the snapshot is stored at the wrong place, its covered entries included.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §5.3, §7",
+    changes: [
+      {
+        find: `      if (index <= this.lastIncludedIndex) continue;\n      if (index <= this.lastLogIndex() && this.termAt(index) === entry.term) continue;\n      this.log = [...this.log.slice(0, index - 1 - this.lastIncludedIndex),`,
+        replace: `      if (this.entryAt(index)?.term === entry.term) continue;\n      this.log = [...this.log.slice(0, Math.max(0, index - 1 - this.lastIncludedIndex)),`,
+      },
+    ],
+  },
+  {
+    name: "log-never-cut",
+    lab: "2d",
+    sin: "snapshot does nothing: the log grows for ever.",
+    rule: "log-cut-at-the-snapshot",
+    source: "Raft §7",
+    changes: [
+      {
+        find: `    if (index <= this.lastIncludedIndex || this.killed) return;\n`,
+        replace: `    if (index !== -1 || this.killed) return;\n`,
+      },
+    ],
+  },
+  {
+    name: "snapshot-handed-up-under-the-commit-index",
+    lab: "2d",
+    sin: "An installed snapshot is handed up under the leader's newest index, not under its own.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7, Figure 13 (lastIncludedIndex)",
+    changes: [
+      {
+        find: `      lastIncludedIndex: this.lastIncludedIndex,\n      lastIncludedTerm: this.lastIncludedTerm,\n      data`,
+        replace: `      lastIncludedIndex: this.lastLogIndex(),\n      lastIncludedTerm: this.lastLogTerm(),\n      data`,
+      },
+    ],
+  },
+  {
+    name: "last-covered-entry-is-unknown",
+    lab: "2d",
+    sin: "A follower refuses entries that come right after its snapshot, because it looks for the entry before them in its log.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7",
+    report: "hashicorp/raft#205",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `    if (after >= this.base && this.termAt(after) !== afterTerm)`,
+        replace: `    const isCovered = this.base > 0 && after === this.base;
+    if (isCovered || (after >= this.base && this.termAt(after) !== afterTerm))`,
+      },
+    ],
+  },
+  {
+    name: "late-entries-move-behind-the-snapshot",
+    lab: "2d",
+    sin: "Entries that come late, and are covered by the snapshot, are stored as if they began right after it.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7",
+    report: "RedisLabs/raft#49",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `    this.take(after + 1, entries);`,
+        replace: `    this.take(Math.max(after, this.base) + 1, entries);`,
+      },
+    ],
+  },
+  // S1 commits entry 11 and takes a snapshot at it. Its answers to S0 are lost, so S0 sends 11 again and again: S1
+  // refuses it, and S0 takes that for an old refusal. S2 crashes: nothing is committed any more.
+  {
+    name: "refuses-what-its-snapshot-covers",
+    lab: "2d",
+    sin: "A follower refuses entries that begin before the end of its snapshot, in place of skipping what it has.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §5.3, §7",
+    report: "scylladb/scylladb#9552",
+    folder: "variants/closures",
+    changes: [
+      {
+        find: `    if (prevLogIndex >= log.base() && !log.has(prevLogIndex, prevLogTerm)) return refuse(prevLogIndex);`,
+        replace: `    if (prevLogIndex < log.base()) return { term: currentTerm, success: false, conflictIndex: log.base() + 1 };
+    if (!log.has(prevLogIndex, prevLogTerm)) return refuse(prevLogIndex);`,
+      },
+    ],
+  },
+  // S1 gets S0's snapshot, and S0 crashes. S1 leads with S2, which needs the snapshot, too, and gets it with an older
+  // term. S2 refuses all entries after it, and nothing is committed.
+  {
+    name: "snapshot-passed-on-with-an-older-term",
+    lab: "2d",
+    sin: "A leader that passes on a snapshot of another leader sends it with the term of the last one that it made itself.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7, Figure 13",
+    report: "tikv/tikv#10476",
+    folder: "variants/closures",
+    changes: [
+      {
+        find: `  let commitIndex = log.base();`,
+        replace: `  let snapshotTerm = log.termAt(log.base());\n  let commitIndex = log.base();`,
+      },
+      {
+        find: `      const lastIncludedTerm = log.termAt(lastIncludedIndex);`,
+        replace: `      const lastIncludedTerm = snapshotTerm;`,
+      },
+      {
+        find: `    log.rebase(index, log.termAt(index), true);`,
+        replace: `    snapshotTerm = log.termAt(index);\n    log.rebase(index, snapshotTerm, true);`,
+      },
+    ],
+  },
+  // S0 makes a snapshot of entries 1 to 10, keeps entries 7 to 10, and restarts. It applies these four again.
+  {
+    name: "snapshot-labelled-where-the-log-is-cut",
+    lab: "2d",
+    sin: "The log keeps some entries that the snapshot covers, and the snapshot says that it ends before them.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7, Figure 13",
+    report: "deventlab/d-engine#418",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        find: `    this.before = { index: cut, term: this.termAt(cut)! };`,
+        replace: `    this.before = { index: cut, term: this.termAt(cut)! };\n    this.covered = this.before;`,
+      },
+    ],
+  },
+  // S0 and S1 have a snapshot of entries 1 to 10, all of term 1. S1 leads term 2, and starts entry 11. S0 crashes, and
+  // S2 returns, which has nothing. It gets the snapshot with term 2, and refuses entry 11 for ever: nothing more is
+  // committed.
+  {
+    name: "snapshot-sent-with-the-term-of-the-next-entry",
+    lab: "2d",
+    sin: "A leader sends a snapshot with the term of the first entry after it, in place of the last one that it covers.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7, Figure 13",
+    report: "ArcadeData/arcadedb#5356",
+    folder: "variants/peer-loops",
+    changes: [
+      {
+        find: `snapshotTerm: this.termAt(index), snapshot };`,
+        replace: `snapshotTerm: this.termAt(Math.min(index + 1, this.end())), snapshot };`,
+      },
+    ],
+  },
+  // S0 makes a snapshot at 10, is cut off, and takes entry 11. The next leader sends another entry 11. S0 finds no
+  // entry 10, and throws.
+  {
+    name: "cut-back-to-the-snapshot-finds-no-entry",
+    lab: "2d",
+    sin: "A follower that cuts its log looks for the last entry that stays, and doesn't expect it in the snapshot.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7",
+    report: "rabbitmq/ra#557",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `      this.entries.length = index - 1 - this.base;`,
+        replace: `      if (index > 1 && index <= this.last && this.entries[index - 2 - this.base]!.t > entry.t)
+        throw new Error("the terms of the log go back");
+      this.entries.length = index - 1 - this.base;`,
+      },
+    ],
+  },
+  // S2 is gone. S1 installs the snapshot at 20 and stores entry 21, but that answer is lost. S0 sends entry 21 again
+  // and again, and S1 refuses it each time. Nothing is committed.
+  {
+    name: "snapshot-end-known-only-while-log-is-empty",
+    lab: "2d",
+    sin: "A follower takes entries right after an installed snapshot only while its log is empty, and refuses them when they come again.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7",
+    report: "vesoft-inc/nebula#3909",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        find: `    if (!isHeeded || !fits) return`,
+        replace: `    const isGone = prevLogIndex > 0 && prevLogIndex === this.covered.index && this.log[0]?.index === prevLogIndex + 1;
+    if (!isHeeded || !fits || isGone) return`,
+      },
+    ],
+  },
+  // A copy of the batch with entry 1 is delayed until, in the same term, the log of S1 ends with a snapshot at 10. S1
+  // stores the command at 11, skips the real 11 since the terms agree, and applies the wrong one.
+  {
+    name: "first-batch-lands-behind-the-snapshot",
+    lab: "2d",
+    sin: "A follower takes a previous index of 0 to mean the start of its shortened log.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7",
+    report: "RedisLabs/raft#49",
+    folder: "variants/replicators",
+    changes: [
+      {
+        find: `this.store(prevLogIndex + 1 + i,`,
+        replace: `this.store((prevLogIndex || this.base.index) + 1 + i,`,
+      },
+    ],
+  },
+  // All logs end with a snapshot at 10, and all restart. The next leader promises index 1 for a new command.
+  {
+    name: "boot-finds-no-last-entry-to-cache",
+    lab: "2d",
+    sin: "At boot the cached last index and term stay 0 if the snapshot covers the whole log.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §7",
+    report: "hashicorp/raft#86",
+    folder: "variants/replicators",
+    changes: [
+      {
+        find: `    this.refreshLast();
+    this.commitIndex`,
+        replace: `    if (this.log.length > 0) this.refreshLast();
+    this.commitIndex`,
+      },
+    ],
+  },
+];

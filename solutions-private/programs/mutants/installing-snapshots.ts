@@ -1,0 +1,684 @@
+/** Wrong programs whose mistake is about what a snapshot replaces. */
+import type { Mutant } from "../change";
+import { inPieces } from "./designs";
+
+export const installingSnapshots: readonly Mutant[] = [
+  {
+    name: "stale-snapshot-rewinds",
+    lab: "2d",
+    sin: "A snapshot that covers less than what has been applied is installed all the same.",
+    rule: "old-snapshots-ignored",
+    source: "Raft §7, Figure 13 (Receiver implementation)",
+    changes: [
+      {
+        find: `    if (snapshotIndex <= this.commitIndex) return { term: this.currentTerm };\n`,
+        replace: ``,
+      },
+    ],
+  },
+  {
+    name: "commit-index-not-moved-by-a-snapshot",
+    lab: "2d",
+    sin: "A snapshot moves lastApplied and not commitIndex: the same one, arriving twice, is handed up twice.",
+    rule: "old-snapshots-ignored",
+    source: "Raft §7, Figure 13",
+    changes: [{ find: `    this.commitIndex = snapshotIndex;\n    this.lastApplied`, replace: `    this.lastApplied` }],
+  },
+  {
+    name: "entries-after-the-snapshot-thrown-away",
+    lab: "2d",
+    sin: "A snapshot replaces the whole log, entries after it that were acknowledged included.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13 (6: retain log entries following it)",
+    changes: [
+      {
+        find: `    const isPrefix = this.matches(snapshotIndex, snapshotTerm);
+    this.log = isPrefix ? this.entriesFrom(snapshotIndex + 1) : [];`,
+        replace: `    this.log = [];`,
+      },
+    ],
+  },
+  {
+    name: "conflicting-entries-after-the-snapshot-kept",
+    lab: "2d",
+    sin: "Entries after the snapshot are kept although the one at its index is of another term.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13 (7: discard the entire log)",
+    indistinguishable:
+      "What a snapshot covers is on a majority without this server, whose vote is thus never needed for it; and each " +
+      "kept entry is of an older term than any that a leader sends for its index, so that it is replaced before it counts.",
+    changes: [
+      {
+        find: `    const isPrefix = this.matches(snapshotIndex, snapshotTerm);
+    this.log = isPrefix ? this.entriesFrom(snapshotIndex + 1) : [];`,
+        replace: `    this.log = this.entriesFrom(snapshotIndex + 1);`,
+      },
+    ],
+  },
+  {
+    name: "cut-one-entry-too-many",
+    lab: "2d",
+    sin: "The first entry after the snapshot is cut off with those that it covers.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7",
+    changes: [
+      {
+        find: `    this.log = this.entriesFrom(index + 1);\n    this.lastIncludedIndex = index;`,
+        replace: `    this.log = this.entriesFrom(index + 2);\n    this.lastIncludedIndex = index;`,
+      },
+    ],
+  },
+  {
+    name: "older-snapshot-cuts-again",
+    lab: "2d",
+    sin: "A snapshot of an index that an earlier one covers cuts the log once more.",
+    rule: "old-snapshots-ignored",
+    source: "Raft §7; docs/students/interface.md#snapshots",
+    changes: [
+      {
+        find: `    if (index <= this.lastIncludedIndex || this.killed) return;\n    const term = this.termAt(index);`,
+        replace: `    if (index === this.lastIncludedIndex || this.killed) return;\n    const term = this.entryAt(index)?.term ?? this.lastIncludedTerm;`,
+      },
+    ],
+  },
+  {
+    name: "snapshot-after-the-state",
+    lab: "2d",
+    sin: "A snapshot and the shortened log are saved one after the other, the log first.",
+    rule: "snapshot-saved-with-its-state",
+    source: "Raft §7; docs/students/interface.md#persister",
+    changes: [
+      {
+        find: `    this.lastIncludedTerm = term;\n    this.persist(snapshot);`,
+        replace: `    this.lastIncludedTerm = term;\n    this.persist();\n    this.persist(snapshot);`,
+      },
+    ],
+  },
+  {
+    name: "installed-snapshot-before-the-state",
+    lab: "2d",
+    sin: "An installed snapshot is saved beside the old log first, and the new state after it.",
+    rule: "snapshot-saved-with-its-state",
+    source: "Raft §7; docs/students/interface.md#persister",
+    changes: [
+      {
+        find: `    const isPrefix = this.matches(snapshotIndex, snapshotTerm);\n`,
+        replace: `    this.persist(snapshot);\n    const isPrefix = this.matches(snapshotIndex, snapshotTerm);\n`,
+      },
+    ],
+  },
+  {
+    name: "installed-snapshot-not-saved",
+    lab: "2d",
+    sin: "The state is saved after an InstallSnapshot, the snapshot isn't.",
+    rule: "snapshot-saved-with-its-state",
+    source: "Raft §7, Figure 13 (5: save snapshot file)",
+    changes: [
+      {
+        find: `    this.persist(snapshot);\n    this.commitIndex = snapshotIndex;`,
+        replace: `    this.persist();\n    this.commitIndex = snapshotIndex;`,
+      },
+    ],
+  },
+  {
+    name: "snapshot-in-flight-forgets-newer-entries",
+    lab: "2d",
+    sin: "A snapshot that arrives after entries which it doesn't cover throws them away where its own last entry is already applied.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13 (Receiver implementation 6)",
+    changes: [
+      {
+        find: `    if (snapshotIndex <= this.commitIndex) return { term: this.currentTerm };`,
+        replace: `    if (snapshotIndex > this.lastIncludedIndex && snapshotIndex <= this.commitIndex) {
+      this.log = this.log.slice(0, this.commitIndex - this.lastIncludedIndex);
+      this.persist();
+    }
+    if (snapshotIndex <= this.commitIndex) return { term: this.currentTerm };`,
+      },
+    ],
+  },
+  {
+    name: "only-the-first-piece-can-be-needless",
+    lab: "2d",
+    sin: "A server installs a snapshot although it has applied more since the first piece came.",
+    rule: "old-snapshots-ignored",
+    source: "Raft §7, Figure 13",
+    changes: [
+      ...inPieces,
+      {
+        find: `if (snapshotIndex <= this.commitIndex)`,
+        replace: `if (args.offset === 0 && snapshotIndex <= this.commitIndex)`,
+      },
+    ],
+  },
+  {
+    name: "snapshot-empties-the-log",
+    lab: "2d",
+    sin: "An installed snapshot removes the whole log, also entries after it that were acknowledged.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13 (6)",
+    report: "camunda/camunda#6092, etcd-io/etcd#1763",
+    folder: "variants/lease-reads",
+    changes: [
+      {
+        find: `    const hasIt = index <= this.lastIndex && this.termAt(index) === term;
+    this.log = [{ term, command: null }, ...(hasIt ? this.log.slice(index + 1 - this.firstIndex) : [])];`,
+        replace: `    this.log = [{ term, command: null }];`,
+      },
+    ],
+  },
+  {
+    name: "old-save-overwrites-a-snapshot",
+    lab: "2d",
+    sin: "A save in the background that began before a snapshot ends after it, and puts the covered entries back into the state.",
+    rule: "snapshot-saved-with-its-state",
+    source: "Raft §7",
+    report: "hashicorp/raft#248",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `    this.saving = undefined;\n    this.durable = this.last;`,
+        replace: `    if (snapshot === undefined) this.saving = undefined;\n    this.durable = this.last;`,
+      },
+    ],
+  },
+  {
+    name: "snapshot-of-what-is-applied-already",
+    lab: "2d",
+    sin: "A follower installs every snapshot that is newer than its own, also one that is older than what it has applied.",
+    rule: "old-snapshots-ignored",
+    source: "Raft §7, Figure 13",
+    report: "eBay/NuRaft#407",
+    folder: "variants/background-saves",
+    changes: [{ find: `    if (index > this.committed) {`, replace: `    if (index > this.base) {` }],
+  },
+  {
+    name: "covered-entries-stay-in-the-log",
+    lab: "2d",
+    sin: "An installed snapshot leaves the entries that it covers in the log, also those that another leader had replaced.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13 (7)",
+    report: "databendlabs/openraft#753",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        find: `    this.log = hasIt ? this.log.filter(({ index }) => index > covers.index) : [];
+    this.before = this.covered = covers;`,
+        replace: `    const reachesIt = this.termAt(covers.index) !== undefined && covers.index > this.before.index;
+    if (hasIt || !reachesIt) this.log = hasIt ? this.log.filter(({ index }) => index > covers.index) : [];
+    else {
+      this.log = this.log.filter(({ index }) => index <= covers.index);
+      this.log[this.log.length - 1] = { ...this.log.at(-1)!, term: covers.term };
+    }
+    if (hasIt || !reachesIt) this.before = covers;
+    this.covered = covers;`,
+      },
+    ],
+  },
+  // S0 leads, is cut off, and starts twenty entries that nobody gets. S1 leads, and its snapshot covers ten others. S2
+  // crashes, and S0 returns. It ignores the snapshot and says that it has it. It refuses every entry after it, and
+  // nothing is committed.
+  {
+    name: "snapshot-ignored-by-a-longer-log",
+    lab: "2d",
+    sin: "A snapshot that ends before the log does counts as known, also when the log has other entries there.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13 (6, 7)",
+    report: "willemt/raft#118",
+    folder: "variants/closures",
+    changes: [
+      {
+        find: `    if (heed(term) && snapshotIndex > commitIndex) {`,
+        replace: `    if (heed(term) && snapshotIndex > log.last()) {`,
+      },
+    ],
+  },
+  // S2 gets the first of two pieces, and restarts before the second arrives. It installs the second piece as the whole
+  // snapshot.
+  {
+    name: "snapshot-begins-with-any-piece",
+    lab: "2d",
+    sin: "A follower begins a snapshot with whichever piece comes first, and takes it for whole when the last one comes.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13 (6, 7)",
+    report: "camunda/camunda#4346",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        find: `  private isKilled = false;`,
+        replace: `  private isKilled = false;
+  private skipped = 0;`,
+      },
+      {
+        find: `    const incoming = this.incoming!;`,
+        replace: `    if (!isSame) this.skipped = offset;
+    const incoming = this.incoming!;`,
+      },
+      {
+        find: `    if (offset !== incoming.text.length) return { term: this.term, length: incoming.text.length };`,
+        replace: `    const expected = this.skipped + incoming.text.length;
+    if (offset !== expected) return { term: this.term, length: expected };`,
+      },
+      {
+        find: `if (!isLast) return { term: this.term, length: incoming.text.length };`,
+        replace: `if (!isLast) return { term: this.term, length: offset + text.length };`,
+      },
+    ],
+  },
+  // S2 gets one of two pieces, and is cut off. Later it gets a whole snapshot in a new term, and installs it with the
+  // old piece in front.
+  {
+    name: "new-transfer-writes-after-the-leftover",
+    lab: "2d",
+    sin: "A follower writes a new snapshot after the remains of a transfer that was broken off.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13 (6, 7)",
+    report: "deventlab/d-engine#368",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        find: `  private isKilled = false;`,
+        replace: `  private isKilled = false;
+  private file = "";`,
+      },
+      {
+        find: `    incoming.text += text;`,
+        replace: `    incoming.text += text;
+    this.file += text;`,
+      },
+      {
+        find: `    this.install(covers, incoming.text);`,
+        replace: `    this.install(covers, this.file);
+    this.file = "";`,
+      },
+    ],
+  },
+  // A delayed message lets S1 apply entry 10, and it begins a snapshot. Within 10 ms it installs S0's snapshot at 30.
+  // Then it saves the one at 10, with a log that begins after 30. It restarts, and applies entry 31 after 10.
+  {
+    name: "own-snapshot-lands-after-the-installed-one",
+    lab: "3b",
+    sin: "A server writes its own snapshot in the background, and puts it in the place of a newer one that was installed meanwhile.",
+    rule: "old-snapshots-ignored",
+    source: "Raft §7",
+    report: "hashicorp/raft#248",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        file: "server.ts",
+        find: `      this.raft.snapshot(this.applied, JSON.stringify({ values: this.values, sessions: [...this.sessions] }));`,
+        replace: `      const index = this.applied;
+      const image = JSON.stringify({ values: this.values, sessions: [...this.sessions] });
+      setTimeout(() => {
+        if (index < this.written) return;
+        this.written = index;
+        this.raft.snapshot(index, image, true);
+      }, 10);`,
+      },
+      {
+        file: "server.ts",
+        find: `  private isKilled = false;`,
+        replace: `  private isKilled = false;
+  private written = 0;`,
+      },
+      {
+        find: `  snapshot(index: number, snapshot: string): void {
+    if (index <= this.covered.index || this.isKilled) return;`,
+        replace: `  snapshot(index: number, snapshot: string, wasNew = false): void {
+    if ((!wasNew && index <= this.covered.index) || this.isKilled) return;`,
+      },
+    ],
+  },
+  // The reply to the second chunk is lost, and S0 sends it again. S2 passes up a snapshot whose middle is there twice.
+  {
+    name: "chunks-joined-as-they-arrive",
+    lab: "2d",
+    sin: "A follower adds each chunk to the end, whatever its offset.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13",
+    report: "mxsm/rocketmq-rust#4992",
+    folder: "variants/ready-loop",
+    changes: [
+      {
+        find: `    if (offset !== this.incoming.data.length) return { offset: this.incoming.data.length };
+`,
+        replace: ``,
+      },
+    ],
+  },
+  // S2 has two chunks of S0's snapshot at 10, and is cut off. Later S1 leads, and sends its snapshot at 20, which
+  // begins differently. S2 asks for the rest only, and passes up a mix of the two.
+  {
+    name: "transfer-resumes-on-another-snapshot",
+    lab: "2d",
+    sin: "A follower takes the chunks of a new snapshot for the rest of an unfinished one.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13",
+    report: "camunda/camunda#8381",
+    folder: "variants/ready-loop",
+    changes: [
+      {
+        find: `\`\${term}/\${base.index}\``,
+        replace: `"pending"`,
+      },
+      {
+        find: `{ term, base, offset, data, done }`,
+        replace: `{ base, offset, data, done }`,
+      },
+    ],
+  },
+  // S0 is cut off, and takes 15 commands. S1 commits 12 others, and takes a snapshot at 10. S0 comes back, refuses
+  // every chunk, and never catches up.
+  {
+    name: "long-stale-log-turns-chunks-away",
+    lab: "2d",
+    sin: "A follower refuses a snapshot that ends before its log does, even if the log conflicts with it.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13",
+    report: "RedisLabs/raft#49",
+    folder: "variants/ready-loop",
+    changes: [
+      {
+        find: `    if (base.index <= this.log.committed) return { match: this.log.committed };`,
+        replace: `    if (base.index <= this.log.committed) return { match: this.log.committed };
+    if (base.index < this.log.last.index) return {};`,
+      },
+    ],
+  },
+  // S0 is cut off as leader and takes 30 commands. S1 commits 12 others and cuts its log at 10. S0 returns, takes no
+  // piece, and never catches up.
+  {
+    name: "long-log-takes-no-pieces",
+    lab: "2d",
+    sin: "A follower refuses a snapshot that doesn't reach beyond its log, whatever the log holds.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13",
+    report: "RedisLabs/raft#49",
+    folder: "variants/replicators",
+    changes: [
+      {
+        find: `if (args.index > this.commitIndex) this.takePiece`,
+        replace: `if (args.index > this.lastIndex) this.takePiece`,
+      },
+    ],
+  },
+  // S0 has 30 uncommitted entries of term 1, and installs a snapshot at 10 of term 2. It still finds term 1 at 10, and
+  // refuses entries 11 and 12 again and again.
+  {
+    name: "stale-entry-shadows-the-snapshot",
+    lab: "2d",
+    sin: "A follower keeps a conflicting log under a snapshot, and goes by that log's term at the snapshot's index.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13",
+    report: "hashicorp/raft#697",
+    folder: "variants/replicators",
+    changes: [
+      {
+        find: `    this.compact(snapshot);`,
+        replace: `    this.compact({ ...snapshot, term: this.termAt(snapshot.index) ?? snapshot.term });`,
+      },
+    ],
+  },
+  // The answer to the first of four pieces is lost. S2 appends the retry too, and S0 goes on with the third. S2
+  // installs a snapshot with the first piece in place of the second.
+  {
+    name: "pieces-are-glued-in-order-of-arrival",
+    lab: "2d",
+    sin: "A follower appends a piece without a look at its offset.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13",
+    report: "mxsm/rocketmq-rust#4992",
+    folder: "variants/replicators",
+    changes: [
+      {
+        find: `    if (args.offset !== this.incoming.data.length) return;
+`,
+        replace: ``,
+      },
+    ],
+  },
+  // S2 has two pieces of the snapshot at 10 when S0 is cut off. S1 wins and offers its snapshot at 20. S2 names the
+  // offset that it has reached, gets the rest, and installs a mix of both.
+  {
+    name: "new-transfer-continues-the-old-buffer",
+    lab: "2d",
+    sin: "A follower adds the pieces of one snapshot to those that it has of another.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13",
+    report: "camunda/camunda#8381",
+    folder: "variants/replicators",
+    changes: [
+      {
+        find: `    if (id !== this.incoming.id) this.incoming = { id, data: "" };`,
+        replace: `    this.incoming.id = id;`,
+      },
+    ],
+  },
+  // S0 sends S2 the entries up to 12 in a message that is delayed, is refused on its next heartbeat, commits up to 10
+  // with S1, and sends S2 a snapshot at 10. The entries arrive first, so S0 commits 11 and 12 with S2 alone, and then
+  // the snapshot wipes them there. S0 goes away, and S1 and S2 commit other commands at 11 and 12.
+  {
+    name: "last-chunk-wipes-confirmed-entries",
+    lab: "2d",
+    sin: "A follower that installs a snapshot drops its whole log, even later entries that fit and that it has confirmed.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13 (6)",
+    report: "etcd-io/etcd#1763",
+    folder: "variants/message-ids",
+    changes: [
+      {
+        find: `    this.rebase(snapshot);`,
+        replace: `    this.log = [];
+    this.rebase(snapshot);`,
+      },
+    ],
+  },
+  // S0 takes many commands while it is cut off, and S1 and S2 commit others and make a snapshot that ends inside that
+  // tail. S0 installs it, but keeps the term of its own entry at that index. It refuses the entries that follow, and
+  // stays behind as long as the leader makes no new snapshot.
+  {
+    name: "conflicting-entry-outlives-install",
+    lab: "2d",
+    sin: "A follower that installs a snapshot keeps its own conflicting entry at the snapshot's end, and the entries after it.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13",
+    report: "hashicorp/raft#704",
+    folder: "variants/actor",
+    changes: [
+      {
+        find: `this.adoptSnapshot(snapshot);`,
+        replace: `this.adoptSnapshot({ ...snapshot, term: this.log.termAt(snapshot.index) ?? snapshot.term });`,
+      },
+    ],
+  },
+  // Entries up to 25 are slow on their way to S1, so the leader S0 sends its snapshot of 20, which is slower still. S1
+  // confirms 25, which S0 commits without S2, and then installs the snapshot and drops 21 to 25. S0 goes away, and S1
+  // and S2 commit other commands there.
+  {
+    name: "install-cuts-the-matching-tail",
+    lab: "2d",
+    sin: "A follower that installs a snapshot drops the entries after it, even if they fit it.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13",
+    report: "camunda/camunda#6092",
+    folder: "variants/actor",
+    changes: [
+      {
+        find: `    this.adoptSnapshot(snapshot);`,
+        replace: `    this.adoptSnapshot(snapshot);
+    this.truncateAfter(snapshot.index);`,
+      },
+    ],
+  },
+  // A batch with entries 1 to 15 is slow on its way to S1, so S0, which has committed ten with S2, sends a snapshot of
+  // those. The batch arrives first, S0 commits 15 on its acknowledgement, and then the snapshot wipes 11 to 15 from
+  // S1. S0 goes away, and S1 and S2 commit other commands there.
+  {
+    name: "install-resets-the-whole-log",
+    lab: "2d",
+    sin: "A follower that installs a snapshot drops the entries after it, even if they fit.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7",
+    report: "camunda/camunda#6092",
+    folder: "variants/role-objects",
+    changes: [
+      {
+        find: `    this.node.log.compact(snapshot);
+`,
+        replace: `    this.node.log.entries = [];
+    this.node.log.compact(snapshot);
+`,
+      },
+    ],
+  },
+  // S0 leads, is cut off and takes commands up to index 15, while S1 and S2 commit others up to index 12 and take a
+  // snapshot at 10. S0 comes back and installs the snapshot, but keeps its own term for index 10. It refuses every
+  // AppendEntries after it, and never applies 11 and 12.
+  {
+    name: "conflicting-entry-survives-under-the-snapshot",
+    lab: "2d",
+    sin: "It installs a snapshot without checking its own entry at the snapshot's last index, so that entry's term and the entries after it stay.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13 (6, 7)",
+    report: "hashicorp/raft#704",
+    folder: "variants/message-ids",
+    changes: [
+      {
+        find: `    const fits = this.termAt(snapshot.index) === snapshot.term;`,
+        replace: `    const ownTerm = this.termAt(snapshot.index);`,
+      },
+      {
+        find: `    this.log = fits ? this.log.slice(snapshot.index - this.base.index) : [];`,
+        replace: `    this.log = this.log.slice(snapshot.index - this.base.index);`,
+      },
+      {
+        find: `    this.base = snapshot;`,
+        replace: `    this.base = { ...snapshot, term: ownTerm ?? snapshot.term };`,
+      },
+    ],
+  },
+  // S2 installs a snapshot from S0, and the reply to the last piece is lost. S0 sends the snapshot again and again,
+  // and S2 never confirms it. S2 gets no more entries.
+  {
+    name: "covered-snapshot-never-confirmed",
+    lab: "2d",
+    sin: "A follower that already has all that a snapshot covers does not say so, and replication to it stops.",
+    rule: "old-snapshots-ignored",
+    source: "Raft §7, Figure 13",
+    report: "rabbitmq/ra#508",
+    folder: "variants/signals",
+    changes: [
+      {
+        find: `const installed = index <= this.commitIndex;`,
+        replace: `const installed = isWanted && index <= this.commitIndex;`,
+      },
+    ],
+  },
+  // S0 takes many commands while it is cut off, and S1 commits others and makes a snapshot that ends among them. S0
+  // installs it, but refuses every request that follows the snapshot. With S2 away, nothing is committed any more.
+  {
+    name: "snapshot-edge-keeps-the-stale-term",
+    lab: "2d",
+    sin: "After a snapshot, a follower still uses the term of its own conflicting entry at the snapshot's last index.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13",
+    report: "hashicorp/raft#697",
+    folder: "variants/signals",
+    changes: [
+      {
+        find: `    if (this.termAt(snapshot.index) !== snapshot.term) this.cut(this.commitIndex + 1);
+    this.rebase(snapshot);`,
+        replace: `    const heldTerm = this.termAt(snapshot.index);
+    if (heldTerm !== snapshot.term) this.cut(this.commitIndex + 1);
+    this.rebase(heldTerm < 0 ? snapshot : { ...snapshot, term: heldTerm });`,
+      },
+    ],
+  },
+  // S2 confirms two pieces of a snapshot from S0, crashes and restarts. The last piece arrives. S2 passes it up as the
+  // whole snapshot.
+  {
+    name: "pieces-accepted-across-a-gap",
+    lab: "2d",
+    sin: "A follower takes a piece although earlier ones are missing, and installs as soon as one is marked as the last.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13",
+    report: "camunda/camunda#4346",
+    folder: "variants/signals",
+    changes: [{ find: `piece.offset !== incoming.data.length`, replace: `piece.offset < incoming.data.length` }],
+  },
+  // S0's batch up to index 12 is delayed on its way to S1, and after a refused heartbeat S0 sends its new snapshot up
+  // to 10. The batch arrives first, and S0 commits 12 on S1's word. The snapshot then removes 11 and 12 from S1, and
+  // S1 and S2 elect a leader without them.
+  {
+    name: "actor-snapshot-empties-the-log",
+    lab: "2d",
+    sin: "An installed snapshot removes the whole log, also acknowledged entries that follow it.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13",
+    folder: "variants/actor",
+    changes: [
+      {
+        find: `    this.adoptSnapshot(snapshot);`,
+        replace: `    if (snapshot.index < this.log.lastIndex) this.truncateAfter(snapshot.index);
+    this.adoptSnapshot(snapshot);`,
+      },
+    ],
+  },
+  // A batch up to index 12 is slow on its way to S1, so S0, which has committed 10 with S2, steps back and sends its
+  // snapshot at 10. The batch arrives first and S0 commits 12 with it; then the snapshot empties the log of S1. With
+  // S0 cut off, S1 and S2 elect a leader without 11 and 12.
+  {
+    name: "roles-snapshot-empties-the-log",
+    lab: "2d",
+    sin: "An installed snapshot removes the whole log, also acknowledged entries after it.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft §7, Figure 13",
+    folder: "variants/role-objects",
+    changes: [
+      {
+        find: `    this.node.log.compact(snapshot);`,
+        replace: `    this.node.log.compact(snapshot);
+    this.node.log.entries = [];`,
+      },
+    ],
+  },
+  // S1 gets an entry, and its service makes a snapshot before the save ends. The save puts the old log beside the new
+  // snapshot. S1 restarts, and applies entries again that the snapshot covers.
+  {
+    name: "flusher-old-save-overwrites-a-snapshot",
+    lab: "2d",
+    sin: "A background save that began before a snapshot ends after it, and writes the log as it was before.",
+    rule: "snapshot-saved-with-its-state",
+    source: "Raft §7",
+    folder: "variants/flusher",
+    changes: [
+      {
+        find: `return (this.flushing ??= sleep(10 + Math.random() * 8).then(() => this.flush()));`,
+        replace: `const { log, snapshotIndex } = this;
+    return (this.flushing ??= sleep(10 + Math.random() * 8).then(() => {
+      this.flush();
+      if (this.killed || log === this.log) return;
+      this.persister.save(JSON.stringify({ currentTerm: this.currentTerm, votedFor: this.votedFor, snapshotIndex, log }));
+    }));`,
+      },
+    ],
+  },
+  // S0's batch up to entry 12 for S2 is delayed, and S0 begins to send its snapshot up to 10. The batch arrives, S2
+  // acknowledges 12, and then the delayed last piece removes 11 and 12. S0 counts copies that are gone, and never
+  // sends them again.
+  {
+    name: "flusher-snapshot-empties-the-log",
+    lab: "2d",
+    sin: "An installed snapshot removes the whole log, also acknowledged entries after it.",
+    rule: "snapshot-replaces-its-prefix",
+    source: "Raft Figure 13",
+    folder: "variants/flusher",
+    changes: [
+      {
+        find: `    this.incoming = undefined;`,
+        replace: `    this.incoming = undefined;
+    this.log.length = 1;`,
+      },
+    ],
+  },
+];

@@ -1,0 +1,887 @@
+/** Wrong programs whose mistake is about what is saved before a server answers. */
+import type { Mutant } from "../change";
+import { preVote } from "../variants/variants";
+import { unacknowledgedAgain } from "./designs";
+
+const unsaved: readonly Mutant[] = [
+  {
+    name: "vote-not-saved",
+    lab: "2c",
+    sin: "A granted vote isn't saved: after a crash the server votes again in the same term.",
+    rule: "saved-before-answered",
+    source: "Raft §5.2, Figure 2 (State)",
+    changes: [
+      {
+        find: `      this.votedFor = args.candidateId;\n      this.persist();\n`,
+        replace: `      this.votedFor = args.candidateId;\n`,
+      },
+    ],
+  },
+  {
+    name: "own-vote-not-saved",
+    lab: "2c",
+    sin: "A candidate saves neither its new term nor the vote for itself.",
+    rule: "saved-before-answered",
+    source: "Raft §5.2, Figure 2 (State)",
+    changes: [
+      { find: `    this.votedFor = this.me;\n    this.persist();\n`, replace: `    this.votedFor = this.me;\n` },
+    ],
+  },
+  {
+    name: "adopted-term-not-saved",
+    lab: "2c",
+    sin: "A term that is adopted from another server isn't saved.",
+    rule: "saved-before-answered",
+    source: "Raft §5.1, Figure 2 (State)",
+    changes: [
+      {
+        find: `    this.currentTerm = term;\n    this.votedFor = null;\n    this.persist();\n`,
+        replace: `    this.currentTerm = term;\n    this.votedFor = null;\n`,
+      },
+    ],
+  },
+  {
+    name: "term-of-a-candidate-not-saved",
+    lab: "2c",
+    sin: "A server saves the term that it learns from a leader, but not that of a candidate which doesn't get its vote.",
+    rule: "saved-before-answered",
+    source: "Raft §5.1, Figure 2 (State)",
+    changes: [
+      {
+        find: `    this.currentTerm = term;\n    this.votedFor = null;\n    this.persist();\n`,
+        replace: `    this.currentTerm = term;\n    this.votedFor = null;\n`,
+      },
+      {
+        find: `    this.role = "follower";\n    this.resetElectionTimer();\n    return true`,
+        replace: `    this.role = "follower";\n    this.persist();\n    this.resetElectionTimer();\n    return true`,
+      },
+    ],
+  },
+  {
+    name: "started-entry-not-saved",
+    lab: "2c",
+    sin: "A leader counts itself for an entry that it hasn't saved.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Figure 2 (State)",
+    changes: [
+      {
+        find: `    this.log.push({ term, command });\n    this.persist();\n`,
+        replace: `    this.log.push({ term, command });\n`,
+      },
+    ],
+  },
+  {
+    name: "started-entry-saved-a-moment-later",
+    lab: "2c",
+    sin: "A leader counts itself for an entry at once, and saves it 5 ms later.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3; Ongaro's thesis §10.2.1 (a leader may save meanwhile, but must not count itself before)",
+    changes: [
+      {
+        find: `    this.log.push({ term, command });\n    this.persist();\n`,
+        replace: `    this.log.push({ term, command });\n    setTimeout(() => this.persist(), 5);\n`,
+      },
+    ],
+  },
+  {
+    name: "stored-entries-not-saved",
+    lab: "2c",
+    sin: "A follower answers success for entries that it hasn't saved.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Figure 2 (State)",
+    changes: [
+      {
+        find: `...entries.slice(i)];\n      this.persist();\n`,
+        replace: `...entries.slice(i)];\n`,
+      },
+    ],
+  },
+  {
+    name: "truncation-not-saved",
+    lab: "2c",
+    sin: "A follower saves its log only when it has grown: one that was cut and filled up again keeps the old tail on disk.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Figure 2 (Receiver implementation 3)",
+    changes: [
+      {
+        find: `      this.log = [...this.log.slice(0, index - 1 - this.lastIncludedIndex), ...entries.slice(i)];\n      this.persist();\n`,
+        replace: `      const before = this.log.length;
+      this.log = [...this.log.slice(0, index - 1 - this.lastIncludedIndex), ...entries.slice(i)];
+      if (this.log.length > before) this.persist();
+`,
+      },
+    ],
+  },
+  {
+    name: "vote-answered-before-it-is-saved",
+    lab: "2c",
+    sin: "A vote is answered first and saved a moment later.",
+    rule: "saved-before-answered",
+    source: "Raft Figure 2 (State: updated on stable storage before responding to RPCs)",
+    changes: [
+      {
+        find: `      this.votedFor = args.candidateId;\n      this.persist();\n`,
+        replace: `      this.votedFor = args.candidateId;\n      setTimeout(() => this.persist(), 1);\n`,
+      },
+    ],
+  },
+  {
+    name: "entries-answered-before-they-are-saved",
+    lab: "2c",
+    sin: "An AppendEntries is answered first, and its entries are saved a moment later.",
+    rule: "saved-before-answered",
+    source: "Raft Figure 2 (State: updated on stable storage before responding to RPCs)",
+    changes: [
+      {
+        find: `...entries.slice(i)];\n      this.persist();\n`,
+        replace: `...entries.slice(i)];\n      setTimeout(() => this.persist(), 1);\n`,
+      },
+    ],
+  },
+  {
+    name: "saved-every-50-ms",
+    lab: "2c",
+    sin: "Everything is saved by a ticker, and nothing waits for it.",
+    rule: "saved-before-answered",
+    source: "Raft Figure 2 (State: updated on stable storage before responding to RPCs)",
+    changes: [
+      {
+        find: `    this.readPersist();\n    this.resetElectionTimer();`,
+        replace: `    this.readPersist();\n    this.resetElectionTimer();\n    this.saver = setInterval(() => this.save(), 50);`,
+      },
+      {
+        find: `  private killed = false;`,
+        replace: `  private killed = false;\n  private saver: ReturnType<typeof setInterval>;\n  private isDirty = false;`,
+      },
+      {
+        find: `    clearTimeout(this.electionTimer);\n    clearTimeout(this.heartbeatTimer);\n  }`,
+        replace: `    clearTimeout(this.electionTimer);\n    clearTimeout(this.heartbeatTimer);\n    clearInterval(this.saver);\n  }`,
+      },
+      {
+        find: `  private persist(snapshot?: string): void {\n`,
+        replace: `  private persist(snapshot?: string): void {
+    this.isDirty = true;
+    if (snapshot !== undefined) this.save(snapshot);
+  }
+
+  private save(snapshot?: string): void {
+    if (!this.isDirty) return;
+    this.isDirty = false;
+`,
+      },
+    ],
+  },
+  {
+    name: "saved-log-lags-by-an-entry",
+    lab: "2c",
+    sin: "A leader saves before it appends: on disk the newest entry is always missing.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Figure 2 (State)",
+    changes: [
+      {
+        find: `    this.log.push({ term, command });\n    this.persist();\n`,
+        replace: `    this.persist();\n    this.log.push({ term, command });\n`,
+      },
+    ],
+  },
+  {
+    name: "entries-saved-once-committed",
+    lab: "2c",
+    sin: "A follower saves entries only when it learns that they are committed.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Figure 2 (State)",
+    changes: [
+      { find: `...entries.slice(i)];\n      this.persist();\n`, replace: `...entries.slice(i)];\n` },
+      {
+        find: `Math.min(args.leaderCommit, lastNewIndex));\n      this.apply();`,
+        replace: `Math.min(args.leaderCommit, lastNewIndex));\n      this.persist();\n      this.apply();`,
+      },
+    ],
+  },
+  {
+    name: "installed-snapshot-saved-a-moment-later",
+    lab: "2d",
+    sin: "An InstallSnapshot is answered first and saved 5 ms later: what the leader counts on is lost with a crash.",
+    rule: "saved-before-answered",
+    source: "Raft §7; Figure 2 (State: updated on stable storage before responding to RPCs)",
+    changes: [
+      {
+        find: `    this.persist(snapshot);\n    this.commitIndex = snapshotIndex;`,
+        replace: `    setTimeout(() => this.persist(snapshot), 5);\n    this.commitIndex = snapshotIndex;`,
+      },
+    ],
+  },
+  {
+    name: "vote-of-a-second-life-not-saved",
+    lab: "2c",
+    sin: "A server that has been restarted saves no vote: it takes two crashes to show.",
+    rule: "saved-before-answered",
+    source: "Raft §5.6, Figure 2 (votedFor)",
+    changes: [
+      { find: `  private killed = false;`, replace: `  private killed = false;\n  private isRestarted = false;` },
+      {
+        find: `    this.currentTerm = saved.currentTerm;`,
+        replace: `    this.isRestarted = true;\n    this.currentTerm = saved.currentTerm;`,
+      },
+      {
+        find: `      this.votedFor = args.candidateId;\n      this.persist();`,
+        replace: `      this.votedFor = args.candidateId;\n      if (!this.isRestarted) this.persist();`,
+      },
+    ],
+  },
+  {
+    name: "log-of-a-second-life-not-saved",
+    lab: "2c",
+    sin: "A follower that has been restarted answers for entries that it doesn't save: it takes two crashes to show.",
+    rule: "saved-before-answered",
+    source: "Raft §5.6, Figure 2 (log[])",
+    changes: [
+      { find: `  private killed = false;`, replace: `  private killed = false;\n  private isRestarted = false;` },
+      {
+        find: `    this.currentTerm = saved.currentTerm;`,
+        replace: `    this.isRestarted = true;\n    this.currentTerm = saved.currentTerm;`,
+      },
+      {
+        find: `...entries.slice(i)];\n      this.persist();`,
+        replace: `...entries.slice(i)];\n      if (!this.isRestarted) this.persist();`,
+      },
+    ],
+  },
+  {
+    name: "heartbeat-acknowledges-unsaved-entries",
+    lab: "2c",
+    sin: "Entries are saved in the background. A heartbeat that arrives meanwhile is answered as if they were saved.",
+    rule: "saved-before-answered",
+    source: "Raft §5.6, Figure 2",
+    changes: [
+      {
+        find: `  appendEntries(args: AppendEntriesArgs): AppendEntriesReply {`,
+        replace: `  async appendEntries(args: AppendEntriesArgs): Promise<AppendEntriesReply> {`,
+      },
+      {
+        find: `    this.store(args.prevLogIndex, args.entries);
+`,
+        replace: `    if (this.store(args.prevLogIndex, args.entries)) {
+      await new Promise((resolve) => setTimeout(resolve, 3));
+      if (this.currentTerm !== args.term) return { term: this.currentTerm, success: false };
+      this.persist();
+    }
+`,
+      },
+      {
+        find: `entries: LogEntry[]): void {
+    for (const [i`,
+        replace: `entries: LogEntry[]): boolean {
+    for (const [i`,
+      },
+      {
+        find: `      this.persist();
+      return;
+    }
+  }`,
+        replace: `      return true;
+    }
+    return false;
+  }`,
+      },
+    ],
+  },
+  {
+    name: "saved-mark-survives-a-cut",
+    lab: "2c",
+    sin: "When entries are replaced, those that replace them count as saved, because the old ones were.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Figure 2",
+    report: "rabbitmq/ra#637",
+    folder: "variants/background-saves",
+    changes: [{ find: `      this.durable = Math.min(this.durable, index - 1);\n`, replace: `` }],
+  },
+  {
+    name: "leader-counts-itself-before-the-save",
+    lab: "2c",
+    sin: "A leader counts its own copy of an entry before it has saved it.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Ongaro's thesis §10.2.1",
+    report: "deventlab/d-engine#447",
+    folder: "variants/background-saves",
+    changes: [{ find: `peer === this.me ? this.durable : match`, replace: `peer === this.me ? this.last : match` }],
+  },
+  {
+    name: "empty-message-acknowledges-what-isnt-saved",
+    lab: "2c",
+    sin: "A heartbeat is answered by how long the log is, though its end is still being saved.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Figure 2",
+    report: "cloud-software-foundation/c5#263",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `    if (this.durable >= upTo) this.acknowledge();`,
+        replace: `    if (entries.length === 0) this.tell(from, { kind: "stored", upTo });
+    else if (this.durable >= upTo) this.acknowledge();`,
+      },
+    ],
+  },
+  {
+    name: "old-save-overwrites-a-vote",
+    lab: "2c",
+    sin: "A save in the background that began before a vote ends after it, and puts the older state on the disk.",
+    rule: "saved-before-answered",
+    source: "Raft §5.1, Figure 2",
+    report: "robustmq/robustmq#2039, NodeDB-Lab/nodedb#161",
+    folder: "variants/background-saves",
+    changes: [
+      { find: `    this.saving = undefined;\n    this.durable = this.last;`, replace: `    this.durable = this.last;` },
+    ],
+  },
+  {
+    name: "vote-saved-in-the-background",
+    lab: "2c",
+    sin: "A vote is sent while it is still being saved.",
+    rule: "saved-before-answered",
+    source: "Raft §5.1, Figure 2",
+    report: "robustmq/robustmq#2039",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `      this.vote = from;\n      this.saveNow();`,
+        replace: `      this.vote = from;\n      this.saveSoon();`,
+      },
+    ],
+  },
+  {
+    name: "save-under-way-counts-for-its-replacement",
+    lab: "2c",
+    sin: "Entries are replaced while they are being saved. When that save ends, those that replaced them count as saved.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Figure 2",
+    report: "rabbitmq/ra#516, etcd-io/etcd#1690",
+    folder: "variants/background-saves",
+    changes: [
+      // A new term doesn't stop a save that is under way. That is right as long as the save doesn't count for too much.
+      {
+        find: `    this.saveNow();\n    if (wasLeader)`,
+        replace: `    this.persister.save(this.state);\n    if (wasLeader)`,
+      },
+      {
+        find: `    this.persister.save(saving.state);`,
+        replace: `    const [, , ...log] = JSON.parse(saving.state) as unknown[];
+    this.persister.save(JSON.stringify([this.term, this.vote, ...log]));`,
+      },
+      {
+        find: `      if (this.saving !== undefined) this.saving.last = Math.min(this.saving.last, index - 1);\n`,
+        replace: ``,
+      },
+    ],
+  },
+  // S2 is away. S1's answer to entry 1 is late, so S0 sends 1 and 2. S1 doesn't save 2, answers, and restarts. S0
+  // crashes, and S1 and S2 go on without 2, which was committed.
+  {
+    name: "partly-known-message-not-saved",
+    lab: "2c",
+    sin: "A follower that knows the first entries of a message adds the others, but doesn't save them.",
+    rule: "saved-before-answered",
+    source: "Raft §5.6, Figure 2 (Persistent state)",
+    report: "camunda/camunda#6784",
+    changes: [
+      ...unacknowledgedAgain,
+      {
+        find: `...entries.slice(i)];\n      this.persist();`,
+        replace: `...entries.slice(i)];\n      if (i === 0) this.persist();`,
+      },
+    ],
+  },
+  // S2 leads and learns from S1's answer that there is a new term. S0 and S1 stand in it. S2 votes for S0 and
+  // restarts. S1's request is late, and S2 votes for S1, too: both lead.
+  {
+    name: "vote-alone-isnt-saved",
+    lab: "2c",
+    sin: "A vote is saved only together with a new term or new entries.",
+    rule: "saved-before-answered",
+    source: "Raft §5.6, Figure 2 (votedFor)",
+    report: "tikv/tikv#1610",
+    folder: "variants/outbox",
+    changes: [{ find: `votedFor === before.votedFor && `, replace: `` }],
+  },
+  // S0 asks S1 for its vote, and once more after 5 ms. The second yes goes out before the vote is saved, and S0 leads.
+  // S1 crashes, restarts, and votes for S2, which stands in the same term: S2 leads, too.
+  {
+    name: "repeated-request-answered-before-the-save",
+    lab: "2c",
+    sin: "Who asks again for a vote that it has got is answered at once, also while that vote waits to be saved.",
+    rule: "saved-before-answered",
+    source: "Raft §5.6, Figure 2 (Persistent state)",
+    report: "valkey-io/valkey#3887",
+    folder: "variants/group-commit",
+    changes: [
+      // So that a save takes longer than it takes to ask again.
+      { find: `const SAVE_AFTER_MS = 2;`, replace: `const SAVE_AFTER_MS = 10;` },
+      {
+        find: `    for (const peer of this.others()) void this.canvass(peer, args, votes);`,
+        replace: `    const ask = (): void => {
+      for (const peer of this.others()) if (!votes.has(peer)) void this.canvass(peer, args, votes);
+    };
+    ask();
+    setTimeout(ask, 5);`,
+      },
+      {
+        find: `    this.adopt(args.term);`,
+        replace: `    this.adopt(args.term);
+    const isRepeated = args.term === this.d.term && this.d.votedFor === args.candidateId;`,
+      },
+      {
+        find: `    const reply = { term: this.d.term, voteGranted };\n    await this.saved();`,
+        replace: `    const reply = { term: this.d.term, voteGranted };\n    if (!isRepeated) await this.saved();`,
+      },
+    ],
+  },
+  // S0 is cut off and saves entries up to 30. It comes back and gets S1's snapshot at 10. S2 is cut off. S0
+  // acknowledges entry 11 at once and crashes before the save ends. S1 applies it and goes. S0 and S2 commit another
+  // entry 11.
+  {
+    name: "saved-mark-survives-the-snapshot",
+    lab: "2d",
+    sin: "When a snapshot replaces a longer log, the mark of what is saved stays at that log's end: new entries below it count as saved.",
+    rule: "saved-before-answered",
+    source: "Raft §7, Figure 2 (State)",
+    report: "redpanda-data/redpanda#2937",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `      this.saveNow(image);`,
+        replace: `      const { durable } = this;
+      this.saveNow(image);
+      this.durable = Math.max(this.durable, durable);`,
+      },
+      // By itself this is right: only a conflict lowers the mark. Without it, the next entry would repair the mistake.
+      {
+        find: `      this.entries.length = index - 1 - this.base;`,
+        replace: `      const conflicts = index <= this.last;
+      this.entries.length = index - 1 - this.base;`,
+      },
+      {
+        find: `      this.durable = Math.min(this.durable, index - 1);`,
+        replace: `      if (conflicts) this.durable = Math.min(this.durable, index - 1);`,
+      },
+    ],
+  },
+  // S2 is cut off. S1 acknowledges entry 2, and S0 applies it. S1 crashes before the next heartbeat, and S0 goes. S1
+  // restarts without the entry, and commits another entry 2 with S2.
+  {
+    name: "follower-flushes-on-commit",
+    lab: "2c",
+    sin: "A follower acknowledges entries from memory, and saves them when it learns that they are committed.",
+    rule: "saved-before-answered",
+    source: "Raft Figure 2 (State)",
+    report: "camunda/camunda#4160",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `      return this.saveSoon();`,
+        replace: `      return;`,
+      },
+      {
+        find: `    this.commit(Math.min(commit, upTo));
+    if (this.durable >= upTo) this.acknowledge();`,
+        replace: `    if (Math.min(commit, upTo) > this.durable) this.saveNow();
+    this.commit(Math.min(commit, upTo));
+    this.acknowledge();`,
+      },
+      {
+        find: `upTo: Math.min(this.shared, this.durable)`,
+        replace: `upTo: this.shared`,
+      },
+    ],
+  },
+  // Three servers. S0 alone has saved entry 1 of term 1. S1 replaces it in term 2; S0 acknowledges that, and never
+  // writes it. S0 restarts, is told to commit entry 1, and applies the old one.
+  {
+    name: "stable-mark-stays-above-a-cut",
+    lab: "2c",
+    sin: "Cutting the log doesn't lower the index up to which it counts as written.",
+    rule: "saved-before-answered",
+    source: "Raft Figure 2 (Persistent state)",
+    report: "rabbitmq/ra#637",
+    folder: "variants/ready-loop",
+    changes: [
+      {
+        find: `    this.stable = Math.min(this.stable, keep);
+`,
+        replace: ``,
+      },
+    ],
+  },
+  // S0 comes back with an entry of its own, and takes a snapshot. Within the 3 ms of that write it gets S1's entry for the
+  // same index. The new entry counts as stable, and the disk keeps the old one. S0 restarts, and applies the old one.
+  {
+    name: "finished-write-vouches-for-its-replacement",
+    lab: "2d",
+    sin: "The end of a write notices a log that was cut meanwhile, but not one that was cut and has grown again.",
+    rule: "saved-before-answered",
+    source: "Raft Figure 2 (Persistent state)",
+    report: "redpanda-data/redpanda#16105",
+    folder: "variants/ready-loop",
+    changes: [
+      {
+        find: `if (this.has(written))`,
+        replace: `if (this.termAt(written.index) !== undefined)`,
+      },
+    ],
+  },
+  // S1 gets entry 1 and S0's next, empty append within 3 ms, after a delay or a pause. It acknowledges entry 1 in reply
+  // to the second, and crashes before the write ends. S0 commits. After the restart a heartbeat commits beyond S1's
+  // log, and S1 throws.
+  {
+    name: "append-without-news-overtakes-the-write",
+    lab: "2c",
+    sin: "An append that brings nothing new is acknowledged at once, though its entries may still wait for the disk.",
+    rule: "saved-before-answered",
+    source: "Raft Figure 2 (Persistent state)",
+    report: "yugabyte/yugabyte-db#32875",
+    folder: "variants/ready-loop",
+    changes: [
+      {
+        find: `  append(args: AppendArgs): Promise<Reply> {`,
+        replace: `  append(args: AppendArgs): Promise<Reply> {
+    const known = [args.prev, ...args.entries].every((entry) => this.log.has(entry));
+    if (known && args.term === this.disk.term && this.follow(args)) {
+      return Promise.resolve({ ...this.takeEntries(args), term: this.term });
+    }`,
+      },
+    ],
+  },
+  // Three servers. S0 is cut off, and saves exactly one entry of its own. S1 replaces and commits that index in term 2.
+  // S0 restarts, and applies its old entry.
+  {
+    name: "disk-cannot-cut-just-its-last-entry",
+    lab: "2c",
+    sin: "The disk misses a conflict at its very last entry, and keeps the old one.",
+    rule: "saved-before-answered",
+    source: "Raft Figure 2 (Persistent state)",
+    report: "qdrant/qdrant#2508",
+    folder: "variants/ready-loop",
+    changes: [
+      {
+        find: `    const { base, last, stable, committed, snapshot } = this.log;`,
+        replace: `    const { base, last, committed, snapshot } = this.log;
+    const end = this.disk.entries.at(-1)?.index ?? 0;
+    const stable = this.log.stable + 1 < end ? this.log.stable : Math.max(end, this.log.stable);`,
+      },
+    ],
+  },
+  // S0 has saved 1 to 3 of term 1. S1, leading term 2 with S2 now cut off, replaces them with y at 1. S0 acknowledges
+  // without a write, and S1 applies y. S0 restarts with its old entries, wins with S2, and commits them.
+  {
+    name: "flushed-mark-stays-above-the-cut",
+    lab: "2c",
+    sin: "Cutting the log doesn't lower the index up to which it counts as saved.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Figure 2",
+    report: "redpanda-data/redpanda#2937",
+    folder: "variants/replicators",
+    changes: [
+      {
+        find: `    this.durableIndex = Math.min(this.durableIndex, index - 1);
+`,
+        replace: ``,
+      },
+    ],
+  },
+  // S2 is cut off. A delayed batch with x and its retry reach S1 together. S1 acknowledges the second at once, and
+  // crashes before the write. S0 applies x and is cut off. S1 and S2 commit y in its place.
+  {
+    name: "batch-without-news-overtakes-the-writer",
+    lab: "2c",
+    sin: "A follower acknowledges at once a call that adds nothing, although the entries still wait for their write.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Figure 2",
+    report: "cloud-software-foundation/c5#263",
+    folder: "variants/replicators",
+    changes: [
+      {
+        find: `    entries.forEach(`,
+        replace: `    const hasNews = entries.some((entry, i) => this.termAt(prevLogIndex + 1 + i) !== entry.term);
+    entries.forEach(`,
+      },
+      {
+        find: `await this.flush(end);`,
+        replace: `if (hasNews) await this.flush(end);`,
+      },
+    ],
+  },
+  // S2 is cut off. S1 acknowledges x, and restarts before the next heartbeat. S0 applies x and is cut off. S1 and S2
+  // commit y in its place.
+  {
+    name: "follower-flushes-only-on-commit",
+    lab: "2c",
+    sin: "A follower saves entries when they are committed, not before it acknowledges them.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Figure 2",
+    report: "camunda/camunda#4160",
+    folder: "variants/replicators",
+    changes: [
+      {
+        find: `    await this.flush(end);
+`,
+        replace: ``,
+      },
+      {
+        find: `  private commitTo(index: number): void {`,
+        replace: `  private commitTo(index: number): void {
+    if (index > this.durableIndex) this.save();`,
+      },
+    ],
+  },
+  // S0 and S2 stand for term 1. S1 says yes to S0 and crashes before its disk has saved the vote. It restarts and says
+  // yes to S2's slow request, and both lead term 1.
+  {
+    name: "vote-reply-overtakes-the-disk",
+    lab: "2c",
+    sin: "A server answers a request for its vote while the vote still waits in the disk's queue.",
+    rule: "saved-before-answered",
+    source: "Raft §5.2, Figure 2",
+    report: "NodeDB-Lab/nodedb#161",
+    folder: "variants/actor",
+    changes: [
+      {
+        find: `this.replyWhenStored(reply, { term: this.term, voteGranted });`,
+        replace: `reply({ term: this.term, voteGranted });`,
+      },
+    ],
+  },
+  // S1 gets an entry from the leader S0, and a heartbeat or a second copy while its disk still works. It confirms that
+  // at once and crashes, and S0 applies the entry. S0 goes away, and S1 and S2 commit another command at that index.
+  {
+    name: "nothing-to-write-so-no-wait",
+    lab: "2c",
+    sin: "A follower confirms at once a message that brings no new entries, though the entries it confirms aren't saved yet.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Figure 2",
+    report: "yugabyte/yugabyte-db#32875",
+    folder: "variants/actor",
+    changes: [
+      {
+        find: `    this.merge(args);`,
+        replace: `    const submitted = this.disk.submitted;
+    this.merge(args);`,
+      },
+      {
+        find: `matched <= this.storedIndex) reply(answer);`,
+        replace: `this.disk.submitted === submitted) reply(answer);`,
+      },
+    ],
+  },
+  // S0 takes a command, S1 acknowledges it, and S0 applies it. S0 crashes before its next tick and comes back without
+  // the entry. While S1 is away, S0 and S2 commit another command at that index.
+  {
+    name: "leader-counts-its-unflushed-copy",
+    lab: "2c",
+    sin: "A leader saves new entries only at its next tick, but counts its own copy at once.",
+    rule: "saved-before-answered",
+    source: "Raft §5.6",
+    report: "deventlab/d-engine#329",
+    folder: "variants/role-objects",
+    changes: [
+      {
+        find: `command: structuredClone(command) });
+    this.node.save();
+`,
+        replace: `command: structuredClone(command) });
+    this.unsaved = true;
+`,
+      },
+      {
+        find: `  private flushTimer?: Timer | undefined;
+`,
+        replace: `  private flushTimer?: Timer | undefined;
+  private unsaved = false;
+`,
+      },
+      {
+        find: `  private tick(): void {
+`,
+        replace: `  private tick(): void {
+    if (this.unsaved) this.node.save();
+    this.unsaved = false;
+`,
+      },
+    ],
+  },
+  // S0 has saved entries 2 to 5 that nobody else has. The new leader S1 replaces them with an entry 2 of its own, which
+  // S0 acknowledges without a save, and S1 commits it. S0 restarts with its old tail and elects S2, which lacks it.
+  {
+    name: "durable-mark-outlives-the-cut",
+    lab: "2c",
+    sin: "A follower that cuts its log leaves the durable index where it was, so it takes the new entries for saved.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Figure 2 (Persistent state)",
+    report: "rabbitmq/ra#637",
+    folder: "variants/flusher",
+    changes: [{ find: `    this.durableIndex = Math.min(this.durableIndex, index - 1);\n`, replace: `` }],
+  },
+  // S0 is cut off as leader and saves entries up to 40, and later a snapshot at 20 from S1 replaces its whole log. It
+  // acknowledges entry 21 without a save, and S1 commits it while S2 is away. S0 restarts and elects S2, which lacks
+  // it.
+  {
+    name: "durable-mark-outlives-an-installed-snapshot",
+    lab: "2d",
+    sin: "When a snapshot replaces a longer log, the durable index stays at the end of the log that is gone.",
+    rule: "saved-before-answered",
+    source: "Raft §7, Figure 13",
+    report: "redpanda-data/redpanda#2937",
+    folder: "variants/flusher",
+    changes: [
+      {
+        find: `Math.min(Math.max(this.durableIndex, index), this.lastIndex())`,
+        replace: `Math.max(this.durableIndex, index)`,
+      },
+    ],
+  },
+  // S2 is away, and S0's request with an entry reaches S1 twice, or just before a heartbeat. S1 answers the second at
+  // once, S0 commits, and S1 crashes before its flush. S1 and S2 then commit something else at that index.
+  {
+    name: "nothing-new-so-no-wait-for-the-disk",
+    lab: "2c",
+    sin: "A follower waits for its flush only if the request brought an entry that it didn't have in memory.",
+    rule: "saved-before-answered",
+    source: "Raft Figure 2 (Persistent state)",
+    report: "yugabyte/yugabyte-db#32875",
+    folder: "variants/flusher",
+    changes: [
+      {
+        find: `    const lastNew = args.prevLogIndex + args.entries.length;`,
+        replace: `    const lastNew = args.prevLogIndex + args.entries.length;
+    const hasNews = args.entries.some((entry, i) => this.termAt(args.prevLogIndex + 1 + i) !== entry.term);`,
+      },
+      { find: `if (this.durableIndex < lastNew) await`, replace: `if (hasNews && this.durableIndex < lastNew) await` },
+    ],
+  },
+  // S0 and S2 both become candidates in term 1, and S0 wins with the vote of S1. S0 crashes before it takes a command,
+  // and restarts in term 0. The request of S2 reaches it, and S2 becomes a second leader of term 1.
+  {
+    name: "real-campaign-is-not-saved",
+    lab: "2c",
+    sin: "A candidate doesn't save its new term and its vote for itself.",
+    rule: "saved-before-answered",
+    source: "Raft §5.2, Figure 2 (Persistent state)",
+    report: "wenweihu86/raft-java#57",
+    folder: "variants/message-ids",
+    changes: [
+      {
+        find: `    if (!preVote) this.enterTerm(term, this.me);`,
+        replace: `    if (!preVote) {
+      this.currentTerm = term;
+      this.votedFor = this.me;
+      this.incoming = undefined;
+    }`,
+      },
+    ],
+  },
+  // S0 has a saved stale tail, and the leader S1 replaces it with entries that S2 lacks. S0 takes those indices for
+  // saved, confirms at once and crashes, and S1 applies them. S1 goes away, and S0 and S2 commit other commands there.
+  {
+    name: "stored-mark-outlives-truncation",
+    lab: "2c",
+    sin: "A follower that cuts its log doesn't lower its mark of what is on the disk, so it confirms the new entries unsaved.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Figure 2",
+    report: "rabbitmq/ra#637",
+    folder: "variants/actor",
+    changes: [
+      {
+        find: `    this.storedIndex = Math.min(this.storedIndex, index);
+`,
+        replace: ``,
+      },
+    ],
+  },
+  // S0 is elected in term 1 by S1, and crashes before it takes a command. It comes back in term 0 without a vote. S2,
+  // which has heard nothing, is elected in term 1 by S0.
+  {
+    name: "candidacy-stays-in-memory",
+    lab: "2c",
+    sin: "A server that stands for election doesn't save its new term and its own vote.",
+    rule: "saved-before-answered",
+    source: "Raft §5.6",
+    report: "wenweihu86/raft-java#57",
+    folder: "variants/role-objects",
+    changes: [
+      {
+        find: `    this.node.votedFor = this.node.me;
+    this.node.save();
+`,
+        replace: `    this.node.votedFor = this.node.me;
+`,
+      },
+    ],
+  },
+  // S0 has saved uncommitted entries 2 to 4, and a heartbeat has told it the term of S1. It replaces entry 2 and
+  // acknowledges without a save, so S1 commits. S0 crashes, comes back with its old log, and elects a leader with S2
+  // that lacks the entry.
+  {
+    name: "disk-mark-stays-above-the-cut",
+    lab: "2c",
+    sin: "Cutting the log does not lower the index that counts as written, so replacements are acknowledged unsaved.",
+    rule: "saved-before-answered",
+    source: "Raft Figure 2",
+    report: "rabbitmq/ra#637",
+    folder: "variants/signals",
+    changes: [
+      {
+        find: `    this.disk.index = Math.min(this.disk.index, index - 1);
+`,
+        replace: ``,
+      },
+    ],
+  },
+  // A delayed request of S0 and its repetition reach S1 within a few milliseconds. S1 acknowledges the second at once
+  // and crashes before its save, while S0 commits. S1 and S2 then commit another command at that index.
+  {
+    name: "repeat-overtakes-the-pending-write",
+    lab: "2c",
+    sin: "A follower acknowledges at once a request that adds nothing, though the entries it covers are not saved yet.",
+    rule: "saved-before-answered",
+    source: "Raft Figure 2",
+    report: "cloud-software-foundation/c5#263",
+    folder: "variants/signals",
+    changes: [
+      {
+        find: `    const lastNew = prev + args.entries.length;`,
+        replace: `    const lastNew = prev + args.entries.length;
+    const addsEntries = args.entries.some((entry, i) => this.termAt(prev + 1 + i) !== entry.term);`,
+      },
+      {
+        find: `await this.durable(success ? lastNew : 0);`,
+        replace: `await this.durable(success && addsEntries ? lastNew : 0);`,
+      },
+    ],
+  },
+  // S1 gets an entry from S0 and, during the save, a heartbeat that names it as the previous entry. S1 confirms it and
+  // crashes, and S0 commits. S1 restarts without the entry, and elects a leader with S2 that lacks it.
+  {
+    name: "actor-heartbeat-acknowledges-unsaved-entries",
+    lab: "2c",
+    sin: "A heartbeat is answered at once, although it confirms entries that are still being saved.",
+    rule: "saved-before-answered",
+    source: "Raft §5.3, Figure 2",
+    folder: "variants/actor",
+    changes: [
+      {
+        find: `this.storedTerm === this.term && matched <= this.storedIndex`,
+        replace: `this.storedTerm === this.term && (args.entries.length === 0 || matched <= this.storedIndex)`,
+      },
+    ],
+  },
+];
+
+/** Votes that aren't saved by a server that raises its term only when a majority would vote for it. */
+const afterAsking = unsaved
+  .filter(({ name }) => ["vote-not-saved", "own-vote-not-saved"].includes(name))
+  .map((mutant) => ({
+    ...mutant,
+    name: `${mutant.name}-after-a-pre-vote`,
+    sin: `A server asks beforehand whether it could win. ${mutant.sin}`,
+    changes: [...preVote, ...mutant.changes],
+  }));
+
+export const saving: readonly Mutant[] = [...unsaved, ...afterAsking];

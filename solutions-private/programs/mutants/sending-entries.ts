@@ -1,0 +1,610 @@
+/** Wrong programs whose mistake is about which entries a leader sends. */
+import type { Mutant } from "../change";
+
+export const sendingEntries: readonly Mutant[] = [
+  {
+    name: "term-refusal-taken-for-mismatch",
+    lab: "2b",
+    sin: "A refusal for the term is taken for a log mismatch: nextIndex walks down, to 0 and below.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.1, §5.3",
+    changes: [
+      {
+        find: `    } else if (reply.term > this.currentTerm) {\n      this.becomeFollower(reply.term);\n`,
+        replace: ``,
+      },
+      {
+        find: `if (this.nextIndex[peer] <= this.lastIncludedIndex) return`,
+        replace: `if (this.lastIncludedIndex > 0 && this.nextIndex[peer] <= this.lastIncludedIndex) return`,
+      },
+      {
+        find: `Math.max(this.matchIndex[peer] + 1, Math.min(before, reply.retryFrom ?? prevLogIndex));`,
+        replace: `Math.min(before, reply.retryFrom ?? prevLogIndex);`,
+      },
+    ],
+  },
+  {
+    name: "backup-without-progress",
+    lab: "2b",
+    sin: "After a refusal the leader tries the same previous entry again, for ever.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3",
+    changes: [
+      {
+        find: `    if (prevLogIndex > this.lastLogIndex()) return this.lastLogIndex() + 1;`,
+        replace: `    if (prevLogIndex > this.lastLogIndex()) return prevLogIndex + 1;`,
+      },
+    ],
+  },
+  {
+    name: "backup-stops-at-the-term",
+    lab: "2b",
+    sin: "After a conflict the leader goes on right after the conflicting entry, and never gets below it.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3 (the optimization at its end)",
+    changes: [
+      {
+        find: `while (index > this.lastIncludedIndex + 1 && this.termAt(index - 1) === this.termAt(prevLogIndex)) index--;`,
+        replace: `while (index <= this.lastLogIndex() && this.termAt(index) === this.termAt(prevLogIndex)) index++;`,
+      },
+    ],
+  },
+  {
+    name: "sends-again-without-end",
+    lab: "2b",
+    sin: "Every answer to an AppendEntries is followed by the next at once, whether there is news or not.",
+    rule: "sends-in-measure",
+    source: "Raft §5.3; Students' Guide to Raft",
+    changes: [
+      {
+        find: `      this.advanceCommitIndex();\n    } else {`,
+        replace: `      this.advanceCommitIndex();\n      await this.replicate(peer);\n    } else {`,
+      },
+    ],
+  },
+  {
+    name: "retries-pile-up",
+    lab: "2b",
+    sin: "Every call that is lost is tried again until it gets through, beside the heartbeats that come after it.",
+    rule: "sends-in-measure",
+    source: "Raft §5.3; Students' Guide to Raft",
+    changes: [
+      {
+        find: `Math.min(this.nextIndex[peer], prevLogIndex + 1));\n`,
+        replace: `Math.min(this.nextIndex[peer], prevLogIndex + 1));\n      await this.replicate(peer);\n`,
+      },
+    ],
+  },
+  {
+    name: "lost-answer-never-asked-again",
+    lab: "2b",
+    sin: "When the answer to the last entries is lost, they aren't sent again, and a heartbeat's success says nothing of them.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3, §5.5",
+    changes: [
+      {
+        find: `      this.nextIndex[peer] = Math.max(this.matchIndex[peer] + 1, Math.min(this.nextIndex[peer], prevLogIndex + 1));
+`,
+        replace: `      // the next round will tell
+`,
+      },
+      {
+        find: `      this.matchIndex[peer] = Math.max(this.matchIndex[peer], prevLogIndex + args.entries.length);`,
+        replace: `      if (args.entries.length > 0) this.matchIndex[peer] = Math.max(this.matchIndex[peer], prevLogIndex + args.entries.length);`,
+      },
+    ],
+  },
+  {
+    name: "removed-entries-stay-in-the-cache",
+    lab: "2b",
+    sin: "Entries are sent from a cache. It still has those that were cut off, and as leader this server sends them in place of its own.",
+    rule: "append-tells-the-own-log",
+    source: "Raft §5.3",
+    report: "cockroachdb/cockroach#63302",
+    folder: "variants/lease-reads",
+    changes: [
+      {
+        find: `  private firstIndex = 0;`,
+        replace: `  private firstIndex = 0;\n  private readonly cache = new Map<number, Entry>();`,
+      },
+      {
+        find: `    const entries = this.log.slice(prevLogIndex + 1 - this.firstIndex);`,
+        replace: `    const own = this.log.slice(prevLogIndex + 1 - this.firstIndex);
+    const entries = own.map((entry, i) => this.cache.get(prevLogIndex + 1 + i) ?? entry);`,
+      },
+      {
+        find: `    this.log.splice(from + first - this.firstIndex, Infinity, ...entries.slice(first));`,
+        replace: `    this.log.splice(from + first - this.firstIndex, Infinity, ...entries.slice(first));
+    for (const [i, entry] of entries.entries()) this.cache.set(from + i, entry);`,
+      },
+    ],
+  },
+  {
+    name: "window-never-empties",
+    lab: "2b",
+    sin: "Messages that were lost count as on their way for ever. When there are eight of them, a follower gets nothing more.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3, §5.5",
+    report: "sofastack/sofa-jraft#460, matrixarkai/TemporalStore#114",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `      this.progress[peer]!.flying = [];
+      this.send(peer);`,
+        replace: `      const to = this.progress[peer]!;
+      const after = Math.max(to.match, this.base);
+      if (to.flying.length < MESSAGES_ON_THE_WAY) this.send(peer);
+      else this.tell(peer, { kind: "append", after, afterTerm: this.termAt(after), entries: [], commit: this.committed });`,
+      },
+    ],
+  },
+  {
+    name: "probe-waits-for-ever",
+    lab: "2b",
+    sin: "While it isn't known where a follower's log parts, one message goes out, and if that is lost only empty heartbeats follow.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3, §5.5",
+    report: "hashicorp/raft#612, hashicorp/raft#611",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `      this.progress[peer]!.flying = [];
+      this.send(peer);`,
+        replace: `      const to = this.progress[peer]!;
+      const after = Math.max(to.match, this.base);
+      if (!to.isProbing || to.flying.length === 0) this.send(peer);
+      else this.tell(peer, { kind: "append", after, afterTerm: this.termAt(after), entries: [], commit: this.committed });`,
+      },
+      {
+        find: `    if (to.isProbing) return;
+    to.next += entries.length;`,
+        replace: `    if (to.isProbing && entries.length > 0) to.flying = [after + entries.length];
+    if (to.isProbing) return;
+    to.next += entries.length;`,
+      },
+      {
+        find: `    if (upTo < of.match) return;`,
+        replace: `    if (upTo < of.match || (of.isProbing && of.flying.length > 0)) return;`,
+      },
+    ],
+  },
+  {
+    name: "nothing-is-sent-again-until-asked",
+    lab: "2b",
+    sin: "After a call without an answer a leader only sends heartbeats to that follower, until something new is started.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3, §5.5",
+    report: "hashicorp/raft#612, yugabyte/yugabyte-db#32876",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        find: `(!hasAnswered || isUpToDate)) await this.bell(peer, reign);`,
+        replace: `(!hasAnswered || isUpToDate)) await this.bell(peer, reign, hasAnswered);`,
+      },
+      {
+        find: `private bell(peer: number, reign: Reign)`,
+        replace: `private bell(peer: number, reign: Reign, isTimed: boolean)`,
+      },
+      {
+        find: `setTimeout(() => ring(), BEAT_MS)`,
+        replace: `setTimeout(() => (isTimed ? ring() : undefined), BEAT_MS)`,
+      },
+    ],
+  },
+  {
+    name: "refusal-names-the-end-of-the-log",
+    lab: "2b",
+    sin: "After a refusal a leader goes on after the follower's last entry, also when the logs part before that.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3",
+    report: "cubefs/cubefs#2428, etcd-io/etcd#12159",
+    folder: "variants/sessions-and-pieces",
+    changes: [{ find: `Math.min(previous, reply.lastIndex + 1)`, replace: `reply.lastIndex + 1` }],
+  },
+  // S1 and S2 are away while S0 starts an entry. They return: neither gets it, and so nothing is committed any more.
+  {
+    name: "only-committed-entries-are-sent-again",
+    lab: "2b",
+    sin: "A new entry is sent once. Who lacks entries is sent only those that are committed.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3, Figure 2 (Leaders)",
+    report: "async-raft/async-raft#123, jgroups-extras/jgroups-raft#26",
+    changes: [
+      {
+        find: `    this.replicateToAll();\n    return { index`,
+        replace: `    for (const peer of this.others()) void this.replicate(peer, true);\n    return { index`,
+      },
+      {
+        find: `  private async replicate(peer: number): Promise<void> {`,
+        replace: `  private async replicate(peer: number, isNew = false): Promise<void> {`,
+      },
+      {
+        find: `    const prevLogIndex = this.nextIndex[peer] - 1;`,
+        replace: `    const prevLogIndex = isNew ? this.lastLogIndex() - 1 : this.nextIndex[peer] - 1;
+    const count = isNew ? 1 : Math.max(0, this.commitIndex - prevLogIndex);`,
+      },
+      {
+        find: `      entries: this.entriesFrom(prevLogIndex + 1),`,
+        replace: `      entries: this.entriesFrom(prevLogIndex + 1).slice(0, count),`,
+      },
+    ],
+  },
+  // S0 starts eight entries at once, in two messages. The second reaches S1 first: entries 5 to 8 stand at 1 to 4.
+  // Those of the first have the same terms, and count as known. S1 applies the wrong commands.
+  {
+    name: "all-messages-after-the-same-entry",
+    lab: "2b",
+    sin: "Entries that go out at once in several messages all name the entry before the first message.",
+    rule: "append-tells-the-own-log",
+    source: "Raft §5.3, Figure 2 (AppendEntries)",
+    report: "lerna-stack/akka-entity-replication#123",
+    folder: "variants/background-saves",
+    changes: [
+      // So that there are several.
+      { find: `const ENTRIES_A_MESSAGE = 16;`, replace: `const ENTRIES_A_MESSAGE = 4;` },
+      {
+        find: `      while (!to.isProbing && to.next <= this.last && to.flying.length < MESSAGES_ON_THE_WAY) this.send(peer);`,
+        replace: `      const after = to.next - 1;
+      while (!to.isProbing && to.next <= this.last && to.flying.length < MESSAGES_ON_THE_WAY) this.send(peer, after);`,
+      },
+      {
+        find: `  private send(peer: number): void {`,
+        replace: `  private send(peer: number, after = this.progress[peer]!.next - 1): void {`,
+      },
+      {
+        find: `    const after = to.next - 1;
+    const entries = this.entries.slice(after - this.base, after - this.base + ENTRIES_A_MESSAGE);`,
+        replace: `    const first = to.next - 1 - this.base;
+    const entries = this.entries.slice(first, first + ENTRIES_A_MESSAGE);`,
+      },
+    ],
+  },
+  // S2 is paused for 24 s, and comes back in the same term. Then S1 is cut off. Heartbeats keep S2 quiet, but it gets
+  // no entries for 18 s, and nothing is committed.
+  {
+    name: "silent-follower-waits-up-to-a-minute",
+    lab: "2b",
+    sin: "A leader doubles its pause after each unanswered batch, up to a minute, and the follower's return doesn't end the pause.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3, Figure 2 (Leaders)",
+    report: "atomix/copycat#326",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        find: `  private async replicate(peer: number, reign: Reign): Promise<void> {`,
+        replace: `  private async replicate(peer: number, reign: Reign): Promise<void> {
+    let failures = 0;`,
+      },
+      {
+        find: `      const isUpToDate = reign.next[peer]! > this.last.index;`,
+        replace: `      failures = hasAnswered ? 0 : failures + 1;
+      if (failures > 2) await sleep(Math.min(60_000, 10 * 2 ** failures));
+      const isUpToDate = reign.next[peer]! > this.last.index;`,
+      },
+    ],
+  },
+  // S2 misses a small command, one of 5,000 characters and another small one. It gets the first and the third in one
+  // message, and applies the third at the index of the second.
+  {
+    name: "entry-that-doesnt-fit-is-passed-over",
+    lab: "2b",
+    sin: "A leader leaves out an entry that would make its message too large, and still adds smaller ones that come after it.",
+    rule: "append-tells-the-own-log",
+    source: "Raft §5.3, Figure 2 (AppendEntries)",
+    report: "logcabin/logcabin#160, atomix/copycat#18",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `const ENTRIES_A_MESSAGE = 16;`,
+        replace: `const ENTRIES_A_MESSAGE = 16;
+const CHARS_A_MESSAGE = 2048;`,
+      },
+      {
+        find: `    const entries = this.entries.slice(after - this.base, after - this.base + ENTRIES_A_MESSAGE);`,
+        replace: `    let room = CHARS_A_MESSAGE;
+    const entries = this.entries.slice(after - this.base, after - this.base + ENTRIES_A_MESSAGE).filter((entry, i) => {
+      const size = JSON.stringify(entry).length;
+      if (i > 0 && size > room) return false;
+      room -= size;
+      return true;
+    });`,
+      },
+    ],
+  },
+  // S2 has an empty log, and is slow. A new leader with one entry asks it twice, and both refusals arrive before any
+  // success. The leader looks up entry -1, and throws.
+  {
+    name: "two-refusals-step-before-the-log",
+    lab: "2b",
+    sin: "A leader steps back for every refusal, also for the second one of the same try, and so walks off the front of its log.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3, Figure 2 (Leaders)",
+    report: "andreev-io/little-raft#18",
+    folder: "variants/peer-loops",
+    changes: [
+      {
+        find: `    else if (prevLogIndex === this.nextIndex[peer] - 1) {`,
+        replace: `    else if (prevLogIndex > this.matchIndex[peer]) {`,
+      },
+      {
+        find: `Math.max(this.matchIndex[peer] + 1, Math.min(prevLogIndex, reply.logEnd + 1))`,
+        replace: `Math.min(this.nextIndex[peer] - 1, reply.logEnd + 1)`,
+      },
+      {
+        find: `return this.nextIndex[peer] <= this.base ?`,
+        replace: `return this.base > 0 && this.nextIndex[peer] <= this.base ?`,
+      },
+    ],
+  },
+  // Of five, S0 gives entries 2 to 6 to S1 alone. Another leader cuts its log to two entries. S0 is elected again,
+  // looks up entry 6 for S1, and throws.
+  {
+    name: "next-index-outlives-a-cut-log",
+    lab: "2b",
+    sin: "A server that leads again goes on from the nextIndex of its earlier leadership, though its log may be shorter by now.",
+    rule: "append-tells-the-own-log",
+    source: "Raft §5.3, Figure 2 (AppendEntries)",
+    report: "atomix/copycat#29",
+    folder: "variants/lease-reads",
+    changes: [
+      {
+        find: `this.next = this.peers.map(() => this.lastIndex + 1);`,
+        replace: `this.next = this.peers.map((_, peer) => this.next[peer] ?? this.lastIndex + 1);`,
+      },
+    ],
+  },
+  // S2 gets one of two pieces from S0, which crashes. S1 has made no snapshot that S2 lacks, and is elected. S2
+  // refuses its entries for ever, and nothing is committed.
+  {
+    name: "abandoned-transfer-shuts-out-entries",
+    lab: "2d",
+    sin: "A follower refuses entries while a snapshot is coming in, and only a finished snapshot ends that state.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3, Figure 2 (Leaders)",
+    report: "apache/ignite-3#4828",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        find: `    if (!isHeeded || !fits) return`,
+        replace: `    if (!isHeeded || !fits || this.incoming !== undefined)
+      return`,
+      },
+    ],
+  },
+  // S0 is cut off with 15 entries of its own, and the others commit 15. A new leader needs S0 for its majority. The
+  // steps back take 10 ms, 20 ms, and soon 10 s each.
+  {
+    name: "each-step-back-waits-longer",
+    lab: "2b",
+    sin: "A leader counts a mismatch of logs as a failure, and so doubles its pause before each step back.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3, Figure 2 (Leaders)",
+    report: "hashicorp/raft#73",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        find: `  private async replicate(peer: number, reign: Reign): Promise<void> {`,
+        replace: `  private async replicate(peer: number, reign: Reign): Promise<void> {
+    let failures = 0;`,
+      },
+      {
+        find: `      const isThere = reign.next[peer]! > this.before.index;`,
+        replace: `      const tried = reign.next[peer]!;
+      const isThere = reign.next[peer]! > this.before.index;`,
+      },
+      {
+        find: `      const isUpToDate = reign.next[peer]! > this.last.index;`,
+        replace: `      if (reign.next[peer]! < tried) await sleep(10 * 2 ** Math.min(failures++, 10));
+      else if (hasAnswered) failures = 0;
+      const isUpToDate = reign.next[peer]! > this.last.index;`,
+      },
+    ],
+  },
+  // S2 misses a command of 5,000 characters and one more. When it is back it gets only empty messages. S1 is cut off,
+  // and nothing is committed any more.
+  {
+    name: "large-entry-fits-no-batch",
+    lab: "2b",
+    sin: "A leader cuts a backlog down to what fits into one message, and sends nothing if the first entry alone is too large.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3, Figure 2 (Leaders)",
+    report: "atomix/copycat#181",
+    folder: "variants/lease-reads",
+    changes: [
+      {
+        find: `const TICK_MS = 10;`,
+        replace: `const TICK_MS = 10;
+const BATCH_CHARS = 4096;`,
+      },
+      {
+        find: `    const entries = this.log.slice(prevLogIndex + 1 - this.firstIndex);`,
+        replace: `    const entries = this.log.slice(prevLogIndex + 1 - this.firstIndex);
+    let room = BATCH_CHARS;
+    const over = entries.length > 1 ? entries.findIndex((entry) => (room -= JSON.stringify(entry).length) < 0) : -1;
+    if (over >= 0) entries.length = over;`,
+      },
+      {
+        find: `    this.next[peer] = this.lastIndex + 1;`,
+        replace: `    this.next[peer] = prevLogIndex + entries.length + 1;`,
+      },
+    ],
+  },
+  // S2 is gone. S0 streams three messages to S1, and the first is lost. S1 refuses the second while the third is on
+  // its way. From then on S1 gets only heartbeats: it doesn't stand, and nothing is committed.
+  {
+    name: "refusal-jams-a-busy-pipeline",
+    lab: "2b",
+    sin: "If a follower refuses while later entries are on their way to it, its pipeline hangs for the rest of the term. Heartbeats go on.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3; Ongaro's thesis §10.2.2",
+    report: "grafana/pyroscope#5518, hashicorp/raft#612",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `  flying: number[];`,
+        replace: `  flying: number[];
+  isJammed?: boolean;`,
+      },
+      {
+        find: `    of.next = Math.max(of.match + 1, Math.min(retry, after));`,
+        replace: `    if (of.flying.filter((last) => last > after).length > 1) of.isJammed = true;
+    of.next = Math.max(of.match + 1, Math.min(retry, after));`,
+      },
+      {
+        find: `    if (upTo < of.match) return;`,
+        replace: `    if (upTo < of.match || of.isJammed === true) return;`,
+      },
+      {
+        find: `    if (to.next <= this.base) return this.sendImage(peer);`,
+        replace: `    if (to.isJammed === true) return this.tell(peer, { kind: "append", after: 0, afterTerm: 0, entries: [], commit: 0 });
+    if (to.next <= this.base) return this.sendImage(peer);`,
+      },
+    ],
+  },
+  // Five servers. S1 gives a at 1 to S0 alone. S0 wins term 2, is cut off at once, and tries to send b at 2, which it
+  // caches. S2 wins term 3, and cuts the log of S0 at 1 with c. S0 wins term 4 and takes d at 2, but sends b. It
+  // applies d, and the others b.
+  {
+    name: "send-cache-outlives-a-deeper-cut",
+    lab: "2b",
+    sin: "Cutting the log doesn't clear the cache of sent entries if the cut begins before the cache does.",
+    rule: "append-tells-the-own-log",
+    source: "Raft §5.3",
+    report: "cockroachdb/cockroach#63302",
+    folder: "variants/replicators",
+    changes: [
+      {
+        find: `  private round = 0;`,
+        replace: `  private round = 0;
+  private readonly cache = new Map<number, Entry>();`,
+      },
+      {
+        find: `    this.log.length = index - this.base.index - 1;`,
+        replace: `    this.log.length = index - this.base.index - 1;
+    for (let i = index; this.cache.has(i); i++) this.cache.delete(i);`,
+      },
+      {
+        find: `this.log.slice(from, from + MAX_BATCH);`,
+        replace: `this.log.slice(from, from + MAX_BATCH).map((entry, i) => this.cache.get(f.next + i) ?? entry);
+    entries.forEach((entry, i) => this.cache.set(f.next + i, entry));`,
+      },
+      {
+        find: `    this.base = snapshot;`,
+        replace: `    this.base = snapshot;
+    this.cache.clear();`,
+      },
+    ],
+  },
+  // S2 is cut off while the leader S0 sends it a whole window of batches, and S0 goes on with S1. When S2 is back, S0
+  // still waits for the lost answers and sends it nothing. S2's pre-votes are refused, so it never catches up.
+  {
+    name: "full-window-never-probed",
+    lab: "2b",
+    sin: "A leader sends nothing to a follower whose window is full, so no answer can ever open the window again.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3",
+    report: "matrixarkai/TemporalStore#322",
+    folder: "variants/actor",
+    changes: [
+      {
+        find: `    } else {
+      const entries =`,
+        replace: `    } else if (follower.inFlight.length < MAX_IN_FLIGHT) {
+      const entries =`,
+      },
+    ],
+  },
+  // A batch from S0 to S1 gets lost. S1 refuses the next heartbeat and S0 steps back, but the lost batch still fills
+  // the window. S1 gets no more entries while S0 leads.
+  {
+    name: "lost-batch-keeps-its-window-slot",
+    lab: "2b",
+    sin: "Only an answer frees a batch's place in the window, so a batch that gets lost holds its place forever.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3",
+    report: "matrixarkai/TemporalStore#114",
+    folder: "variants/role-objects",
+    changes: [
+      {
+        find: `    this.inFlight = [];
+`,
+        replace: ``,
+      },
+      {
+        find: `    if (reply.success) this.acknowledge(`,
+        replace: `    if (entries.length > 0) this.inFlight = this.inFlight.filter((last) => last !== prevLogIndex + entries.length);
+    if (reply.success) this.acknowledge(`,
+      },
+    ],
+  },
+  // S1 is cut off while S0 and S2 agree on eight commands, one after another. S1 comes back and gets heartbeats, but
+  // never entries, for as long as S0 leads. If S2 goes away now, nothing is committed any more.
+  {
+    name: "lost-batches-use-up-the-window",
+    lab: "2b",
+    sin: "The leader limits the batches in flight to a follower, and frees a place only when an answer comes.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3, thesis §10.2.2",
+    report: "matrixarkai/TemporalStore#114",
+    folder: "variants/flusher",
+    changes: [
+      { find: `const CHUNKS = 4;`, replace: `const MAX_IN_FLIGHT = 8;\nconst CHUNKS = 4;` },
+      { find: `  matchIndex = 0;`, replace: `  matchIndex = 0;\n  inFlight = 0;` },
+      {
+        find: `    const entries = this.log.slice(progress.nextIndex - this.snapshotIndex);`,
+        replace: `    const entries = progress.inFlight < MAX_IN_FLIGHT ? this.log.slice(progress.nextIndex - this.snapshotIndex) : [];
+    if (entries.length > 0) progress.inFlight++;`,
+      },
+      {
+        find: `    if (reply.success) this`,
+        replace: `    if (entries.length > 0) progress.inFlight--;\n    if (reply.success) this`,
+      },
+    ],
+  },
+  // S0 sends an entry to S1 and S2, and both acknowledgements get lost. No further command comes. The heartbeats go
+  // on, but the entry is never committed.
+  {
+    name: "heartbeat-answers-restart-nothing",
+    lab: "2b",
+    sin: "The answer to a heartbeat never moves replication on, so a lost batch or acknowledgement isn't made up for in a quiet cluster.",
+    rule: "next-index-backs-up",
+    source: "Raft §5.3",
+    report: "etcd-io/etcd#2089",
+    folder: "variants/role-objects",
+    changes: [
+      {
+        find: `    if (reply.success) this.acknowledge(`,
+        replace: `    if (entries.length === 0) return;
+    if (reply.success) this.acknowledge(`,
+      },
+    ],
+  },
+  // S0 takes a command at index 2 in vain, and S1 replaces it with a committed one while S2 is away. S0 leads again
+  // and brings S2 up to date. It sends the old entry 2 from its cache, so S2 applies that or never gets further.
+  {
+    name: "send-cache-outlives-the-cut",
+    lab: "2b",
+    sin: "The cache from which a leader sends its entries is not cut when the log is cut.",
+    rule: "append-tells-the-own-log",
+    source: "Raft §5.3",
+    report: "cockroachdb/cockroach#63302",
+    folder: "variants/signals",
+    changes: [
+      {
+        find: `  private links: Link[] = [];`,
+        replace: `  private links: Link[] = [];
+  private readonly cache = new Map<number, Entry>();`,
+      },
+      {
+        find: `    this.log.push({ term: this.term, command });`,
+        replace: `    this.log.push({ term: this.term, command });
+    this.cache.set(this.lastIndex, { term: this.term, command });`,
+      },
+      {
+        find: `    link.sent += entries.length;`,
+        replace: `    entries.forEach((entry, i) => (entries[i] = this.cache.get(prev + 1 + i) ?? entry));
+    link.sent += entries.length;`,
+      },
+    ],
+  },
+];

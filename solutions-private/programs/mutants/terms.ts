@@ -1,0 +1,844 @@
+/** Wrong programs whose mistake is about how a server treats higher and lower terms. */
+import type { Mutant } from "../change";
+import { preVote } from "../variants/variants";
+
+export const terms: readonly Mutant[] = [
+  {
+    name: "higher-term-keeps-vote",
+    lab: "2a",
+    sin: "A higher term is adopted, and the vote of the older term is kept.",
+    rule: "higher-term-adopted",
+    source: "Raft §5.2, Figure 2 (votedFor)",
+    changes: [
+      { find: `    this.currentTerm = term;\n    this.votedFor = null;`, replace: `    this.currentTerm = term;` },
+    ],
+  },
+  {
+    name: "higher-term-in-replies-ignored",
+    lab: "2a",
+    sin: "A higher term in a reply isn't adopted: candidate and leader go on in their own.",
+    rule: "higher-term-adopted",
+    source: "Raft §5.1, Figure 2 (Rules for All Servers)",
+    indistinguishable:
+      "A server of a higher term in a healthy majority either hears a leader of that term, whom the ignorant one hears " +
+      "too, or times out and asks it for a vote: the request carries the term a timeout later, and no bound is that tight. " +
+      "Under one-way cuts, where no request comes, only safety is owed, and staying in an old term breaks none.",
+    changes: [
+      {
+        find: `    if (reply.term > this.currentTerm) return this.becomeFollower(reply.term);`,
+        replace: `    if (reply.term > this.currentTerm) return;`,
+      },
+      { find: `      this.becomeFollower(reply.term);\n    } else if`, replace: `      return;\n    } else if` },
+    ],
+  },
+  {
+    name: "higher-term-in-append-not-adopted",
+    lab: "2a",
+    sin: "A follower heeds a leader of a higher term and stays in its own term.",
+    rule: "higher-term-adopted",
+    source: "Raft §5.1, Figure 2 (Rules for All Servers)",
+    changes: [
+      {
+        find: `    if (args.term > this.currentTerm) this.becomeFollower(args.term);\n    this.role = "follower";`,
+        replace: `    this.role = "follower";`,
+      },
+    ],
+  },
+  {
+    name: "higher-term-in-request-vote-not-adopted",
+    lab: "2a",
+    sin: "A RequestVote of a higher term is answered without adopting that term.",
+    rule: "higher-term-adopted",
+    source: "Raft §5.1, Figure 2 (Rules for All Servers)",
+    changes: [
+      {
+        find: `    if (args.term > this.currentTerm) this.becomeFollower(args.term);\n    const free`,
+        replace: `    const free`,
+      },
+      { find: `args.term === this.currentTerm && free`, replace: `args.term >= this.currentTerm && free` },
+    ],
+  },
+  {
+    name: "older-term-in-reply-adopted",
+    lab: "2a",
+    sin: "A candidate adopts any other term that a late reply carries, an older one too.",
+    rule: "terms-only-grow",
+    source: "Raft §5.1",
+    changes: [
+      {
+        find: `    if (reply.term > this.currentTerm) return this.becomeFollower(reply.term);`,
+        replace: `    if (reply.term !== this.currentTerm) return this.becomeFollower(reply.term);`,
+      },
+    ],
+  },
+  {
+    name: "leader-goes-on-in-a-higher-term",
+    lab: "2a",
+    sin: "A leader that sees a higher term adopts it and goes on as its leader.",
+    rule: "leader-steps-down",
+    source: "Raft §5.1, §5.2",
+    changes: [
+      {
+        find: `    this.role = "follower";\n    clearTimeout(this.heartbeatTimer);`,
+        replace: `    if (this.role === "candidate") this.role = "follower";`,
+      },
+    ],
+  },
+  {
+    name: "votes-in-a-past-term",
+    lab: "2a",
+    sin: "A late RequestVote of a term that the server has left is granted in that term, whoever got its vote then.",
+    rule: "lower-term-refused",
+    source: "Raft §5.1, Figure 2 (RequestVote 1)",
+    changes: [
+      {
+        find: `const free = this.votedFor === null ||`,
+        replace: `const free = args.term < this.currentTerm || this.votedFor === null ||`,
+      },
+      {
+        find: `const voteGranted = args.term === this.currentTerm && free`,
+        replace: `const voteGranted = free`,
+      },
+      { find: `    if (voteGranted) {\n`, replace: `    if (voteGranted && args.term === this.currentTerm) {\n` },
+      { find: `return { term: this.currentTerm, voteGranted };`, replace: `return { term: args.term, voteGranted };` },
+    ],
+  },
+  {
+    name: "stale-vote-replies-counted",
+    lab: "2a",
+    sin: "Votes granted in an older term count, and make the server leader of the present one.",
+    rule: "stale-replies-ignored",
+    source: "Raft §5.2",
+    changes: [
+      {
+        find: `if (this.role !== "candidate" || this.currentTerm !== args.term || !reply.voteGranted) return;`,
+        replace: `if (this.role !== "candidate" || !reply.voteGranted) return;`,
+      },
+    ],
+  },
+  {
+    name: "candidate-does-not-yield",
+    lab: "2a",
+    sin: "A candidate refuses the AppendEntries of its own term's leader, and goes on to the next election.",
+    rule: "candidate-yields",
+    source: "Raft §5.2",
+    changes: [
+      {
+        find: `    if (args.term > this.currentTerm) this.becomeFollower(args.term);\n    this.role = "follower";`,
+        replace: `    if (args.term > this.currentTerm) this.becomeFollower(args.term);
+    if (this.role === "candidate") return false;`,
+      },
+    ],
+  },
+  {
+    name: "deposed-leader-has-no-timer",
+    lab: "2a",
+    sin: "A leader that steps down doesn't start its election timer.",
+    rule: "leader-steps-down",
+    source: "Raft §5.2",
+    changes: [{ find: `    if (this.role === "leader") this.resetElectionTimer();\n`, replace: `` }],
+  },
+  {
+    name: "stale-append-replies-acted-on",
+    lab: "2b",
+    sin: "A leader acts on a reply to an AppendEntries that it sent in an earlier leadership.",
+    rule: "stale-replies-ignored",
+    source: "Raft §5.3, Figure 2 (matchIndex)",
+    changes: [
+      {
+        find: `if (this.killed || this.role !== "leader" || this.currentTerm !== args.term) return;`,
+        replace: `if (this.killed || this.role !== "leader") return;`,
+      },
+    ],
+  },
+  {
+    name: "stale-append-accepted",
+    lab: "2b",
+    sin: "An AppendEntries of an older term is handled as if it were the leader's.",
+    rule: "lower-term-refused",
+    source: "Raft §5.1, Figure 2 (AppendEntries 1)",
+    changes: [
+      {
+        find: `    if (args.term < this.currentTerm) return false;\n`,
+        replace: ``,
+      },
+    ],
+  },
+  {
+    name: "leader-state-used-after-a-wait",
+    lab: "2b",
+    sin: "A message is put together a moment after it was decided on, without asking whether the server still leads.",
+    rule: "leader-steps-down",
+    source: "Raft §5.1, §5.3",
+    changes: [
+      {
+        find: `    const prevLogIndex = this.nextIndex[peer] - 1;\n    const args`,
+        replace: `    await new Promise<void>((resolve) => setTimeout(resolve, 5));
+    const prevLogIndex = Math.min(this.nextIndex[peer] - 1, this.lastLogIndex());
+    const args`,
+      },
+    ],
+  },
+  {
+    name: "install-snapshot-heeds-old-leaders",
+    lab: "2d",
+    sin: "A snapshot from a leader of an older term resets the timer and makes a leader a follower.",
+    rule: "lower-term-refused",
+    source: "Raft §5.1, Figure 13 (1: reply immediately if term < currentTerm)",
+    changes: [
+      {
+        find: `    if (!this.heeds(args)) return { term: this.currentTerm };\n    const {`,
+        replace: `    this.heeds({ term: Math.max(args.term, this.currentTerm) });\n    const {`,
+      },
+    ],
+  },
+  {
+    name: "reply-counts-for-the-leader-of-now",
+    lab: "2b",
+    sin: "A success is credited to whoever leads now in the reply's term or a later one: the guard looks at the role alone after a second election won.",
+    rule: "stale-replies-ignored",
+    source: "Raft §5.3, Figure 2 (matchIndex)",
+    changes: [
+      {
+        find: `    if (this.killed || this.role !== "leader" || this.currentTerm !== args.term) return;`,
+        replace: `    if (this.killed || this.role !== "leader") return;
+    if (reply !== undefined && reply.term < args.term) return;`,
+      },
+    ],
+  },
+  {
+    name: "refused-pre-vote-teaches-no-term",
+    lab: "2b",
+    sin: "One that asks for pre-votes in a term that is over isn't told, and asks for the same term again and again.",
+    rule: "higher-term-adopted",
+    source: "Raft §5.1, Ongaro's thesis §9.6",
+    report: "etcd-io/etcd#8243, databendlabs/openraft#1796",
+    folder: "variants/lease-reads",
+    changes: [
+      {
+        find: `    if (reply === undefined || this.isKilled) return;
+    if (reply.term > this.term) return this.enter(reply.term);
+    if (reply.granted`,
+        replace: `    if (reply === undefined || this.isKilled) return;
+    if (reply.term > this.term && args.isPoll) return;
+    if (reply.term > this.term) return this.enter(reply.term);
+    if (reply.granted`,
+      },
+    ],
+  },
+  {
+    name: "old-leader-heard-after-a-vote",
+    lab: "2a",
+    sin: "A server that has voted in a new term, and hasn't heard from its leader yet, goes back when the old leader calls.",
+    rule: "terms-only-grow",
+    source: "Raft §5.1",
+    report: "vesoft-inc/nebula#2405",
+    folder: "variants/lease-reads",
+    changes: [
+      {
+        find: `    if (args.term < this.term) return refusal;`,
+        replace: `    const hasLeader = this.role !== "follower" || this.leaderId !== undefined;
+    if (args.term < this.term && hasLeader) return refusal;`,
+      },
+      { find: `    if (term > this.term) this.enter(term);`, replace: `    if (term !== this.term) this.enter(term);` },
+    ],
+  },
+  {
+    name: "lost-candidate-never-taken-back",
+    lab: "2b",
+    sin: "A leader ignores a follower in a higher term. Nobody votes for that follower either, and it gets no entries any more.",
+    rule: "leader-steps-down",
+    source: "Raft §5.1, Ongaro's thesis §4.2.3",
+    report: "etcd-io/etcd#5468, tikv/raft-rs#84",
+    folder: "variants/lease-reads",
+    changes: [
+      {
+        find: `    if (reply.term > this.term) return this.enter(reply.term);
+    this.confirm(peer, sentAtMs);
+    if (reply.success)`,
+        replace: `    if (reply.term > this.term) return;
+    this.confirm(peer, sentAtMs);
+    if (reply.success)`,
+      },
+    ],
+  },
+  {
+    name: "deposed-leader-sends-its-last-batch",
+    lab: "2b",
+    sin: "A leader is deposed just before it sends a batch. It sends the batch all the same, and in the new term.",
+    rule: "leader-steps-down",
+    source: "Raft §5.1, §5.3",
+    report: "nats-io/nats-server#7297",
+    folder: "variants/background-saves",
+    changes: [
+      { find: `    if (this.role !== "leader" || this.isKilled) return;`, replace: `    if (this.isKilled) return;` },
+    ],
+  },
+  {
+    name: "votes-of-the-election-before",
+    lab: "2a",
+    sin: "A candidate that has begun another election still counts the first one's votes, and leads in the second one's term.",
+    rule: "stale-replies-ignored",
+    source: "Raft §5.2",
+    report: "eatonphil/raft-rs#3, eliben/raft#25",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        find: `this.role === "candidate" && this.term === term && ++votes`,
+        replace: `this.role === "candidate" && ++votes`,
+      },
+    ],
+  },
+  // S2 is away while S1 begins to lead a new term. S1 crashes, and S2 returns: its yes to S0 is of an older term and
+  // doesn't count, and it never learns the new one.
+  {
+    name: "pre-votes-within-one-term",
+    lab: "2a",
+    sin: "Answers to pre-votes count only from servers of the same term, and nobody learns a term from them.",
+    rule: "higher-term-adopted",
+    source: "Raft §5.1, Ongaro's thesis §9.6",
+    report: "canonical/raft#279",
+    changes: [
+      ...preVote,
+      {
+        find: `    if (reply.term > this.currentTerm) return this.becomeFollower(reply.term);\n    const isMoot`,
+        replace: `    if (reply.term !== this.currentTerm) return;\n    const isMoot`,
+      },
+    ],
+  },
+  // S0 leads. For 0.7 s no message arrives anywhere: S0 gives up. Then its heartbeats keep the others from standing,
+  // and they say no when it stands.
+  {
+    name: "lonely-leader-goes-on-beating",
+    lab: "2a",
+    sin: "A leader that hears from no majority steps down, but its heartbeats go on until a new term begins.",
+    rule: "leader-steps-down",
+    source: "Raft §5.2, Ongaro's thesis §6.2",
+    report: "databendlabs/openraft#2080",
+    folder: "variants/lease-reads",
+    changes: [
+      {
+        find: `  private reads: Read[] = [];`,
+        replace: `  private reads: Read[] = [];\n  private ledTerm = -1;`,
+      },
+      { find: `    this.role = "leader";`, replace: `    this.role = "leader";\n    this.ledTerm = this.term;` },
+      {
+        find: `      if (nowMs >= this.electionAtMs) this.poll();`,
+        replace: `      if (this.ledTerm === this.term && nowMs >= this.heartbeatAtMs) this.beat();
+      if (nowMs >= this.electionAtMs) this.poll();`,
+      },
+      {
+        find: `  private postponeElection(): void {`,
+        replace: `  private beat(): void {
+    this.heartbeatAtMs = performance.now() + HEARTBEAT_MS;
+    const args: AppendArgs = {
+      term: this.term, leaderId: this.me, prevLogIndex: this.firstIndex, prevLogTerm: this.log[0]!.term,
+      entries: [], leaderCommit: 0,
+    };
+    for (const peer of this.others) void this.peers[peer]!.call("Raft.append", args);
+  }
+
+  private postponeElection(): void {`,
+      },
+    ],
+  },
+  // S0 and S1 stand in term 2. S2, which lacks what the snapshot of term 1 covers, votes for S1, gets the snapshot,
+  // and is in term 1 again. S0's request is late, and S2 votes for S0, too: both lead.
+  {
+    name: "snapshot-takes-the-term-back",
+    lab: "2d",
+    sin: "Who installs a snapshot takes the term of its last entry for the current one.",
+    rule: "terms-only-grow",
+    source: "Raft §5.1, §7",
+    report: "jgroups-extras/jgroups-raft#23",
+    changes: [
+      {
+        find: `    this.lastIncludedTerm = snapshotTerm;\n    this.persist(snapshot);`,
+        replace: `    this.lastIncludedTerm = snapshotTerm;\n    this.currentTerm = snapshotTerm;\n    this.persist(snapshot);`,
+      },
+    ],
+  },
+  // S2 is cut off from S0, and lacks entry 5. S1 has missed it, too, and asks S0 for it. Meanwhile S2 stands, and S1
+  // votes for it. S0's late answer is taken and confirmed, and S0 commits 5. S2 leads without it.
+  {
+    name: "asked-for-entries-taken-in-a-later-term",
+    lab: "2b",
+    sin: "A follower that has asked a leader for entries takes them whenever they come, also when that term is over.",
+    rule: "lower-term-refused",
+    source: "Raft §5.1, Figure 2 (AppendEntries 1)",
+    report: "nats-io/nats-server#6072",
+    changes: [
+      {
+        find: `  private killed = false;`,
+        replace: `  private killed = false;\n  private asked = { leaderId: -1, from: 0 };`,
+      },
+      {
+        find: `    if (!this.heeds(args)) return { term: this.currentTerm, success: false };`,
+        replace: `    const isAskedFor = this.asked.leaderId === args.leaderId && this.asked.from === args.prevLogIndex + 1;
+    if (!this.heeds(args) && !isAskedFor) return { term: this.currentTerm, success: false };`,
+      },
+      {
+        find: `      return { term: this.currentTerm, success: false, retryFrom: this.firstIndexOfConflict(args.prevLogIndex) };`,
+        replace: `      const retryFrom = this.firstIndexOfConflict(args.prevLogIndex);
+      this.asked = { leaderId: args.leaderId, from: retryFrom };
+      return { term: this.currentTerm, success: false, retryFrom };`,
+      },
+      {
+        find: `    return { term: this.currentTerm, success: true };`,
+        replace: `    return { term: args.term, success: true };`,
+      },
+    ],
+  },
+  // S0 and S2 stand in the same term, and S1 votes for S0. S2 refuses all that S0 sends, and S0 and S1 refuse its
+  // pre-votes. S1 crashes: S0 leads, S2 is there, and nothing is committed.
+  {
+    name: "heeds-only-whom-it-voted-for",
+    lab: "2b",
+    sin: "A server that has voted in a term heeds no other leader in it than the one that it voted for.",
+    rule: "candidate-yields",
+    source: "Raft §5.2, Figure 2 (Candidates)",
+    report: "sile/noraft#24",
+    changes: [
+      ...preVote,
+      {
+        find: `  private heeds(args: { term: number }): boolean {
+    if (args.term < this.currentTerm) return false;`,
+        replace: `  private heeds(args: { term: number; leaderId: number }): boolean {
+    if (args.term < this.currentTerm) return false;
+    const isOwnChoice = this.votedFor === null || this.votedFor === args.leaderId;
+    if (args.term === this.currentTerm && !isOwnChoice) return false;`,
+      },
+      // Refused at the beginning of the log, a leader tries again with its next heartbeat, and not at once.
+      {
+        find: `      if (this.nextIndex[peer] < before) await this.replicate(peer);`,
+        replace: `      if (this.nextIndex[peer] < before && prevLogIndex > 0) await this.replicate(peer);`,
+      },
+    ],
+  },
+  // Of five servers S0 leads term 2, and only S1 has its entry y. S3 leads term 3, writes x in its place, and commits
+  // it with S1 and S2. S1 restarts in an older term, and takes y from S0 once more. S0 is elected by S1 and S4: x is
+  // lost.
+  {
+    name: "removed-entries-take-the-saved-term-back",
+    lab: "2c",
+    sin: "When entries are removed, the term of the last one that stays is saved for the current one, until a new term begins.",
+    rule: "terms-only-grow",
+    source: "Raft §5.1, Figure 2 (currentTerm)",
+    report: "nats-io/nats-server#5975",
+    folder: "variants/own-words",
+    changes: [
+      {
+        find: `  private silent = false;`,
+        replace: `  private silent = false;\n  private savedEpoch: number | undefined;`,
+      },
+      {
+        find: `      this.terms.splice(index - 1 - this.floor, Infinity, ...terms.slice(i));`,
+        replace: `      if (index <= this.length()) this.savedEpoch = this.termOf(index - 1);
+      this.terms.splice(index - 1 - this.floor, Infinity, ...terms.slice(i));`,
+      },
+      { find: `    this.epoch = term;`, replace: `    this.epoch = term;\n    this.savedEpoch = undefined;` },
+      { find: `    this.epoch++;`, replace: `    this.epoch++;\n    this.savedEpoch = undefined;` },
+      {
+        find: `    const numbers = [this.epoch, this.choice,`,
+        replace: `    const numbers = [this.savedEpoch ?? this.epoch, this.choice,`,
+      },
+    ],
+  },
+  // S0 leads term 1, and nothing is started. S2 is cut off, and stands again and again. When it is back, S0's next
+  // heartbeat takes it from term 4 to term 1. It may vote in terms 2 to 4 once more.
+  {
+    name: "candidate-goes-back-to-an-older-leader",
+    lab: "2a",
+    sin: "A candidate follows a leader of a lower term, if that term is higher than that of its own last entry.",
+    rule: "terms-only-grow",
+    source: "Raft §5.1, Figure 2 (currentTerm)",
+    report: "nats-io/nats-server#5671",
+    folder: "variants/closures",
+    changes: [
+      {
+        find: `  function heed(term: number): boolean {\n    moveTo(term);`,
+        replace: `  function heed(term: number): boolean {
+    if (isCandidate && term < currentTerm && term > log.termAt(log.last())) {
+      currentTerm = term;
+      votedFor = null;
+      persist();
+    }
+    moveTo(term);`,
+      },
+    ],
+  },
+  // S0 leads term 1, is cut off, starts x, and crashes. S1 leads term 2 with S2. S1 crashes, and S0 restarts. It asks
+  // for term 2, in which S2 is already. S2 asks for term 3, and S0 refuses because of x, and stays in term 1.
+  {
+    name: "term-raised-only-when-elected",
+    lab: "2b",
+    sin: "A candidate enters the term that it asks for when it is elected, a voter when it says yes. Who says no or gets a no learns no term.",
+    rule: "higher-term-adopted",
+    source: "Raft §5.1, Figure 2 (All Servers, Candidates)",
+    report: "vesoft-inc/nebula#2315",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      {
+        find: `    this.term += 1;
+    this.votedFor = this.me;
+    this.save();
+    const { term } = this;`,
+        replace: `    const term = this.term + 1;`,
+      },
+      {
+        find: `      if (vote === undefined || this.isKilled || this.stepsDownFor(vote.term)) return;
+      if (vote.granted && this.role === "candidate" && this.term === term && ++votes > this.peers.length / 2)
+        this.ascend();`,
+        replace: `      if (vote === undefined || this.isKilled || !vote.granted) return;
+      if (this.role !== "candidate" || this.term !== term - 1 || ++votes <= this.peers.length / 2) return;
+      this.term = term;
+      this.votedFor = this.me;
+      this.save();
+      this.ascend();`,
+      },
+      { find: `    this.stepsDownFor(args.term);\n    const { last } = this;`, replace: `    const { last } = this;` },
+      {
+        find: `    const isTaken = this.votedFor !== null && this.votedFor !== args.candidateId;
+    if (args.term < this.term || isOlder || isTaken) return { term: this.term, granted: false };`,
+        replace: `    if (args.term <= this.term || isOlder) return { term: this.term, granted: false };
+    this.stepsDownFor(args.term);`,
+      },
+    ],
+  },
+  // A heartbeat of S0 from term 1 is delayed until S0 leads term 3. S1 refuses it in term 3, without a position. S0
+  // looks up entry NaN, and throws.
+  {
+    name: "refusal-for-the-term-has-no-position",
+    lab: "2a",
+    sin: "A leader reads a log position from every refusal of its term, though one that answers an older term's message has none.",
+    rule: "stale-replies-ignored",
+    source: "Raft §5.1, Figure 2",
+    report: "andreev-io/little-raft#23",
+    folder: "variants/background-saves",
+    changes: [
+      {
+        find: `    if (kind === "elect" || kind === "append" || kind === "image")`,
+        replace: `    if (kind === "append") this.tell(from, { kind: "gap" });
+    if (kind === "elect" || kind === "image")`,
+      },
+    ],
+  },
+  // Three servers. S0 leads term 1, is cut off, takes a command, and steps down for want of a quorum. S2 elects S1 in
+  // term 2; no command follows. S1 is cut off, and S0 comes back. S2 refuses S0 for its term, and S0 refuses S2 for its
+  // log, forever.
+  {
+    name: "pre-candidate-learns-no-term-from-refusals",
+    lab: "2b",
+    sin: "A pre-candidate ignores the higher term in a reply.",
+    rule: "higher-term-adopted",
+    source: "Raft §5.1; Ongaro's thesis §9.6",
+    report: "databendlabs/openraft#1796, etcd-io/etcd#8501",
+    folder: "variants/ready-loop",
+    changes: [
+      {
+        find: `if (reply.term > this.term) this.adopt`,
+        replace: `if (reply.term > this.term && this.role !== "preCandidate") this.adopt`,
+      },
+    ],
+  },
+  // S1 leads term 2, and sends S2 a snapshot that ends in term 1. S2 answers two chunks in term 2, and is in term 1
+  // after the third.
+  {
+    name: "last-chunk-sets-the-current-term",
+    lab: "2d",
+    sin: "A follower takes the term of an installed snapshot as its current term.",
+    rule: "terms-only-grow",
+    source: "Raft §5.1, Figure 13",
+    report: "jgroups-extras/jgroups-raft#23",
+    folder: "variants/ready-loop",
+    changes: [
+      {
+        find: `    this.log.restore(base, this.incoming.data);`,
+        replace: `    this.log.restore(base, this.incoming.data);
+    this.term = base.term;`,
+      },
+    ],
+  },
+  // S0 leads term 1, is cut off, takes x, and steps down. S2 wins term 2 with S1, and is cut off as S0 returns. S0
+  // refuses S1 for its log, and S1 refuses S0 for its term, forever.
+  {
+    name: "refused-pre-vote-tells-no-term",
+    lab: "2b",
+    sin: "A server doesn't learn a higher term from the refusal of its pre-vote.",
+    rule: "higher-term-adopted",
+    source: "Ongaro's dissertation §9.6",
+    report: "etcd-io/etcd#8501",
+    folder: "variants/replicators",
+    changes: [
+      {
+        find: `      this.observe(reply.term);`,
+        replace: `      if (!isPre) this.observe(reply.term);`,
+      },
+    ],
+  },
+  // The vote of S1 for S0 in term 1 is delayed, and that of S2 is lost. S0 and S2 both pass a pre-vote and stand in
+  // term 2. S1 elects S2. The old vote arrives and elects S0.
+  {
+    name: "old-vote-lands-in-the-new-tally",
+    lab: "2a",
+    sin: "A candidate counts a vote from an earlier term.",
+    rule: "stale-replies-ignored",
+    source: "Raft §5.2",
+    report: "andreev-io/little-raft#44",
+    folder: "variants/replicators",
+    changes: [
+      {
+        find: `  private round = 0;`,
+        replace: `  private round = 0;
+  private tally = { round: 0, votes: 0, isPre: true, onWin: (): void => {} };`,
+      },
+      {
+        find: `let votes = 1;`,
+        replace: `this.tally = { round, votes: 1, isPre, onWin };`,
+      },
+      {
+        find: `if (round === this.round && reply.voteGranted && ++votes === this.quorum) onWin();`,
+        replace: `if (this.tally.round !== this.round || this.tally.isPre !== isPre) return;
+      if (reply.voteGranted && ++this.tally.votes === this.quorum) this.tally.onWin();`,
+      },
+    ],
+  },
+  // S0 leads term 1, takes a command while it is cut off, and steps down. S2 elects S1 for term 2, and then S1 goes
+  // away and S0 comes back. S2 refuses S0's pre-votes for their term, and S0 refuses S2's for their log, forever.
+  {
+    name: "pre-vote-refusal-teaches-no-term",
+    lab: "2b",
+    sin: "A server doesn't adopt the higher term in the reply to its pre-vote.",
+    rule: "higher-term-adopted",
+    source: "Raft §5.1",
+    report: "databendlabs/openraft#1796",
+    folder: "variants/actor",
+    changes: [
+      {
+        find: `    this.observeTerm(reply.term);
+    if (reply.voteGranted`,
+        replace: `    if (!args.preVote) this.observeTerm(reply.term);
+    if (reply.voteGranted`,
+      },
+    ],
+  },
+  // S0 is cut off with an extra entry of term 1 and resigns, while S1 elects S2 in term 2. S2 goes away and S0 comes
+  // back. S1 refuses S0 for its term, S0 refuses S1 for its log, and so it stays forever.
+  {
+    name: "pre-candidate-stays-in-its-old-term",
+    lab: "2b",
+    sin: "A server ignores the higher term in the answer to its pre-vote.",
+    rule: "higher-term-adopted",
+    source: "Raft §5.1",
+    report: "databendlabs/openraft#1796",
+    folder: "variants/role-objects",
+    changes: [
+      { find: `if (node.adopt(reply.term)) return;`, replace: `if (!preVote && node.adopt(reply.term)) return;` },
+    ],
+  },
+  // S0 is cut off in term 1 with one more entry and steps down, while S1 and S2 go to term 2. Then S2 goes away and S0
+  // comes back. S1 refuses S0 for its term, S0 refuses S1 for its log, and there is never a leader.
+  {
+    name: "straw-poll-answers-leave-the-term-behind",
+    lab: "2b",
+    sin: "A server doesn't adopt the higher term in the answer to a pre-vote.",
+    rule: "higher-term-adopted",
+    source: "Raft §5.1, thesis §9.6",
+    report: "databendlabs/openraft#1796",
+    folder: "variants/flusher",
+    changes: [
+      {
+        find: `        this.observeTerm(reply.term);\n        if (reply.voteGranted`,
+        replace: `        if (method === "Raft.requestVote") this.observeTerm(reply.term);\n        if (reply.voteGranted`,
+      },
+    ],
+  },
+  // For more than a second the answers to the leader S0 are lost, but its heartbeats arrive, so it gives up and stands
+  // again. The network heals. Its heartbeats make S1 and S2 refuse every pre-vote, and there is never a leader again.
+  {
+    name: "resigned-leader-keeps-its-heartbeat",
+    lab: "2a",
+    sin: "A leader that gives up within its term goes on sending heartbeats, which keep the others from voting.",
+    rule: "leader-steps-down",
+    source: "Raft §5.2, thesis §6.2, §9.6",
+    report: "databendlabs/openraft#1839",
+    folder: "variants/flusher",
+    changes: [
+      { find: `  private readRound = 0;`, replace: `  private readRound = 0;\n  private heartbeatTerm = -1;` },
+      {
+        find: `    this.role = "leader";`,
+        replace: `    this.role = "leader";\n    this.heartbeatTerm = this.currentTerm;`,
+      },
+      { find: `    else if (now >= this.heartbeatDeadline) this.broadcast();\n`, replace: `` },
+      {
+        find: `      await sleep(10);`,
+        replace: `      if (this.heartbeatTerm === this.currentTerm && Date.now() >= this.heartbeatDeadline) this.broadcast();
+      await sleep(10);`,
+      },
+    ],
+  },
+  // S0 leads term 1, is cut off and takes a command, while S1 is elected in term 2 and takes none. S2 goes away, and
+  // both leaders step down before S0 and S1 are connected again. S1 refuses S0 for its term and S0 refuses S1 for its
+  // log, for ever.
+  {
+    name: "term-in-a-pre-vote-result-is-skipped",
+    lab: "2b",
+    sin: "It doesn't adopt the higher term in the result of a pre-vote.",
+    rule: "higher-term-adopted",
+    source: "Raft §5.1",
+    report: "databendlabs/openraft#1796",
+    folder: "variants/message-ids",
+    changes: [
+      {
+        find: `    this.observeTerm(result.term);
+    const awaited`,
+        replace: `    if (!result.preVote) this.observeTerm(result.term);
+    const awaited`,
+      },
+    ],
+  },
+  // The leader S0 is silent for a moment, and S2 wins a pre-vote and enters term 2, but its requests for votes are
+  // lost. S0 goes on in term 1 with S1, and both refuse S2's pre-votes. S2 refuses all appends and stays behind.
+  {
+    name: "leader-overlooks-term-of-refusals",
+    lab: "2b",
+    sin: "A leader doesn't look at the term in its followers' replies.",
+    rule: "leader-steps-down",
+    source: "Raft §5.1",
+    report: "matrixarkai/TemporalStore#116",
+    folder: "variants/actor",
+    changes: [
+      {
+        find: `      this.observeTerm(reply.term);
+      if (this.role !== "leader" ||`,
+        replace: `      if (this.role !== "leader" ||`,
+      },
+    ],
+  },
+  // S0 wins its pre-vote through S1, while the yes of S2 is delayed and S0's real requests get lost. S2 is then
+  // elected in the same term by S1. The old yes of S2 arrives, and S0 leads that term too.
+  {
+    name: "late-pre-vote-elects",
+    lab: "2a",
+    sin: "A candidate counts a late answer to its pre-vote as a real vote.",
+    rule: "stale-replies-ignored",
+    source: "Raft §5.2",
+    report: "canonical/raft#196",
+    folder: "variants/role-objects",
+    changes: [
+      {
+        find: `if (reply.voteGranted && preVote === this.preVote) this.count(id);`,
+        replace: `if (reply.voteGranted) this.count(id);`,
+      },
+    ],
+  },
+  // S0 leads term 1 with an entry that S1 hasn't acknowledged, and a heartbeat to S1 is held up until S0 leads term 3.
+  // S1 refuses it for its term, so without a hint. S0 backs up to the missing hint, and throws when it sends the next
+  // request.
+  {
+    name: "refusal-for-an-old-term-taken-as-mismatch",
+    lab: "2b",
+    sin: "A leader that was elected again takes the refusal of a request from its earlier term for a log mismatch.",
+    rule: "stale-replies-ignored",
+    source: "Raft §5.1",
+    report: "andreev-io/little-raft#23",
+    folder: "variants/flusher",
+    changes: [
+      {
+        find: `if (!this.leads(args.term)) return undefined;`,
+        replace: `if (!this.leads(reply.term)) return undefined;`,
+      },
+    ],
+  },
+  // S0 leads term 1, and while its heartbeats are lost, S2 wins a pre-vote with S1 and enters term 2, but its requests
+  // for votes are lost. The network heals, and S0 goes on with S1. S2 ignores S0 and its pre-votes are refused, so it
+  // never joins the leader's term or applies another entry.
+  {
+    name: "older-leader-gets-no-result",
+    lab: "2a",
+    sin: "It drops messages from a leader of an older term without an answer, so with pre-vote that leader never learns its term.",
+    rule: "lower-term-refused",
+    source: "Raft §5.1, Figure 2 (AppendEntries 1)",
+    report: "nats-io/nats-server#5714",
+    folder: "variants/message-ids",
+    changes: [
+      {
+        find: `      this.answer({ ...message, messageId: 0 }, "appendResult", { success: false, lastIndex: 0 });
+`,
+        replace: ``,
+      },
+    ],
+  },
+  // S0 has the longest log and is a follower in term 2, S1 has a shorter log and has reached term 3, and S2 is down.
+  // S1 refuses S0 for its term, and S0 refuses S1 for its log. No term ever changes, and there is no leader.
+  {
+    name: "two-camps-refuse-each-others-canvass",
+    lab: "2b",
+    sin: "A server does not adopt the higher term in a refusal of its pre-vote.",
+    rule: "higher-term-adopted",
+    source: "Raft §5.1; dissertation §9.6",
+    report: "databendlabs/openraft#1796",
+    folder: "variants/signals",
+    changes: [
+      {
+        find: `        if (reply) this.observe(reply.term);
+        if (reply?.voteGranted`,
+        replace: `        if (reply && method !== "Raft.preVote") this.observe(reply.term);
+        if (reply?.voteGranted`,
+      },
+    ],
+  },
+  // S1 wins a pre-vote and enters term 2, but its requests for votes are lost, and S2 hears from the leader S0 again.
+  // S1 refuses every heartbeat, and its pre-votes are refused. S0 stays in term 1, and S1 never follows a leader.
+  {
+    name: "beat-refusal-dropped-with-its-term",
+    lab: "2a",
+    sin: "A leader drops a refused heartbeat without looking at its term.",
+    rule: "higher-term-adopted",
+    source: "Raft §5.1",
+    report: "redpanda-data/redpanda#31547",
+    folder: "variants/signals",
+    changes: [
+      {
+        find: `if (!this.counts(link, answer)) return;`,
+        replace: `if (answer?.term !== link.term || !this.leads(link.term)) return;`,
+      },
+    ],
+  },
+  // S1 votes for S0 in term 1, and the reply is slow. S0 and S2 both stand in term 2, and S2 wins with the vote of S1.
+  // The old reply arrives, and S0 leads term 2 as well.
+  {
+    name: "roles-votes-of-the-election-before",
+    lab: "2a",
+    sin: "A candidate counts a vote that was granted in one of its earlier elections.",
+    rule: "stale-replies-ignored",
+    source: "Raft §5.2",
+    folder: "variants/role-objects",
+    changes: [
+      {
+        find: `    const reply = await node.peers[id].call("Raft.requestVote", args);`,
+        replace: `    const reply = await node.peers[id].call("Raft.requestVote", args);
+    const current = node.role;
+    if (reply?.voteGranted && !preVote && current instanceof Candidate && current.active && !current.preVote) {
+      return current.count(id);
+    }`,
+      },
+    ],
+  },
+  // S0 still leads term 1 while S1 has committed index 2 in term 2 with S2. S0 takes a command for index 2 and learns
+  // of term 2 from a reply in the next millisecond. Its batch goes out in term 2, and S2 replaces the committed entry.
+  {
+    name: "roles-deposed-leader-sends-its-last-batch",
+    lab: "2b",
+    sin: "A leader that is deposed just before it sends a batch sends it all the same, and in the new term.",
+    rule: "leader-steps-down",
+    source: "Raft §5.1",
+    folder: "variants/role-objects",
+    changes: [
+      {
+        find: `    if (this.flushTimer !== undefined) clearTimeout(this.flushTimer);`,
+        replace: `    if (this.node.killed && this.flushTimer !== undefined) clearTimeout(this.flushTimer);`,
+      },
+    ],
+  },
+];

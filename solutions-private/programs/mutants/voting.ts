@@ -1,0 +1,566 @@
+/** Wrong programs whose mistake is about when a server gives its vote. */
+import type { Change, Mutant } from "../change";
+import { preVote } from "../variants/variants";
+
+const clearsTheVote = (find: string): Change => ({ find, replace: `${find}\n    this.votedFor = undefined;` });
+
+export const voting: readonly Mutant[] = [
+  {
+    name: "same-term-step-down-clears-vote",
+    lab: "2a",
+    sin: "An AppendEntries of the current term makes the server a follower again, and clears its vote of that term.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.2",
+    changes: [
+      {
+        find: `    if (args.term > this.currentTerm) this.becomeFollower(args.term);\n    this.role = "follower";`,
+        replace: `    this.becomeFollower(args.term);`,
+      },
+    ],
+  },
+  {
+    name: "candidate-step-down-clears-vote",
+    lab: "2a",
+    sin: "A candidate that yields to the leader of its term forgets that it has voted for itself.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.2",
+    indistinguishable:
+      "Whoever yields as a candidate never voted for the leader. The majority that did keep their votes, so no second " +
+      "majority can be found in that term, whatever the forgetful ones grant.",
+    changes: [
+      {
+        find: `    this.role = "follower";\n    this.resetElectionTimer();`,
+        replace: `    if (this.role === "candidate") this.becomeFollower(args.term);\n    this.resetElectionTimer();`,
+      },
+    ],
+  },
+  {
+    name: "same-term-request-vote-clears-vote",
+    lab: "2a",
+    sin: "A RequestVote of the current term is taken for one of a higher term, and clears the vote.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.1, §5.2",
+    changes: [
+      {
+        find: `    if (args.term > this.currentTerm) this.becomeFollower(args.term);\n    const free`,
+        replace: `    if (args.term >= this.currentTerm) this.becomeFollower(args.term);\n    const free`,
+      },
+    ],
+  },
+  {
+    name: "two-votes-a-term",
+    lab: "2a",
+    sin: "A follower votes for every candidate that asks, several in one term.",
+    rule: "one-vote-a-term",
+    source: "Raft §5.2",
+    changes: [
+      {
+        find: `const free = this.votedFor === null || this.votedFor === args.candidateId;`,
+        replace: `const free = this.votedFor !== this.me;`,
+      },
+    ],
+  },
+  {
+    name: "leader-grants-votes",
+    lab: "2a",
+    sin: "A leader grants a vote in its own term.",
+    rule: "one-vote-a-term",
+    source: "Raft §5.2",
+    changes: [
+      {
+        find: `const free = this.votedFor === null ||`,
+        replace: `const free = this.role === "leader" || this.votedFor === null ||`,
+      },
+    ],
+  },
+  {
+    name: "candidate-grants-votes",
+    lab: "2a",
+    sin: "A candidate grants its vote to another candidate of the same term.",
+    rule: "one-vote-a-term",
+    source: "Raft §5.2",
+    changes: [
+      {
+        find: `const free = this.votedFor === null ||`,
+        replace: `const free = this.role === "candidate" || this.votedFor === null ||`,
+      },
+    ],
+  },
+  {
+    name: "candidate-forgets-its-own-vote",
+    lab: "2a",
+    sin: "A candidate counts a vote of its own, and doesn't note that it has given it.",
+    rule: "one-vote-a-term",
+    source: "Raft §5.2, Figure 2 (Rules for Candidates)",
+    changes: [{ find: `    this.votedFor = this.me;`, replace: `    this.votedFor = null;` }],
+  },
+  {
+    name: "term-and-vote-saved-apart",
+    lab: "2c",
+    sin: "On the way to a new term the forgotten vote is saved first and the term after it: a crash in between lets the server vote again in the old one.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.2, Figure 2 (State)",
+    changes: [
+      {
+        find: `    this.currentTerm = term;\n    this.votedFor = null;\n    this.persist();\n  }`,
+        replace: `    this.enterTerm(term);
+  }
+
+  private enterTerm(term: number): void {
+    this.votedFor = null;
+    this.persist();
+    this.currentTerm = term;
+    this.persist();
+  }`,
+      },
+      {
+        find: `    this.currentTerm++;\n    this.votedFor = this.me;`,
+        replace: `    this.enterTerm(this.currentTerm + 1);\n    this.votedFor = this.me;`,
+      },
+    ],
+  },
+  {
+    name: "vote-not-saved-with-a-snapshot",
+    lab: "2d",
+    sin: "What is saved with a snapshot lacks the vote.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.2, §7",
+    changes: [
+      {
+        find: `    const state = JSON.stringify({ currentTerm, votedFor, log,`,
+        replace: `    const state = JSON.stringify({ currentTerm, votedFor: snapshot === undefined ? votedFor : null, log,`,
+      },
+    ],
+  },
+  {
+    name: "vote-forgotten-with-an-installed-snapshot",
+    lab: "2d",
+    sin: "A server that takes a leader's snapshot forgets its vote, in the same term.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.2, §7",
+    changes: [
+      {
+        find: `    this.lastIncludedTerm = snapshotTerm;\n    this.persist(snapshot);`,
+        replace: `    this.lastIncludedTerm = snapshotTerm;\n    this.votedFor = null;\n    this.persist(snapshot);`,
+      },
+    ],
+  },
+  {
+    name: "pre-vote-clears-the-vote",
+    lab: "2a",
+    sin: "A server that asks whether it could win forgets its vote of the current term, which it doesn't leave.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.2",
+    changes: [
+      ...preVote,
+      {
+        find: `    this.role = "follower";
+    this.resetElectionTimer();
+    const yes`,
+        replace: `    this.role = "follower";
+    this.votedFor = null;
+    this.resetElectionTimer();
+    const yes`,
+      },
+    ],
+  },
+  {
+    name: "follower-of-the-term-forgets-its-vote",
+    lab: "2a",
+    sin: "A server that becomes a follower in its term forgets its vote, as if the term were new.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.1, §5.2",
+    report: "microsoft/CCF#8094, camunda/camunda#5356",
+    folder: "variants/lease-reads",
+    changes: [clearsTheVote(`    if (this.role !== "follower") this.round++;`)],
+  },
+  {
+    name: "lonely-leader-forgets-its-vote",
+    lab: "2a",
+    sin: "A leader that hears from no majority steps down, and may then vote for another candidate of the term that it led.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.1, §5.2",
+    report: "microsoft/CCF#8094",
+    folder: "variants/lease-reads",
+    changes: [
+      {
+        find: `nowMs - LONELY_MS) return this.follow(undefined);`,
+        replace: `nowMs - LONELY_MS) {
+      this.votedFor = undefined;
+      return this.follow(undefined);
+    }`,
+      },
+    ],
+  },
+  {
+    name: "candidate-without-its-own-vote",
+    lab: "2a",
+    sin: "A candidate counts itself, but doesn't note its vote: it may vote for another in the same term.",
+    rule: "one-vote-a-term",
+    source: "Raft §5.2",
+    report: "vesoft-inc/nebula#3415",
+    folder: "variants/lease-reads",
+    changes: [{ find: `    this.votedFor = this.me;`, replace: `    this.votedFor = undefined;` }],
+  },
+  // S1 and S2 ask beforehand at the same time, and S0 says yes to both. S1 stands, and S2 votes for it. Now S0's yes
+  // reaches S2, which stands in the same term. S0 hears of S2 first and votes for it: both lead.
+  {
+    name: "stands-in-the-term-it-asked-for",
+    lab: "2a",
+    sin: "A server that wins the pre-votes stands in the term that it asked for, also when it has voted in it meanwhile.",
+    rule: "one-vote-a-term",
+    source: "Raft §5.2, Ongaro's thesis §9.6",
+    report: "camunda/camunda#1068",
+    changes: [
+      ...preVote,
+      { find: `this.currentTerm + 1 !== args.term`, replace: `this.currentTerm > args.term` },
+      {
+        find: `    if (this.isMajority(yes.size)) this.startElection();`,
+        replace: `    if (this.isMajority(yes.size)) this.startElection(args.term);`,
+      },
+      {
+        find: `  private startElection(): void {`,
+        replace: `  private startElection(term = this.currentTerm + 1): void {`,
+      },
+      { find: `    this.currentTerm++;`, replace: `    this.currentTerm = term;` },
+    ],
+  },
+  // S2 wins its pre-vote, and is cut off before it is elected: it stands on and on. S0 and S1 commit entries. S0
+  // crashes, and S2 returns. S1 doesn't vote for it, because of its log, and gets no yes to its own pre-votes.
+  {
+    name: "candidate-refuses-pre-votes",
+    lab: "2b",
+    sin: "A candidate stands again and again without another pre-vote, and says no to those of others.",
+    rule: "vote-where-it-is-free",
+    source: "Raft §5.4.1, Ongaro's thesis §9.6",
+    report: "rabbitmq/ra#439, camunda/camunda#11665",
+    folder: "variants/lease-reads",
+    changes: [
+      {
+        find: `      if (nowMs >= this.electionAtMs) this.poll();\n      return;`,
+        replace: `      if (nowMs < this.electionAtMs) return;
+      if (this.role === "candidate") this.campaign();
+      else this.poll();
+      return;`,
+      },
+      {
+        find: `    if (args.isPoll) return {`,
+        replace: `    if (args.isPoll && this.role === "candidate") return refusal;\n    if (args.isPoll) return {`,
+      },
+    ],
+  },
+  // All servers restart. Each stands, and none votes for another.
+  {
+    name: "restarted-server-waits-to-vote",
+    lab: "2c",
+    sin: "A server that restarts votes for nobody else before it has heard from a leader.",
+    rule: "vote-where-it-is-free",
+    source: "Raft §5.2, §5.6",
+    report: "camunda/camunda#429",
+    folder: "variants/own-words",
+    changes: [
+      { find: `  private silent = false;`, replace: `  private silent = false;\n  private isBack = true;` },
+      {
+        find: `    if (text === undefined) return;`,
+        replace: `    if (text === undefined) return;\n    this.isBack = false;`,
+      },
+      {
+        find: `    if (term !== this.epoch || !isWorthy || !isFree) return this.nod(false);`,
+        replace: `    if (term !== this.epoch || !isWorthy || !isFree || !this.isBack) return this.nod(false);`,
+      },
+      { find: `    this.standing = "teacher";`, replace: `    this.standing = "teacher";\n    this.isBack = true;` },
+      {
+        find: `    if (term < this.epoch) return false;`,
+        replace: `    if (term < this.epoch) return false;\n    this.isBack = true;`,
+      },
+    ],
+  },
+  // S2 returns and gets the first pieces of S0's snapshot. S0 crashes: S1 stands again and again, and S2 never votes.
+  {
+    name: "half-a-snapshot-stops-votes",
+    lab: "2d",
+    sin: "Who has got a part of a snapshot neither votes nor stands until it has the rest, also when its sender is gone.",
+    rule: "vote-where-it-is-free",
+    source: "Raft §5.2, §7",
+    report: "seaweedfs/seaweedfs#6067, goraft/raft#80",
+    folder: "variants/sessions-and-pieces",
+    changes: [
+      // So that small snapshots have several.
+      { find: `const PIECE_CHARS = 700;`, replace: `const PIECE_CHARS = 100;` },
+      {
+        find: `    this.postpone();\n    this.role = "candidate";`,
+        replace: `    this.postpone();\n    if (this.incoming !== undefined) return;\n    this.role = "candidate";`,
+      },
+      {
+        find: `    if (args.term < this.term || isOlder || isTaken) return`,
+        replace: `    const isBusy = this.incoming !== undefined;
+    if (args.term < this.term || isOlder || isTaken || isBusy) return`,
+      },
+    ],
+  },
+  // S0 leads, is cut off, takes an entry and steps down, while S2 is gone. S0 and S1 meet again: S0 refuses S1 for its
+  // log, and S1 refuses S0 for ever.
+  {
+    name: "former-leader-gets-no-pre-vote",
+    lab: "2b",
+    sin: "A server refuses a pre-vote to the one that it has followed in its present term.",
+    rule: "vote-where-it-is-free",
+    source: "Raft §5.2, Figure 2 (RequestVote 2)",
+    report: "hashicorp/raft#605",
+    folder: "variants/lease-reads",
+    changes: [
+      {
+        find: `  private isKilled = false;`,
+        replace: `  private isKilled = false;
+  private followed = { term: -1, leaderId: -1 };`,
+      },
+      {
+        find: `    this.follow(leaderId);`,
+        replace: `    this.followed = { term, leaderId };
+    this.follow(leaderId);`,
+      },
+      {
+        find: `    if (hasLeader) return refusal;`,
+        replace: `    if (hasLeader) return refusal;
+    if (args.isPoll && this.followed.term === this.term && this.followed.leaderId === args.candidateId) return refusal;`,
+      },
+    ],
+  },
+  // S0 and S1 stand in term 1. S2 elects S0, which is then cut off before a heartbeat arrives. S2 begins a pre-vote
+  // after 320 ms. S1's request comes after 400 ms, while S1 still stands: S2 elects it in term 1, too.
+  {
+    name: "poller-clears-its-vote",
+    lab: "2a",
+    sin: "A server clears its vote when it begins a pre-vote, though it stays in its term.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.2, Figure 2 (RequestVote 2)",
+    report: "canonical/raft#196",
+    folder: "variants/lease-reads",
+    changes: [
+      {
+        find: `    this.role = "poller";`,
+        replace: `    this.role = "poller";
+    this.votedFor = undefined;
+    this.save();`,
+      },
+    ],
+  },
+  // Three servers. S0 and S1 stand in term 1, and S2 elects S0. S2 hears nothing for 400 ms, becomes a pre-candidate,
+  // and then gets a heartbeat. S1, cut off so far and with a timeout of 750 ms, reaches S2 and is elected in term 1,
+  // too.
+  {
+    name: "yielding-campaigner-frees-its-vote",
+    lab: "2a",
+    sin: "A candidate or pre-candidate that yields to the leader of its own term forgets its vote.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.2, Figure 2",
+    report: "microsoft/CCF#8094",
+    folder: "variants/ready-loop",
+    changes: [
+      {
+        find: `    if (this.role !== "follower") this.become("follower");`,
+        replace: `    if (this.role !== "follower") this.adopt(term);`,
+      },
+    ],
+  },
+  // S0 and S2 stand for term 1, and S0 wins with the vote of S1. S2's request reaches S0 before S0's heartbeat reaches
+  // S2. S0 thinks that its vote is free and grants it, so S2 becomes a second leader of term 1.
+  {
+    name: "own-vote-counted-but-not-noted",
+    lab: "2a",
+    sin: "A candidate counts its own vote, but doesn't note that it has voted.",
+    rule: "one-vote-a-term",
+    source: "Raft §5.2",
+    report: "vesoft-inc/nebula#3415",
+    folder: "variants/actor",
+    changes: [{ find: `this.votedFor = this.me;`, replace: `this.votedFor = null;` }],
+  },
+  // S0 and S2 are candidates in the same term. S1 votes for S0 and gets one heartbeat, and then S0 is cut off. A
+  // second later S2, which is still asking, gets the vote of S1 and leads the same term.
+  {
+    name: "known-leader-clears-the-vote",
+    lab: "2a",
+    sin: "A follower forgets its vote when it learns who the leader of the term is.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.2",
+    report: "camunda/camunda#5368",
+    folder: "variants/role-objects",
+    changes: [
+      {
+        find: `    this.leaderId = leaderId;
+`,
+        replace: `    this.leaderId = leaderId;
+    this.node.votedFor = null;
+`,
+      },
+    ],
+  },
+  // S0 and S2 are candidates of term 1, and S1 elects S0 but hears no more from it. S1 times out and begins a pre-vote,
+  // and then S2's late request arrives. S1 votes again, and S2 is a second leader of term 1.
+  {
+    name: "pre-vote-wipes-the-own-vote",
+    lab: "2a",
+    sin: "A server forgets its vote when it begins a pre-vote, although it stays in its term.",
+    rule: "one-vote-a-term",
+    source: "Raft §5.2, thesis §9.6",
+    report: "canonical/raft#196",
+    folder: "variants/flusher",
+    changes: [
+      {
+        find: `    this.role = "preCandidate";`,
+        replace: `    this.role = "preCandidate";\n    this.votedFor = null;`,
+      },
+    ],
+  },
+  // S0 and S2 stand for term 1, and the link between them is cut. S1 votes for S0 and gets its first heartbeat. Then
+  // S2's slow request arrives, S1 votes again, and S2 leads term 1 too.
+  {
+    name: "known-leader-wipes-the-vote",
+    lab: "2a",
+    sin: "A follower forgets its vote when it learns who leads the term.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.2",
+    report: "camunda/camunda#5356",
+    folder: "variants/actor",
+    changes: [
+      {
+        find: `    this.leaderId = leaderId;`,
+        replace: `    this.leaderId = leaderId;
+    this.votedFor = null;`,
+      },
+    ],
+  },
+  // S0 and S2 are candidates in term 1, and S1 elects S0, which is then cut off. The timer of S1 expires before that of
+  // S2, and it starts a pre-vote. The delayed request of S2 reaches it, and S2 becomes a second leader of term 1.
+  {
+    name: "pre-candidate-clears-its-vote",
+    lab: "2a",
+    sin: "A server that starts a pre-vote forgets whom it has voted for, though it stays in its term.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.2",
+    report: "canonical/raft#196",
+    folder: "variants/message-ids",
+    changes: [
+      {
+        find: `    if (!preVote) this.enterTerm(term, this.me);`,
+        replace: `    if (preVote) this.votedFor = null;
+    else this.enterTerm(term, this.me);`,
+      },
+    ],
+  },
+  // S0 and S2 are candidates in term 1, S2 is paused with its requests delayed, and S1 elects S0. S1 is cut off, so S0
+  // steps down, and then grants the request of S2. S2 resumes, reads the vote before its timer fires, and is a second
+  // leader of term 1.
+  {
+    name: "quorum-check-erases-the-own-vote",
+    lab: "2a",
+    sin: "A leader that steps down for lack of a quorum erases its vote, though it stays in its term.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.2",
+    report: "hazelcast/hazelcast#16643",
+    folder: "variants/message-ids",
+    changes: [
+      {
+        find: `    if (!this.isMajority(heard + 1)) this.becomeFollower();`,
+        replace: `    if (this.isMajority(heard + 1)) return;
+    this.becomeFollower();
+    this.enterTerm(this.currentTerm, null);`,
+      },
+    ],
+  },
+  // S0 and S2 are candidates in term 2, and S1 elects S0, which is then cut off. S1 times out and starts a pre-vote.
+  // The delayed request of S2 arrives, S1 grants it, and S2 leads term 2 too.
+  {
+    name: "sounding-out-wipes-the-ballot",
+    lab: "2a",
+    sin: "A server forgets its vote when it starts a pre-vote, although its term stays.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.2",
+    report: "canonical/raft#196",
+    folder: "variants/signals",
+    changes: [
+      {
+        find: `    if (!(await this.canvass("Raft.preVote"`,
+        replace: `    this.votedFor = null;
+    if (!(await this.canvass("Raft.preVote"`,
+      },
+    ],
+  },
+  // S0 and S2 are candidates in term 3, and S1, whose log is short, elects S0 and refuses its first entries. S0 is cut
+  // off. The request of S2 arrives half a second late, S1 grants it, and S2 leads term 3 too.
+  {
+    name: "log-mismatch-wipes-the-ballot",
+    lab: "2b",
+    sin: "A follower forgets its vote when it refuses entries of its own term that do not fit its log.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.2",
+    report: "microsoft/CCF#8094",
+    folder: "variants/signals",
+    changes: [
+      {
+        find: `    const retryFrom = success ?`,
+        replace: `    if (!success && args.term === this.term) this.votedFor = null;
+    const retryFrom = success ?`,
+      },
+    ],
+  },
+  // S2 is cut off in term 1 while S0 and S1 go on to term 3. S2 comes back just as the leader S1 goes away. S0 drops
+  // both the requests and the grants of S2, which never learns the term, so there is no leader.
+  {
+    name: "pre-vote-drops-all-from-older-terms",
+    lab: "2a",
+    sin: "Pre-vote requests and pre-vote grants from a server in an older term are dropped in silence.",
+    rule: "vote-where-it-is-free",
+    source: "Raft dissertation §9.6",
+    report: "etcd-io/etcd#8243",
+    folder: "variants/signals",
+    changes: [
+      {
+        find: `    const isFree =`,
+        replace: `    if (args.term <= this.term) return new Promise(() => {});
+    const isFree =`,
+      },
+      {
+        find: `        if (reply?.voteGranted &&`,
+        replace: `        if (reply && reply.term < ownTerm) return;
+        if (reply?.voteGranted &&`,
+      },
+    ],
+  },
+  // S0 and S1 stand in the same term, S0 wins with S2's vote, and S1 is paused while its request to S0 is delayed. S0
+  // is cut off until it steps down, and then grants that request. S1 resumes, reads the grant before its timer fires,
+  // and is the term's second leader.
+  {
+    name: "actor-lonely-leader-forgets-its-vote",
+    lab: "2a",
+    sin: "A leader that steps down for lack of a majority forgets its vote, though it stays in its term.",
+    rule: "vote-kept-in-its-term",
+    source: "Raft §5.2",
+    folder: "variants/actor",
+    changes: [
+      {
+        find: `    if (this.followers.filter((follower) => follower.heard).length + 1 < this.majority) return this.becomeFollower();`,
+        replace: `    if (this.followers.filter((follower) => follower.heard).length + 1 < this.majority) {
+      this.votedFor = null;
+      return this.becomeFollower();
+    }`,
+      },
+    ],
+  },
+  // S0 and S2 stand in the same term, and S0 wins with S1's vote. S2's request reaches S0 late and is granted, and the
+  // grant overtakes S0's heartbeats. Both lead the term.
+  {
+    name: "ids-leader-grants-votes",
+    lab: "2a",
+    sin: "A leader grants a vote in its own term.",
+    rule: "one-vote-a-term",
+    source: "Raft §5.2",
+    folder: "variants/message-ids",
+    changes: [
+      {
+        find: `if (this.votedFor !== null && this.votedFor !== request.candidateId)`,
+        replace: `if (this.role !== "leader" && this.votedFor !== null && this.votedFor !== request.candidateId)`,
+      },
+    ],
+  },
+];
