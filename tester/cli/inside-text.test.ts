@@ -31,7 +31,7 @@ import { anyNasty, leastIndent, obeyed } from "../base/text/nasty.fixture";
 import { HANGING } from "../base/text/shown";
 import type { Happening, TraceEvent } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
-import { lineOf } from "../grade/class/class-tests";
+import { lineOf } from "./instructor/grade/printer";
 
 /** A run in which everything that a submission can say says this. */
 function eventsOf(text: string): TraceEvent[] {

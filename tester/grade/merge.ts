@@ -1,7 +1,7 @@
 import { few } from "../base/text/few";
 import { differenceBetween, type Provenance } from "./provenance";
 import type { Grade } from "./result";
-import type { Student } from "./roster/roster";
+import type { Student } from "./roster/student";
 
 /** The grades of one machine. */
 export interface Share {

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import * as z from "zod";
 import type { KitIdentity } from "../run/result";
-import type { Candidate } from "./execute/grader";
+import type { Candidate } from "./intake/candidate";
 import type { LateRule } from "./roster/lateness";
 import { planHash, type LabPlan, type Plan } from "./plan";
 import { DATE_ORDERS } from "./roster/time/day";

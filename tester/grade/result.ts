@@ -7,7 +7,7 @@ import { problemSchema, thoroughnessSchema, violationSchema } from "../report/re
 import { adjustedTotal, adjustmentInWords, adjustmentSchema } from "./adjustment";
 import { latenessInWords, latenessSchema } from "./roster/lateness";
 import { provenanceSchema } from "./provenance";
-import { studentSchema } from "./roster/roster";
+import { studentSchema } from "./roster/student";
 
 const count = z.number().int().nonnegative();
 

@@ -6,11 +6,11 @@ import { readHistory } from "../history/read/history";
 import { costs } from "../cli/instructor/costs";
 import { readExpected } from "../cli/student/failure/expect";
 import { gradesFileIn } from "../grade/folder/grades-file";
-import { huntKeyIn } from "../cli/instructor/hunt";
+import { huntKeyIn } from "../grade/hunt/assignment";
 import { failuresFolder, keptFailure } from "../cli/kept-failure";
 import { LATEST_FILE, latestResults } from "../cli/latest-results";
-import { merge } from "../cli/instructor/merge";
-import { saltFrom } from "../cli/instructor/salt";
+import { mergeFolders } from "../grade/class/merge-folders";
+import { saltFrom } from "../grade/class/salt-option";
 import { takeHint } from "../cli/student/failure/taken-hints";
 import { Journal } from "../grade/execute/journal";
 import { seedsOfGrade } from "../grade/plan";
@@ -18,6 +18,8 @@ import { judgeRecord } from "../live/record/judged-record";
 import { historySchema } from "../history/report/json";
 import { findScenario } from "../course/registry";
 import { Trace } from "../engine/trace/trace";
+import { noListener } from "../grade/listener";
+import { printer } from "../cli/instructor/grade/printer";
 
 const scratch = mkdtempSync(join(tmpdir(), "released-"));
 // Some readers mend what they read.
@@ -55,7 +57,7 @@ test("a trace of format 1 has the operations that its own version found", () => 
 
 test.each(["0.1", "0.2"])("the shards of %s merge, and tell their costs", (version) => {
   const out = at(`${version}/merged`);
-  expect(merge([at(`${version}/shard-1`), at(`${version}/shard-2`)], { out })).toBe(0);
+  expect(mergeFolders([at(`${version}/shard-1`), at(`${version}/shard-2`)], { out }, noListener)).toBe(0);
   expect(gradesFileIn(out).grades.map(({ submission }) => submission)).toEqual(["ada", "bob", "cyd", "Šárka"]);
   expect(textOf(`${version}/merged/students/bob/index.html`)).not.toContain(String(HIDDEN_SEED));
   expect(costs(at(`${version}/shard-1`))).toBe(0);
@@ -63,7 +65,7 @@ test.each(["0.1", "0.2"])("the shards of %s merge, and tell their costs", (versi
 
 test("a salt of 0.1 draws the seed that it drew, with a warning", () => {
   expect(textOf("0.1/shard-2/grades.json")).toContain(`2a/lone-server/${HIDDEN_SEED}`);
-  expect(seedsOfGrade(findScenario("2a", "lone-server")!, { ...saltFrom("a secret"), count: 30 })).toContain(
+  expect(seedsOfGrade(findScenario("2a", "lone-server")!, { ...saltFrom("a secret", printer), count: 30 })).toContain(
     HIDDEN_SEED,
   );
   expect(aside.mock.calls.join("")).toContain("students could guess this salt");

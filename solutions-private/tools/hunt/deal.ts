@@ -1,6 +1,6 @@
 /** Who gets which bug, and how each program is written: all drawn with the salt. */
 import { createHmac } from "node:crypto";
-import { studentKey, type Student } from "../../../tester/grade/roster/roster";
+import { studentKey, type Student } from "../../../tester/grade/roster/student";
 import type { Draw } from "./disguise";
 
 /** Draws that follow from the salt's key and these words. */

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Contents } from "../../../tester/base/written-folder";
 import { folderName } from "../../../tester/grade/intake/folder-name";
 import type { Exercise, HuntKey } from "../../../tester/grade/hunt/hunt-key";
-import { studentKey } from "../../../tester/grade/roster/roster";
+import { studentKey } from "../../../tester/grade/roster/student";
 import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import { compile, HUNT_FILE } from "../../../tester/run/gate/compile";
 import { Pool } from "../../../tester/run/child/pool";

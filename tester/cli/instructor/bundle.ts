@@ -8,6 +8,7 @@ import { secondsFrom } from "../../grade/execute/executor";
 import { planFrom, type PlanOptions } from "../../grade/class/plan-options";
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
+import { printer } from "./grade/printer";
 
 /** Options of `raftlab bundle`, as typed. */
 export interface BundleOptions extends PlanOptions, HiddenAsked {
@@ -18,7 +19,7 @@ export interface BundleOptions extends PlanOptions, HiddenAsked {
 export function bundle(platform: string, zip: string, options: BundleOptions): number {
   if (platform !== "gradescope") throw new UsageError(`There is no bundle for "${platform}". Use gradescope.`);
   const salt = options.salt ?? process.env.RAFTLAB_SALT;
-  const labs = planFrom(options).labs.map(({ lab }) => lab);
+  const labs = planFrom(options, printer).labs.map(({ lab }) => lab);
   const args = argsFrom(options, salt);
   const bytes = gradescopeBundle(kitRoot(), { args, salt });
   writeWhole(zip, bytes);

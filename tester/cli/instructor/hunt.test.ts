@@ -2,7 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { newSalt } from "../../grade/salt";
-import { hunt, huntKeyIn } from "./hunt";
+import { hunt } from "./hunt";
+import { huntKeyIn } from "../../grade/hunt/assignment";
 
 let folder: string;
 beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "raftlab-hunt-"))));

@@ -6,12 +6,12 @@ import type { Command } from "commander";
 import { FORMAT_NAMES } from "../../grade/formats/formats";
 import type { BundleOptions } from "./bundle";
 import type { DialectsOptions } from "./dialects";
-import type { GradeOptions } from "./grade/grade";
-import type { GradeOneOptions } from "./grade/grade-one";
+import type { GradeOptions } from "../../grade/class/grade-class";
+import type { GradeOneOptions } from "../../grade/class/grade-one";
 import type { HandoutOptions } from "./handout";
 import type { HuntOptions } from "./hunt";
 import type { JplagOptions } from "./jplag-export";
-import type { MergeOptions } from "./merge";
+import type { MergeOptions } from "../../grade/class/merge-folders";
 import type { MutantsOptions } from "./mutants";
 import { addOldOptions } from "./grade/old-options";
 import type { Defaults } from "../../grade/settings";
@@ -23,9 +23,7 @@ import type { WorkerOptions } from "./worker";
 const load = {
   mutants: () => require("./mutants") as typeof import("./mutants"),
   bundle: () => require("./bundle") as typeof import("./bundle"),
-  gradeOne: () => require("./grade/grade-one") as typeof import("./grade/grade-one"),
   grade: () => require("./grade/grade") as typeof import("./grade/grade"),
-  merge: () => require("./merge") as typeof import("./merge"),
   worker: () => require("./worker") as typeof import("./worker"),
   costs: () => require("./costs") as typeof import("./costs"),
   settings: () => require("../../grade/settings") as typeof import("../../grade/settings"),
@@ -211,7 +209,7 @@ function addGradeOneCommand(raftlab: Command): void {
     .option(...MEMORY)
     .addHelpText("after", GRADE_EXIT_CODES)
     .action(async (folder: string, options: Typed<GradeOneOptions>) => {
-      process.exitCode = await load.gradeOne().gradeOne(folder, load.settings().withSettings(options));
+      process.exitCode = await load.grade().gradeSubmission(folder, load.settings().withSettings(options));
     });
 }
 
@@ -245,7 +243,7 @@ function addMergeCommand(raftlab: Command): void {
     .option("--show-hidden-runs", SHOW_HIDDEN_RUNS)
     .addHelpText("after", GRADE_EXIT_CODES)
     .action((folders: string[], options: MergeOptions) => {
-      process.exitCode = load.merge().merge(folders, load.settings().withSettings(options));
+      process.exitCode = load.grade().merge(folders, load.settings().withSettings(options));
     });
 }
 

@@ -8,6 +8,7 @@ import { say, sayAside } from "../say";
 import { submissionsIn } from "../../grade/intake/open-submissions";
 import { UsageError } from "../../base/usage-error";
 import { writeFolder } from "../../base/written-folder";
+import { printer } from "./grade/printer";
 
 /** Options of `raftlab jplag-export`, as typed. */
 export interface JplagOptions {
@@ -37,7 +38,7 @@ export function jplagExport(submissions: string, out: string, options: JplagOpti
   const contents = new Map<string, Buffer>();
   addFiles(contents, BASE, collectSubmission(join(kitRoot(), "starter")).files);
   let count = 0;
-  for (const { name, path } of submissionsIn(submissions).submissions) {
+  for (const { name, path } of submissionsIn(submissions, printer).submissions) {
     const { files, problem } = collectSubmission(path);
     if (problem !== undefined) {
       sayAside(line`Left out: ${showName(name)}: ${shown(problem)}`);

@@ -6,7 +6,7 @@ import fc from "fast-check";
 import { readExpected } from "../../cli/student/failure/expect";
 import { contextFrom, filledGradebook } from "../../grade/class/format-options";
 import { gradesFileIn } from "../../grade/folder/grades-file";
-import { merge } from "../../cli/instructor/merge";
+import { mergeFolders } from "../../grade/class/merge-folders";
 import { say } from "../../cli/say";
 import { classFiles, FORMAT_NAMES } from "../../grade/formats/formats";
 import { FULL_GRADE, MIXED_GRADE, provenanceWith, UNJUDGED_GRADE } from "../../grade/grade.fixture";
@@ -18,6 +18,7 @@ import { shown } from "../../base/text/shown";
 import type { Boundary } from "./boundary";
 import { anyEdits, mangled, type Edit } from "./mangle";
 import { messageOf, read } from "./play";
+import { noListener } from "../../grade/listener";
 
 const GRADES = [FULL_GRADE, MIXED_GRADE, UNJUDGED_GRADE];
 const PROVENANCE = provenanceWith(GRADES.map(({ submission }) => submission));
@@ -42,7 +43,7 @@ const READERS = {
       const [before, out] = [join(folder, "before"), join(folder, "out")];
       mkdirSync(before);
       writeFileSync(join(before, "grades.json"), text);
-      merge([before], { out });
+      mergeFolders([before], { out }, noListener);
       const context = contextFrom({ labs: [], runsAll: false }, { hiddenTests: "visible" }, {});
       for (const format of FORMAT_NAMES)
         for (const { name, text } of classFiles(format, gradesFileIn(out).grades, context))

@@ -10,12 +10,11 @@ import {
   type TimelineMeans,
   type WantedTimeline,
 } from "../pages/timelines";
-import { progressOn } from "../../report/terminal/progress";
 import { fixed, line, shown, shownLine, type Shown } from "../../base/text/shown";
 import { EXIT } from "../../run/outcome";
 import { pageParts } from "../../report/page-parts";
-import { say, sayAside } from "../../cli/say";
 import { UsageError } from "../../base/usage-error";
+import type { Listener } from "../listener";
 
 /** What pages tell, as typed. */
 export interface PagesAsked {
@@ -32,25 +31,29 @@ export function timelinesFrom(text: string): TimelineChoice {
 /** Draws the timelines that aren't there yet. @returns the exit code */
 export async function drawTimelines(
   wanted: readonly WantedTimeline[],
-  { out, ...means }: { out: string } & Pick<TimelineMeans, "atOnce" | "confinement" | "signal">,
+  {
+    out,
+    listener,
+    ...means
+  }: { out: string; listener: Listener } & Pick<TimelineMeans, "atOnce" | "confinement" | "signal">,
 ): Promise<number> {
   const missing = missingTimelines(wanted, out);
-  const progress = progressOn(process.stderr, "timelines");
+  const progress = listener.progress("timelines");
   let count = 0;
   const done = (): void => progress.update(++count, missing.length);
   const parts = pageParts("timeline-page");
   const missed = await makeTimelines(missing, { ...means, folder: out, parts, done });
   progress.clear();
   const drawn = wanted.length - missingTimelines(wanted, out).length;
-  if (wanted.length > 0) say(summary(drawn, wanted, out));
+  if (wanted.length > 0) listener.result(summary(drawn, wanted, out));
   for (const { wanted, fault } of missed) {
     const what = line`${shownLine(wanted.token)} of ${showName(wanted.submission)}`;
-    if (fault === undefined) sayAside(line`There is no timeline of ${what}, because it didn't fail as before.`);
+    if (fault === undefined) listener.note(line`There is no timeline of ${what}, because it didn't fail as before.`);
   }
   const faults = new Set(missed.flatMap(({ fault }) => fault ?? []));
-  for (const fault of faults) sayAside(line`raftlab: ${shown(fault)}`);
+  for (const fault of faults) listener.note(line`raftlab: ${shown(fault)}`);
   const isWhole = drawn + missed.length === wanted.length && faults.size === 0;
-  if (!isWhole) sayAside(line`Stopped before all timelines were drawn. The same command continues from here.`);
+  if (!isWhole) listener.note(line`Stopped before all timelines were drawn. The same command continues from here.`);
   return faults.size > 0 ? EXIT.testerError : isWhole ? EXIT.pass : EXIT.unknown;
 }
 

@@ -11,6 +11,7 @@ import { line, shownLine } from "../../base/text/shown";
 import { readTable, tellAccount } from "../roster/roster-options";
 import { writeTyped } from "../../base/typed-path";
 import { UsageError } from "../../base/usage-error";
+import type { Listener } from "../listener";
 
 /** `gradescope,junit`, as typed. */
 export function formatsFrom(text: string | undefined): FormatName[] {
@@ -89,8 +90,8 @@ export interface GradebookAsked {
 }
 
 /** Whether a gradebook can be filled is known before anything is graded. @throws UsageError */
-export function checkGradebook(exported: string, asked: GradebookAsked): void {
-  tellAccount(line`Gradebook ${shownLine(exported)}:`, filled(exported, [], asked).account);
+export function checkGradebook(exported: string, asked: GradebookAsked, listener: Listener): void {
+  tellAccount(line`Gradebook ${shownLine(exported)}:`, filled(exported, [], asked).account, listener);
 }
 
 /** Fills a gradebook that a platform exported. @throws UsageError */

@@ -2,8 +2,9 @@
 import { planLabs, type Credit, type Plan } from "../plan";
 import { fingerprintOf } from "../salt";
 import { chooseScenarios } from "../../course/choose-tests";
-import { saltFrom } from "../../cli/instructor/salt";
+import { saltFrom } from "./salt-option";
 import { UsageError } from "../../base/usage-error";
+import type { Listener } from "../listener";
 
 export interface PlanOptions {
   labs?: string;
@@ -13,13 +14,13 @@ export interface PlanOptions {
   runAll?: boolean;
 }
 
-export function planFrom({ labs, salt, seeds, credit, runAll = false }: PlanOptions): Plan {
+export function planFrom({ labs, salt, seeds, credit, runAll = false }: PlanOptions, listener: Listener): Plan {
   if (credit !== "all" && credit !== "fraction") {
     throw new UsageError(`--credit takes "all" (every seed must pass) or "fraction", not "${credit}".`);
   }
   const scenarios = chooseScenarios(labs === undefined ? [] : [labs]);
   const count = seeds === undefined || seeds === "grade" ? undefined : countFrom(seeds, "--seeds");
-  const { key, phrase } = saltFrom(salt ?? process.env.RAFTLAB_SALT);
+  const { key, phrase } = saltFrom(salt ?? process.env.RAFTLAB_SALT, listener);
   const labPlans = planLabs(scenarios, { key, phrase, count }, credit as Credit);
   return { labs: labPlans, runsAll: runAll, salt: key && fingerprintOf(key) };
 }

@@ -20,7 +20,7 @@ import { jsonFile } from "../../base/text/json";
 import { joined, line, shown, shownLine, type Shown } from "../../base/text/shown";
 import { filledGradebook, type GradebookAsked } from "./format-options";
 import type { Past } from "../folder/graded-folder";
-import { say, sayAside } from "../../cli/say";
+import type { Listener } from "../listener";
 
 /** What a folder is to hold besides its grades. */
 export interface Wanted extends GradebookAsked {
@@ -53,6 +53,7 @@ export class Publication {
     private readonly graded: GradesFile,
     private readonly wanted: Wanted,
     private readonly past: Past,
+    private readonly listener: Listener,
   ) {
     const { out, memory, gradebook } = wanted;
     const inputs = FILE_CHOICES.flatMap((name) => memory.choices[name] ?? []);
@@ -76,13 +77,13 @@ export class Publication {
     removeOtherTimelines(this.wanted.timelines, this.wanted.out);
     const edited = this.replace();
     if (this.earlier.path !== undefined)
-      sayAside(line`What was there before is kept in ${shownLine(this.earlier.path)}.`);
+      this.listener.note(line`What was there before is kept in ${shownLine(this.earlier.path)}.`);
     if (edited.length > 0)
-      sayAside(
+      this.listener.note(
         line`That includes files that raftlab didn't write like this: ${joined(few(edited.map(shownLine), SHOWN_MAX), ", ")}.`,
       );
     if (this.gradebook === undefined && [GRADEBOOK_FILE, CANVAS_FILE].some((path) => this.past.written.has(path)))
-      sayAside(line`The old gradebook is removed, because this grading has no --gradebook.`);
+      this.listener.note(line`The old gradebook is removed, because this grading has no --gradebook.`);
   }
 
   /** Writes the pages again, with links to the timelines that were drawn since. */
@@ -93,12 +94,15 @@ export class Publication {
   /** Says where the optional outputs are. */
   tell(): void {
     const { out, anonymous, formats } = this.wanted;
-    if (anonymous) say(line`The report without names: ${shownLine(join(out, ANONYMOUS, "report.html"))}`);
-    for (const name of formats) say(line`${name}: ${shownLine(join(out, name))}`);
+    if (anonymous)
+      this.listener.result(line`The report without names: ${shownLine(join(out, ANONYMOUS, "report.html"))}`);
+    for (const name of formats) this.listener.result(line`${name}: ${shownLine(join(out, name))}`);
     if (this.gradebook === undefined) return;
-    for (const note of this.gradebook.notes) say(line`gradebook: ${shown(note)}`);
+    for (const note of this.gradebook.notes) this.listener.result(line`gradebook: ${shown(note)}`);
     const file = shownLine(join(out, GRADEBOOK_FILE));
-    say(line`gradebook: ${this.gradebook.filled} of ${this.graded.grades.length} grades filled in: ${file}`);
+    this.listener.result(
+      line`gradebook: ${this.gradebook.filled} of ${this.graded.grades.length} grades filled in: ${file}`,
+    );
   }
 
   private replace(): string[] {
@@ -135,12 +139,12 @@ export class Publication {
   private tellNewTotals(): void {
     const changes = this.past.before === undefined ? [] : compare(this.past.before.grades, this.graded.grades);
     if (changes.length === 0) return;
-    sayAside(line`The total changes for ${count(changes.length, "submission", "submissions")}:`);
+    this.listener.note(line`The total changes for ${count(changes.length, "submission", "submissions")}:`);
     const lines = changes.map((change) => {
       const [first = "", ...more] = change.because;
       return line`${totalsOf(change)}. ${shownLine(first)}${more.length === 0 ? "" : line` (and ${more.length} more)`}`;
     });
-    for (const each of few(lines, SHOWN_MAX)) sayAside(line`  ${each}`);
+    for (const each of few(lines, SHOWN_MAX)) this.listener.note(line`  ${each}`);
   }
 }
 
@@ -149,14 +153,14 @@ function totalsOf({ submission, before, after }: Change): Shown {
 }
 
 /** `--compare`: says how two gradings differ, whose total changed, and why. */
-export function tellComparison(before: GradesFile, after: GradesFile): void {
+export function tellComparison(before: GradesFile, after: GradesFile, listener: Listener): void {
   const ways = before.provenance && after.provenance ? waysToDiffer(before.provenance, after.provenance) : [];
-  for (const way of ways) say(line`Graded with ${shown(way)}.`);
+  for (const way of ways) listener.result(line`Graded with ${shown(way)}.`);
   const changes = compare(before.grades, after.grades);
   for (const change of changes) {
-    say(totalsOf(change));
-    for (const sentence of displayed(change.because)) say(line`    ${sentence}`);
+    listener.result(totalsOf(change));
+    for (const sentence of displayed(change.because)) listener.result(line`    ${sentence}`);
   }
   const all = new Set([...before.grades, ...after.grades].map(({ submission }) => submission));
-  say(line`${changes.length} of ${all.size} grades changed.`);
+  listener.result(line`${changes.length} of ${all.size} grades changed.`);
 }

@@ -1,4 +1,4 @@
-import type { Candidate } from "./grader";
+import type { Candidate } from "../intake/candidate";
 import type { Plan } from "../plan";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { gradeSoFar } from "./unit";

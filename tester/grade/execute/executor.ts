@@ -1,4 +1,4 @@
-// Who runs the lab parts of a grading: children of this process, or the workers of a queue.
+/** Chooses who runs the lab parts of a grading: children of this process, or the workers of a queue. */
 import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { ANEW, type Means } from "./grader";
@@ -9,8 +9,8 @@ import { QueueExecutor } from "./queue/executor";
 import type { Confinement } from "../../run/sandbox/sandbox";
 import { shownLine } from "../../base/text/shown";
 import { chooseJobs } from "../../run/jobs";
-import { sayAside } from "../../cli/say";
 import { UsageError } from "../../base/usage-error";
+import type { Listener } from "../listener";
 
 /** The options of `raftlab grade` that choose the executor, as typed. */
 export interface ExecutorOptions {
@@ -20,16 +20,22 @@ export interface ExecutorOptions {
   queue?: string | undefined;
 }
 
+/** What an executor is made with. */
+export interface ExecutorMeans {
+  options: ExecutorOptions;
+  confinement: Confinement;
+  signal: AbortSignal;
+  listener: Listener;
+}
+
 /** Who grades lab parts, and how many submissions at a time. */
 export type Executor = Pick<Means, "atOnce" | "execute"> & { close(): Promise<void> };
 
 export async function executorFor(
   candidates: number,
-  options: ExecutorOptions,
-  confinement: Confinement,
-  signal: AbortSignal,
+  { options, confinement, signal, listener }: ExecutorMeans,
 ): Promise<Executor> {
-  if (options.queue !== undefined) return queueExecutor(options.queue, options.out, signal);
+  if (options.queue !== undefined) return queueExecutor(options.queue, options.out, signal, listener);
   const atOnce = chooseJobs(options.jobs);
   // Of few submissions each gets several children, so that no core waits for the last one.
   const jobs = Math.max(1, Math.floor(atOnce / candidates));
@@ -38,10 +44,12 @@ export async function executorFor(
   return { atOnce, execute, close: async () => local.close() };
 }
 
-async function queueExecutor(url: string, out: string, signal: AbortSignal): Promise<Executor> {
+async function queueExecutor(url: string, out: string, signal: AbortSignal, listener: Listener): Promise<Executor> {
   try {
     const address = queueAddress(url, process.env.RAFTLAB_QUEUE_PASSWORD);
-    const queue = await QueueExecutor.open(address, graderKit(), signal, (sentence) => sayAside(shownLine(sentence)));
+    const queue = await QueueExecutor.open(address, graderKit(), signal, (sentence) =>
+      listener.note(shownLine(sentence)),
+    );
     // A result is taken once: two graders of one class each have their own jobs, which they find again by their folder.
     const grader = `${hostname()}\n${resolve(out)}`;
     const execute: Means["execute"] = (candidate, lab, key) => queue.execute(candidate, lab, `${grader}\n${key}`);

@@ -1,7 +1,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { gradeAll, type Candidate, type Means } from "./grader";
+import { gradeAll, type Means } from "./grader";
+import { type Candidate } from "../intake/candidate";
 import { Journal } from "./journal";
 import { planLabs, type Plan } from "../plan";
 import { isGraded } from "../result";

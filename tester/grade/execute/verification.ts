@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
-import { ANEW, type Candidate, type Means } from "./grader";
+import { ANEW, type Means } from "./grader";
+import { type Candidate } from "../intake/candidate";
 import { planFor, type Plan } from "../plan";
 import type { Grade, LabGrade, TestGrade } from "../result";
 

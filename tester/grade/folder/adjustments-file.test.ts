@@ -1,6 +1,6 @@
 import { gradeOf } from "../grade.fixture";
 import { pointsOf } from "../result";
-import type { Student } from "../roster/roster";
+import type { Student } from "../roster/student";
 import { adjusted, AdjustmentsTable, type Adjustments } from "./adjustments-file";
 import { ClassList } from "./class-list";
 

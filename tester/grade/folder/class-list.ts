@@ -1,6 +1,6 @@
 /** Finds the submission that an instructor means by a name: its own, or a student's name, id or login. */
 import { handleOf } from "../roster/owners";
-import type { Student } from "../roster/roster";
+import type { Student } from "../roster/student";
 
 /** A student, with all the ids and logins that a roster has. */
 type Known = Student & { handles?: readonly string[] };

@@ -18,8 +18,8 @@ import { line, shown, shownLine } from "../../base/text/shown";
 import { writeTyped } from "../../base/typed-path";
 import { gradesFileIn, hasGrades } from "./grades-file";
 import { readTable, tellAccount } from "../roster/roster-options";
-import { sayAside } from "../../cli/say";
 import { UsageError } from "../../base/usage-error";
+import type { Listener } from "../listener";
 
 /** What earlier commands left in a folder. */
 export interface Past {
@@ -31,9 +31,9 @@ export interface Past {
 }
 
 /** Reads a folder, which need not exist, and changes nothing. @throws MachineFault */
-export function pastOf(out: string): Past {
+export function pastOf(out: string, listener: Listener): Past {
   const recorded = memoryIn(out);
-  const before = oldGradesIn(out, recorded !== undefined);
+  const before = oldGradesIn(out, recorded !== undefined, listener);
   const isOfSubmission = submissionsEverIn(out, before);
   const written = listedOutputs(out) ?? unlistedOutputs(out, before, isOfSubmission);
   const memory = recorded ?? (before && inferredMemory(before, out, [...written.keys()]));
@@ -41,13 +41,13 @@ export function pastOf(out: string): Past {
 }
 
 /** A damaged grades.json doesn't stop a grading, because a grading is what mends it. */
-function oldGradesIn(out: string, hasMemory: boolean): GradesFile | undefined {
+function oldGradesIn(out: string, hasMemory: boolean, listener: Listener): GradesFile | undefined {
   try {
     return hasGrades(out) ? gradesFileIn(out) : undefined;
   } catch (error) {
     if (!(error instanceof MachineFault)) throw error;
-    sayAside(line`The grades.json in ${shownLine(out)} is damaged. The command keeps it, and writes a new one.`);
-    if (!hasMemory) sayAside(line`Nothing else says how that folder was graded, so only the typed options count.`);
+    listener.note(line`The grades.json in ${shownLine(out)} is damaged. The command keeps it, and writes a new one.`);
+    if (!hasMemory) listener.note(line`Nothing else says how that folder was graded, so only the typed options count.`);
     return undefined;
   }
 }
@@ -65,8 +65,8 @@ export class HeldFolder {
   private readonly lock: FolderLock;
 
   /** @throws UsageError if another grader holds it */
-  constructor(out: string) {
-    this.lock = lockOf(out);
+  constructor(out: string, listener: Listener) {
+    this.lock = lockOf(out, listener);
     try {
       this.copies = new Copies(out);
     } catch (error) {
@@ -85,10 +85,10 @@ export class HeldFolder {
   }
 }
 
-function lockOf(out: string): FolderLock {
+function lockOf(out: string, listener: Listener): FolderLock {
   try {
     const lock = FolderLock.take(join(out, "lock"));
-    if (lock.notice !== undefined) sayAside(shown(lock.notice));
+    if (lock.notice !== undefined) listener.note(shown(lock.notice));
     return lock;
   } catch (error) {
     if (error instanceof LockedError) throw new UsageError(`${error.message}.`);
@@ -97,11 +97,15 @@ function lockOf(out: string): FolderLock {
 }
 
 /** Reads the folder's table of adjustments, if it has one. @throws UsageError */
-export function adjustmentsIn(out: string, list: ClassList): Adjustments {
+export function adjustmentsIn(out: string, list: ClassList, listener: Listener): Adjustments {
   const [file, other] = ADJUSTMENTS_FILES.map((name) => join(out, name)).filter((each) => existsSync(each));
   if (other !== undefined) throw new UsageError(`There are both ${file} and ${other}: keep one of the two.`);
   if (file === undefined || statSync(file).size === 0) return new Map();
   const { table, account } = readTable(file, "table of adjustments", (source) => new AdjustmentsTable(source, list));
-  tellAccount(line`Adjustments ${shownLine(file)}: ${count(table.adjustments.size, "grade", "grades")}.`, account);
+  tellAccount(
+    line`Adjustments ${shownLine(file)}: ${count(table.adjustments.size, "grade", "grades")}.`,
+    account,
+    listener,
+  );
   return table.adjustments;
 }

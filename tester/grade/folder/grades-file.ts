@@ -7,9 +7,9 @@ import { MachineFault } from "../../base/fault";
 import { EXIT } from "../../run/outcome";
 import { line, shownLine } from "../../base/text/shown";
 import { parseStored } from "../../base/text/stored";
-import { say } from "../../cli/say";
 import { UsageError } from "../../base/usage-error";
 import { parsedJson } from "../../base/text/json";
+import type { Listener } from "../listener";
 
 /** Whether a grading has come to its end in a folder. */
 export function hasGrades(folder: string): boolean {
@@ -28,15 +28,15 @@ export function gradesFileIn(folder: string): GradesFile {
 }
 
 /** Says how many grades there are, and who has none. @returns the exit code */
-export function tellGrades(grades: readonly Grade[], out: string): number {
+export function tellGrades(grades: readonly Grade[], out: string, listener: Listener): number {
   const ungraded = grades.filter((each) => !isGraded(each));
   const full = grades.filter(hasAllPoints);
   const file = shownLine(join(out, "grades.csv"));
-  say(
+  listener.result(
     line`${grades.length} ${grades.length === 1 ? "submission" : "submissions"} graded, ${full.length} with all points: ${file}`,
   );
   for (const { submission } of ungraded)
-    say(line`${shownLine(submission)} has no grade yet. The same command tries it again.`);
+    listener.result(line`${shownLine(submission)} has no grade yet. The same command tries it again.`);
   const hasFault = grades.some(({ labs }) => labs.some(({ status }) => status === "fault"));
   return hasFault ? EXIT.testerError : ungraded.length > 0 ? EXIT.unknown : EXIT.pass;
 }

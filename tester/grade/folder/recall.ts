@@ -20,9 +20,9 @@ import { momentFrom } from "../roster/parse-date";
 import type { Plan } from "../plan";
 import { line, shownLine } from "../../base/text/shown";
 import type { Past } from "./graded-folder";
-import { sayAside } from "../../cli/say";
 import { withSettings, type Defaults } from "../settings";
 import { nearest, UsageError } from "../../base/usage-error";
+import type { Listener } from "../listener";
 
 /** The options that concern the folder's memory, as typed. */
 export interface MemoryAsked extends Choices {
@@ -48,6 +48,7 @@ export class Recall<T extends MemoryAsked> {
   constructor(
     private readonly typed: T,
     private readonly past: Past,
+    private readonly listener: Listener,
   ) {
     this.forgotten = forgottenFrom(typed.forget);
     const dropped = CHOICES.filter((name) => this.forgotten.includes(optionOf(name)));
@@ -65,7 +66,9 @@ export class Recall<T extends MemoryAsked> {
     this.checkSalt(plan);
     this.checkUnnamed();
     if (this.remembered.due !== undefined && this.past.memory!.choices.timeZone === undefined && !this.typed.timeZone)
-      sayAside(line`The old grades don't name their time zone. If it wasn't ${shownLine(ownZone())}, use --time-zone.`);
+      this.listener.note(
+        line`The old grades don't name their time zone. If it wasn't ${shownLine(ownZone())}, use --time-zone.`,
+      );
   }
 
   private checkSalt(plan: Plan): void {
@@ -80,11 +83,13 @@ export class Recall<T extends MemoryAsked> {
       isForgotten || (mayBeSame && fingerprint !== undefined) ? undefined : saltObjection(past.memory.salt, given);
     if (objection !== undefined) throw new UsageError(`${typed.out} ${objection}`);
     if (fingerprint === undefined && !isForgotten && past.before !== undefined && mayHaveHiddenSeeds(past.before))
-      sayAside(line`The old grades don't say whether they had hidden seeds. This command has no salt, and uses none.`);
+      this.listener.note(
+        line`The old grades don't say whether they had hidden seeds. This command has no salt, and uses none.`,
+      );
     if (this.remembered.showHiddenRuns && fingerprint !== past.memory.salt) {
       delete this.remembered.showHiddenRuns;
       this.options = withSettings({ ...typed, ...this.remembered });
-      sayAside(line`--show-hidden-runs was for another salt, and is forgotten.`);
+      this.listener.note(line`--show-hidden-runs was for another salt, and is forgotten.`);
     }
   }
 
@@ -128,8 +133,8 @@ export class Recall<T extends MemoryAsked> {
   private tell(): void {
     const words = namesIn(this.remembered).map((name) => typedForm(name, this.remembered));
     if (words.length === 0) return;
-    sayAside(line`As ${shownLine(this.typed.out)} was graded before (--forget drops an option):`);
-    for (const each of inLines(words, COLUMNS - 2)) sayAside(line`  ${shownLine(each)}`);
+    this.listener.note(line`As ${shownLine(this.typed.out)} was graded before (--forget drops an option):`);
+    for (const each of inLines(words, COLUMNS - 2)) this.listener.note(line`  ${shownLine(each)}`);
   }
 
   /** An instructor who has edited the settings must hear that the folder doesn't follow them. */
@@ -141,7 +146,9 @@ export class Recall<T extends MemoryAsked> {
         set !== undefined && (name === "due" ? instantOf(momentFrom(set)!) : set) === this.remembered[name];
       const option = shownLine(optionOf(name));
       if (!isSame)
-        sayAside(line`raftlab.config.ts has changed what --${option} is. To follow it, add --forget ${option}.`);
+        this.listener.note(
+          line`raftlab.config.ts has changed what --${option} is. To follow it, add --forget ${option}.`,
+        );
     }
   }
 }

@@ -3,7 +3,7 @@ import { problemLine } from "../../report/problems";
 import { shownLine } from "../../base/text/shown";
 import { TOGETHER } from "../intake/gradescope-export";
 import { isGraded, pointsOf, rounded, type Grade, type LabGrade } from "../result";
-import type { Student } from "../roster/roster";
+import type { Student } from "../roster/student";
 import { shortHash } from "../intake/submission";
 
 /** What a spreadsheet shows of a lab part: points, or nothing where there is no grade. */

@@ -2,7 +2,8 @@
 import { createHash } from "node:crypto";
 import { stringify } from "csv-stringify/sync";
 import * as z from "zod";
-import { Roster, studentSchema, type Student } from "../roster/roster";
+import { Roster } from "../roster/roster";
+import { studentSchema, type Student } from "../roster/student";
 
 /** What one student got. */
 const exerciseSchema = z.strictObject({

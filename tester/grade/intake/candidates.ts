@@ -4,7 +4,7 @@ import { few } from "../../base/text/few";
 import { machineSentence, systemCode } from "../../base/machine-error";
 import { brokenSeal, checkSeal, sealedNames } from "../../run/gate/seal";
 import { folderName } from "./folder-name";
-import type { Candidate } from "../execute/grader";
+import type { Candidate } from "./candidate";
 import type { HandedIn } from "./handed-in";
 import { stage } from "./staging";
 import { collectSubmission, hashOf, type SubmittedFile } from "./submission";

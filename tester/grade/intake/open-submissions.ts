@@ -6,8 +6,8 @@ import { DoubleError, handedIn, type Holdings } from "./handed-in";
 import { FileError } from "../../base/platform/text-file";
 import { few } from "../../base/text/few";
 import { joined, line, shownLine, type Shown } from "../../base/text/shown";
-import { sayAside } from "../../cli/say";
 import { UsageError } from "../../base/usage-error";
+import type { Listener } from "../listener";
 
 /** Names that are told. */
 const NAMES_SHOWN = 5;
@@ -20,14 +20,15 @@ function listOf(names: readonly string[]): Shown {
  * Returns what a folder of submissions holds, and says what of it is nobody's submission.
  * @throws UsageError if there is no folder, if it has two submissions of one name, or if a platform's list can't be read
  */
-export function submissionsIn(folder: string): Holdings {
+export function submissionsIn(folder: string, listener: Listener): Holdings {
   if (!existsSync(folder) || !statSync(folder).isDirectory())
     throw new UsageError(`There is no folder ${folder}. Name a folder that has a folder or a zip for each submission.`);
   try {
     const held = handedIn(folder);
-    if (held.texts.length > 0) sayAside(line`Ignored, because online text is no submission: ${listOf(held.texts)}.`);
+    if (held.texts.length > 0)
+      listener.note(line`Ignored, because online text is no submission: ${listOf(held.texts)}.`);
     if (held.unlisted.length > 0)
-      sayAside(line`No ${shownLine(METADATA_FILE)} says whose these are: ${listOf(held.unlisted)}.`);
+      listener.note(line`No ${shownLine(METADATA_FILE)} says whose these are: ${listOf(held.unlisted)}.`);
     return held;
   } catch (error) {
     if (error instanceof DoubleError) throw new UsageError(`${error.message}.`);

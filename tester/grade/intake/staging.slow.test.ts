@@ -8,7 +8,7 @@ import type { Sandbox } from "../../run/sandbox/sandbox";
 import { findStrict } from "../../run/sandbox/self-test";
 import { toyRaft } from "../../run/toy.fixture";
 import { sampleOf } from "../../dev/sample.fixture";
-import type { Candidate } from "../execute/grader";
+import type { Candidate } from "./candidate";
 import { LocalExecutor } from "../execute/local";
 import { planLabs } from "../plan";
 import type { LabGrade } from "../result";

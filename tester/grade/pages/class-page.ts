@@ -1,7 +1,7 @@
 import { documentOf, escape, type PageParts } from "../../report/markup";
 import { displayed } from "../../base/text/displayed";
 import type { Grade } from "../result";
-import type { Student } from "../roster/roster";
+import type { Student } from "../roster/student";
 import { absentSection } from "./sections/absent-section";
 import { adjustmentsSection } from "./sections/adjustments-section";
 import { causesSection } from "./sections/causes-section";

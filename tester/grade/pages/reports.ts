@@ -6,7 +6,7 @@ import type { OutputName } from "../../base/outputs";
 import { builtFile } from "../../run/kit-identity";
 import { folderName } from "../intake/folder-name";
 import type { Grade, TestGrade } from "../result";
-import type { Student } from "../roster/roster";
+import type { Student } from "../roster/student";
 import { classPage } from "./class-page";
 import { PAGE_FOLDERS, pageFolder } from "./student-folder";
 import { studentPage } from "./student-page";

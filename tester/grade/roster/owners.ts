@@ -1,6 +1,6 @@
 /** Finds the students whose submission has a given name. If several fit equally well, it finds nobody. */
 import { TOGETHER } from "../intake/gradescope-export";
-import type { Student } from "./roster";
+import type { Student } from "./student";
 import { keyOf } from "./table/columns";
 import type { Person } from "./table/person";
 import { cleaned } from "./table/table";

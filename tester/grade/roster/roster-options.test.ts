@@ -4,27 +4,25 @@ import { join } from "node:path";
 import { attribute } from "./attribution";
 import { lateRuleFrom, rosterFrom, tellRoster } from "./roster-options";
 import { UsageError } from "../../base/usage-error";
+import { noListener } from "../listener";
 
 const folder = mkdtempSync(join(tmpdir(), "roster-"));
 const file = join(folder, "class.csv");
 afterAll(() => rmSync(folder, { recursive: true }));
 
 let said: string[];
-beforeEach(() => {
-  said = [];
-  for (const stream of [process.stdout, process.stderr])
-    jest.spyOn(stream, "write").mockImplementation((text) => said.push(String(text).trimEnd()) > 0);
-});
-afterEach(() => jest.restoreAllMocks());
+const hear = (sentence: string): void => void said.push(sentence);
+const listener = { ...noListener, note: hear, result: hear };
+beforeEach(() => void (said = []));
 
 const ASKED = { due: "2026-12-07 23:59", latePenalty: "10" };
 
 test("a cell that can mean two things stops the command with file, row and cell, unless the option decides", () => {
   writeFileSync(file, "login,submitted\nal1,\ngh2,11/12/2026 10:00\n");
-  expect(() => rosterFrom(file, lateRuleFrom(ASKED))).toThrow(
+  expect(() => rosterFrom(file, lateRuleFrom(ASKED), listener)).toThrow(
     `${file}, row 3, cell B3 ("submitted"): "11/12/2026 10:00" can be 11 December or 12 November: say --date-order`,
   );
-  const { students } = rosterFrom(file, lateRuleFrom({ ...ASKED, dateOrder: "day-first" }))!;
+  const { students } = rosterFrom(file, lateRuleFrom({ ...ASKED, dateOrder: "day-first" }), listener)!;
   expect(students[1].submittedAtMs).toBe(new Date(2026, 11, 11, 10).getTime());
   expect(() => lateRuleFrom({ ...ASKED, dateOrder: "us" })).toThrow(UsageError);
 });
@@ -33,7 +31,7 @@ test("the command says what it read, who has two submissions, and whose time is 
   writeFileSync(file, Buffer.from("Systems 2026\nname;login;room\nZo\xeb Lee;zl1;4\n", "latin1"));
   const late = lateRuleFrom(ASKED);
   const held = ["zl1", "Zoë Lee"].map((name) => ({ name, path: name, isLate: false }));
-  tellRoster(attribute([], held, { late, roster: rosterFrom(file, late) }));
+  tellRoster(attribute([], held, { late, roster: rosterFrom(file, late, listener) }), listener);
   expect(said).toEqual([
     expect.stringMatching(/^Roster .+class\.csv: 1 student\.$/),
     expect.stringContaining("was read as Windows-1252"),

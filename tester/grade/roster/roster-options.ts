@@ -3,7 +3,8 @@ import type { Attributed } from "./attribution";
 import { showName } from "../../submission/file-name";
 import type { LateRule } from "./lateness";
 import { momentFrom } from "./parse-date";
-import { Roster, type Student } from "./roster";
+import { Roster } from "./roster";
+import { type Student } from "./student";
 import { spreadsheetIn } from "./spreadsheet";
 import { RowError, TableError } from "./table/sheet";
 import type { Source } from "./table/table";
@@ -12,8 +13,8 @@ import { FileError } from "../../base/platform/text-file";
 import { few } from "../../base/text/few";
 import { count } from "../../history/report/words";
 import { joined, line, shownLine, type Shown } from "../../base/text/shown";
-import { say, sayAside } from "../../cli/say";
 import { UsageError } from "../../base/usage-error";
+import type { Listener } from "../listener";
 
 /** Options about students and their deadline, as typed. */
 export interface RosterAsked {
@@ -66,19 +67,23 @@ export function readTable<T extends { account: readonly string[] }>(
 }
 
 /** Says what was read of a table, and what wasn't. */
-export function tellAccount(heading: Shown, account: readonly string[]): void {
-  sayAside(heading);
-  for (const sentence of account) sayAside(line`  ${shownLine(sentence)}`);
+export function tellAccount(heading: Shown, account: readonly string[], listener: Listener): void {
+  listener.note(heading);
+  for (const sentence of account) listener.note(line`  ${shownLine(sentence)}`);
 }
 
 /**
- * Returns the roster in a file, or another one if none is named.
+ * Returns the roster in a file, if one is named.
  * @throws UsageError if the file is no roster, before anything is graded
  */
-export function rosterFrom(file: string | undefined, rule: LateRule, otherwise?: Roster): Roster | undefined {
-  if (file === undefined) return otherwise;
+export function rosterFrom(file: string | undefined, rule: LateRule, listener: Listener): Roster | undefined {
+  if (file === undefined) return undefined;
   const { table: roster, account } = readTable(file, "roster", (source) => new Roster(source, rule));
-  tellAccount(line`Roster ${shownLine(file)}: ${count(roster.students.length, "student", "students")}.`, account);
+  tellAccount(
+    line`Roster ${shownLine(file)}: ${count(roster.students.length, "student", "students")}.`,
+    account,
+    listener,
+  );
   return roster;
 }
 
@@ -94,15 +99,21 @@ function listOf(names: readonly Shown[]): Shown {
 }
 
 /** Says who of the roster is missing or has several submissions, and which submissions are nobody's or have no time. */
-export function tellRoster({ absent = [], strangers, doubles, untimed }: Attributed): void {
+export function tellRoster({ absent = [], strangers, doubles, untimed }: Attributed, listener: Listener): void {
   if (absent.length > 0)
-    say(line`${count(absent.length, "student", "students")} handed in nothing: ${listOf(absent.map(nameOf))}.`);
-  if (strangers.length > 0) say(line`Not in the roster: ${listOf(strangers.map(showName))}.`);
+    listener.result(
+      line`${count(absent.length, "student", "students")} handed in nothing: ${listOf(absent.map(nameOf))}.`,
+    );
+  if (strangers.length > 0) listener.result(line`Not in the roster: ${listOf(strangers.map(showName))}.`);
   for (const { student, submissions } of doubles) {
     const many = submissions.length === 2 ? line`two` : submissions.length;
-    say(line`${nameOf(student)} has ${many} submissions, and so no grade: ${listOf(submissions.map(showName))}.`);
+    listener.result(
+      line`${nameOf(student)} has ${many} submissions, and so no grade: ${listOf(submissions.map(showName))}.`,
+    );
   }
-  if (doubles.length > 0) say(line`Remove those that don't count, and run the command again.`);
+  if (doubles.length > 0) listener.result(line`Remove those that don't count, and run the command again.`);
   if (untimed.length > 0)
-    say(line`No time of handing in is known, so no late days are counted: ${listOf(untimed.map(showName))}.`);
+    listener.result(
+      line`No time of handing in is known, so no late days are counted: ${listOf(untimed.map(showName))}.`,
+    );
 }

@@ -1,5 +1,4 @@
 /** The roster of a class, and whose a submission is. */
-import * as z from "zod";
 import { handleOf, Owners, type Clues } from "./owners";
 import { PERSONAL, personIn, type Person } from "./table/person";
 import { inQuotes, RowError, TableError, type Row } from "./table/sheet";
@@ -7,27 +6,10 @@ import { listOf, Table, type Source } from "./table/table";
 import type { TimeOptions } from "./table/time-column";
 import { RosterTimes, type Times } from "./table/times";
 
-export const studentSchema = z.object({
-  name: z.string(),
-  id: z.string(),
-  login: z.string(),
-  section: z.string(),
-  /** How many submissions are this student's, if there are several. None of them is then the student's grade. */
-  submissions: z.number().int().min(2).optional(),
-});
-
-/** As the roster has it; what it doesn't have is empty. */
-export type Student = z.infer<typeof studentSchema>;
-
 /** One student of the roster. */
 export interface Enrolled extends Person, Times {
   /** The dialect of Raft that this student has; empty for the course's own. */
   dialect: string;
-}
-
-/** What tells a student from the others of a class, as far as the roster has it. */
-export function studentKey({ login, id, name }: Student): string {
-  return login || id || name;
 }
 
 /** The roles of those who hand in nothing. Any other role is a student's. */

@@ -1,6 +1,6 @@
 /** The class page's list of students who handed in nothing. */
 import { isolated, table } from "../../../report/markup";
-import type { Student } from "../../roster/roster";
+import type { Student } from "../../roster/student";
 
 const COLUMNS = ["name", "id", "login", "section"] as const;
 

@@ -1,38 +1,35 @@
+/** Grades one submission, and keeps the files that a platform reads up to date meanwhile. */
 import { rmSync, statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { Draft } from "../../../grade/execute/draft";
-import { canSayNoGrade, formatted, type FormatContext, type FormatName } from "../../../grade/formats/formats";
-import { gradeAll, type Candidate } from "../../../grade/execute/grader";
-import { Journal } from "../../../grade/execute/journal";
-import { LocalExecutor } from "../../../grade/execute/local";
-import type { Plan } from "../../../grade/plan";
-import { isGraded, pointsOf, type Grade } from "../../../grade/result";
-import { candidateOf } from "../../../grade/intake/candidates";
-import { faultGrade, type UnitConditions } from "../../../grade/execute/unit";
-import { inScratchFolder } from "../../../base/platform/scratch-folder";
-import type { Confinement } from "../../../run/sandbox/sandbox";
-import { graderKit } from "../../../grade/execute/grader-kit";
-import { machineSentence } from "../../../base/machine-error";
-import { EXIT } from "../../../run/outcome";
-import { protocolBuiltIn } from "../../../course/registry";
-import { line, shown, shownLine } from "../../../base/text/shown";
-import { checkSubmission } from "../../choose";
-import { chooseJobs } from "../../../run/jobs";
-import { confinementFrom } from "../../../run/sandbox/choose-confinement";
-import { contextFrom, formatFrom, writeWhole, type HiddenAsked } from "../../../grade/class/format-options";
-import { secondsFrom } from "../../../grade/execute/executor";
-import { lineOf } from "../../../grade/class/class-tests";
-import { planFrom, type PlanOptions } from "../../../grade/class/plan-options";
-import { interruptSignal } from "../../interrupt";
-import { printData, sayAside } from "../../say";
-import { saltIn } from "../salt";
-import { UsageError } from "../../../base/usage-error";
+import { Draft } from "../execute/draft";
+import { canSayNoGrade, formatted, type FormatContext, type FormatName } from "../formats/formats";
+import { gradeAll } from "../execute/grader";
+import { type Candidate } from "../intake/candidate";
+import { Journal } from "../execute/journal";
+import { LocalExecutor } from "../execute/local";
+import type { Plan } from "../plan";
+import { isGraded, type Grade } from "../result";
+import { candidateOf } from "../intake/candidates";
+import { faultGrade, type UnitConditions } from "../execute/unit";
+import { inScratchFolder } from "../../base/platform/scratch-folder";
+import type { Confinement } from "../../run/sandbox/sandbox";
+import { graderKit } from "../execute/grader-kit";
+import { machineSentence } from "../../base/machine-error";
+import { EXIT } from "../../run/outcome";
+import { protocolBuiltIn } from "../../course/registry";
+import { line, shown } from "../../base/text/shown";
+import { chooseJobs } from "../../run/jobs";
+import { confinementFrom } from "../../run/sandbox/choose-confinement";
+import { contextFrom, formatFrom, writeWhole, type HiddenAsked } from "./format-options";
+import { secondsFrom } from "../execute/executor";
+import { planFrom, type PlanOptions } from "./plan-options";
+import { UsageError } from "../../base/usage-error";
+import type { Listener } from "../listener";
 
 /** Options of `raftlab grade-one`, as typed. */
 export interface GradeOneOptions extends PlanOptions, HiddenAsked {
   write?: string[];
   name?: string;
-  saltFile?: string;
   jobs?: string;
   timeout: string;
   sandbox: string;
@@ -45,20 +42,37 @@ interface Target {
   file: string;
 }
 
-/** `raftlab grade-one DIR --write gradescope=results.json`. @returns the exit code */
-export async function gradeOne(submission: string, options: GradeOneOptions): Promise<number> {
-  const path = checkSubmission(submission);
+/** What came of it. */
+export interface GradedOne {
+  grade: Grade;
+  /** The texts of the formats that were asked for on standard output. */
+  printed: string[];
+  exitCode: number;
+}
+
+/** Grades the folder or zip at `path`. @throws UsageError */
+export async function gradeOne(
+  path: string,
+  options: GradeOneOptions,
+  listener: Listener,
+  signal: AbortSignal,
+): Promise<GradedOne> {
   const targets = (options.write ?? []).map(targetFrom);
-  const plan = planFrom({ ...options, salt: options.salt ?? saltIn(options.saltFile) });
+  const plan = planFrom(options, listener);
   const context = contextFrom(plan, options, process.env);
   const timeoutMs = secondsFrom(options.timeout) * 1_000;
   const { confinement, notice } = confinementFrom(options.sandbox, options.memory);
-  if (notice !== undefined) sayAside(shown(notice));
+  if (notice !== undefined) listener.note(shown(notice));
   return inScratchFolder((scratch) => {
     const protocol = protocolBuiltIn(plan.labs.map(({ lab }) => lab));
     const candidate = candidateOf(options.name ?? nameOf(path), path, join(scratch, "submission"), protocol);
     const jobs = chooseJobs(options.jobs);
-    return new Session(candidate, plan, targets, context, scratch).grade(jobs, timeoutMs, confinement);
+    return new Session(candidate, plan, targets, context, scratch, listener).grade(
+      jobs,
+      timeoutMs,
+      confinement,
+      signal,
+    );
   });
 }
 
@@ -86,24 +100,26 @@ class Session {
     private targets: readonly Target[],
     private readonly context: FormatContext,
     private readonly scratch: string,
+    private readonly listener: Listener,
   ) {
     this.draft = new Draft(candidate, plan);
   }
 
-  async grade(jobs: number, timeoutMs: number, confinement: Confinement): Promise<number> {
-    const signal = AbortSignal.any([interruptSignal(), this.unwritable.signal]);
+  async grade(jobs: number, timeoutMs: number, confinement: Confinement, stop: AbortSignal): Promise<GradedOne> {
+    const signal = AbortSignal.any([stop, this.unwritable.signal]);
     const local = new LocalExecutor(this.conditions(jobs, timeoutMs, confinement, signal));
     this.write(this.draft.grade());
     const { grade, fault } = await this.graded(local, signal).finally(() => local.close());
     if (fault !== undefined) this.withdrawScores(fault);
     this.write(grade);
-    this.print(grade);
+    const printed = this.targets.filter(({ file }) => file === "-").map(({ format }) => this.text(format, grade));
     const hasFault = grade.labs.some(({ status }) => status === "fault");
-    return hasFault ? EXIT.testerError : isGraded(grade) ? EXIT.pass : EXIT.unknown;
+    return { grade, printed, exitCode: hasFault ? EXIT.testerError : isGraded(grade) ? EXIT.pass : EXIT.unknown };
   }
 
   /** Where the machine failed, its sentence, and a grade that tells the platform so. */
   private async graded(local: LocalExecutor, signal: AbortSignal): Promise<{ grade: Grade; fault?: string }> {
+    let done = 0;
     try {
       const [grade = this.draft.grade()] = await gradeAll([this.candidate], this.plan, {
         kit: graderKit(),
@@ -113,7 +129,7 @@ class Session {
         execute: (candidate, lab) => local.execute(candidate, lab),
         counts: () => true,
         done: (unit) => {
-          sayAside(lineOf(unit));
+          this.listener.graded(unit, ++done, this.plan.labs.length);
           this.draft.addLab(unit.result);
           this.writeDraft();
         },
@@ -128,7 +144,7 @@ class Session {
 
   /** Says what failed, and removes the drafts that a platform would show as a score. */
   private withdrawScores(fault: string): void {
-    sayAside(line`raftlab: ${shown(fault)}`);
+    this.listener.note(line`raftlab: ${shown(fault)}`);
     const scores = this.targets.filter(({ format, file }) => !canSayNoGrade(format) && file !== "-");
     for (const { file } of scores) rmSync(file, { force: true });
     this.targets = this.targets.filter(({ format }) => canSayNoGrade(format));
@@ -162,14 +178,6 @@ class Session {
 
   private write(grade: Grade): void {
     for (const { format, file } of this.targets) if (file !== "-") writeWhole(file, this.text(format, grade));
-  }
-
-  /** Autolab takes the last line: nothing is printed after it. */
-  private print(grade: Grade): void {
-    const { earned, points } = pointsOf(grade);
-    const total = isGraded(grade) ? line`${earned} of ${points} points` : line`no grade yet`;
-    sayAside(line`${shownLine(grade.submission)}: ${total}`);
-    for (const { format, file } of this.targets) if (file === "-") printData(this.text(format, grade));
   }
 
   private text(format: FormatName, grade: Grade): string {

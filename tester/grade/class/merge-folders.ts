@@ -1,21 +1,21 @@
-/** The command that combines the shards of a class. */
+/** Combines the graded folders of shards into the folder of the whole class. */
 import { resolve } from "node:path";
-import { adjusted } from "../../grade/folder/adjustments-file";
-import { choicesIn } from "../../grade/folder/choices";
-import { ClassList } from "../../grade/folder/class-list";
-import { gatherSubmissions, gatherTimelines, ungradedIn } from "../../grade/folder/gather-shards";
-import { graderKit } from "../../grade/execute/grader-kit";
-import { mergeGrades, namesOf, type Merged } from "../../grade/merge";
-import { wantedTimelines } from "../../grade/pages/timelines";
+import { adjusted } from "../folder/adjustments-file";
+import { choicesIn } from "../folder/choices";
+import { ClassList } from "../folder/class-list";
+import { gatherSubmissions, gatherTimelines, ungradedIn } from "../folder/gather-shards";
+import { graderKit } from "../execute/grader-kit";
+import { mergeGrades, namesOf, type Merged } from "../merge";
+import { wantedTimelines } from "../pages/timelines";
 import { line, shown, shownLine } from "../../base/text/shown";
-import { contextFor, formatsFrom, HIDDEN_BY_DEFAULT } from "../../grade/class/format-options";
-import { adjustmentsIn, HeldFolder, makeOut, pastOf } from "../../grade/folder/graded-folder";
-import { gradesFileIn, hasGrades, tellGrades } from "../../grade/folder/grades-file";
-import { isFile } from "../../grade/folder/recall";
-import { Publication, type Wanted } from "../../grade/class/publication";
-import { sayAside } from "../say";
-import type { PagesAsked } from "../../grade/class/draw-timelines";
+import { contextFor, formatsFrom, HIDDEN_BY_DEFAULT } from "./format-options";
+import { adjustmentsIn, HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
+import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
+import { isFile } from "../folder/recall";
+import { Publication, type Wanted } from "./publication";
+import type { PagesAsked } from "./draw-timelines";
 import { UsageError } from "../../base/usage-error";
+import type { Listener } from "../listener";
 
 /** Options of `raftlab merge`, as typed. */
 export interface MergeOptions extends PagesAsked {
@@ -23,28 +23,29 @@ export interface MergeOptions extends PagesAsked {
   allowMissing?: boolean;
 }
 
-/** `raftlab merge GRADES… --out GRADES`: what several machines graded, as one. @returns the exit code */
-export function merge(folders: readonly string[], options: MergeOptions): number {
+/** Publishes what several machines graded as one class. @returns the exit code */
+export function mergeFolders(folders: readonly string[], options: MergeOptions, listener: Listener): number {
   const { out, showHiddenRuns: showHidden = false } = options;
-  const found = merged(folders, options);
+  const found = merged(folders, options, listener);
   if (folders.some((folder) => resolve(folder) === resolve(out)))
     throw new UsageError(`--out ${out} is one of the folders to merge. Name another one.`);
   const { provenance, absent } = found;
-  const grades = adjusted(found.grades, adjustmentsIn(out, classListOf(found)));
+  const grades = adjusted(found.grades, adjustmentsIn(out, classListOf(found), listener));
   // A timeline names the kit that drew it, which need not be this one.
   const timelines = wantedTimelines(grades, provenance?.kit ?? graderKit(), { choice: "all", showHidden });
-  const wanted = { ...wantedBy(folders.find(hasGrades)!, showHidden), out, timelines };
+  const wanted = { ...wantedBy(folders.find(hasGrades)!, showHidden, listener), out, timelines };
   makeOut(out);
-  const held = new HeldFolder(out);
+  const held = new HeldFolder(out, listener);
   try {
     const publication = new Publication(
       { format: "raftlab/grades/1", provenance, grades, absent },
       wanted,
-      pastOf(out),
+      pastOf(out, listener),
+      listener,
     );
     gatherSubmissions(folders, held.copies.path, grades);
     publication.write(held.copies);
-    const code = tellGrades(grades, out);
+    const code = tellGrades(grades, out, listener);
     gatherTimelines(folders, found, timelines, out);
     publication.linkTimelines();
     publication.tell();
@@ -60,13 +61,13 @@ function classListOf({ grades, missing, absent }: Merged): ClassList {
 }
 
 /** The whole class gets the outputs that a shard has, and its folder remembers how the shard was graded. */
-function wantedBy(shard: string, showHidden: boolean): Omit<Wanted, "out" | "timelines"> {
-  const memory = pastOf(shard).memory!;
+function wantedBy(shard: string, showHidden: boolean, listener: Listener): Omit<Wanted, "out" | "timelines"> {
+  const memory = pastOf(shard, listener).memory!;
   const choices = choicesIn({ ...memory.choices, shard: undefined, showHiddenRuns: undefined });
   const { gradebook } = choices;
   const isHere = gradebook !== undefined && isFile(gradebook);
   if (gradebook !== undefined && !isHere)
-    sayAside(line`${shownLine(gradebook)} isn't there, so no gradebook is filled.`);
+    listener.note(line`${shownLine(gradebook)} isn't there, so no gradebook is filled.`);
   return {
     ...choices,
     memory: { ...memory, choices },
@@ -82,7 +83,7 @@ function wantedBy(shard: string, showHidden: boolean): Omit<Wanted, "out" | "tim
 }
 
 /** @throws UsageError where the folders aren't one class, or not all of it */
-function merged(folders: readonly string[], { allowMissing = false }: MergeOptions): Merged {
+function merged(folders: readonly string[], { allowMissing = false }: MergeOptions, listener: Listener): Merged {
   const unfinished = folders.filter((folder) => !hasGrades(folder));
   if (unfinished.length === folders.length || (unfinished.length > 0 && !allowMissing))
     throw new UsageError(
@@ -96,13 +97,13 @@ function merged(folders: readonly string[], { allowMissing = false }: MergeOptio
     throw new UsageError(
       `No grades of ${names}: merge all shards of the class, or say --allow-missing to go on without them.`,
     );
-  if (names !== "") sayAside(line`Without grades: ${shown(names)}.`);
-  if (found.provenance === undefined) warnOfOlder(namesOf(ungradedIn(folders, found.grades)));
+  if (names !== "") listener.note(line`Without grades: ${shown(names)}.`);
+  if (found.provenance === undefined) warnOfOlder(namesOf(ungradedIn(folders, found.grades)), listener);
   return found;
 }
 
 /** Version 0.1 merged whatever it was given, so nothing here stops the command. */
-function warnOfOlder(ungraded: string): void {
-  sayAside(line`These grades don't say how they were made, so a shard with another salt or kit goes unnoticed.`);
-  if (ungraded !== "") sayAside(line`Without grades: ${shown(ungraded)}. A shard may be missing.`);
+function warnOfOlder(ungraded: string, listener: Listener): void {
+  listener.note(line`These grades don't say how they were made, so a shard with another salt or kit goes unnoticed.`);
+  if (ungraded !== "") listener.note(line`Without grades: ${shown(ungraded)}. A shard may be missing.`);
 }

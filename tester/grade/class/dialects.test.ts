@@ -1,4 +1,4 @@
-import { Roster } from "../../grade/roster/roster";
+import { Roster } from "../roster/roster";
 import { withDialects } from "./dialects";
 
 const candidate = (name: string) => ({ name, hash: "c0ffee", impl: name, notes: [] });

@@ -1,0 +1,26 @@
+/** Prints what a grading tells: results on standard output, and the rest on standard error. */
+import { fixed, line, shown, shownLine, type Shown } from "../../../base/text/shown";
+import type { Listener } from "../../../grade/listener";
+import type { Unit } from "../../../grade/result";
+import { count } from "../../../history/report/words";
+import { progressOn } from "../../../report/terminal/progress";
+import { say, sayAside } from "../../say";
+
+/** It shows a bar on a terminal, and a line for each lab part elsewhere. */
+export const printer: Listener = {
+  result: say,
+  note: sayAside,
+  progress: (what) => progressOn(process.stderr, what),
+  graded: (unit, done, total) => {
+    if (!process.stderr.isTTY) sayAside(line`${done}/${total} ${lineOf(unit)}`);
+  },
+};
+
+/** Says in one line what a lab part came to. */
+export function lineOf({ submission, result, cost }: Unit): Shown {
+  const { lab, status, earned, points, because = "" } = result;
+  const what = status === "graded" ? line`${earned} of ${points} points` : line`${status}: ${shown(because)}`;
+  const noted = result.tests.filter(({ note }) => note !== undefined).length;
+  const also = noted === 0 ? "" : line`, ${count(noted, "test depends", "tests depend")} on the machine`;
+  return line`${shownLine(submission)} ${shownLine(lab)}: ${what}${also} (${fixed(cost.cpuMs / 1_000, 1)} s of CPU)`;
+}

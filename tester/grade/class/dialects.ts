@@ -1,0 +1,34 @@
+/** Gives each submission the dialect of Raft that the roster names for its student. */
+import type { Candidate } from "../intake/candidate";
+import type { HandedIn } from "../intake/handed-in";
+import { type Roster } from "../roster/roster";
+import { dialects as all } from "../../protocols/protocols";
+import type { Dialect } from "../../protocols/raft/dialects/dialect";
+import { nearest, UsageError } from "../../base/usage-error";
+
+/** @throws UsageError */
+export function dialectNamed(name: string): Dialect {
+  const found = all.find((each) => each.name === name);
+  if (found !== undefined) return found;
+  const names = all.map((each) => each.name);
+  throw new UsageError(`There is no dialect "${name}". Did you mean ${nearest(name, names)}?`);
+}
+
+/**
+ * Returns the submissions, each with the dialect that the roster gives its student. In a team, the first member's counts.
+ * @param held what the download says about whose they are
+ */
+export function withDialects(
+  candidates: readonly Candidate[],
+  roster: Roster | undefined,
+  held: readonly HandedIn[] = [],
+): readonly Candidate[] {
+  if (roster === undefined) return candidates;
+  const clues = new Map(held.map((each) => [each.name, each]));
+  return candidates.map((candidate) => {
+    const name = roster
+      .ownersOf(candidate.name, clues.get(candidate.name))
+      .find(({ dialect }) => dialect !== "")?.dialect;
+    return name === undefined || name === "raft" ? candidate : { ...candidate, dialect: dialectNamed(name).name };
+  });
+}

@@ -1,0 +1,220 @@
+/** Grades a class: reads and checks all input, has the class tested, and publishes the grades. */
+import { join, resolve, sep } from "node:path";
+import { attribute } from "../roster/attribution";
+import { candidatesOf } from "../intake/candidates";
+import { showName } from "../../submission/file-name";
+import { adjusted } from "../folder/adjustments-file";
+import { ClassList } from "../folder/class-list";
+import type { Copies } from "../folder/copies";
+import { MEMORY_FILE, memoryText } from "../folder/memory-file";
+import { reasonsToRegrade } from "../folder/regrading";
+import { graderKit } from "../execute/grader-kit";
+import type { HandedIn, Holdings } from "../intake/handed-in";
+import { shardOf } from "../merge";
+import { provenanceOf, type Provenance } from "../provenance";
+import type { GradesFile } from "../result";
+import type { Roster } from "../roster/roster";
+import { wantedTimelines } from "../pages/timelines";
+import { writeWholeFile } from "../../base/whole-file";
+import { few } from "../../base/text/few";
+import { EXIT } from "../../run/outcome";
+import { protocolBuiltIn } from "../../course/registry";
+import { joined, line, shown, shownLine } from "../../base/text/shown";
+import { chooseJobs } from "../../run/jobs";
+import { confinementFrom } from "../../run/sandbox/choose-confinement";
+import { withDialects } from "./dialects";
+import type { ExecutorOptions } from "../execute/executor";
+import { checkGradebook, contextFrom, formatsFrom, HIDDEN_BY_DEFAULT } from "./format-options";
+import { testClass, verified, type Testing } from "./class-tests";
+import { countFrom, planFrom, shardFrom } from "./plan-options";
+import { adjustmentsIn, HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
+import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
+import { assignmentFrom } from "../hunt/assignment";
+import { Recall, type MemoryAsked } from "../folder/recall";
+import { Publication, tellComparison } from "./publication";
+import { lateRuleFrom, rosterFrom, tellRoster } from "../roster/roster-options";
+import { courseSettings } from "../settings";
+import { submissionsIn } from "../intake/open-submissions";
+import { drawTimelines, timelinesFrom } from "./draw-timelines";
+import { nearest, UsageError } from "../../base/usage-error";
+import { noListener, type Listener } from "../listener";
+
+/** The options of `raftlab grade`, as typed. The folder's memory and the course's settings say the rest. */
+export interface GradeOptions extends ExecutorOptions, MemoryAsked {
+  sandbox: string;
+  memory?: string;
+  force?: boolean;
+  failed?: boolean;
+  compare?: string;
+  verify?: string;
+}
+
+/** What came of a grading. */
+export interface GradedClass {
+  /** What grades.json holds; undefined if the grading was stopped before all submissions were tested. */
+  graded: GradesFile | undefined;
+  /** 0 if every submission has a grade, 2 if some have none yet, 3 after an error of the kit or the machine. */
+  exitCode: number;
+}
+
+/**
+ * Grades the submissions in `folder`, and writes all outputs into `options.out`. It continues an earlier grading there.
+ * While it works, the process has the time zone of the grading.
+ * @param signal stops it; the journal keeps what is done
+ * @throws UsageError for bad input, before anything is graded
+ * @throws MachineFault if the machine can't grade
+ */
+export async function gradeClass(
+  folder: string,
+  options: GradeOptions,
+  listener: Listener = noListener,
+  signal: AbortSignal = new AbortController().signal,
+): Promise<GradedClass> {
+  const held = submissionsIn(folder, listener);
+  checkOut(folder, options.out);
+  const zone = process.env.TZ;
+  let out: HeldFolder | undefined;
+  try {
+    const input = checkedInput(submissionsOf(held, folder, listener), options, listener);
+    makeOut(options.out);
+    const { confinement, notice } = confinementFrom(options.sandbox, options.memory);
+    if (notice !== undefined) listener.note(shown(notice));
+    out = new HeldFolder(options.out, listener);
+    const testing = { plan: input.plan, options: input.options, confinement, signal, listener };
+    return await gradeInto(input, out.copies, testing);
+  } finally {
+    if (zone === undefined) delete process.env.TZ;
+    else process.env.TZ = zone;
+    out?.release();
+  }
+}
+
+type CheckedInput = ReturnType<typeof checkedInput>;
+
+/** Reads all options and files, so that a mistake in one shows before anything is graded or written. @throws UsageError */
+function checkedInput(submissions: readonly HandedIn[], typed: GradeOptions, listener: Listener) {
+  const past = pastOf(typed.out, listener);
+  const recall = new Recall(typed, past, listener);
+  const assignment = assignmentFrom(recall.options.hunt);
+  const plan = planFrom({ ...recall.options, ...assignment.asked }, listener);
+  recall.check(plan);
+  const { options } = recall;
+  const formats = formatsFrom(options.format);
+  const context = contextFrom(plan, { ...HIDDEN_BY_DEFAULT, ...options }, process.env);
+  const pages = { choice: timelinesFrom(options.timelines), showHidden: options.showHiddenRuns };
+  if (options.gradebook !== undefined) checkGradebook(options.gradebook, options, listener);
+  const late = lateRuleFrom(options);
+  const roster = rosterFrom(options.roster, late, listener) ?? assignment.roster;
+  const list = classListOf(submissions, roster);
+  const shard = shardFrom(options.shard);
+  const only = options.only?.flatMap((name) => submissionsNamed(name, list, shardOf(submissions, shard)));
+  return {
+    submissions,
+    options,
+    past,
+    assignment,
+    plan,
+    pages,
+    late,
+    roster,
+    shard,
+    again: { force: options.force, failed: options.failed, only },
+    wanted: {
+      ...options,
+      memory: recall.memory(plan.salt, late.dueMs),
+      formats,
+      context,
+      showHidden: pages.showHidden,
+    },
+    adjustments: adjustmentsIn(options.out, list, listener),
+    compared: options.compare === undefined ? undefined : gradesFileIn(options.compare),
+    sample: options.verify === undefined ? undefined : countFrom(options.verify, "--verify"),
+  };
+}
+
+/** No output changes until every submission is tested. */
+async function gradeInto(input: CheckedInput, copies: Copies, testing: Testing): Promise<GradedClass> {
+  const { submissions, options, past, assignment, plan, late, roster, shard, wanted, compared, sample } = input;
+  const { out } = options;
+  const { listener } = testing;
+  const protocol = protocolBuiltIn(plan.labs.map(({ lab }) => lab));
+  const all = withDialects(candidatesOf(submissions, copies.path, protocol), roster, submissions);
+  const settings = courseSettings();
+  const of = shard.of === 1 ? undefined : `${shard.number}/${shard.of}`;
+  const provenance = provenanceOf(all, plan, graderKit(), { late, shard: of, settings, hunt: assignment.hunt });
+  tellReasons(input, provenance, listener);
+  // A first grading that is interrupted must be continued in the same way. Later the record changes with the grades.
+  if (!hasGrades(out)) writeWholeFile(join(out, MEMORY_FILE), memoryText(wanted.memory, out));
+  const part = shardOf(all, shard);
+  const tested = await testClass(part, testing, input.again);
+  if (tested === undefined) return { graded: undefined, exitCode: EXIT.unknown };
+
+  // A lab part that has left the settings counts as it did.
+  const worth = assignment.worth({ ...past.before?.grades.at(0)?.worth, ...settings.grading.labs });
+  const attributed = attribute(assignment.judged(tested, part), submissions, { late, roster, worth });
+  const grades = adjusted(attributed.grades, input.adjustments);
+  const graded: GradesFile = { format: "raftlab/grades/1", provenance, grades, absent: attributed.absent };
+  const timelines = wantedTimelines(grades, graderKit(), input.pages);
+  const publication = new Publication(graded, { ...wanted, timelines }, past, listener);
+  publication.write(copies);
+  const code = tellGrades(grades, out, listener);
+  tellRoster(attributed, listener);
+  const drawn = await drawTimelines(timelines, { ...testing, out, atOnce: chooseJobs(options.jobs) });
+  publication.linkTimelines();
+  publication.tell();
+  if (compared !== undefined) tellComparison(compared, graded, listener);
+  const isVerified = sample === undefined || (await verified(part, tested, sample, testing));
+  return { graded, exitCode: worstOf([code, drawn, isVerified ? EXIT.pass : EXIT.unknown]) };
+}
+
+function tellReasons({ past, again, options }: CheckedInput, provenance: Provenance, listener: Listener): void {
+  const reasons = past.before === undefined ? [] : reasonsToRegrade(past.before, provenance, again);
+  if (reasons.length > 0)
+    listener.note(line`The command replaces grades in ${shownLine(options.out)}, and keeps the old ones:`);
+  for (const reason of reasons) listener.note(line`  ${shownLine(reason)}`);
+}
+
+function classListOf(submissions: readonly HandedIn[], roster: Roster | undefined): ClassList {
+  const entries = submissions.map((each) => ({
+    submission: each.name,
+    students: roster?.ownersOf(each.name, each) ?? [],
+  }));
+  return new ClassList(entries, roster?.students);
+}
+
+/** Returns the submissions that a name after --only means. @throws UsageError */
+function submissionsNamed(name: string, list: ClassList, part: readonly HandedIn[]): string[] {
+  const meant = list.meantBy(name);
+  if ("objection" in meant && meant.isUnknown)
+    throw new UsageError(`There is no submission "${name}". Did you mean ${nearest(name, list.names)}?`);
+  if ("objection" in meant) throw new UsageError(`--only "${name}" ${meant.objection}.`);
+  const names = meant.entries.map(({ submission }) => submission);
+  if (part.some((each) => names.includes(each.name))) return names;
+  throw new UsageError(`--only "${name}" is in another shard of the class.`);
+}
+
+/** Of several exit codes the worst: 3 > 1 > 2 > 0. */
+function worstOf(codes: readonly number[]): number {
+  const order = [EXIT.testerError, EXIT.fail, EXIT.unknown];
+  return order.find((each) => codes.includes(each)) ?? EXIT.pass;
+}
+
+/** Names of strays that are told. */
+const STRAYS_SHOWN = 5;
+
+function submissionsOf({ submissions, strays }: Holdings, folder: string, listener: Listener): readonly HandedIn[] {
+  const named = few(
+    strays.map((stray) => showName(stray)),
+    STRAYS_SHOWN,
+  );
+  if (named.length > 0)
+    listener.note(line`Ignored, because the same students handed in something else: ${joined(named, ", ")}.`);
+  if (submissions.length > 0) return submissions;
+  throw new UsageError(`${folder} has no submissions in it. It must have a folder or a zip for each of them.`);
+}
+
+function checkOut(folder: string, out: string): void {
+  if (`${resolve(out)}${sep}`.startsWith(`${resolve(folder)}${sep}`)) {
+    throw new UsageError(`--out ${out} is inside the folder of submissions. Name a folder outside of it.`);
+  }
+}

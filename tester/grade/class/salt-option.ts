@@ -1,0 +1,40 @@
+/** Reads a salt that somebody typed, and warns of a weak one. */
+import { isSalt, keyOf, weaknessOf, type Weakness } from "../salt";
+import { shown } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
+import type { Listener } from "../listener";
+
+const WARNINGS: Readonly<Record<Weakness, string>> = {
+  guessable:
+    "Warning: students could guess this salt, and so the hidden seeds. For the next assignment, use what raftlab salt prints.",
+  mistyped:
+    "Warning: this salt is like one that raftlab salt prints, but fails its check. If it has a typing error, it gives other hidden seeds.",
+};
+
+/** What a salt draws seeds with. */
+export interface Salt {
+  key?: Buffer;
+  /** The salt itself, if `raftlab salt` didn't print it. */
+  phrase?: string;
+}
+
+/**
+ * A salt as typed, or none. Takes a third of a second, and warns of a weak one.
+ * @throws UsageError for an empty one
+ */
+export function saltFrom(text: string | undefined, listener: Listener): Salt {
+  if (text === undefined) return {};
+  // An editor or a mail may add a line end or change the letter case. The check digits show that nothing else changed.
+  const plain = text.trim().toLowerCase();
+  if (isSalt(plain)) return { key: keyOf(plain) };
+  if (plain === "")
+    throw new UsageError("The salt is empty, perhaps because a variable isn't set. Use what raftlab salt prints.");
+  const weakness = weaknessOf(text);
+  if (weakness !== undefined) listener.note(shown(WARNINGS[weakness]));
+  return { key: keyOf(text), phrase: text };
+}
+
+/** Only the key of {@link saltFrom}. */
+export function saltKeyFrom(text: string | undefined, listener: Listener): Buffer | undefined {
+  return saltFrom(text, listener).key;
+}
