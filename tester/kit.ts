@@ -2,6 +2,55 @@
 export { law } from "./course/lab-law";
 export { lab, worth } from "./course/lab-part";
 export { scenario, type ScenarioContext } from "./course/scenario";
+export type { Clerk } from "./engine/cluster/clerk";
+export type { Started } from "./engine/cluster/host";
+export type { NodeId, OperationKind } from "./engine/trace/event";
+
+// What a scenario commands and demands.
+export type { Demands } from "./engine/cluster/demands";
+export type {
+  Capture,
+  Cluster,
+  ClusterView,
+  Hold,
+  Redelivery,
+  ScenarioDice,
+  ServerState,
+} from "./engine/cluster/verbs";
+export type { Message, Selector } from "./engine/net/message";
+export { duplicating, even, reliable, reordering, unreliable, type NetworkProfile } from "./engine/net/profile";
+
+// Steps that steer, and schedules of random faults.
+export { blackouts } from "./engine/faults/blackout";
+export { everyoneRestarts } from "./engine/faults/everyone-restarts";
+export { repartition } from "./engine/faults/partitioner";
+export {
+  ARRIVAL_MS,
+  committed,
+  elect,
+  isUnasked,
+  SAVED_MS,
+  untilItAsks,
+  untilNotDeposed,
+} from "./engine/faults/steering";
+export { swarm, SWARM_CRASHES, SWARM_FAULTS } from "./engine/faults/swarm";
+
+// Plans for `cluster.crashWithin`.
+export type { CrashPlan } from "./engine/cluster/process";
+export {
+  afterAnswer,
+  afterSave,
+  afterSnapshot,
+  answeredUnsaved,
+  beforeAnswer,
+  betweenSaveAndWord,
+  betweenSaves,
+  betweenWordAndSave,
+  drawCrash,
+  firstOf,
+} from "./engine/faults/crash";
+
+// Bounds that every correct program keeps.
 export {
   AGREE_WITHIN_MS,
   ELECTION_GRACE_MS,
@@ -12,26 +61,3 @@ export {
   SETTLE_MS,
   STATE_OVERHEAD_BYTES,
 } from "./engine/cluster/bounds";
-export type { Clerk } from "./engine/cluster/clerk";
-export type { ClusterEngine as Cluster } from "./engine/cluster/cluster";
-export type { Demands } from "./engine/cluster/demands";
-export type { Started } from "./engine/cluster/host";
-export { blackouts } from "./engine/faults/blackout";
-export {
-  afterAnswer,
-  afterSave,
-  afterSnapshot,
-  answeredUnsaved,
-  betweenSaveAndWord,
-  betweenSaves,
-  betweenWordAndSave,
-  drawCrash,
-  firstOf,
-} from "./engine/faults/crash";
-export { beforeAnswer } from "./engine/faults/crash-before-answer";
-export { repartition } from "./engine/faults/partitioner";
-export { swarm, SWARM_CRASHES, SWARM_FAULTS } from "./engine/faults/swarm";
-export type { Message, Selector } from "./engine/net/message";
-export type { Hold } from "./engine/net/network";
-export { duplicating, even, reliable, reordering, unreliable, type NetworkProfile } from "./engine/net/profile";
-export type { NodeId, OperationKind } from "./engine/trace/event";

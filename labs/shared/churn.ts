@@ -1,6 +1,5 @@
 /** Crashes, cuts and leaders' changes while clients start commands. */
-import { reliable, type ScenarioContext } from "raftlab/kit";
-import { everyoneRestarts } from "./everyone-restarts";
+import { everyoneRestarts, reliable, type ScenarioContext } from "raftlab/kit";
 
 const CLIENTS = 3;
 const ROUNDS = 10;
@@ -53,8 +52,9 @@ async function client({ cluster, demands }: ScenarioContext, isOver: () => boole
     let index: number | undefined;
     for (const id of cluster.servers) index = (await demands.tryAt(id, command))?.index ?? index;
     const isThere = (): boolean =>
-      cluster.servers.some((id) => cluster.commandAt(id, index!) === JSON.stringify(command));
-    if (index !== undefined && (await cluster.until(isThere, PATIENCE_MS))) committed.push({ index, command });
+      cluster.servers.some((id) => cluster.server(id).commands.get(index!) === JSON.stringify(command));
+    if (index !== undefined && (await cluster.reach("a client sees its command committed", isThere, PATIENCE_MS)))
+      committed.push({ index, command });
     await cluster.sleep(cluster.dice.int(50, 250));
   }
   return committed;

@@ -80,3 +80,9 @@ function saved(cluster: Cluster): string[] {
 function textsIn(json: string): string[] {
   return json.split('"').filter((text, i) => i % 2 === 1 && text.length > 3 && /[^a-zA-Z]/.test(text));
 }
+
+/** Waits for the instant at which a server passes up its leader's snapshot. */
+export async function untilInstalled(cluster: Cluster, laggard: NodeId): Promise<void> {
+  const { restored } = cluster.server(laggard);
+  await cluster.reach("the laggard installs a snapshot", () => cluster.server(laggard).restored > restored, SETTLE_MS);
+}

@@ -1,5 +1,14 @@
-import type { Cluster, Hold, Message, NodeId } from "raftlab/kit";
-import { ARRIVAL_MS, isUnasked, latestOfEachLink, SAVED_MS, untilItAsks } from "./steer";
+import {
+  ARRIVAL_MS,
+  isUnasked,
+  SAVED_MS,
+  untilItAsks,
+  type Cluster,
+  type Hold,
+  type Message,
+  type NodeId,
+} from "raftlab/kit";
+import { latestOfEachLink } from "./messages";
 
 /** How long a candidate may take to raise its term, ms: a few elections. */
 const STANDS_WITHIN_MS = 3_000;
@@ -43,7 +52,7 @@ export class Duel {
   /** When a candidate raised its term; infinite if it hasn't. {@link oneStands} looks after every event. */
   private standsSinceUs(id: NodeId): number {
     const { cluster, stoodAtUs } = this;
-    if (!stoodAtUs.has(id) && cluster.server(id).term > this.termBefore) stoodAtUs.set(id, cluster.sim.nowUs);
+    if (!stoodAtUs.has(id) && cluster.server(id).term > this.termBefore) stoodAtUs.set(id, cluster.nowUs);
     return stoodAtUs.get(id) ?? Infinity;
   }
 
@@ -54,7 +63,8 @@ export class Duel {
     const hasAsked = (id: NodeId): boolean =>
       this.standsSinceUs(id) < Infinity && this.holds.get(id)!.caught.length > 0;
     const next = (): NodeId | undefined => [first, second].find((id) => hasAsked(id) && !standing.includes(id));
-    if (!(await cluster.until(() => next() !== undefined, STANDS_WITHIN_MS))) return false;
+    if (!(await cluster.reach("a candidate of the duel asks for votes", () => next() !== undefined, STANDS_WITHIN_MS)))
+      return false;
     const candidate = next()!;
     const sinceUs = this.standsSinceUs(candidate);
     this.hasPreVotes ||= this.asked.some(({ from, sentAtUs }) => from === candidate && sentAtUs < sinceUs);
@@ -79,7 +89,7 @@ export class Duel {
       await cluster.restart(voter);
       await duel.oneStands();
       cluster.crash(voter);
-      cluster.release(unheard, () => []);
+      unheard.drop();
     }
     await cluster.sleep(ARRIVAL_MS);
     await cluster.restart(voter);
@@ -97,7 +107,7 @@ export class Duel {
     const unheard = cluster.hold({ from: id, where: isUnasked });
     await untilItAsks(cluster, id);
     await cluster.sleep(ARRIVAL_MS);
-    cluster.release(unheard, () => []);
+    unheard.drop();
   }
 
   /**
@@ -111,7 +121,7 @@ export class Duel {
     await duel.oneStands();
     const [, last] = duel.standing;
     if (last !== undefined) cluster.resume(last);
-    duel.answersFromUs = cluster.sim.nowUs;
+    duel.answersFromUs = cluster.nowUs;
     cluster.release(unheard, (caught) => latestOfEachLink(caught).filter(({ to }) => to === last));
     await cluster.sleep(ARRIVAL_MS);
     if (last !== undefined) cluster.pause(last);
@@ -124,16 +134,23 @@ export class Duel {
     const latest = (caught: Message[]): Message[] => latestOfEachLink(caught.filter((message) => message.to === to));
     const hold = this.holds.get(candidate);
     this.holds.delete(candidate);
-    const answers = cluster.count({ from: to, to: candidate });
+    const answers = cluster.capture({ from: to, to: candidate });
     if (hold !== undefined) cluster.release(hold, latest);
-    await cluster.until(() => answers() > 0 || !cluster.server(to).isUp, SAVED_MS);
+    await cluster.reach(
+      "the voter answers a candidate, or crashes",
+      () => answers.seen.length > 0 || !cluster.server(to).isUp,
+      SAVED_MS,
+    );
     await cluster.sleep(ARRIVAL_MS);
   }
 
   /** The same, and a copy arrives with it: the vote may not be saved yet when the copy is answered. */
   async askTwice(candidate: NodeId, to: NodeId): Promise<void> {
     const requests = this.holds.get(candidate)?.caught.filter((message) => message.to === to) ?? [];
-    await Promise.all([this.ask(candidate, to), this.cluster.echo(latestOfEachLink(requests), 1, 1, () => false)]);
+    await Promise.all([
+      this.ask(candidate, to),
+      this.cluster.deliverAgain(latestOfEachLink(requests), { thenWaitMs: 1 }),
+    ]);
   }
 
   /** The first candidate gets the voter's answer, and nobody hears of it; whether it leads now. */
@@ -141,7 +158,7 @@ export class Duel {
     const { cluster, first } = this;
     cluster.disconnect(first);
     cluster.resume(first);
-    return cluster.until(() => cluster.server(first).isLeader, SAVED_MS);
+    return cluster.reach("the first candidate wins the duel", () => cluster.server(first).isLeader, SAVED_MS);
   }
 
   /** The second candidate asks a server that has voted for the first: it must not win. */

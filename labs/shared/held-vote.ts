@@ -20,7 +20,7 @@ export async function nextCandidate(cluster: Cluster, leader: NodeId): Promise<N
   const before = Math.max(...cluster.servers.map((id) => cluster.server(id).term));
   const asking = (): NodeId | undefined => others.find((id) => cluster.server(id).term > before);
   cluster.disconnect(leader);
-  await cluster.until(() => asking() !== undefined, LEADER_WITHIN_MS);
+  await cluster.reach("a server raises its term", () => asking() !== undefined, LEADER_WITHIN_MS);
   return asking() ?? cluster.dice.pick(others);
 }
 
@@ -35,7 +35,7 @@ export async function holdVote(cluster: Cluster, leader: NodeId): Promise<HeldVo
   cluster.cut(leader, candidate);
   cluster.cut(candidate, leader);
   cluster.reconnect(leader);
-  const answers = cluster.count({ from: voter, to: leader });
-  await cluster.until(() => answers() > 0, HEARD_WITHIN_MS);
+  const answers = cluster.capture({ from: voter, to: leader });
+  await cluster.reach("the voter answers the old leader", () => answers.seen.length > 0, HEARD_WITHIN_MS);
   return { candidate, voter, requests: requests.caught, release: () => cluster.release(requests) };
 }

@@ -1,6 +1,5 @@
-import type { Message, NodeId, ScenarioContext } from "raftlab/kit";
-import { fill, pieces, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, twoSnapshots } from "./compaction";
-import { ARRIVAL_MS, committed, SAVED_MS, untilInstalled } from "./steer";
+import { ARRIVAL_MS, committed, SAVED_MS, type Message, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { fill, pieces, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, twoSnapshots, untilInstalled } from "./compaction";
 
 /** From start to commit over healthy links, ms: two slow heartbeats, and slack. */
 const COMMIT_WITHIN_MS = 1_500;
@@ -47,9 +46,9 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   }
   // All are on their way before the first is committed.
   await cluster.sleep(SENT_WITHIN_MS);
-  const startedUs = cluster.sim.nowUs;
+  const startedUs = cluster.nowUs;
   cluster.release(answers);
-  await cluster.until(() => snapshot.caught.length > 0, COMMIT_WITHIN_MS);
+  await cluster.reach("a snapshot is held behind entries", () => snapshot.caught.length > 0, COMMIT_WITHIN_MS);
   await cluster.sleep(covered === "committed" ? TOLD_WITHIN_MS : SNAPSHOT_TAKEN_MS);
   cluster.disconnect(other);
   cluster.release(after);
@@ -60,9 +59,13 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   await cluster.sleep(0.1);
   cluster.release(snapshot);
   // Nothing repairs its log after that.
-  const { nowUs } = cluster.sim;
+  const { nowUs } = cluster;
   const repairs = cluster.hold({ ...toLate, where: ({ sentAtUs }) => sentAtUs > nowUs });
-  await cluster.until(() => cluster.server(leader).applied >= last + commands.length, SAVED_MS);
+  await cluster.reach(
+    "the late server acknowledges the entries",
+    () => cluster.server(leader).applied >= last + commands.length,
+    SAVED_MS,
+  );
   cluster.disconnect(leader);
   cluster.release(repairs);
   cluster.reconnect(other);
@@ -84,11 +87,19 @@ export async function overtakenSnapshot(stage: ScenarioContext): Promise<void> {
   cluster.pause(late);
   const end = last + cluster.dice.int(3, 5);
   for (let index = last; index < end; index++) await demands.tryAt(leader, cluster.command("before the snapshot"));
-  await cluster.until(() => cluster.server(leader).applied >= end, COMMIT_WITHIN_MS);
+  await cluster.reach(
+    "the leader commits without the paused server",
+    () => cluster.server(leader).applied >= end,
+    COMMIT_WITHIN_MS,
+  );
   await cluster.sleep(TOLD_WITHIN_MS);
   const sent = cluster.capture(snapshots(stage, leader, late));
   await cluster.snapshot(leader, cluster.dice.int(last + 1, end - 1));
-  await cluster.until(() => sent.seen.length > 0, TOLD_WITHIN_MS);
+  await cluster.reach(
+    "a snapshot follows the entries to the paused server",
+    () => sent.seen.length > 0,
+    TOLD_WITHIN_MS,
+  );
   await cluster.sleep(TOLD_WITHIN_MS);
   cluster.resume(late);
   await demands.agree("by all");
@@ -115,13 +126,25 @@ export async function snapshotBehindEntries(stage: ScenarioContext): Promise<voi
   cluster.cut(leader, other);
   await start();
   cluster.release(answers);
-  await cluster.until(() => cluster.server(leader).applied >= last + 2, TOLD_WITHIN_MS);
+  await cluster.reach(
+    "the first two entries are committed",
+    () => cluster.server(leader).applied >= last + 2,
+    TOLD_WITHIN_MS,
+  );
   const sent = cluster.capture(snapshots(stage, leader, late));
   await cluster.snapshot(leader);
-  await cluster.until(() => sent.seen.length > 0, TOLD_WITHIN_MS);
+  await cluster.reach(
+    "a snapshot follows the heartbeats to the paused server",
+    () => sent.seen.length > 0,
+    TOLD_WITHIN_MS,
+  );
   await cluster.sleep(ARRIVAL_MS);
   cluster.resume(late);
-  await cluster.until(() => cluster.server(leader).applied >= last + 4, TOLD_WITHIN_MS);
+  await cluster.reach(
+    "the paused server acknowledges the last two entries",
+    () => cluster.server(leader).applied >= last + 4,
+    TOLD_WITHIN_MS,
+  );
   cluster.disconnect(leader);
   cluster.resume(other);
   await demands.agree("without the leader");
@@ -148,8 +171,9 @@ export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent:
   );
   await cluster.snapshot(leader);
   const sent = cluster.capture(pieces(stage, leader, absent));
-  await cluster.until(() => sent.seen.length > 0, waitMs);
-  cluster.network.endCapture(sent);
+  await cluster.waitUpTo(waitMs, () => sent.seen.length > 0);
+  if (waitMs > 0) cluster.mark("the next snapshot is sent in vain", sent.seen.length > 0);
+  sent.close();
   await cluster.sleep(ARRIVAL_MS);
   cluster.mend(leader, absent);
   cluster.release(answers);

@@ -1,19 +1,19 @@
 /** How many messages servers send each other: counted on each link by itself, as the handouts count them. */
-import { QUIET_MESSAGES_A_SECOND, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { QUIET_MESSAGES_A_SECOND, type Capture, type NodeId, type ScenarioContext } from "raftlab/kit";
 
 /** One direction between two servers; an answer may be a message of its own there. */
 interface Link {
   from: NodeId;
   to: NodeId;
-  /** Requests sent since the counting began. */
-  count: () => number;
+  /** The requests since the counting began. */
+  sent: Capture;
 }
 
 /** Counts from now on. */
 export function countLinks({ cluster }: ScenarioContext): readonly Link[] {
   const { servers } = cluster;
   return servers.flatMap((from) =>
-    servers.map((to) => ({ from, to, count: cluster.count({ from, to, part: "request" }) })),
+    servers.map((to) => ({ from, to, sent: cluster.capture({ from, to, part: "request" }) })),
   );
 }
 
@@ -30,8 +30,8 @@ export function atMostOnEachLink(
   when: string,
   why: string,
 ): void {
-  for (const { from, to, count } of links) {
-    demands.atMost(limit, count(), `messages from ${cluster.name(from)} to ${cluster.name(to)} ${when}`, why);
+  for (const { from, to, sent } of links) {
+    demands.atMost(limit, sent.seen.length, `messages from ${cluster.name(from)} to ${cluster.name(to)} ${when}`, why);
   }
 }
 

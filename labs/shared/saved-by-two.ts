@@ -1,6 +1,5 @@
 /** Entries that two of three servers commit, one of which crashes at that instant. */
-import type { NodeId, ScenarioContext, Started } from "raftlab/kit";
-import { SAVED_MS } from "./steer";
+import { SAVED_MS, type NodeId, type ScenarioContext, type Started } from "raftlab/kit";
 
 /** A slow heartbeat, and slack, ms. */
 export const HEARTBEAT_WITHIN_MS = 1_200;
@@ -39,7 +38,7 @@ export async function savedByTwo(
   for (const command of commands) taken.push(await demands.tryAt(leader, command));
   await meanwhile?.(commands);
   const isCommitted = (): boolean => taken.every((each) => cluster.server(leader).applied >= (each?.index ?? Infinity));
-  const committed = await cluster.until(isCommitted, HEARTBEAT_WITHIN_MS);
+  const committed = await cluster.reach("two of three commit the entries", isCommitted, HEARTBEAT_WITHIN_MS);
 
   const [back, gone] = comesBack === "holder" ? [holder, leader] : [leader, holder];
   cluster.crash(back);
@@ -73,7 +72,7 @@ export async function replacedOnDisk(stage: ScenarioContext, justBefore: (holder
   const { holder } = await withAnOldTail(stage, 1);
   const entry = cluster.hold({ to: holder, where: ({ text }) => text.includes(REPLACING) });
   cluster.heal();
-  await cluster.until(() => entry.caught.length > 0, HEARTBEAT_WITHIN_MS);
+  await cluster.reach("the replacing entry is held", () => entry.caught.length > 0, HEARTBEAT_WITHIN_MS);
   await justBefore(holder);
   cluster.release(entry);
   await cluster.sleep(SAVED_MS);

@@ -29,7 +29,7 @@ export async function shareTail({ cluster, demands }: ScenarioContext, count: nu
   }
   await cluster.sleep(HEARTBEAT_MS);
   const leads = (id: NodeId): boolean => cluster.server(id).isLeader && cluster.server(id).term > term;
-  await cluster.until(() => others.some(leads), LEADER_WITHIN_MS);
+  await cluster.reach("the other three elect a leader", () => others.some(leads), LEADER_WITHIN_MS);
   const leader = others.find(leads) ?? others[0]!;
   return { former, companion, leader, others: others.filter((id) => id !== leader) };
 }

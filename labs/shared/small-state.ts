@@ -32,4 +32,5 @@ export async function appendUntilSnapshot(
     await clients.append(clerk, cluster.dice.pick(["x", "y"]), `(${cluster.command("more")})`);
     if (apartMs > 0) await cluster.sleep(apartMs);
   }
+  cluster.mark("the appends bring a new snapshot", isCovered());
 }

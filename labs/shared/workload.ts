@@ -94,7 +94,7 @@ class Labour {
     while (this.done < this.steps.length) {
       const before = this.done;
       await clients.answered(this.clerk);
-      await cluster.until(() => this.done > before, this.steps[before].thinkMs + 1);
+      await cluster.waitUpTo(this.steps[before].thinkMs + 1, () => this.done > before);
     }
   }
 

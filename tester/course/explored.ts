@@ -36,12 +36,12 @@ export function explored(name: string, { mayStart }: Search): ScenarioDefinition
     const endsAtMs = cluster.nowMs + STORY_MS;
     while (cluster.nowMs < endsAtMs) {
       const leads = (): boolean => cluster.claimant() !== undefined;
-      if (!(await cluster.until(leads, endsAtMs - cluster.nowMs))) break;
+      if (!(await cluster.reach("a server leads", leads, endsAtMs - cluster.nowMs))) break;
       if (mayStart) await demands.tryAt(cluster.claimant()!, cluster.command("explored"));
       await cluster.sleep(COMMAND_EVERY_MS);
     }
     // An edit may have let a server crash at the very end: it comes back by itself.
-    await cluster.until(() => cluster.servers.every((id) => cluster.server(id).isUp), 1_000);
+    await cluster.waitUpTo(1_000, () => cluster.servers.every((id) => cluster.server(id).isUp));
     if (mayStart) await demands.agree("in the end");
     await demands.calm(CALM_MS);
   });

@@ -2,7 +2,8 @@
 import type { Law } from "../laws/law";
 import { POINTS, type Point } from "../laws/points";
 import type { Clients } from "../engine/cluster/clients";
-import type { ClusterEngine, ClusterSetting } from "../engine/cluster/cluster";
+import type { ClusterSetting } from "../engine/cluster/cluster";
+import type { Cluster } from "../engine/cluster/verbs";
 import type { Demands } from "../engine/cluster/demands";
 import type { FaultKind } from "../engine/faults/fault-kind";
 import type { Role } from "../engine/trace/event";
@@ -29,7 +30,7 @@ export interface ScenarioData extends ClusterSetting {
 
 /** What the story of a scenario works with. */
 export interface ScenarioContext {
-  cluster: ClusterEngine;
+  cluster: Cluster;
   demands: Demands;
   /** The clerks of the lab part's service. */
   clients: Clients;

@@ -1,7 +1,8 @@
 /** How one run ended, as a schema: a child's word is held against it, and `--json` writes it. */
 import * as z from "zod";
 import { violationSchema } from "../laws/violation";
-import { count, text, texts } from "../engine/trace/bounded";
+import { MARK_CHARS_MAX, MARKS_MAX } from "../engine/cluster/marks";
+import { count, list, text, texts } from "../engine/trace/bounded";
 
 export { violationSchema } from "../laws/violation";
 
@@ -39,6 +40,8 @@ export const outcomeSchema = z.object({
   story: texts,
   logs: texts,
   stats: statsSchema,
+  /** How often the scenario reached and missed each situation that it steers toward. Older files have none. */
+  marks: list(z.object({ name: text(MARK_CHARS_MAX), reached: count, missed: count }), MARKS_MAX).optional(),
   /** Where the run failed: a server that was busy in a second without a command, and the lines that kept it so. */
   storm: z.object({ server: count, second: count, timers: count, calls: count, frames: texts }).optional(),
   /** SHA-256 of the trace's JSONL, hex. */

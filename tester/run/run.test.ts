@@ -185,7 +185,7 @@ describe("the verdict", () => {
 
   test("a program that is slow at every step fails, and is no error of the kit's", async () => {
     const slow = story(async ({ cluster }) => {
-      for (let i = 0; i < 1_000; i++) await cluster.until(() => false, 5_000);
+      for (let i = 0; i < 1_000; i++) await cluster.waitUpTo(5_000, () => false);
     });
     const { outcome } = await runOnce(await loaded(""), slow, 1, "");
     expect(outcome).toMatchObject({ verdict: "fail", violation: { law: "end", atUs: 3_600_000_000 } });

@@ -132,6 +132,7 @@ export async function runOnce(
     story: violation === undefined ? [] : storyOf(trace, violation, servers),
     logs: violation === undefined ? [] : printedBefore(trace, servers),
     stats,
+    marks: cluster.marks.all,
     storm: verdictOfBreach(violation) === "fail" ? cluster.storm : undefined,
     traceHash: trace.hash(),
     cpuMs: spentMs,

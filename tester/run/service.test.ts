@@ -131,7 +131,7 @@ test("a call to a dead server or over a cut link is known to have failed within 
       cluster.crash(0);
       for (let i = 0; i < 30; i++) {
         void clerk.get("k");
-        await cluster.until(() => clerk.open === undefined, 200);
+        await cluster.waitUpTo(200, () => clerk.open === undefined);
       }
     }),
   );
@@ -198,8 +198,8 @@ test("snapshot is called as an event of its own, never from inside send", async 
   const members = `
     begin() { setTimeout(() => { this.sending = true; for (let i = 1; i <= 4; i++) this.applyCh.send({ index: i, command: i }); this.sending = false; }, 200); }
     snapshot(index, text) { console.log(index, this.sending); this.persister.save("", text); }`;
-  const told = story({ lab: "2d", snapshotEvery: 2 }, async ({ cluster }) => {
-    for (let i = 1; i <= 4; i++) await cluster.start(0, i);
+  const told = story({ lab: "2d", snapshotEvery: 2 }, async ({ cluster, demands }) => {
+    for (let i = 1; i <= 4; i++) await demands.tryAt(0, i);
     await cluster.sleep(300);
   });
   const { printed, events } = await play(

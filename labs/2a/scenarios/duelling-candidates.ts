@@ -12,7 +12,11 @@ export default scenario(
     const { cluster, demands } = stage;
     for (let round = 0; round < 4; round++) {
       const hold = cluster.hold({ part: "request" });
-      await cluster.until(() => new Set(hold.caught.map(({ from }) => from)).size >= cluster.dice.int(2, 5), 2_000);
+      await cluster.reach(
+        "several candidates' requests are held",
+        () => new Set(hold.caught.map(({ from }) => from)).size >= cluster.dice.int(2, 5),
+        2_000,
+      );
       cluster.release(hold, (caught) => cluster.dice.shuffle(caught));
       await cluster.sleep(cluster.dice.int(0, 20));
     }

@@ -12,13 +12,13 @@ export default scenario(
     const { cluster, demands } = stage;
     const leader = await demands.calm(SETTLE_MS);
     const seconds = 3;
-    const counts = cluster
+    const heartbeats = cluster
       .except(leader)
-      .map((to) => [to, cluster.count({ from: leader, to, part: "request" })] as const);
+      .map((to) => [to, cluster.capture({ from: leader, to, part: "request" })] as const);
     await quietSeconds(stage, seconds);
-    for (const [to, count] of counts) {
+    for (const [to, { seen }] of heartbeats) {
       const what = `messages from ${cluster.name(leader)} to ${cluster.name(to)} in ${seconds} quiet seconds`;
-      demands.atLeast(seconds, count(), what, "a follower that hears nothing starts an election");
+      demands.atLeast(seconds, seen.length, what, "a follower that hears nothing starts an election");
     }
     await anotherLeads(stage);
   },

@@ -1,7 +1,9 @@
 import {
   ELECTION_GRACE_MS,
+  isUnasked,
   LEADER_WITHIN_MS,
   reliable,
+  SAVED_MS,
   scenario,
   SETTLE_MS,
   type Cluster,
@@ -9,7 +11,6 @@ import {
   type ScenarioContext,
 } from "raftlab/kit";
 import { nextCandidate } from "../../shared/held-vote";
-import { isUnasked, SAVED_MS } from "../../shared/steer";
 
 /** Long enough for a candidate that has found its votes to lead, ms. */
 const COUNTED_MS = 5;
@@ -42,7 +43,11 @@ async function askLate({ cluster, demands }: ScenarioContext, { isTermOver }: { 
   const candidate = await nextCandidate(cluster, first);
   for (const other of cluster.except(candidate)) cluster.cut(other, candidate);
   const hold = cluster.hold({ from: candidate, part: "request" });
-  await cluster.until(() => hold.caught.length >= cluster.size - 1, ELECTION_GRACE_MS);
+  await cluster.reach(
+    "the candidate's requests are held",
+    () => hold.caught.length >= cluster.size - 1,
+    ELECTION_GRACE_MS,
+  );
   cluster.pause(candidate);
 
   // The others elect a leader in the candidate's term. The one before hasn't voted in it.
@@ -55,7 +60,7 @@ async function askLate({ cluster, demands }: ScenarioContext, { isTermOver }: { 
     const { term } = cluster.server(leader);
     const next = (): NodeId | undefined =>
       cluster.except(leader, candidate).find((id) => cluster.server(id).isLeader && cluster.server(id).term > term);
-    await cluster.until(() => next() !== undefined, LEADER_WITHIN_MS);
+    await cluster.reach("a leader follows in the next term", () => next() !== undefined, LEADER_WITHIN_MS);
     leader = next() ?? leader;
   }
 
@@ -71,6 +76,6 @@ async function askLate({ cluster, demands }: ScenarioContext, { isTermOver }: { 
 /** Waits until a leader has sent a heartbeat to all but these. */
 async function isFollowed(cluster: Cluster, leader: NodeId, ...absent: NodeId[]): Promise<void> {
   const others = cluster.except(leader, ...absent);
-  const sent = cluster.count({ from: leader, to: others, part: "request" });
-  await cluster.until(() => sent() >= others.length, SETTLE_MS);
+  const sent = cluster.capture({ from: leader, to: others, part: "request" });
+  await cluster.reach("the leader sends its heartbeats", () => sent.seen.length >= others.length, SETTLE_MS);
 }

@@ -12,9 +12,9 @@ export default scenario(
     const { cluster, demands } = stage;
     const hold = cluster.hold({ part: "request" });
     const candidates = (): number[] => [...new Set(hold.caught.map(({ from }) => from))];
-    await cluster.until(() => candidates().length === 2, ELECTION_GRACE_MS);
+    await cluster.reach("two candidates' requests are held", () => candidates().length === 2, ELECTION_GRACE_MS);
     cluster.release(hold);
-    await cluster.until(() => cluster.claimant() !== undefined, 20);
+    await cluster.reach("one of the two wins at once", () => cluster.claimant() !== undefined, 20);
     await cluster.sleep(10);
     const leader = cluster.claimant();
     const term = (id: number): number => cluster.server(id).term;

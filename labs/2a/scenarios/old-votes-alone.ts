@@ -1,16 +1,17 @@
 import {
   ELECTION_GRACE_MS,
+  isUnasked,
   LEADER_WITHIN_MS,
   reliable,
   scenario,
   SETTLE_MS,
+  untilNotDeposed,
   type Hold,
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 import { nextCandidate } from "../../shared/held-vote";
-import { isUnasked, untilNotDeposed } from "../../shared/steer";
 
 /** Long enough for a candidate to ask again, and shorter than most election timeouts, ms. */
 const SLOW_VOTE_MS = 200;
@@ -33,7 +34,7 @@ export default scenario(
     const hold = cluster.hold({ part: "answer" });
     const answers = (id: number): number => hold.caught.filter(({ to }) => to === id).length;
     const asked = (): number | undefined => cluster.servers.find((id) => answers(id) >= cluster.majority);
-    await cluster.until(() => asked() !== undefined, ELECTION_GRACE_MS);
+    await cluster.reach("a majority's answers are held", () => asked() !== undefined, ELECTION_GRACE_MS);
     const candidate = asked();
     if (candidate === undefined) cluster.release(hold);
     else await campaignAlone(stage, hold, candidate);
@@ -53,7 +54,11 @@ async function campaignAlone({ cluster, demands }: ScenarioContext, answers: Hol
     cluster.cut(candidate, other);
     cluster.cut(other, candidate);
   }
-  await cluster.until(() => cluster.server(candidate).term > term, ELECTION_GRACE_MS);
+  await cluster.reach(
+    "the candidate raises its term alone",
+    () => cluster.server(candidate).term > term,
+    ELECTION_GRACE_MS,
+  );
   // One that asks first whether it could win has no later term: then all answers just arrive.
   const isLater = cluster.server(candidate).term > term;
   for (const other of cluster.except(candidate)) cluster.mend(other, candidate);
@@ -70,7 +75,11 @@ async function oneSlowVoter({ cluster, demands }: ScenarioContext): Promise<void
   const votes = cluster.hold({ from: voter, to: candidate });
   const { term } = cluster.server(candidate);
   await cluster.sleep(SLOW_VOTE_MS);
-  await cluster.until(() => votes.caught.length > 1 || cluster.server(candidate).term > term, SETTLE_MS);
+  await cluster.reach(
+    "the slow voter answers twice, or the term ends",
+    () => votes.caught.length > 1 || cluster.server(candidate).term > term,
+    SETTLE_MS,
+  );
   cluster.release(votes);
   await cluster.sleep(SLOW_VOTE_MS);
   cluster.heal();
@@ -82,20 +91,24 @@ async function onlyVotesAreLate({ cluster, demands }: ScenarioContext): Promise<
   const sent = cluster.capture({ part: "request" });
   const candidate = await nextCandidate(cluster, await demands.leader());
   const { term } = cluster.server(candidate);
-  const stoodAtUs = cluster.sim.nowUs;
+  const stoodAtUs = cluster.nowUs;
   const others = cluster.except(candidate);
   const votes = cluster.hold({ to: candidate, part: "answer" });
   const rivals = cluster.hold({ from: others, where: isUnasked });
   await cluster.sleep(SLOW_VOTE_MS);
-  cluster.close(votes);
+  votes.close();
   // One that asks again in the same term would win.
   const asked = sent.seen.find(({ from, sentAtUs }) => from === candidate && sentAtUs >= stoodAtUs);
   const repeated = cluster.hold({ from: candidate, where: ({ text }) => text === asked?.text });
-  await cluster.until(() => cluster.server(candidate).term > term, LEADER_WITHIN_MS);
-  cluster.release(repeated, () => []);
+  await cluster.reach(
+    "the candidate raises its term while its votes are held",
+    () => cluster.server(candidate).term > term,
+    LEADER_WITHIN_MS,
+  );
+  repeated.drop();
   for (const other of others) cluster.cut(candidate, other);
   cluster.release(votes);
-  cluster.release(rivals, () => []);
+  rivals.drop();
   await cluster.sleep(SLOW_VOTE_MS);
   cluster.heal();
 }

@@ -1,5 +1,4 @@
-import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { elect } from "../../shared/steer";
+import { elect, ELECTION_GRACE_MS, LEADER_WITHIN_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 
 /**
  * A leader that stops for longer than an election, and then goes on where it was: it finds a new term (Raft §5.1). Its last
@@ -20,15 +19,19 @@ export default scenario(
       const { term } = cluster.server(leader);
       const others = cluster.except(leader);
       const late = cluster.hold({ from: leader, part: "request" });
-      await cluster.until(() => late.caught.length >= others.length, SETTLE_MS);
+      await cluster.reach("the last heartbeats are held", () => late.caught.length >= others.length, SETTLE_MS);
       const heartbeats = [...late.caught];
       cluster.pause(leader);
-      const votes = cluster.until(() => others.every((id) => cluster.server(id).term > term), LEADER_WITHIN_MS);
+      const votes = cluster.reach(
+        "the others reach a later term",
+        () => others.every((id) => cluster.server(id).term > term),
+        LEADER_WITHIN_MS,
+      );
       await Promise.all([demands.leader(), votes.then(() => cluster.release(late))]);
       await cluster.sleep(cluster.dice.int(0, 2_000));
       cluster.resume(leader);
       await demands.calm(ELECTION_GRACE_MS);
-      if (round === 0 && (await elect(cluster, leader))) await cluster.echo(heartbeats, 1, 1, () => false);
+      if (round === 0 && (await elect(cluster, leader))) await cluster.deliverAgain(heartbeats, { thenWaitMs: 1 });
     }
   },
 );

@@ -1,16 +1,11 @@
-import { ELECTION_GRACE_MS, even, scenario, type ScenarioContext } from "raftlab/kit";
+import { ELECTION_GRACE_MS, even, scenario } from "raftlab/kit";
 
 /**
  * Time for an election, ms. A program may look at its clock every 100 ms and so choose among a few timeouts only. Then two
- * servers that look at the same instant collide in every third round, and in 30 rounds nearly never.
+ * servers that look at the same instant collide in every third round, and in 30 rounds nearly never. This is longer
+ * than the usual bound, because the test is about elections that never end, and not about slow ones.
  */
 const PATIENCE_MS = 30_000;
-
-/** Waits longer than the bound: this test is about elections that never end, and not about slow ones. */
-async function leaderAtLast({ cluster, demands }: ScenarioContext): Promise<void> {
-  await cluster.until(() => cluster.claimant(cluster.healthy()) !== undefined, PATIENCE_MS);
-  await demands.leader();
-}
 
 /**
  * All servers boot at the same instant, every timer fires on time, and every message takes equally long. Only a random
@@ -28,12 +23,11 @@ export default scenario(
     isPunctual: true,
     quick: 2,
   },
-  async (context) => {
-    const { cluster, demands } = context;
-    await leaderAtLast(context);
+  async ({ cluster, demands }) => {
+    await demands.leader({ graceMs: PATIENCE_MS });
     const leader = await demands.leader();
     cluster.disconnect(leader);
-    await leaderAtLast(context);
+    await demands.leader({ graceMs: PATIENCE_MS });
     cluster.reconnect(leader);
     await demands.calm(ELECTION_GRACE_MS);
   },

@@ -1,5 +1,5 @@
 import { LEADER_WITHIN_MS, reliable, scenario, SETTLE_MS, type Cluster, type Message, type NodeId } from "raftlab/kit";
-import { latestOfEachLink } from "../../shared/steer";
+import { latestOfEachLink } from "../../shared/messages";
 
 /** Between two deliveries of the same old messages, ms: less than any election timeout. */
 const AGAIN_EVERY_MS = 50;
@@ -26,10 +26,10 @@ export default scenario(
     await isHeard(cluster, first);
     cluster.disconnect(first);
     const second = await demands.leader();
-    const secondSinceUs = cluster.sim.nowUs;
+    const secondSinceUs = cluster.nowUs;
     cluster.reconnect(first);
     await isHeard(cluster, second);
-    cluster.network.endCapture(capture);
+    capture.close();
 
     cluster.disconnect(second);
     const last = await demands.leader();
@@ -50,7 +50,7 @@ export default scenario(
     const old = capture.seen.filter(({ from, sentAtUs }) => from !== last || sentAtUs < secondSinceUs);
     const echoes = oneForEach(latestOfEachLink(old)).map(async (group, i) => {
       await cluster.sleep(i * APART_MS);
-      await cluster.echo(group, AGAIN_EVERY_MS, LEADER_WITHIN_MS + 1_000, elected);
+      await cluster.deliverAgain(group, { everyMs: AGAIN_EVERY_MS, forMs: LEADER_WITHIN_MS + 1_000, until: elected });
     });
     await demands.leader();
     await Promise.all(echoes);
@@ -71,8 +71,8 @@ function oneForEach(messages: readonly Message[]): Message[][] {
 /** Waits until a leader has sent everybody a heartbeat, and they have its term. */
 async function isHeard(cluster: Cluster, leader: NodeId): Promise<void> {
   const others = cluster.except(leader);
-  const sent = cluster.count({ from: leader, part: "request" });
+  const sent = cluster.capture({ from: leader, part: "request" });
   const { term } = cluster.server(leader);
   const isKnown = (): boolean => others.every((id) => cluster.server(id).term >= term);
-  await cluster.until(() => sent() >= others.length && isKnown(), SETTLE_MS);
+  await cluster.reach("everybody hears the leader", () => sent.seen.length >= others.length && isKnown(), SETTLE_MS);
 }

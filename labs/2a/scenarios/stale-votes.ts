@@ -33,9 +33,9 @@ async function votesMeanwhile({ cluster }: ScenarioContext): Promise<void> {
   const { servers } = cluster;
   const answers = servers.map((to) => cluster.hold({ to, part: "answer" }));
   const asking = (): number | undefined => servers.find((id) => answers[id].caught.length >= cluster.majority);
-  await cluster.until(() => asking() !== undefined, LEADER_WITHIN_MS);
+  await cluster.reach("a candidate's answers are held", () => asking() !== undefined, LEADER_WITHIN_MS);
   const first = asking() ?? cluster.dice.pick(servers);
-  cluster.close(answers[first]);
+  answers[first].close();
   const others = cluster.dice.shuffle(cluster.except(first));
   const half = others.splice(0, others.length / 2);
   for (const one of half)
@@ -44,7 +44,7 @@ async function votesMeanwhile({ cluster }: ScenarioContext): Promise<void> {
       cluster.cut(other, one);
     }
   for (const id of cluster.except(first)) cluster.release(answers[id]);
-  await cluster.until(() => cluster.claimant() !== undefined, LEADER_WITHIN_MS);
+  await cluster.reach("another server wins meanwhile", () => cluster.claimant() !== undefined, LEADER_WITHIN_MS);
   for (const one of cluster.claimant(half) === undefined ? others : half) cluster.cut(one, first);
   cluster.release(answers[first]);
   await cluster.sleep(EXCHANGE_MS);

@@ -1,6 +1,5 @@
-import { LEADER_WITHIN_MS, reliable, scenario, SETTLE_MS, type NodeId } from "raftlab/kit";
+import { LEADER_WITHIN_MS, reliable, SAVED_MS, scenario, SETTLE_MS, type NodeId } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
-import { SAVED_MS } from "../../shared/steer";
 
 /** Longer than a slow election timeout, ms. */
 const ALONE_MS = 1_100;
@@ -32,15 +31,19 @@ export default scenario(
     const term = (id: NodeId): number => cluster.server(id).term;
     const before = Math.max(...cluster.servers.map(term));
     const candidate = (): NodeId | undefined => cluster.servers.find((id) => term(id) > before);
-    await cluster.until(() => candidate() !== undefined, LEADER_WITHIN_MS);
+    await cluster.reach("a server raises its term", () => candidate() !== undefined, LEADER_WITHIN_MS);
     const held = candidate() ?? cluster.dice.pick(cluster.servers);
     const hold = cluster.hold({ from: held, part: "request" });
-    await cluster.until(() => hold.caught.length > 0, SAVED_MS);
+    await cluster.reach("the candidate's requests are held", () => hold.caught.length > 0, SAVED_MS);
     cluster.pause(held);
 
     const others = cluster.except(held);
     for (const other of others) cluster.cut(other, held);
-    await cluster.until(() => cluster.claimant(others) !== undefined, LEADER_WITHIN_MS);
+    await cluster.reach(
+      "another server wins meanwhile",
+      () => cluster.claimant(others) !== undefined,
+      LEADER_WITHIN_MS,
+    );
     const winner = cluster.claimant(others) ?? others[0]!;
     const voter = cluster.except(held, winner)[0]!;
     await cluster.sleep(cluster.dice.pick(FOLLOWING_MS));

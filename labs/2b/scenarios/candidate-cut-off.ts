@@ -1,6 +1,5 @@
-import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { elect, reliable, scenario, type ScenarioContext } from "raftlab/kit";
 import { nextCandidate } from "../../shared/held-vote";
-import { elect } from "../../shared/steer";
 
 /** If a leader steps down when it hears nobody, it has done so by then, ms: two slow election timeouts, and slack. */
 const ALONE_MS = 2_200;
@@ -39,7 +38,7 @@ async function longerLogInAnOlderTerm({ cluster, demands }: ScenarioContext): Pr
   const old = await demands.leader();
   cluster.disconnect(old);
   await demands.tryAt(old, cluster.command("at one server"));
-  await cluster.until(() => !cluster.server(old).isLeader, ALONE_MS);
+  await cluster.waitUpTo(ALONE_MS, () => !cluster.server(old).isLeader);
   cluster.disconnect(await demands.leader());
   cluster.reconnect(old);
   await demands.agree("by the two");

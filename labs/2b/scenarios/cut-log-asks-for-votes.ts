@@ -1,5 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
-import { elect } from "../../shared/steer";
+import { elect, reliable, scenario } from "raftlab/kit";
 
 /**
  * A leader collects entries that nobody else has. Another leader replaces them by fewer entries, and more are committed

@@ -1,6 +1,14 @@
-import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS, type NodeId, type ScenarioContext } from "raftlab/kit";
+import {
+  committed,
+  ELECTION_GRACE_MS,
+  isUnasked,
+  reliable,
+  scenario,
+  SETTLE_MS,
+  type NodeId,
+  type ScenarioContext,
+} from "raftlab/kit";
 import { holdVote } from "../../shared/held-vote";
-import { committed, isUnasked } from "../../shared/steer";
 
 /** By then the old leader has done what it was about to do, ms. */
 const CORRECTED_MS = 20;
@@ -47,10 +55,14 @@ export default scenario(
 async function takenAsItIsRefused({ cluster, demands }: ScenarioContext, old: NodeId): Promise<void> {
   const news = cluster.hold({ to: old, where: isUnasked });
   const refusals = cluster.hold({ to: old });
-  await cluster.until(() => refusals.caught.length > 0 || !cluster.server(old).isLeader, SETTLE_MS);
+  await cluster.reach(
+    "the old leader's heartbeat is refused, or it steps down",
+    () => refusals.caught.length > 0 || !cluster.server(old).isLeader,
+    SETTLE_MS,
+  );
   await demands.tryAt(old, cluster.command("too late"));
   cluster.release(refusals);
-  cluster.release(news, () => []);
+  news.drop();
 }
 
 /**
@@ -67,10 +79,14 @@ async function deposedAtOnce({ cluster, demands }: ScenarioContext): Promise<voi
   cluster.disconnect(old);
   cluster.reconnect(absent);
   const heir = cluster.except(old, absent)[0]!;
-  if (await cluster.until(() => cluster.server(heir).isLeader, ELECTION_GRACE_MS)) {
+  if (await cluster.reach("the heir leads", () => cluster.server(heir).isLeader, ELECTION_GRACE_MS)) {
     const { term } = cluster.server(heir);
     cluster.cut(heir, absent);
-    await cluster.until(() => cluster.server(heir).term > term, ELECTION_GRACE_MS);
+    await cluster.reach(
+      "the other server ends the heir's term",
+      () => cluster.server(heir).term > term,
+      ELECTION_GRACE_MS,
+    );
     cluster.mend(heir, absent);
   }
   await demands.agree("by the two");
@@ -86,11 +102,11 @@ async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise
   const command = cluster.command("at the end of the term");
   const entry = cluster.hold({ from: leader, to: voter, where: ({ text }) => text.includes(command) });
   await demands.tryAt(leader, command);
-  await cluster.until(() => entry.caught.length > 0, SETTLE_MS);
+  await cluster.reach("the entry for the voter is held", () => entry.caught.length > 0, SETTLE_MS);
   cluster.release(entry);
   const again = [...requests];
   release();
-  await cluster.echo(again, CORRECTED_MS, CORRECTED_MS, () => false);
+  await cluster.deliverAgain(again, { thenWaitMs: CORRECTED_MS });
   cluster.heal();
   await demands.agree("in the next term");
 }
@@ -98,6 +114,8 @@ async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise
 /** A healthy leader ends its term only for a higher one. An old leader may bring that about, if it stands for election. */
 async function leadsOn({ cluster, demands }: ScenarioContext, leader: NodeId): Promise<void> {
   const { isLeader, term } = cluster.server(leader);
-  const gaveUp = isLeader && (await cluster.until(() => !cluster.server(leader).isLeader, CORRECTED_MS));
-  if (gaveUp && cluster.server(leader).term === term) await demands.keeps(leader, CORRECTED_MS);
+  if (!isLeader) return;
+  const gaveUp = (): boolean => !cluster.server(leader).isLeader;
+  await cluster.waitUpTo(CORRECTED_MS, gaveUp);
+  if (gaveUp() && cluster.server(leader).term === term) await demands.keeps(leader, CORRECTED_MS);
 }

@@ -28,7 +28,11 @@ export default scenario(
     cluster.disconnect(rival);
     const leadsAnew = (id: NodeId): boolean =>
       cluster.server(id).isLeader && cluster.server(id).term > cluster.server(rival).term;
-    await cluster.until(() => cluster.servers.some(leadsAnew), LEADER_WITHIN_MS);
+    await cluster.reach(
+      "a server leads a later term than the rival",
+      () => cluster.servers.some(leadsAnew),
+      LEADER_WITHIN_MS,
+    );
     const again = await demands.leader();
     await cluster.sleep(1_500);
 

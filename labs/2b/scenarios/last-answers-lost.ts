@@ -1,6 +1,5 @@
-import { reliable, scenario, SETTLE_MS, type NodeId, type ScenarioContext, type Started } from "raftlab/kit";
+import { committed, reliable, scenario, SETTLE_MS, type NodeId, type ScenarioContext, type Started } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
-import { committed } from "../../shared/steer";
 
 /** So long everything is lost that a leader sends, ms: less than an election timeout. */
 const DEAF_MS = [5, 150] as const;

@@ -1,5 +1,4 @@
-import { reliable, scenario, type Cluster, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
-import { committed } from "../../shared/steer";
+import { committed, reliable, scenario, type Cluster, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
 
 /** Two slow heartbeats, and slack. */
 const COMMIT_WITHIN_MS = 2_000;
@@ -40,7 +39,11 @@ export default scenario(
       where: (message) => message.text.includes(command) && isFirst(hold.caught, message.to),
     });
     await demands.tryAt(leader, command);
-    await cluster.until(() => hold.caught.length === followers.length, COMMIT_WITHIN_MS);
+    await cluster.reach(
+      "an entry is held for each follower",
+      () => hold.caught.length === followers.length,
+      COMMIT_WITHIN_MS,
+    );
     const unheard = await commitUnheard(stage, leader);
     // At once, or its next heartbeat tells them.
     await arriveLast(cluster, hold, leader);
@@ -64,7 +67,7 @@ async function toAnEmptyLog({ cluster, demands }: ScenarioContext): Promise<void
   const leader = await demands.leader();
   cluster.reconnect(old);
   const refusals = cluster.hold({ from: empty, to: leader });
-  await cluster.until(() => refusals.caught.length > 1, COMMIT_WITHIN_MS);
+  await cluster.reach("two refusals of the empty log are held", () => refusals.caught.length > 1, COMMIT_WITHIN_MS);
   cluster.release(refusals);
   await cluster.sleep(ARRIVAL_MS);
 }
@@ -98,10 +101,10 @@ async function ofTheTermBefore({ cluster, demands }: ScenarioContext): Promise<v
   cluster.disconnect(old);
   cluster.reconnect(absent);
   const leader = await demands.leader();
-  await cluster.until(() => hold.caught.length > 0, COMMIT_WITHIN_MS);
+  await cluster.reach("an entry of the term before is held", () => hold.caught.length > 0, COMMIT_WITHIN_MS);
   const next = cluster.command("of the new term");
   const taken = await demands.tryAt(leader, next);
-  const agreed = await committed(cluster, leader, taken, COMMIT_WITHIN_MS);
+  const agreed = await committed(cluster, leader, taken, COMMIT_WITHIN_MS, "an entry of the new term is committed");
   await arriveLast(cluster, hold, leader);
   cluster.reconnect(old);
   await demands.agree("without the new leader");
@@ -127,7 +130,7 @@ async function commitUnheard(
   }
   await cluster.sleep(ARRIVAL_MS);
   cluster.release(hold);
-  return committed(cluster, leader, last, COMMIT_WITHIN_MS);
+  return committed(cluster, leader, last, COMMIT_WITHIN_MS, "the later entries are committed");
 }
 
 /**
@@ -139,16 +142,16 @@ async function afterAGap({ cluster, demands }: ScenarioContext): Promise<void> {
   const [follower, absent] = cluster.dice.shuffle(cluster.except(leader));
   cluster.disconnect(absent);
   const taken = await demands.tryAt(leader, cluster.command("before the gap"));
-  await committed(cluster, leader, taken, COMMIT_WITHIN_MS);
+  await committed(cluster, leader, taken, COMMIT_WITHIN_MS, "the entry before the gap is committed");
   const gap = cluster.hold({ from: leader, to: follower });
   for (const label of ["in the gap", "after the gap"]) {
     await demands.tryAt(leader, cluster.command(label));
     await cluster.sleep(ARRIVAL_MS);
   }
   cluster.release(gap, (caught) => caught.slice(-1));
-  const { nowUs } = cluster.sim;
+  const { nowUs } = cluster;
   const retries = cluster.hold({ from: leader, to: follower, where: ({ sentAtUs }) => sentAtUs >= nowUs });
-  await cluster.until(() => retries.caught.length > 0, QUIET_MS);
+  await cluster.reach("the second try after the gap is held", () => retries.caught.length > 0, QUIET_MS);
   cluster.disconnect(leader);
   cluster.reconnect(absent);
   await demands.agree("in place of the gap");

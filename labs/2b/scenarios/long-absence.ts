@@ -29,10 +29,15 @@ export default scenario(
     await cluster.sleep(ABSENCE_MS);
     const now = await demands.leader();
     const seconds = 3;
-    const tried = cluster.count({ from: now, to: absent, part: "request" });
+    const tried = cluster.capture({ from: now, to: absent, part: "request" });
     await cluster.sleep(seconds * 1_000);
     const what = `calls in ${seconds} s to a server that is away`;
-    demands.atMost(2 * heartbeatsIn(seconds), tried(), what, "heartbeats, and as many retries: each after a pause");
+    demands.atMost(
+      2 * heartbeatsIn(seconds),
+      tried.seen.length,
+      what,
+      "heartbeats, and as many retries: each after a pause",
+    );
     cluster.reconnect(absent);
     await demands.agree("back");
     await anotherGoesOn(stage);

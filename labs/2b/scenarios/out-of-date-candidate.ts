@@ -1,5 +1,12 @@
-import { AGREE_WITHIN_MS, ELECTION_GRACE_MS, reliable, scenario, type ScenarioContext } from "raftlab/kit";
-import { ARRIVAL_MS, untilItAsks } from "../../shared/steer";
+import {
+  AGREE_WITHIN_MS,
+  ARRIVAL_MS,
+  ELECTION_GRACE_MS,
+  reliable,
+  scenario,
+  untilItAsks,
+  type ScenarioContext,
+} from "raftlab/kit";
 
 /**
  * A server with an older log asks for votes again and again: it must get none, and must not keep the others from
@@ -33,7 +40,7 @@ export default scenario(
     await untilItAsks(cluster, behind);
     await cluster.sleep(ARRIVAL_MS);
     cluster.resume(current);
-    const echoing = cluster.echo(capture.seen, 50, 2 * AGREE_WITHIN_MS, led);
+    const echoing = cluster.deliverAgain(capture.seen, { everyMs: 50, forMs: 2 * AGREE_WITHIN_MS, until: led });
     await demands.leader();
     await demands.agree("by the two");
     cluster.heal();

@@ -1,5 +1,4 @@
-import { LEADER_WITHIN_MS, reliable, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
-import { elect, SAVED_MS } from "../../shared/steer";
+import { elect, LEADER_WITHIN_MS, reliable, SAVED_MS, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
 
 /** Entries that the first time as leader leaves at one follower. */
 const STORED = 7;
@@ -40,9 +39,9 @@ export default scenario(
     const hold = cluster.hold({ from: mate, to: leader, part: "answer" });
     const requests = cluster.hold({ from: leader, to: helper, part: "request" });
     const last = await demands.tryAt(leader, cluster.command("replaced later"));
-    await cluster.until(() => hold.caught.length > 0, SETTLE_MS);
-    cluster.close(hold);
-    cluster.close(requests);
+    await cluster.reach("the answer to the last entry is held", () => hold.caught.length > 0, SETTLE_MS);
+    hold.close();
+    requests.close();
 
     // The others commit something else there, two entries less, and everybody takes it over.
     cluster.disconnect(leader, mate);
@@ -79,14 +78,14 @@ async function cutBeforeItsOwnEntries({ cluster, demands }: ScenarioContext): Pr
   await demands.tryAt(old, cluster.command("inherited"));
   await cluster.sleep(COUNTED_MS);
   cluster.partition([old], cluster.except(old));
-  const leads = cluster.until(() => cluster.server(heir).isLeader, LEADER_WITHIN_MS);
+  const leads = cluster.reach("the heir leads", () => cluster.server(heir).isLeader, LEADER_WITHIN_MS);
   await Promise.all([elect(cluster, heir), leads.then(() => cluster.disconnect(heir))]);
   for (let i = 0; i < 2; i++) await demands.tryAt(heir, cluster.command("its own"));
   await demands.agree("in their place");
   const index = await demands.agree("in their place");
   cluster.heal();
   cluster.disconnect(old);
-  await cluster.until(() => cluster.server(heir).applied >= index, SETTLE_MS);
+  await cluster.reach("the heir's own entries are replaced", () => cluster.server(heir).applied >= index, SETTLE_MS);
   await elect(cluster, heir);
   cluster.reconnect(old);
   await demands.agree("after the cut");

@@ -1,15 +1,17 @@
 import {
   afterSave,
   betweenSaves,
+  committed,
+  everyoneRestarts,
   firstOf,
   reliable,
+  SAVED_MS,
   scenario,
   type Cluster,
   type Hold,
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
-import { everyoneRestarts } from "../../shared/everyone-restarts";
 import {
   HEARTBEAT_WITHIN_MS,
   replacedOnDisk,
@@ -18,7 +20,6 @@ import {
   type Cast,
   type Entries,
 } from "../../shared/saved-by-two";
-import { committed, SAVED_MS } from "../../shared/steer";
 
 /** How long before the next heartbeat commands come, ms. */
 const AHEAD_MS = [2, 4] as const;
@@ -119,12 +120,19 @@ async function arriveTogether(
     to: holder,
     where: ({ text }) => text.includes(command) || isNext(),
   });
-  await cluster.until(() => entry.caught.length > 1, HEARTBEAT_WITHIN_MS);
+  await cluster.reach(`the entry is held with ${arrivesWith}`, () => entry.caught.length > 1, HEARTBEAT_WITHIN_MS);
   const { applied } = cluster.server(leader);
   cluster.release(entry);
   await cluster.sleep(1);
   cluster.pause(holder);
-  if (await cluster.until(() => cluster.server(leader).applied > applied, SAVED_MS)) cluster.crash(holder);
+  if (
+    await cluster.reach(
+      "the leader commits while the holder is paused",
+      () => cluster.server(leader).applied > applied,
+      SAVED_MS,
+    )
+  )
+    cluster.crash(holder);
   cluster.resume(holder);
   await cluster.restart(holder);
 }
@@ -146,10 +154,10 @@ async function growOldTail({ cluster, demands }: ScenarioContext, { leader, hold
 
 /** Measures the time between two messages of a quiet leader, and waits until shortly before the next one is due. */
 async function untilNextHeartbeat(cluster: Cluster, leader: NodeId, follower: NodeId): Promise<void> {
-  const sent = cluster.count({ from: leader, to: follower, part: "request" });
-  await cluster.until(() => sent() > 0, HEARTBEAT_WITHIN_MS);
+  const sent = cluster.capture({ from: leader, to: follower, part: "request" });
+  await cluster.reach("the leader sends a heartbeat", () => sent.seen.length > 0, HEARTBEAT_WITHIN_MS);
   const firstAtMs = cluster.nowMs;
-  await cluster.until(() => sent() > 1, HEARTBEAT_WITHIN_MS);
+  await cluster.reach("the leader sends a second heartbeat", () => sent.seen.length > 1, HEARTBEAT_WITHIN_MS);
   const intervalMs = cluster.nowMs - firstAtMs;
   await cluster.sleep(Math.max(0, intervalMs - cluster.dice.int(...AHEAD_MS)));
 }

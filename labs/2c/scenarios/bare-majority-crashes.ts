@@ -1,5 +1,4 @@
-import { afterAnswer, reliable, scenario } from "raftlab/kit";
-import { committed } from "../../shared/steer";
+import { afterAnswer, committed, reliable, scenario } from "raftlab/kit";
 
 /** From start to the answer of a follower, ms: a slow heartbeat, and slack. */
 const COMMIT_WITHIN_MS = 2_000;
@@ -32,7 +31,7 @@ export default scenario(
         where: ({ text }) => text.includes(command),
       });
       const taken = await demands.tryAt(leader, command);
-      await cluster.until(() => hold.caught.length > 0, COMMIT_WITHIN_MS);
+      await cluster.reach("the entry is held", () => hold.caught.length > 0, COMMIT_WITHIN_MS);
 
       // The follower crashes in the very event in which it answers, the leader once it has the answer.
       const crashing = cluster.dice.pick([[holder], [leader], [holder, leader]]);

@@ -1,5 +1,4 @@
-import { drawCrash, reliable, scenario } from "raftlab/kit";
-import { everyoneRestarts } from "../../shared/everyone-restarts";
+import { drawCrash, everyoneRestarts, reliable, scenario } from "raftlab/kit";
 
 /**
  * Servers crash in the middle of what they do: before they save, between saving and speaking, between two messages;

@@ -1,5 +1,4 @@
-import { drawCrash, reliable, scenario } from "raftlab/kit";
-import { everyoneRestarts } from "../../shared/everyone-restarts";
+import { drawCrash, everyoneRestarts, reliable, scenario } from "raftlab/kit";
 
 /**
  * The leader crashes, and while another is elected so do voters and candidates, in the middle of what they do

@@ -1,5 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
-import { everyoneRestarts } from "../../shared/everyone-restarts";
+import { everyoneRestarts, reliable, scenario } from "raftlab/kit";
 
 /** The classic suite has 1,000 rounds and no seeds; here many seeds with fewer rounds come to the same. */
 const ROUNDS = 120;

@@ -1,17 +1,21 @@
 import {
   afterSave,
+  ARRIVAL_MS,
   betweenSaves,
+  committed,
+  everyoneRestarts,
   firstOf,
+  isUnasked,
   LEADER_WITHIN_MS,
   reliable,
+  SAVED_MS,
   scenario,
   type Cluster,
   type Hold,
   type ScenarioContext,
 } from "raftlab/kit";
 import { Duel } from "../../shared/duel";
-import { everyoneRestarts } from "../../shared/everyone-restarts";
-import { ARRIVAL_MS, committed, isUnasked, SAVED_MS, USUAL_HEARTBEAT_MS } from "../../shared/steer";
+import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 
 /** A voter that hears nobody campaigns itself within this time, ms. */
 const CAMPAIGN_WITHIN_MS = 1_500;
@@ -55,7 +59,11 @@ export default scenario(
 /** The voter hears nobody, and begins the next term itself. */
 async function asACandidate(cluster: Cluster, { voter }: Duel): Promise<void> {
   cluster.crashWithin(voter, betweenSaves);
-  await cluster.until(() => !cluster.server(voter).isUp, CAMPAIGN_WITHIN_MS);
+  await cluster.reach(
+    "the voter crashes between two saves as a candidate",
+    () => !cluster.server(voter).isUp,
+    CAMPAIGN_WITHIN_MS,
+  );
 }
 
 /** The winner restarts, and asks for the voter's vote in the next term. The voter crashes after its first save. */
@@ -67,9 +75,9 @@ async function whenAsked(cluster: Cluster, { first, second, voter }: Duel): Prom
   cluster.cut(first, second);
   cluster.reconnect(first);
   cluster.crashWithin(voter, firstOf(betweenSaves, afterSave));
-  await cluster.until(() => !cluster.server(voter).isUp, LEADER_WITHIN_MS);
+  await cluster.reach("the voter crashes when it is asked", () => !cluster.server(voter).isUp, LEADER_WITHIN_MS);
   cluster.disconnect(first);
-  cluster.release(unheard, () => []);
+  unheard.drop();
 }
 
 /** A message repeats an entry that is committed by now, and brings a new one. The first must be on the disk at any instant. */
@@ -83,9 +91,13 @@ async function whileAppending({ cluster, demands }: ScenarioContext): Promise<vo
     cluster.hold({ to: holder, where: ({ text }) => text.includes(first) && text.includes(second) === hasSecond });
   const [alone, both] = [withFirst(false), withFirst(true)];
   const taken = await demands.tryAt(leader, first);
-  await cluster.until(() => alone.caught.length > 0, USUAL_HEARTBEAT_MS);
+  await cluster.reach("the first entry is held", () => alone.caught.length > 0, USUAL_HEARTBEAT_MS);
   await demands.tryAt(leader, second);
-  await cluster.until(() => both.caught.length > 0, USUAL_HEARTBEAT_MS);
+  await cluster.reach(
+    "the first entry is sent again with the second",
+    () => both.caught.length > 0,
+    USUAL_HEARTBEAT_MS,
+  );
   cluster.release(alone);
   const agreed = await committed(cluster, leader, taken, HEARTBEAT_WITHIN_MS);
 

@@ -1,5 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
-import { elect } from "../../shared/steer";
+import { elect, reliable, scenario } from "raftlab/kit";
 
 /** Long enough for a leader's messages to have left, ms: a slow heartbeat. */
 const SENT_MS = 260;
@@ -27,8 +26,8 @@ export default scenario(
     await cluster.sleep(cluster.dice.int(0, SENT_MS));
     cluster.crash(leader);
     // What its next incarnation says and hears is none of that: it may need it to come up to date.
-    cluster.close(requests);
-    cluster.close(replies);
+    requests.close();
+    replies.close();
     const index = await demands.agree("by the others");
     await cluster.restart(leader);
     await demands.applied(index);

@@ -1,5 +1,4 @@
-import { reliable, scenario, SWARM_CRASHES, SWARM_FAULTS } from "raftlab/kit";
-import { everyoneRestarts } from "../../shared/everyone-restarts";
+import { everyoneRestarts, reliable, scenario, SWARM_CRASHES, SWARM_FAULTS } from "raftlab/kit";
 import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
 
 /**

@@ -43,9 +43,9 @@ export default scenario(
     // It reaches the voter alone, and hears nobody else.
     const others = cluster.except(behind, voter);
     const unheard = [cluster.hold({ from: behind, to: others }), cluster.hold({ from: others, to: behind })];
-    const answers = cluster.count({ from: voter, to: behind });
+    const answers = cluster.capture({ from: voter, to: behind });
     cluster.reconnect(behind);
-    await cluster.until(() => answers() > 0, ASKED_WITHIN_MS);
+    await cluster.reach("the voter answers the candidate", () => answers.seen.length > 0, ASKED_WITHIN_MS);
     await cluster.sleep(ANSWERED_MS);
     cluster.crash(voter);
     for (const held of unheard) cluster.release(held);

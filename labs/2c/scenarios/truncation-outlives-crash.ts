@@ -37,7 +37,11 @@ export default scenario(
     for (let i = cluster.dice.pick([1, 1, 2, 3]); i > 0; i--) {
       last = (await demands.tryAt(leader, cluster.command("in its place")))?.index ?? last;
     }
-    await cluster.until(() => cluster.server(leader).applied >= last, COMMIT_WITHIN_MS);
+    await cluster.reach(
+      "the replacing entries are committed",
+      () => cluster.server(leader).applied >= last,
+      COMMIT_WITHIN_MS,
+    );
     // At once, or after the follower has learnt of the commit.
     await cluster.sleep(cluster.dice.pick([0, 300]));
     cluster.crash(former);

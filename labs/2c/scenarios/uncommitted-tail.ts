@@ -2,12 +2,12 @@ import {
   afterSave,
   betweenSaves,
   ELECTION_GRACE_MS,
+  everyoneRestarts,
   firstOf,
   reliable,
   scenario,
   type ScenarioContext,
 } from "raftlab/kit";
-import { everyoneRestarts } from "../../shared/everyone-restarts";
 import { shareTail } from "../../shared/shared-tail";
 
 /** A new entry reaches a follower and is saved, ms: two slow heartbeats, and slack. */
@@ -53,10 +53,18 @@ async function halfReplaced(stage: ScenarioContext): Promise<void> {
   const { former, companion, leader, others } = await shareTail(stage, 3);
   cluster.partition([leader, companion], [former], others);
   // The new term is saved, and what comes next is the tail's end.
-  await cluster.until(() => cluster.server(companion).term === cluster.server(leader).term, SAVED_WITHIN_MS);
+  await cluster.reach(
+    "the companion learns the new term",
+    () => cluster.server(companion).term === cluster.server(leader).term,
+    SAVED_WITHIN_MS,
+  );
   cluster.crashWithin(companion, firstOf(betweenSaves, afterSave));
   await demands.tryAt(leader, cluster.command("in its place"));
-  await cluster.until(() => !cluster.server(companion).isUp, SAVED_WITHIN_MS);
+  await cluster.reach(
+    "the companion crashes while it replaces its tail",
+    () => !cluster.server(companion).isUp,
+    SAVED_WITHIN_MS,
+  );
   cluster.callOffCrashes();
   await cluster.restart(companion);
   cluster.partition([leader], [former, companion, ...others]);

@@ -1,6 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
+import { everyoneRestarts, reliable, scenario } from "raftlab/kit";
 import { Duel } from "../../shared/duel";
-import { everyoneRestarts } from "../../shared/everyone-restarts";
 
 /** From start to commit by two servers, ms: a slow heartbeat, and slack. */
 const COMMIT_WITHIN_MS = 1_000;
@@ -32,8 +31,12 @@ export default scenario(
       const voter = dice.pick(cluster.except(leader));
       const entries = cluster.hold({ from: leader, to: voter, part: "request" });
       const taken = await demands.tryAt(leader, cluster.command("long on its way"));
-      await cluster.until(() => cluster.server(leader).applied >= (taken?.index ?? 0), COMMIT_WITHIN_MS);
-      cluster.close(entries);
+      await cluster.reach(
+        "the entry is committed without the voter",
+        () => cluster.server(leader).applied >= (taken?.index ?? 0),
+        COMMIT_WITHIN_MS,
+      );
+      entries.close();
       cluster.crash(leader);
       await cluster.restart(leader);
 

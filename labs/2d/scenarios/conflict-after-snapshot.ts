@@ -1,6 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
+import { elect, reliable, scenario } from "raftlab/kit";
 import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
-import { elect } from "../../shared/steer";
 
 /**
  * A former leader has a snapshot of its own, and right after it entries that nobody else has. The others have committed

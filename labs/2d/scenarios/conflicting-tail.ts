@@ -1,7 +1,6 @@
-import { reliable, scenario, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { elect, reliable, scenario, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { burst, fill, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
 import { shareTail } from "../../shared/shared-tail";
-import { elect } from "../../shared/steer";
 
 /**
  * A former leader holds entries of its own where others committed theirs and made a snapshot of them: it takes the

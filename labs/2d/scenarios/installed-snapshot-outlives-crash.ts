@@ -3,14 +3,22 @@ import {
   answeredUnsaved,
   betweenSaveAndWord,
   betweenSaves,
+  elect,
   firstOf,
   reliable,
+  SAVED_MS,
   scenario,
   type ScenarioContext,
 } from "raftlab/kit";
-import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, twoSnapshots } from "../../shared/compaction";
+import {
+  burst,
+  SNAPSHOT_EVERY,
+  SNAPSHOT_TAKEN_MS,
+  snapshots,
+  twoSnapshots,
+  untilInstalled,
+} from "../../shared/compaction";
 import { replacedOnDisk, savedByTwo, withAnOldTail, type Cast } from "../../shared/saved-by-two";
-import { elect, SAVED_MS, untilInstalled } from "../../shared/steer";
 
 /** A leader commits, or turns to a server that is back, within this, ms: some slow heartbeats. */
 const HEARTBEATS_MS = 1_000;
@@ -40,17 +48,21 @@ export default scenario(
     for (let i = SNAPSHOT_EVERY + dice.int(0, 3) - last; i > 0; i--) {
       last = (await demands.tryAt(leader, cluster.command("while one is away")))?.index ?? last;
     }
-    await cluster.until(() => cluster.server(leader).applied >= last, HEARTBEATS_MS);
+    await cluster.reach(
+      "the entries are committed without the absent server",
+      () => cluster.server(leader).applied >= last,
+      HEARTBEATS_MS,
+    );
     cluster.crash(keeper);
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
 
     const hold = cluster.hold(snapshots(stage, undefined, absent));
     cluster.reconnect(absent);
-    await cluster.until(() => hold.caught.length > 0, HEARTBEATS_MS);
+    await cluster.reach("a snapshot is held", () => hold.caught.length > 0, HEARTBEATS_MS);
     const plan = firstOf(betweenSaves, answeredUnsaved, dice.pick([afterAnswer, betweenSaveAndWord]));
     cluster.crashWithin(absent, plan);
     cluster.release(hold);
-    await cluster.until(() => !cluster.server(absent).isUp, SAVED_MS);
+    await cluster.reach("the receiver crashes over the snapshot", () => !cluster.server(absent).isUp, SAVED_MS);
     cluster.callOffCrashes();
     await cluster.sleep(dice.int(2, 100));
     // With the snapshot it goes on without the leader. Without it the leader must find out that it isn't there.

@@ -28,10 +28,10 @@ export default scenario(
     for (const command of labels) await demands.tryAt(leader, command);
     await burst(stage, SNAPSHOT_EVERY / 2);
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
-    await cluster.echo(cluster.dice.shuffle(sent.seen), 20, 40, () => false);
+    await cluster.deliverAgain(cluster.dice.shuffle(sent.seen), { everyMs: 20, forMs: 40 });
     // A log may keep entries before its snapshot: then they are gone only now.
     await twoSnapshots(stage);
-    await cluster.echo(cluster.dice.shuffle(sent.seen), 20, 40, () => false);
+    await cluster.deliverAgain(cluster.dice.shuffle(sent.seen), { everyMs: 20, forMs: 40 });
     await demands.agree("after them");
 
     cluster.disconnect(leader);

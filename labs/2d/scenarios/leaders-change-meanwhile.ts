@@ -27,7 +27,7 @@ export default scenario(
       await burst(stage, dice.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5));
       const hold = cluster.hold(snapshots(stage, undefined, absent));
       cluster.reconnect(absent);
-      await cluster.until(() => hold.caught.length > 0, 1_000);
+      await cluster.reach("a snapshot is held", () => hold.caught.length > 0, 1_000);
       if (dice.chance(500_000)) cluster.crash(leader);
       else cluster.disconnect(leader);
       await cluster.sleep(dice.int(0, 1_500));

@@ -1,6 +1,5 @@
-import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { committed, elect, reliable, scenario, type ScenarioContext } from "raftlab/kit";
 import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
-import { committed, elect } from "../../shared/steer";
 
 /** How long a server may take to show that it leads, ms: several elections. */
 const CAMPAIGNS_MS = 1_500;

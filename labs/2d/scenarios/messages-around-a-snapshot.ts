@@ -9,9 +9,9 @@ import {
   SNAPSHOT_TAKEN_MS,
   snapshots,
   twoSnapshots,
+  untilInstalled,
 } from "../../shared/compaction";
 import { lateAnswer } from "../../shared/late-snapshot";
-import { untilInstalled } from "../../shared/steer";
 
 /** Several pieces, however large a program makes them: the usual sizes are 1 to 4 KB. */
 const SNAPSHOT_BYTES = 12_000;
@@ -55,8 +55,8 @@ export default scenario(
       restart,
       withoutSender,
       lostAnswers,
-      lost(pieces, 3),
-      lost(snapshots, 1),
+      lost("three first pieces are lost", pieces, 3),
+      lost("a last piece is lost", snapshots, 1),
       lateAnswer,
       restartAfter,
     ])) {
@@ -80,10 +80,10 @@ async function firstEntryAgain(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
   const first = cluster.capture({ part: "request" });
   await demands.agree("the first");
-  cluster.network.endCapture(first);
+  first.close();
   await burst(stage, SNAPSHOT_EVERY - 2);
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
-  await cluster.echo(first.seen, EVERY_MS, EVERY_MS, () => false);
+  await cluster.deliverAgain(first.seen, { thenWaitMs: EVERY_MS });
 }
 
 const repetitions: Trouble = async (stage, leader, absent) => {
@@ -91,8 +91,12 @@ const repetitions: Trouble = async (stage, leader, absent) => {
   cluster.become({ ...reordering, longPpm: 300_000, longUs: 20_000 });
   const sent = cluster.capture({ from: leader, to: absent, part: "request" });
   cluster.reconnect(absent);
-  await cluster.until(() => sent.seen.length > cluster.dice.int(1, 3), FOR_MS);
-  const again = cluster.echo([...sent.seen], EVERY_MS, FOR_MS, () => false);
+  await cluster.reach(
+    "several requests go to the returning server",
+    () => sent.seen.length > cluster.dice.int(1, 3),
+    FOR_MS,
+  );
+  const again = cluster.deliverAgain([...sent.seen], { everyMs: EVERY_MS, forMs: FOR_MS });
   await Promise.all([again, burst(stage, SNAPSHOT_EVERY)]);
   cluster.become(reliable);
 };
@@ -120,7 +124,7 @@ const pieceOfAnOlder: Trouble = async (stage, leader, absent) => {
   if (older === undefined) return;
   await misses(stage, absent, SNAPSHOT_EVERY);
   await secondPiece(stage, leader, absent);
-  await cluster.echo([older], EVERY_MS, EVERY_MS, () => false);
+  await cluster.deliverAgain([older], { thenWaitMs: EVERY_MS });
 };
 
 /** The first piece of a snapshot is delayed, and arrives right after the first piece of a newer one. */
@@ -128,12 +132,12 @@ const beginningOfAnOlder: Trouble = async (stage, leader, absent) => {
   const { cluster } = stage;
   const delayed = cluster.hold(pieces(stage, leader, absent));
   cluster.reconnect(absent);
-  await cluster.until(() => delayed.caught.length > 0, FOR_MS);
+  await cluster.reach("a first piece is held", () => delayed.caught.length > 0, FOR_MS);
   const older = delayed.caught.slice(0, 1);
-  cluster.release(delayed, () => []);
+  delayed.drop();
   await misses(stage, absent, SNAPSHOT_EVERY);
   await secondPiece(stage, leader, absent);
-  await cluster.echo(older, EVERY_MS, EVERY_MS, () => false);
+  await cluster.deliverAgain(older, { thenWaitMs: EVERY_MS });
 };
 
 /** The receiver has nothing of the snapshot any more, and nobody starts a command that would bring a newer one. */
@@ -175,13 +179,13 @@ const lostAnswers: Trouble = async ({ cluster, demands }, leader, absent) => {
 };
 
 /** So many tries to send the first piece, or the last one, are lost. Other messages get through. */
-function lost(which: typeof pieces, tries: number): Trouble {
+function lost(mark: string, which: typeof pieces, tries: number): Trouble {
   return async (stage, leader, absent) => {
     const { cluster } = stage;
     const hold = cluster.hold(which(stage, leader, absent));
     cluster.reconnect(absent);
-    await cluster.until(() => hold.caught.length >= tries, SILENT_MS[1]);
-    cluster.release(hold, () => []);
+    await cluster.reach(mark, () => hold.caught.length >= tries, SILENT_MS[1]);
+    hold.drop();
   };
 }
 
@@ -204,7 +208,7 @@ async function entriesInstead(stage: ScenarioContext): Promise<void> {
 /** Delayed entries arrive between two pieces. The receiver applies more than the snapshot covers, and needs it no longer. */
 async function entriesBetweenPieces(stage: ScenarioContext): Promise<void> {
   const { missed } = await snapshotAheadOfEntries(stage);
-  await stage.cluster.echo(missed, EVERY_MS, EVERY_MS, () => false);
+  await stage.cluster.deliverAgain(missed, { thenWaitMs: EVERY_MS });
 }
 
 /** The delayed entry that follows the snapshot arrives right after the last piece, while that may still be saved. */
@@ -212,18 +216,22 @@ async function entryAfterTheLastPiece(stage: ScenarioContext): Promise<void> {
   const { cluster } = stage;
   const { absent, missed, covered } = await snapshotAheadOfEntries(stage);
   const last = missed.filter(({ text }) => text.includes(AFTER_A_BURST)).slice(0, 1);
-  await cluster.echo(last, 1, FOR_MS, () => cluster.server(absent).applied >= covered);
+  await cluster.deliverAgain(last, {
+    everyMs: 1,
+    forMs: FOR_MS,
+    until: () => cluster.server(absent).applied >= covered,
+  });
 }
 
 /** A server misses a few entries. A snapshot covers all but the last of them, and its second piece is on its way now. */
 async function snapshotAheadOfEntries(
   stage: ScenarioContext,
-): Promise<{ absent: NodeId; missed: Message[]; covered: number }> {
+): Promise<{ absent: NodeId; missed: readonly Message[]; covered: number }> {
   const { cluster } = stage;
   const { leader, absent } = await afterASnapshot(stage);
   const entries = cluster.capture({ from: leader, to: absent, part: "request" });
   const covered = (await misses(stage, absent, SNAPSHOT_EVERY - 3)) - 1;
-  cluster.network.endCapture(entries);
+  entries.close();
   await cluster.snapshot(leader, covered);
   await secondPiece(stage, leader, absent);
   return { absent, missed: entries.seen, covered };
@@ -240,7 +248,7 @@ async function misses(stage: ScenarioContext, absent: NodeId, count: number): Pr
   cluster.disconnect(absent);
   const last = await burst(stage, count);
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
-  cluster.release(calls, () => []);
+  calls.drop();
   return last;
 }
 
@@ -258,7 +266,7 @@ async function secondPiece(stage: ScenarioContext, leader: NodeId, absent: NodeI
   const { cluster } = stage;
   const sent = cluster.capture(pieces(stage, leader, absent));
   cluster.reconnect(absent);
-  await cluster.until(() => sent.seen.length > 1, FOR_MS);
-  cluster.network.endCapture(sent);
+  await cluster.reach("a second piece is sent", () => sent.seen.length > 1, FOR_MS);
+  sent.close();
   return sent.seen.at(1);
 }

@@ -1,6 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
+import { elect, reliable, scenario } from "raftlab/kit";
 import { fill, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
-import { elect } from "../../shared/steer";
 
 /** From start to the last server's commit over healthy links, ms: some slow heartbeats. */
 const COMMIT_WITHIN_MS = 1_500;
@@ -28,9 +27,17 @@ export default scenario(
 
     // The entry that is due for a snapshot is with all; one of them doesn't learn that it is committed.
     const index = (await demands.tryAt(former, cluster.command("in the older term")))?.index ?? 0;
-    await cluster.until(() => cluster.server(former).applied >= index, COMMIT_WITHIN_MS);
+    await cluster.reach(
+      "the leader commits the entry",
+      () => cluster.server(former).applied >= index,
+      COMMIT_WITHIN_MS,
+    );
     cluster.disconnect(next);
-    await cluster.until(() => cluster.server(ending).applied >= index, COMMIT_WITHIN_MS);
+    await cluster.reach(
+      "a follower applies the entry",
+      () => cluster.server(ending).applied >= index,
+      COMMIT_WITHIN_MS,
+    );
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
 
     // It is elected, and commits it with an entry of a later term; the other's log ends with it.

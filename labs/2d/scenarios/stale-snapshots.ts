@@ -1,7 +1,7 @@
-import { reliable, scenario } from "raftlab/kit";
+import { elect, reliable, scenario } from "raftlab/kit";
 import { burst, pieces, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
 import { lateAnswer } from "../../shared/late-snapshot";
-import { elect, USUAL_HEARTBEAT_MS } from "../../shared/steer";
+import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 
 /** How often and how long old snapshots come again, ms. */
 const EVERY_MS = 30;
@@ -33,7 +33,7 @@ export default scenario(
     await lateAnswer(stage, leader, absent, USUAL_HEARTBEAT_MS);
     await demands.agree("caught up");
 
-    const again = (): Promise<void> => cluster.echo(sent.seen, EVERY_MS, FOR_MS, () => false);
+    const again = (): Promise<void> => cluster.deliverAgain(sent.seen, { everyMs: EVERY_MS, forMs: FOR_MS });
     await Promise.all([again(), burst(stage, SNAPSHOT_EVERY)]);
     await again();
     cluster.disconnect(leader);

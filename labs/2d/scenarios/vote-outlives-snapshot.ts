@@ -1,7 +1,6 @@
-import { reliable, scenario } from "raftlab/kit";
+import { reliable, SAVED_MS, scenario } from "raftlab/kit";
 import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 import { Duel } from "../../shared/duel";
-import { SAVED_MS } from "../../shared/steer";
 
 /** How long the new leader may take to bring its voter up to date, ms: a few heartbeats. */
 const TOLD_WITHIN_MS = 500;
@@ -42,7 +41,11 @@ export default scenario(
         const { restored } = cluster.server(voter);
         cluster.cut(first, second);
         cluster.reconnect(first);
-        await cluster.until(() => cluster.server(voter).applied > restored, TOLD_WITHIN_MS);
+        await cluster.reach(
+          "the winner brings the voter up to date",
+          () => cluster.server(voter).applied > restored,
+          TOLD_WITHIN_MS,
+        );
         cluster.disconnect(first);
         if (voter === leader) {
           await cluster.snapshot(voter);

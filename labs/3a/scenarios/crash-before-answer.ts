@@ -1,6 +1,5 @@
-import { beforeAnswer, reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { beforeAnswer, elect, reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
-import { elect } from "../../shared/steer";
 
 /** Longer than the time limits that services usually put on a request, ms. */
 const AGE_MS = 12_000;
@@ -27,7 +26,7 @@ export default scenario(
       const leader = await demands.leader();
       cluster.crashWithin(leader, beforeAnswer());
       void clerk.append("shared", `(${round})`);
-      await cluster.until(() => !cluster.server(leader).isUp, 1_500);
+      await cluster.reach("the leader crashes between commit and answer", () => !cluster.server(leader).isUp, 1_500);
       cluster.callOffCrashes();
       // Either the two others choose a leader that has it in its log, or all are there again before they could.
       if (cluster.dice.chance(600_000)) await demands.leader();

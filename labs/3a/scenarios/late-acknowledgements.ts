@@ -8,7 +8,8 @@ import {
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
-import { readAt, USUAL_HEARTBEAT_MS } from "../../shared/steer";
+import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
+import { answeredAt, readAt } from "../../shared/reads";
 
 /** A slow heartbeat, and slack, ms. */
 const HEARTBEAT_WITHIN_MS = 1_200;
@@ -72,7 +73,7 @@ async function atAnOldLeader(
   const old = await demands.leader();
   const others = cluster.except(old);
   const { answers, reads } = await duringARead(stage, old, readers, cluster.dice.sample(others, followers));
-  const cutAtUs = cluster.sim.nowUs;
+  const cutAtUs = cluster.nowUs;
 
   cluster.partition([old, ...readers.map(({ id }) => id)], [...others, writer.id]);
   await demands.leader();
@@ -84,11 +85,11 @@ async function atAnOldLeader(
   const news = cluster.hold({ from: others, to: old, where: ({ sentAtUs }) => sentAtUs > cutAtUs });
   const read = (): void => void readers.find(({ open }) => open === undefined)?.get("x");
   read();
-  const asked = cluster.count({ from: old, to: others, part: "request" });
+  const asked = cluster.capture({ from: old, to: others, part: "request" });
   await cluster.sleep(ASKING_MS);
   // Some leaders let a read wait for their next heartbeat.
-  await cluster.until(() => asked() > 0, USUAL_HEARTBEAT_MS);
-  if (reads.length > 0) await cluster.echo(reads, ASKING_MS, ASKING_MS, () => false);
+  await cluster.reach("the old leader asks its followers", () => asked.seen.length > 0, USUAL_HEARTBEAT_MS);
+  if (reads.length > 0) await cluster.deliverAgain(reads, { thenWaitMs: ASKING_MS });
   cluster.release(answers);
   read();
   await cluster.sleep(2 * ASKING_MS);
@@ -109,7 +110,7 @@ async function duringARead(
   clerks: readonly Clerk[],
   late: readonly NodeId[],
 ): Promise<{ answers: Hold; reads: readonly Message[] }> {
-  for (const clerk of clerks) await readAt(cluster, leader, clerk, FOUND_WITHIN_MS);
+  for (const clerk of clerks) await answeredAt(cluster, leader, clerk, FOUND_WITHIN_MS);
   const [first] = clerks;
   const earlier: Hold[] = [];
   for (const endMs = cluster.nowMs + LEASE_MS; ;) {
@@ -117,9 +118,9 @@ async function duringARead(
     const reads = cluster.capture({ from: first.id, to: leader, part: "request" });
     // Without any answers the read can't end, and a leader that waits for long may step down.
     await readAt(cluster, leader, first, late.length === 1 ? FOUND_WITHIN_MS : 4 * ASKING_MS);
-    await cluster.until(() => answers.caught.length > 0, HEARTBEAT_WITHIN_MS);
-    cluster.close(answers);
-    cluster.network.endCapture(reads);
+    await cluster.reach("an answer to the leader is held", () => answers.caught.length > 0, HEARTBEAT_WITHIN_MS);
+    answers.close();
+    reads.close();
     if (late.length === 1 || first.open !== undefined || cluster.nowMs > endMs) {
       for (const hold of earlier) cluster.release(hold);
       if (earlier.length > 0) await cluster.sleep(1);
@@ -139,10 +140,10 @@ async function atALaggard({ cluster, demands, clients }: ScenarioContext, clerks
   const leader = await demands.leader();
   const laggard = cluster.dice.pick(cluster.except(leader));
   await Promise.all([early, late].map((clerk) => readAt(cluster, laggard, clerk, ASKED_WITHIN_MS)));
-  if (early.open === undefined) {
+  if (cluster.mark("a follower answers a read", early.open === undefined)) {
     const entries = cluster.hold({ from: leader, to: laggard, part: "request" });
     await lag(cluster, leader, laggard, clerks);
-    await cluster.until(() => late.open === undefined, FOUND_WITHIN_MS);
+    await cluster.waitUpTo(FOUND_WITHIN_MS, () => late.open === undefined);
     cluster.release(entries);
   }
   cluster.heal();
@@ -155,12 +156,16 @@ const slowToConfirm: Lag = async (cluster, leader, laggard, { writer, early, lat
   const ofTheWrite = cluster.hold({ from: other, to: leader });
   void writer.put("x", cluster.command("during the lag"));
   await cluster.sleep(2 * ASKING_MS);
-  cluster.close(ofTheWrite);
-  const { nowUs } = cluster.sim;
+  ofTheWrite.close();
+  const { nowUs } = cluster;
   const ofTheReads = cluster.hold({ from: other, to: leader, where: ({ sentAtUs }) => sentAtUs > nowUs });
   await readAt(cluster, laggard, early, ASKING_MS);
   cluster.release(ofTheWrite);
-  await cluster.until(() => writer.open === undefined, 2 * ASKING_MS);
+  await cluster.reach(
+    "the write is answered while a read waits at the leader",
+    () => writer.open === undefined,
+    2 * ASKING_MS,
+  );
   await cluster.sleep(1);
   await readAt(cluster, laggard, late, ASKING_MS);
   cluster.release(ofTheReads);
@@ -171,7 +176,11 @@ const slowToAnswer: Lag = async (cluster, leader, laggard, { writer, early, late
   const answers = cluster.hold({ from: leader, to: laggard, part: "reply" });
   await readAt(cluster, laggard, early, 2 * ASKING_MS);
   void writer.put("x", cluster.command("during the lag"));
-  await cluster.until(() => writer.open === undefined, ASKED_WITHIN_MS);
+  await cluster.reach(
+    "the write is answered while a read's answer is held",
+    () => writer.open === undefined,
+    ASKED_WITHIN_MS,
+  );
   await cluster.sleep(1);
   await readAt(cluster, laggard, late, ASKING_MS);
   cluster.release(answers);

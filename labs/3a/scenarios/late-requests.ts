@@ -1,5 +1,4 @@
-import { duplicating, reliable, reordering, scenario, type Message, type NodeId } from "raftlab/kit";
-import { elect } from "../../shared/steer";
+import { duplicating, elect, reliable, reordering, scenario, type Message, type NodeId } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
 /** Within so long a server that was away has what it missed, ms: some slow heartbeats. */
@@ -35,11 +34,15 @@ export default scenario(
     // They arrive at whom they were sent to, and only a leader takes them.
     const receiver = mostAsked(asked.seen);
     const applied = Math.max(...cluster.servers.map((id) => cluster.server(id).applied));
-    await cluster.until(() => cluster.server(receiver).applied >= applied, CAUGHT_UP_WITHIN_MS);
+    await cluster.reach(
+      "the receiver has caught up",
+      () => cluster.server(receiver).applied >= applied,
+      CAUGHT_UP_WITHIN_MS,
+    );
     await elect(cluster, receiver);
     await clients.get(reader, "key 0");
     const late = cluster.dice.shuffle(asked.seen.filter(({ to }) => to === receiver));
-    await cluster.echo(late, LATE_MS, LATE_MS, () => false);
+    await cluster.deliverAgain(late, { thenWaitMs: LATE_MS });
     await clients.get(reader, "key 0");
   },
 );

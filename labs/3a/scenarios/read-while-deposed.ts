@@ -1,6 +1,7 @@
 import {
   LEADER_WITHIN_MS,
   reliable,
+  SAVED_MS,
   scenario,
   SETTLE_MS,
   type Clerk,
@@ -10,7 +11,7 @@ import {
   type ScenarioContext,
 } from "raftlab/kit";
 import { holdVote } from "../../shared/held-vote";
-import { readAt, SAVED_MS } from "../../shared/steer";
+import { readAt } from "../../shared/reads";
 
 /** How long a leader is read from, ms. A client may ask the other servers first. */
 const READING_MS = 300;
@@ -51,7 +52,7 @@ export default scenario(
       release();
       void reader.get("x");
       void writer.put("x", `new ${round}`);
-      await cluster.until(() => writer.open === undefined, 2 * LEADER_WITHIN_MS);
+      await cluster.reach("the next leader answers the write", () => writer.open === undefined, 2 * LEADER_WITHIN_MS);
       for (const clerk of [reader, second]) if (clerk.open === undefined) void clerk.get("x");
       await cluster.sleep(READING_MS);
 
@@ -76,7 +77,7 @@ async function beforeItsFirstCommit(
   const others = cluster.except(old);
   const { applied } = cluster.server(old);
   void writer.put("x", "known to the old leader");
-  await cluster.until(() => cluster.server(old).applied > applied, SETTLE_MS);
+  await cluster.reach("the old leader commits the write", () => cluster.server(old).applied > applied, SETTLE_MS);
   cluster.partition([old], others);
   const leader = await demands.leader();
   let shortest = Infinity;
@@ -106,7 +107,7 @@ async function afterRestart(cluster: Cluster, old: NodeId): Promise<Release> {
   const requests = cluster.hold({ from: candidate, to: voter });
   cluster.cut(old, candidate);
   cluster.cut(candidate, old);
-  await cluster.until(() => requests.caught.length > 0, LEADER_WITHIN_MS);
+  await cluster.reach("a request for the vote is held", () => requests.caught.length > 0, LEADER_WITHIN_MS);
   cluster.crash(voter);
   await cluster.restart(voter);
   return () => cluster.release(requests);

@@ -39,7 +39,7 @@ export default scenario(
       if (standsStill) {
         const asked = cluster.capture({ from: reader.id, to: deposed });
         void reader.get("x");
-        await cluster.until(() => asked.seen.length > 0, ASKED_WITHIN_MS);
+        await cluster.reach("the read goes to the paused leader", () => asked.seen.length > 0, ASKED_WITHIN_MS);
         await cluster.sleep(cluster.dice.int(2, 100));
         cluster.resume(deposed);
       } else {

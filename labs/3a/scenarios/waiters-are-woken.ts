@@ -1,5 +1,5 @@
-import { reliable, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
-import { ARRIVAL_MS, elect, readAt } from "../../shared/steer";
+import { ARRIVAL_MS, elect, reliable, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { answeredAt } from "../../shared/reads";
 
 /**
  * From the instant at which a deposed leader is reachable again: it hears of the new term within a heartbeat, at most a
@@ -53,7 +53,7 @@ export default scenario(
 
     // It has done what the others have done: a client that reaches no other server sees that.
     await elect(cluster, deposed);
-    await readAt(cluster, deposed, reader, FOUND_WITHIN_MS);
+    await answeredAt(cluster, deposed, reader, FOUND_WITHIN_MS);
     cluster.heal();
     await clients.answered(reader);
     await leadsAgain(stage, writer);
@@ -71,7 +71,7 @@ async function leadsAgain({ cluster, demands, clients }: ScenarioContext, writer
   void writer.append("x", "(in two terms)");
   await cluster.sleep(IMPATIENCE_MS);
   cluster.heal();
-  await cluster.until(() => !cluster.server(leader).isLeader, SETTLE_MS);
+  await cluster.reach("the leader steps down", () => !cluster.server(leader).isLeader, SETTLE_MS);
   await elect(cluster, leader);
   await clients.answered(writer);
 }

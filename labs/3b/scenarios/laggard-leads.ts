@@ -1,6 +1,7 @@
-import { reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { elect, reliable, SAVED_MS, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { untilInstalled } from "../../shared/compaction";
+import { getAt, readAt } from "../../shared/reads";
 import { appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
-import { elect, getAt, readAt, SAVED_MS, untilInstalled } from "../../shared/steer";
 
 /** Within so long a client has asked each of five servers, ms. */
 const ASKED_WITHIN_MS = 600;

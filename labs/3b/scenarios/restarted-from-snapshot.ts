@@ -1,7 +1,7 @@
-import { afterSnapshot, reliable, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { afterSnapshot, elect, reliable, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { pieces } from "../../shared/compaction";
+import { answeredAt, getAt } from "../../shared/reads";
 import { APPENDS_AT_MOST, appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
-import { elect, getAt, readAt } from "../../shared/steer";
 
 /** A value that makes a snapshot several pieces long, for programs that send it in pieces. */
 const LARGE_BYTES = 3_000;
@@ -53,13 +53,14 @@ async function crashWhileSaving({ cluster, demands, clients }: ScenarioContext, 
   const areDone = (): boolean => clerks.every(({ open }) => open === undefined);
   for (let i = 0; i < APPENDS_AT_MOST && server.isUp && areDone(); i++) {
     for (const each of clerks) void each.append("x", `(${each.id} until the crash ${i})`);
-    await cluster.until(() => !server.isUp || areDone(), SETTLE_MS);
+    await cluster.waitUpTo(SETTLE_MS, () => !server.isUp || areDone());
   }
+  cluster.mark("the leader crashes right after it saves a snapshot", !server.isUp);
   cluster.callOffCrashes();
   await cluster.restart(leader);
   await elect(cluster, leader);
   await clients.answered();
-  await readAt(cluster, leader, clerk, SETTLE_MS);
+  await answeredAt(cluster, leader, clerk, SETTLE_MS);
   cluster.heal();
   await clients.answered(clerk);
 }
@@ -73,9 +74,9 @@ async function saveWhileSending(stage: ScenarioContext, clerk: Clerk): Promise<v
   await clients.put(clerk, "large", cluster.command("large", LARGE_BYTES));
   for (let i = 0; i < 2; i++) await appendUntilSnapshot(stage, clerk, [leader]);
   cluster.become({ ...reliable, name: "slow for one server", links: { [`${leader}>${laggard}`]: SLOW } });
-  const sent = cluster.count(pieces(stage, leader, laggard));
+  const sent = cluster.capture(pieces(stage, leader, laggard));
   cluster.reconnect(laggard);
-  await cluster.until(() => sent() > 1, SETTLE_MS);
+  await cluster.reach("a second piece is sent to the laggard", () => sent.seen.length > 1, SETTLE_MS);
   await clients.put(clerk, "meanwhile", "written once");
   await appendUntilSnapshot(stage, clerk, [leader]);
   cluster.become(reliable);

@@ -1,6 +1,6 @@
-import { reliable, scenario, SETTLE_MS, type Clerk } from "raftlab/kit";
+import { elect, reliable, scenario, SETTLE_MS, type Clerk } from "raftlab/kit";
+import { getAt } from "../../shared/reads";
 import { appendUntilSnapshot, MAX_RAFT_STATE } from "../../shared/small-state";
-import { elect, getAt } from "../../shared/steer";
 
 /** Within so long a server that is back has its leader's snapshot, ms: two slow heartbeats. */
 const TOGETHER_MS = 400;
@@ -56,7 +56,7 @@ export default scenario(
       // Any server may answer a retry from what it remembers. So the client hears the laggard first.
       cluster.mend(laggard, clerk.id);
       cluster.reconnect(clerk.id);
-      await cluster.until(() => clerk.open === undefined, SETTLE_MS);
+      await cluster.reach("the laggard answers the retry", () => clerk.open === undefined, SETTLE_MS);
       for (const server of cluster.except(laggard)) cluster.mend(server, clerk.id);
       await clients.answered(clerk);
     }

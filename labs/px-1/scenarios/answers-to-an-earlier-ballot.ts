@@ -1,5 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
-import { elect } from "../../shared/steer";
+import { elect, reliable, scenario } from "raftlab/kit";
 
 /** By then everybody who hears a proposal has answered it, ms. */
 const ANSWERED_MS = 10;
@@ -30,7 +29,7 @@ export default scenario(
     cluster.partition([leader, mate], others);
     await demands.tryAt(leader, cluster.command("proposed twice"));
     await cluster.sleep(cluster.dice.int(5, 150));
-    cluster.close(answers);
+    answers.close();
 
     // Another leader has a command for the same slot, and nobody hears of it yet.
     cluster.disconnect(leader, mate);
@@ -43,7 +42,7 @@ export default scenario(
     cluster.heal();
     cluster.disconnect(rival);
     const leads = (): boolean => cluster.server(leader).isLeader;
-    await cluster.until(() => !leads(), PRE_EMPTED_WITHIN_MS);
+    await cluster.reach("the first leader is pre-empted", () => !leads(), PRE_EMPTED_WITHIN_MS);
     const unheard = cluster.hold({ from: leader, to: [mate, witness], part: "request", where: leads });
     await elect(cluster, leader);
     await cluster.sleep(ANSWERED_MS);

@@ -18,7 +18,7 @@ export default scenario(
       const hold = cluster.hold({ part: "request" });
       const runners = (): number => new Set(hold.caught.map(({ from }) => from)).size;
       const wanted = cluster.dice.int(2, 3);
-      await cluster.until(() => runners() >= wanted, ELECTION_GRACE_MS);
+      await cluster.reach("several servers run for leader", () => runners() >= wanted, ELECTION_GRACE_MS);
       cluster.release(hold, (caught) => cluster.dice.shuffle(caught));
       await cluster.sleep(cluster.dice.int(0, 20));
     }

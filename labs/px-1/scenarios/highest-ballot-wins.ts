@@ -1,5 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
-import { committed } from "../../shared/steer";
+import { committed, reliable, scenario } from "raftlab/kit";
 
 /** How long a command may take to be decided and applied by its leader, ms: two heartbeats of a slow program. */
 const DECIDED_WITHIN_MS = 2_000;

@@ -13,7 +13,7 @@ export default scenario(
     const proposals = cluster.hold({ from: former, part: "request" });
     for (let i = 0; i < 3; i++) await demands.tryAt(former, cluster.command("late"));
     await cluster.sleep(cluster.dice.int(0, 200));
-    cluster.close(proposals);
+    proposals.close();
     cluster.disconnect(former);
     await demands.agree("meanwhile");
     const leader = await demands.leader();

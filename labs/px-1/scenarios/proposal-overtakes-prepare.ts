@@ -1,5 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
-import { committed } from "../../shared/steer";
+import { committed, reliable, scenario } from "raftlab/kit";
 
 /** How long a new leader and its command may take to show, ms: two elections of a slow program. */
 const DECIDED_WITHIN_MS = 2_000;
@@ -19,7 +18,7 @@ export default scenario(
     const late = cluster.hold({ from: former, to: acceptor, part: "request" });
     await demands.tryAt(former, cluster.command("of the former leader"));
     await cluster.sleep(cluster.dice.int(2, 150));
-    cluster.close(late);
+    late.close();
 
     // Others elect a leader, and the acceptor doesn't hear of it until that leader proposes something.
     cluster.disconnect(former);
@@ -27,8 +26,8 @@ export default scenario(
     const unheard = cluster.hold({ to: acceptor, part: "request" });
     const leads = (): number | undefined =>
       others.find((id) => cluster.server(id).isLeader && cluster.server(id).term > before);
-    await cluster.until(() => leads() !== undefined, DECIDED_WITHIN_MS);
-    cluster.close(unheard);
+    await cluster.reach("the others elect a leader", () => leads() !== undefined, DECIDED_WITHIN_MS);
+    unheard.close();
     const leader = leads();
     if (leader !== undefined) {
       const [mate, away] = cluster.dice.shuffle(others.filter((id) => id !== leader));

@@ -1,5 +1,4 @@
-import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { elect } from "../../shared/steer";
+import { elect, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 
 /**
  * A server is away while the others decide many slots and forget them. When it comes back, it is made to run for leader

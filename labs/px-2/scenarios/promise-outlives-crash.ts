@@ -1,5 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
-import { committed } from "../../shared/steer";
+import { committed, reliable, scenario } from "raftlab/kit";
 
 /** From a command to its decision over healthy links, ms: well below an acceptor's patience. */
 const DECIDED_WITHIN_MS = 50;
@@ -24,7 +23,7 @@ export default scenario(
     const late = cluster.hold({ from: former, part: "request" });
     const proposed = await demands.tryAt(former, cluster.command("of the former leader"));
     await cluster.sleep(cluster.dice.int(2, 100));
-    cluster.close(late);
+    late.close();
     cluster.disconnect(former);
 
     // At the instant at which another leads, its acceptor has promised that ballot, and accepted nothing with it.

@@ -27,8 +27,12 @@ export default scenario(
       cluster.cut(primary, some[0]);
       cluster.cut(primary, some[1]);
       const said = cluster.hold({ from: some, part: "request" });
-      await cluster.until(() => new Set(said.caught.map(({ from }) => from)).size === some.length, ASKED_WITHIN_MS);
-      cluster.close(said);
+      await cluster.reach(
+        "two backups' view changes are held",
+        () => new Set(said.caught.map(({ from }) => from)).size === some.length,
+        ASKED_WITHIN_MS,
+      );
+      said.close();
       cluster.heal();
       const command = cluster.command("after it");
       const index = await demands.agree("after it", { command });

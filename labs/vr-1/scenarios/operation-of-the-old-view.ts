@@ -27,8 +27,8 @@ export default scenario(
       await demands.tryAt(primary, cluster.command("late"));
       // It doesn't hear that its view is over.
       const unheard = cluster.hold({ from: backups, to: primary, part: "request" });
-      const asked = cluster.count({ from: backups, part: "request" });
-      await cluster.until(() => asked() > 0, ASKED_WITHIN_MS);
+      const asked = cluster.capture({ from: backups, part: "request" });
+      await cluster.reach("a backup asks for a view", () => asked.seen.length > 0, ASKED_WITHIN_MS);
       await cluster.sleep(cluster.dice.int(0, CHANGE_MS));
       cluster.release(late);
       await cluster.sleep(ANSWERED_MS);

@@ -1,14 +1,10 @@
-import { reliable, scenario } from "raftlab/kit";
-import { committed } from "../../shared/steer";
+import { ARRIVAL_MS, committed, reliable, scenario } from "raftlab/kit";
 
 /** From a command to its commit over healthy links, ms: well below a backup's patience. */
 const COMMIT_WITHIN_MS = 20;
 
 /** A new primary is there within this, ms, where two replicas are enough for it. */
 const PRIMARY_WITHIN_MS = 5_000;
-
-/** A message's way over a healthy link, and slack, ms. */
-const ARRIVAL_MS = 4;
 
 /** Word of the primary arrives within this, ms. */
 const HEARD_WITHIN_MS = 500;
@@ -27,7 +23,8 @@ export default scenario(
     const first = await demands.leader();
     const second = (first + 1) % cluster.size;
     const [third] = cluster.except(first, second);
-    const leads = (id: number): Promise<boolean> => cluster.until(() => cluster.server(id).isLeader, PRIMARY_WITHIN_MS);
+    const leads = (id: number, mark: string): Promise<boolean> =>
+      cluster.reach(mark, () => cluster.server(id).isLeader, PRIMARY_WITHIN_MS);
 
     // Committed by two, and only the primary knows.
     cluster.disconnect(third);
@@ -39,24 +36,24 @@ export default scenario(
     // The second view has it, and nothing more is committed there.
     const answers = cluster.hold({ from: third, to: second, part: "answer" });
     cluster.reconnect(third);
-    await leads(second);
+    await leads(second, "the second view begins");
     cluster.disconnect(second);
 
     // The third view has it, too. The first primary helps to begin it, and doesn't hear that it has begun.
     cluster.reconnect(first);
-    await leads(third);
+    await leads(third, "the third view begins");
     cluster.disconnect(first);
 
     // The second primary isn't told that the third view begins; then it hears of it, and asks in vain.
     const beginning = cluster.hold({ from: third, to: second, part: "request" });
     cluster.reconnect(second);
     await cluster.sleep(ARRIVAL_MS);
-    cluster.release(beginning, () => []);
-    const heard = cluster.count({ from: third, to: second, part: "request" });
-    await cluster.until(() => heard() > 0, HEARD_WITHIN_MS);
+    beginning.drop();
+    const heard = cluster.capture({ from: third, to: second, part: "request" });
+    await cluster.reach("the second primary hears of the third view", () => heard.seen.length > 0, HEARD_WITHIN_MS);
     await cluster.sleep(ARRIVAL_MS);
     cluster.disconnect(third);
-    cluster.release(answers, () => []);
+    answers.drop();
 
     cluster.reconnect(first);
     await demands.agree("by the first two");

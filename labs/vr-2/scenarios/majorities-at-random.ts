@@ -1,4 +1,4 @@
-import { reliable, scenario, type Cluster, type Hold } from "raftlab/kit";
+import { ARRIVAL_MS, reliable, scenario, type Cluster, type Hold, type ScenarioContext } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
 /** So many events are drawn, one after another. */
@@ -9,9 +9,6 @@ const PATIENCE_MS = 1_500;
 
 /** Some messages' way over healthy links, ms: what is drawn next may fall between any two of them. */
 const MOMENT_MS = 6;
-
-/** A message's way, and slack, ms. */
-const ARRIVAL_MS = 4;
 
 /**
  * Of three replicas any two are a majority, and each majority has one replica in common with the last one. Which two it is
@@ -32,9 +29,9 @@ export default scenario(
     const { cluster, demands } = stage;
     await demands.agree("before");
     const late: Hold[] = [];
-    await oneAsksAndCrashes(cluster, late);
+    await oneAsksAndCrashes(stage, late);
     for (let step = 0; step < STEPS; step++) {
-      await cluster.dice.pick(EVENTS)(cluster, late);
+      await cluster.dice.pick(EVENTS)(stage, late);
     }
     for (const hold of late) cluster.release(hold);
     cluster.heal();
@@ -47,29 +44,31 @@ export default scenario(
 const EVENTS = [oneIsAway, oneIsAway, oneIsAway, oneMissesACommand, oneAsksAndCrashes, oneAsksAndCrashes] as const;
 
 /** The others go on, for a moment at least after one of them leads. */
-async function oneIsAway(cluster: Cluster, late: Hold[]): Promise<void> {
+async function oneIsAway(stage: ScenarioContext, late: Hold[]): Promise<void> {
+  const { cluster } = stage;
   const { dice } = cluster;
   cluster.heal();
   const away = dice.pick(cluster.servers);
   cluster.disconnect(away);
   arriveLate(cluster, late);
   const leads = (): boolean => cluster.except(away).some((id) => cluster.server(id).isLeader);
-  await cluster.until(leads, PATIENCE_MS);
-  await command(cluster);
+  await cluster.reach("one of the two others leads", leads, PATIENCE_MS);
+  await command(stage);
   await cluster.sleep(dice.int(0, MOMENT_MS));
 }
 
-async function oneMissesACommand(cluster: Cluster): Promise<void> {
+async function oneMissesACommand(stage: ScenarioContext): Promise<void> {
+  const { cluster } = stage;
   cluster.heal();
   const backups = cluster.servers.filter((id) => id !== cluster.claimant());
   const missed = cluster.hold({ to: cluster.dice.pick(backups), part: "request" });
-  await command(cluster);
+  await command(stage);
   await cluster.sleep(MOMENT_MS);
-  cluster.release(missed, () => []);
+  missed.drop();
 }
 
 /** A backup doesn't hear the primary any more. What it says then reaches the third replica late, if at all. */
-async function oneAsksAndCrashes(cluster: Cluster, late: Hold[]): Promise<void> {
+async function oneAsksAndCrashes({ cluster }: ScenarioContext, late: Hold[]): Promise<void> {
   const primary = cluster.claimant();
   if (primary === undefined) return;
   cluster.heal();
@@ -79,11 +78,11 @@ async function oneAsksAndCrashes(cluster: Cluster, late: Hold[]): Promise<void> 
   const said = cluster.hold({ from: asking, to: cluster.except(primary, asking), part: "request" });
   arriveLate(cluster, late);
   const term = cluster.server(asking).term;
-  await cluster.until(() => cluster.server(asking).term > term, PATIENCE_MS);
+  await cluster.reach("a backup asks for a view", () => cluster.server(asking).term > term, PATIENCE_MS);
   cluster.crash(asking);
   await cluster.sleep(ARRIVAL_MS);
-  for (const hold of [cut, lost]) cluster.release(hold, () => []);
-  cluster.close(said);
+  for (const hold of [cut, lost]) hold.drop();
+  said.close();
   late.push(said);
   await cluster.restart(asking);
 }
@@ -94,8 +93,8 @@ function arriveLate(cluster: Cluster, late: Hold[]): void {
 }
 
 /** Whoever says that it leads is given a command. */
-async function command(cluster: Cluster): Promise<void> {
+async function command({ cluster, demands }: ScenarioContext): Promise<void> {
   for (const id of cluster.servers) {
-    if (cluster.server(id).isLeader) await cluster.start(id, cluster.command("random"));
+    if (cluster.server(id).isLeader) await demands.tryAt(id, cluster.command("random"));
   }
 }

@@ -29,7 +29,7 @@ export default scenario(
       const primary = await demands.leader();
       const [holder] = cluster.except(primary, absent);
       const isAsking = (): boolean => cluster.server(absent).term > cluster.server(primary).term;
-      if (hearsBoth) await cluster.until(isAsking, LEADER_WITHIN_MS);
+      if (hearsBoth) await cluster.reach("the absent replica asks for a later view", isAsking, LEADER_WITHIN_MS);
 
       if (hearsBoth) {
         cluster.cut(primary, absent);

@@ -1,11 +1,7 @@
-import { reliable, scenario, type Cluster, type Hold, type NodeId } from "raftlab/kit";
-import { committed } from "../../shared/steer";
+import { ARRIVAL_MS, committed, reliable, scenario, type Cluster, type Hold, type NodeId } from "raftlab/kit";
 
 /** A backup that hears nothing asks for the next view within this, ms. */
 const ASKS_WITHIN_MS = 5_000;
-
-/** A message's way over a healthy link, and slack, ms. */
-const ARRIVAL_MS = 4;
 
 /** From a command to its commit over healthy links, ms: well below a backup's patience. */
 const COMMIT_WITHIN_MS = 20;
@@ -33,7 +29,7 @@ export default scenario(
     // The next primary asks for its view, and forgets it.
     const unheard = cluster.hold({ from: primary, to: next, part: "request" });
     const asked = await askAndCrash(cluster, next, { [other]: "late", [primary]: "never" });
-    cluster.release(unheard, () => []);
+    unheard.drop();
     await cluster.restart(next);
 
     // The other backup hears of that, sends its log to the next primary, and forgets it, too.
@@ -47,7 +43,7 @@ export default scenario(
     const taken = await demands.tryAt(primary, command);
     const agreed = await committed(cluster, primary, taken, COMMIT_WITHIN_MS);
     cluster.disconnect(primary);
-    cluster.release(kept, () => []);
+    kept.drop();
     cluster.release(log);
     await demands.agree("in the new view");
     cluster.heal();
@@ -63,13 +59,13 @@ async function askAndCrash(
   fate: { readonly [to: NodeId]: "late" | "never" },
 ): Promise<Hold> {
   const to = (wanted: string): NodeId[] => cluster.servers.filter((id) => fate[id] === wanted);
-  const said = cluster.count({ from: server, part: "request" });
+  const said = cluster.capture({ from: server, part: "request" });
   const late = cluster.hold({ from: server, to: to("late"), part: "request" });
   const never = cluster.hold({ from: server, to: to("never"), part: "request" });
-  await cluster.until(() => said() > 0, ASKS_WITHIN_MS);
+  await cluster.reach("a backup asks for a view", () => said.seen.length > 0, ASKS_WITHIN_MS);
   cluster.crash(server);
   await cluster.sleep(ARRIVAL_MS);
-  cluster.release(never, () => []);
-  cluster.close(late);
+  never.drop();
+  late.close();
   return late;
 }

@@ -8,7 +8,7 @@ import { runOnce } from "../../../tester/run/run";
 import { pieces, SNAPSHOT_EVERY, snapshots, twoSnapshots } from "../../../labs/shared/compaction";
 import { Duel } from "../../../labs/shared/duel";
 import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
-import { elect } from "../../../labs/shared/steer";
+import { elect } from "../../../tester/engine/faults/steering";
 import { allVariants, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 
@@ -38,10 +38,10 @@ const STEPS: Readonly<Record<string, (stage: ScenarioContext) => Promise<boolean
     const absent = cluster.dice.pick(cluster.except(await demands.leader()));
     cluster.crash(absent);
     await twoSnapshots(stage);
-    const counts = [pieces, snapshots].map((selector) => cluster.count(selector(stage, undefined, absent)));
+    const counts = [pieces, snapshots].map((selector) => cluster.capture(selector(stage, undefined, absent)));
     await cluster.restart(absent);
     await demands.agree("by all");
-    return counts.every((count) => count() > 0);
+    return counts.every(({ seen }) => seen.length > 0);
   },
 };
 

@@ -3,7 +3,7 @@
  * anything that the schedule doesn't say.
  */
 import { LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
-import type { ClusterEngine } from "../../../tester/engine/cluster/cluster";
+import { engineOf, type ClusterEngine } from "../../../tester/engine/cluster/cluster";
 import { reliable } from "../../../tester/engine/net/profile";
 import { scenario, type Scenario } from "../../../tester/course/scenario";
 import { SERVERS, type Action, type Schedule, type State } from "./model";
@@ -17,7 +17,8 @@ const TRIES = 2;
 /** @param departs called if the cluster doesn't come to the model's state; a correct program with a pre-vote may do that, too */
 export function staged(schedule: Schedule, departs: () => void): Scenario {
   const data = { points: 0, shows: [], servers: SERVERS.length, network: reliable };
-  const story = scenario("a schedule of the model", data, async ({ cluster, demands }) => {
+  const story = scenario("a schedule of the model", data, async (stage) => {
+    const cluster = engineOf(stage.cluster);
     for (const { action, state } of schedule) {
       cluster.partition(...SERVERS.map((id) => [id]));
       for (const id of SERVERS) if (!cluster.server(id).isLeader) cluster.crash(id);
@@ -27,7 +28,7 @@ export function staged(schedule: Schedule, departs: () => void): Scenario {
     }
     cluster.heal();
     await cluster.restart(...SERVERS);
-    await demands.agree("in the end");
+    await stage.demands.agree("in the end");
   });
   const name = schedule.map(({ action: { kind, by, peer } }) => `${kind}${by}${peer}`).join("-");
   return { ...story, lab: "2c", name };
@@ -47,14 +48,14 @@ async function act(cluster: ClusterEngine, { kind, by, peer }: Action): Promise<
   for (let i = 0; i < TRIES && !cluster.server(by).isLeader; i++) {
     cluster.crash(peer);
     await meet(cluster, by, peer, LEADER_WITHIN_MS);
-    await cluster.until(() => cluster.server(by).isLeader, EXCHANGE_MS);
+    await cluster.reach("the model's candidate wins", () => cluster.server(by).isLeader, EXCHANGE_MS);
   }
 }
 
 /** The peer comes up, and its link opens, just in time for the next request. */
 async function meet(cluster: ClusterEngine, by: number, peer: number, withinMs: number): Promise<void> {
-  const sent = cluster.count({ from: by, to: peer, part: "request" });
-  await cluster.until(() => sent() > 0, withinMs);
+  const sent = cluster.capture({ from: by, to: peer, part: "request" });
+  await cluster.reach("the next request is sent", () => sent.seen.length > 0, withinMs);
   cluster.partition([by, peer], cluster.except(by, peer));
   await cluster.restart(peer);
 }

@@ -49,7 +49,11 @@ export const SCENES = {
     const [companion] = cluster.except(leader);
     cluster.partition([leader, companion], cluster.except(leader, companion));
     await demands.tryAt(leader, "b");
-    await cluster.until(() => cluster.claimant(cluster.except(leader, companion)) !== undefined, 2_000);
+    await cluster.reach(
+      "the others elect a leader",
+      () => cluster.claimant(cluster.except(leader, companion)) !== undefined,
+      2_000,
+    );
     const second = cluster.claimant(cluster.except(leader, companion));
     if (second !== undefined) await demands.tryAt(second, "c");
     await cluster.sleep(40);
@@ -64,7 +68,7 @@ export const SCENES = {
     cluster.disconnect(first);
     for (const command of ["b", "c"]) await demands.tryAt(first, command);
     const others = cluster.except(first);
-    await cluster.until(() => cluster.claimant(others) !== undefined, 3_000);
+    await cluster.reach("the others elect a leader", () => cluster.claimant(others) !== undefined, 3_000);
     const second = cluster.claimant(others);
     if (second === undefined) return;
     for (const command of ["d", "e", "f"]) await demands.tryAt(second, command);

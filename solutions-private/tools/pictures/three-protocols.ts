@@ -1,4 +1,5 @@
 /** The picture that compares the protocols: what four situations cost each of them, measured in runs of the references. */
+import { engineOf } from "../../../tester/engine/cluster/cluster";
 import { reliable } from "../../../tester/engine/net/profile";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { runOnce } from "../../../tester/run/run";
@@ -34,7 +35,8 @@ interface Cost {
 
 /** The story of one run, which notes what each situation takes. */
 function story(costs: Cost[]): Scenario["body"] {
-  return async ({ cluster, demands }) => {
+  return async ({ cluster: verbs, demands }) => {
+    const cluster = engineOf(verbs);
     const measure = async (act: () => Promise<unknown>): Promise<void> => {
       const { nowMs, rpcs, bytes } = cluster;
       await act();

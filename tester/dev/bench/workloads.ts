@@ -1,4 +1,5 @@
 /** Runs that only the bench needs: each is one kind of work, in an amount that can be multiplied. */
+import { engineOf } from "../../engine/cluster/cluster";
 import { reliable } from "../../engine/net/profile";
 import { scenario, type Scenario } from "../../course/scenario";
 
@@ -25,7 +26,8 @@ export function commands(count: number): Scenario {
 
 /** For the program in ping/: server 0 calls server 1 `count` times, one call after the other. */
 export function pings(count: number): Scenario {
-  return workload(`pings-${count}`, async ({ cluster }) => {
+  return workload(`pings-${count}`, async (stage) => {
+    const cluster = engineOf(stage.cluster);
     await cluster.start(0, count);
     const isDone = await cluster.until(() => cluster.rpcs >= count, count * 10);
     if (!isDone) throw new Error(`${cluster.rpcs} of ${count} calls were sent in time`);

@@ -1,5 +1,5 @@
 import { wordsOf, type Message, type Selector } from "../net/message";
-import type { Capture, Hold, Network } from "../net/network";
+import type { HeldMessages, Network } from "../net/network";
 import type { Edits } from "../trace/edits";
 import type { NetworkProfile } from "../net/profile";
 import { endOfEvent } from "../../base/platform/end-of-event";
@@ -14,10 +14,12 @@ import { Clerk } from "./clerk";
 import type { Differences } from "./differences";
 import { healthyMajority, canDecide, majorityOf } from "./health";
 import { Host, type Hosting, type HostOptions, type ClerkRequest, type Started } from "./host";
+import { Marks } from "./marks";
 import type { CrashPlan } from "./process";
 import type { Server } from "./server";
 import { Snapshotter, type Below } from "./snapshotter";
 import type { Storm } from "./storm";
+import type { Capture, Cluster, Hold, Redelivery } from "./verbs";
 import { Waiting } from "./waiting";
 
 /** Servers boot up to this far apart, drawn (docs/students/interface.md#time). */
@@ -68,14 +70,19 @@ export interface ClusterOptions extends ClusterSetting {
   real?: RealWorld | undefined;
 }
 
+/** Returns the engine behind a scenario's cluster, for the kit's own steps and faults. */
+export function engineOf(cluster: Cluster): ClusterEngine {
+  return cluster as ClusterEngine;
+}
+
 /**
- * Servers, network and disk as one thing that a scenario commands. Every verb takes effect at the present virtual
- * instant; the scenario goes on between two events, never in the middle of one.
+ * Servers, network and disks of one run. {@link Cluster} documents the verbs that scenarios use. The other members serve
+ * demands, random faults and the run itself.
  */
-export class ClusterEngine {
+export class ClusterEngine implements Cluster {
   readonly sim: RunClock;
-  /** The scenario's own choices. */
   readonly dice: Stream;
+  readonly marks = new Marks();
   private readonly randomness: Randomness;
   private readonly host: Hosting;
   private readonly waiting: Waiting;
@@ -145,7 +152,7 @@ export class ClusterEngine {
     const dice = this.randomness.stream("boot");
     for (const { id } of this.host.servers) this.sim.at(dice.int(0, bootWithinMs * 1_000), () => this.host.boot(id));
     const isThere = ({ id, isUp }: Readonly<Server>): boolean => isUp || this.edits.isAbsent(id);
-    await this.until(() => this.host.servers.every(isThere), bootWithinMs + this.bootMs);
+    await this.waitUpTo(bootWithinMs + this.bootMs, () => this.host.servers.every(isThere));
   }
 
   /** How long a boot may take, ms: no time at all in a simulation. */
@@ -179,13 +186,16 @@ export class ClusterEngine {
     return this.host.calls.rpcs;
   }
 
-  /** Bytes of requests and replies so far. */
   get bytes(): number {
     return this.host.calls.bytes;
   }
 
   get nowMs(): number {
     return this.sim.nowUs / 1_000;
+  }
+
+  get nowUs(): number {
+    return this.sim.nowUs;
   }
 
   // ---- time and words ----
@@ -200,18 +210,37 @@ export class ClusterEngine {
     return this.waiting.sleptUs / 1_000;
   }
 
-  /** As {@link until}, where time passes for its own sake: a wait of which the run's edits may leave less, or nothing. */
-  untilOver(condition: () => boolean, forMs: number): Promise<boolean> {
+  /** Waits until a condition holds after an event, and returns false if it hasn't after `withinMs`. Callers must use the answer. */
+  until(condition: () => boolean, withinMs: number, mark?: string): Promise<boolean> {
+    const note = mark === undefined ? undefined : (isReached: boolean): void => this.marks.note(mark, isReached);
+    return this.waiting.until(condition, Math.round(withinMs * 1_000), note);
+  }
+
+  /** The same for a wait that the run's edits may shorten or leave out, like a sleep. */
+  untilOver(condition: () => boolean, forMs: number, mark?: string): Promise<boolean> {
     const leftMs = this.edits.nextWaitMs(forMs);
-    return leftMs === 0 ? Promise.resolve(false) : this.until(condition, leftMs);
+    return leftMs === 0 ? Promise.resolve(false) : this.until(condition, leftMs, mark);
   }
 
-  /** Waits until a condition holds after some event; `false` when it hasn't after `withinMs`. */
-  until(condition: () => boolean, withinMs: number): Promise<boolean> {
-    return this.waiting.until(condition, Math.round(withinMs * 1_000));
+  reach(mark: string, condition: () => boolean, withinMs: number): Promise<boolean> {
+    return this.until(condition, withinMs, mark);
   }
 
-  /** Says in the trace what comes next, in a reader's words. */
+  /** As {@link reach}, but the run's edits may shorten the wait or leave it out. */
+  reachEditable(mark: string, condition: () => boolean, withinMs: number): Promise<boolean> {
+    return this.untilOver(condition, withinMs, mark);
+  }
+
+  mark(name: string, isReached: boolean): boolean {
+    this.marks.note(name, isReached);
+    return isReached;
+  }
+
+  waitUpTo(ms: number, isOver: () => boolean): Promise<void> {
+    // An `await` here would delay the scenario by a microtask, which can reorder its branches.
+    return this.until(isOver, ms) as Promise<unknown> as Promise<void>;
+  }
+
   step(text: string): void {
     this.options.record({ kind: "step", text });
   }
@@ -221,7 +250,6 @@ export class ClusterEngine {
     this.options.record({ kind: "unmet", demand, servers: [...servers], expected, got });
   }
 
-  /** `S0` for 0, `S0, S2` for several. */
   name(...servers: readonly NodeId[]): string {
     if (servers.some((server) => server === undefined)) throw new Error("this story names a server that isn't there");
     return servers.map((server) => nameOf(server, this.size)).join(", ");
@@ -241,7 +269,6 @@ export class ClusterEngine {
     return this.host.servers.map(({ id }) => id);
   }
 
-  /** All servers but these, in order. */
   except(...servers: readonly NodeId[]): NodeId[] {
     return this.servers.filter((id) => !servers.includes(id));
   }
@@ -279,12 +306,10 @@ export class ClusterEngine {
     return healthyMajority(this.host.servers, this.network.links, this.differences);
   }
 
-  /** Whether messages may get lost by the dice. */
   get isLossy(): boolean {
     return this.network.profile.losePpm > 0;
   }
 
-  /** The server among `members` that claims the highest term's leadership, or `undefined`. */
   claimant(members: readonly NodeId[] = this.servers): NodeId | undefined {
     let best: Readonly<Server> | undefined;
     for (const id of members) {
@@ -337,7 +362,6 @@ export class ClusterEngine {
   /** Commands that leaders have taken so far: no log is longer, so none has to be backed up over further. */
   accepted = 0;
 
-  /** A command that no one has used in this run: `label 7`, padded to `sizeBytes` where that is given. */
   command(label: string, sizeBytes = 0): string {
     return `${label} ${++this.commandNumber}`.padEnd(sizeBytes, ".");
   }
@@ -410,7 +434,6 @@ export class ClusterEngine {
     this.options.record({ kind: "fault", verb, fault, text });
   }
 
-  /** Cuts all links of these servers, in both directions. */
   disconnect(...servers: readonly NodeId[]): void {
     this.injure((fault) => {
       for (const server of servers) this.network.links.disconnect(server);
@@ -418,13 +441,11 @@ export class ClusterEngine {
     });
   }
 
-  /** Undoes {@link disconnect}; cuts and partitions stay. */
   reconnect(...servers: readonly NodeId[]): void {
     for (const server of servers) this.network.links.reconnect(server);
     this.fault("reconnect", `reconnect ${this.name(...servers)}`);
   }
 
-  /** Splits the servers into groups that don't reach each other. Replaces an earlier partition. */
   partition(...groups: readonly (readonly NodeId[])[]): void {
     this.injure((fault) => {
       this.network.links.partition(groups);
@@ -432,19 +453,16 @@ export class ClusterEngine {
     });
   }
 
-  /** Opens every link. */
   heal(): void {
     this.network.links.heal();
     this.fault("heal", "heal all links");
   }
 
-  /** In lab 2d the service makes a snapshot whenever it likes: a server's does so now, up to an index or of all. */
   async snapshot(id: NodeId, index?: number): Promise<void> {
     const server = this.server(id);
     await this.asEvent(async () => server.isRunning && this.snapshotter?.handDown(server, index));
   }
 
-  /** Cuts one direction of one link. */
   cut(from: NodeId, to: NodeId): void {
     this.injure((fault) => {
       this.network.links.cut(from, to);
@@ -457,43 +475,47 @@ export class ClusterEngine {
     this.fault("mend", `mend ${this.name(from)} → ${this.name(to)}`);
   }
 
-  /** Another profile from now on, for messages sent from now on. */
   become(profile: NetworkProfile): void {
     this.network.profile = profile;
     this.fault("network", `the network becomes ${profile.name}`);
   }
 
-  /** Catches matching messages at the instant at which they would arrive. */
   hold(selector: Selector): Hold {
-    let hold: Hold = { selector, caught: [] };
+    let held: HeldMessages = { selector, caught: [] };
     this.injure((fault) => {
       this.fault("hold", `hold ${this.words(selector)}`, fault);
-      hold = this.network.hold(selector);
+      held = this.network.hold(selector);
     });
+    const hold: Hold = Object.assign(held, { close: () => this.close(hold), drop: () => this.release(hold, () => []) });
     return hold;
   }
 
-  /** Lets pass what is sent from now on; what was sent before waits for the release. */
   close(hold: Hold): void {
     this.network.close(hold);
   }
 
-  /** Lets what was held arrive in a burst; in the order of arrival unless another is given. */
   release(hold: Hold, order?: (caught: Message[]) => Message[]): void {
     this.fault("release", `release ${hold.caught.length} ${this.words(hold.selector)}`);
     this.network.release(hold, order);
   }
 
-  /** Remembers matching messages as they are sent. */
   capture(selector: Selector): Capture {
-    return this.network.capture(selector);
+    const capture = this.network.capture(selector);
+    return Object.assign(capture, { close: () => this.network.endCapture(capture) });
   }
 
-  /**
-   * Delivers captured requests again and again, `everyMs`, until `done` says so or `forMs` have passed: what a network
-   * may do that duplicates and delays. A right Raft is not moved by an old message, however often it comes.
-   */
+  deliverAgain(requests: readonly Message[], how: Redelivery): Promise<void> {
+    this.mark("there are old requests to deliver again", requests.length > 0);
+    const never = (): boolean => false;
+    if ("thenWaitMs" in how) return this.echo(requests, how.thenWaitMs, how.thenWaitMs, never);
+    return this.echo(requests, how.everyMs, how.forMs, how.until ?? never);
+  }
+
+  /** Delivers requests again every `everyMs`, until `done` holds or `forMs` have passed. */
   async echo(requests: readonly Message[], everyMs: number, forMs: number, done: () => boolean): Promise<void> {
+    // A loop that never waits would never end.
+    if (!(everyMs > 0))
+      throw new Error(`this scenario waits ${everyMs} ms after it delivers requests again: use more than 0`);
     const fault = this.edits.next("fault");
     if (fault === undefined) return;
     this.fault("echo", `deliver ${requests.length} old requests again every ${everyMs} ms`, fault);
@@ -509,7 +531,6 @@ export class ClusterEngine {
 
   // ---- faults of servers ----
 
-  /** A crash between two events: all but the disk is gone. */
   crash(id: NodeId): void {
     if (!this.server(id).isUp) return;
     this.injure(() => {
@@ -518,25 +539,19 @@ export class ClusterEngine {
     });
   }
 
-  /** A crash within one of the server's next events, its boot included, when `plan` says so; engine/faults/crash.ts has some. */
   crashWithin(id: NodeId, plan: CrashPlan): void {
     const within: CrashPlan = (effects) => (this.isDispensable(id) ? plan(effects) : undefined);
     this.injure(() => (this.host.servers[id].crashPlan = within));
   }
 
-  /** Calls off crashes that were planned and haven't come. */
   callOffCrashes(): void {
     for (const server of this.host.servers) server.crashPlan = undefined;
   }
 
-  /**
-   * A new realm over what the server had saved; resolves when it is up, and remembers or has had time for that. Nothing
-   * happens to one that is up.
-   */
   async restart(...servers: readonly NodeId[]): Promise<void> {
     this.name(...servers);
     for (const id of servers) this.sim.after(0, () => (this.server(id).isUp ? undefined : this.host.boot(id)));
-    await this.until(() => servers.every((id) => this.server(id).isUp), Math.max(1, this.bootMs));
+    await this.waitUpTo(Math.max(1, this.bootMs), () => servers.every((id) => this.server(id).isUp));
     if (this.differences.forgets === undefined) return;
     const isWhole = (): boolean => this.healthy()?.length === this.size;
     const withinMs = isWhole() ? 2 * RECOVERY_WITHIN_MS : RECOVERY_WITHIN_MS;
@@ -555,12 +570,11 @@ export class ClusterEngine {
     if (this.server(id).paused) this.host.resume(id);
   }
 
-  /** Calls `kill()` on servers that run. */
   kill(...servers: readonly NodeId[]): void {
     for (const id of servers) this.sim.after(0, () => (this.server(id).isRunning ? this.host.kill(id) : undefined));
   }
 
-  /** Counts messages that match, from now on: the requests that a server sends while nothing is asked of it, say. */
+  /** Counts matching messages from now on. Older scenarios call it. */
   count(selector: Selector): () => number {
     const capture = this.network.capture(selector);
     return () => capture.seen.length;

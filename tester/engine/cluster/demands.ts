@@ -64,9 +64,13 @@ export class Demands {
     return members;
   }
 
-  /** A leader among the healthy majority (Raft §5.2), at the first instant at which there is one. */
-  async leader(): Promise<NodeId> {
+  /**
+   * Demands a leader among the healthy majority (Raft §5.2), and returns it at the first instant at which there is one.
+   * @param options `graceMs` is extra time before the usual limit begins
+   */
+  async leader({ graceMs }: { graceMs?: number } = {}): Promise<NodeId> {
     const { cluster } = this;
+    if (graceMs !== undefined) await cluster.waitUpTo(graceMs, () => cluster.claimant(cluster.healthy()) !== undefined);
     const members = this.owing();
     const withinMs = this.leaderWithinMs();
     const found = await cluster.until(() => cluster.claimant(members) !== undefined, withinMs);
@@ -153,7 +157,7 @@ export class Demands {
       const attempt = leader === undefined ? undefined : await this.tryAgainAt(leader, command);
       if (attempt !== undefined) attempts.push(attempt);
       const done = (): boolean => agreed() !== undefined || this.isLost(members, leader, term, attempt);
-      await cluster.until(done, leftUs() / 1_000);
+      await cluster.waitUpTo(leftUs() / 1_000, done);
       const found = agreed();
       if (found !== undefined) return found.index;
     }

@@ -5,6 +5,7 @@ import type { Clock } from "../sim/simulator";
 interface Waiter {
   condition: () => boolean;
   resolve: (met: boolean) => void;
+  note: ((met: boolean) => void) | undefined;
 }
 
 /** Lets a scenario wait for an instant, or for a condition that is looked at after every event. */
@@ -17,11 +18,17 @@ export class Waiting {
 
   constructor(private readonly sim: Clock) {}
 
-  /** Resolves `true` at the first event after which `condition` holds (at once, if it does), `false` after `withinUs`. */
-  until(condition: () => boolean, withinUs: number): Promise<boolean> {
-    if (condition()) return Promise.resolve(true);
+  /**
+   * Resolves `true` at the first event after which `condition` holds (at once, if it does), `false` after `withinUs`.
+   * @param note gets the answer first. A `then` would delay the scenario by a microtask, which can reorder its branches.
+   */
+  until(condition: () => boolean, withinUs: number, note?: (met: boolean) => void): Promise<boolean> {
+    if (condition()) {
+      note?.(true);
+      return Promise.resolve(true);
+    }
     return new Promise((resolve) => {
-      const waiter = { condition, resolve };
+      const waiter = { condition, resolve, note };
       this.waiters.push(waiter);
       this.sim.after(withinUs, () => {
         this.end(waiter, false);
@@ -65,6 +72,7 @@ export class Waiting {
     if (!this.waiters.includes(waiter)) return;
     this.waiters = this.waiters.filter((other) => other !== waiter);
     this.woken = true;
+    waiter.note?.(met);
     waiter.resolve(met);
   }
 }

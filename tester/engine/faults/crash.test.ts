@@ -6,6 +6,7 @@ import {
   afterEffects,
   afterSave,
   answeredUnsaved,
+  beforeAnswer,
   beforeSave,
   betweenSaves,
   betweenSaveAndWord,
@@ -86,4 +87,17 @@ test("what was saved before the crash is on the disk, and nothing after it happe
   expect(await after(waits(beforeSave))).toEqual([undefined, 0]);
   expect(await after(waits(betweenSaveAndWord))).toEqual(["new", 0]);
   expect(await after(waits(afterSave))).toEqual(["new", 1]);
+});
+
+test("the answer after an apply is not given, in the same event or in a later one", () => {
+  const apply: RealmEffect = ["apply", 1, "{}"];
+  const arm: RealmEffect = ["arm", 1, 5_000];
+  const plan = beforeAnswer();
+  expect(plan([answer, ["save", "s", undefined], ["send", 1, 0, "Raft.x", "{}"]])).toBeUndefined();
+  expect(plan([answer, apply, arm, answer, ["disarm", 1]])).toBe(3);
+
+  const later = beforeAnswer();
+  expect(later([apply])).toBeUndefined();
+  expect(later([arm])).toBeUndefined();
+  expect(later([["log", "info", "x"], answer])).toBe(1);
 });

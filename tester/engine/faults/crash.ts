@@ -1,5 +1,5 @@
 import type { CrashPlan, Effect } from "../cluster/process";
-import type { Stream } from "../sim/random";
+import type { ScenarioDice } from "../cluster/verbs";
 
 /**
  * Where in an event a crash falls: its effects are ordered, and a crash keeps a prefix of them
@@ -67,6 +67,21 @@ export function afterSnapshot(before: string | undefined): CrashPlan {
   };
 }
 
+/**
+ * A crash between an entry's commit and the answer to who asked for it: in the event in which the server next answers
+ * anybody, once it has applied something. A service that answers in an event of its own is caught there too.
+ */
+export function beforeAnswer(): CrashPlan {
+  let hasApplied = false;
+  return (effects) => {
+    for (const [i, [kind]] of effects.entries()) {
+      if (kind === "apply" || kind === "applySnapshot") hasApplied = true;
+      if (hasApplied && kind === "answer") return i;
+    }
+    return undefined;
+  };
+}
+
 /** After so many more effects, wherever that falls. */
 export function afterEffects(count: number): CrashPlan {
   let left = count;
@@ -78,7 +93,7 @@ export function afterEffects(count: number): CrashPlan {
 }
 
 /** One of these at random: mostly around a save, where what is promised and what is kept may part. */
-export function drawCrash(dice: Stream): CrashPlan {
+export function drawCrash(dice: ScenarioDice): CrashPlan {
   const plans = [
     beforeSave,
     betweenSaveAndWord,

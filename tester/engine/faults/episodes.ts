@@ -41,7 +41,11 @@ async function busy({ cluster, work }: Stage, rounds: number): Promise<void> {
 async function nextLeader(cluster: ClusterEngine): Promise<void> {
   const ledTerm = (id: NodeId): number => (cluster.server(id).isLeader ? cluster.server(id).term : -1);
   const before = Math.max(...cluster.servers.map(ledTerm));
-  await cluster.untilOver(() => cluster.servers.some((id) => ledTerm(id) > before), 2 * ELECTION_MS);
+  await cluster.reachEditable(
+    "a later leader is elected",
+    () => cluster.servers.some((id) => ledTerm(id) > before),
+    2 * ELECTION_MS,
+  );
 }
 
 /** The first candidate stands still, while the others elect in its term. Then they get its requests. */
@@ -55,13 +59,13 @@ async function lateCandidate(stage: Stage): Promise<void> {
     from: cluster.except(leader),
     where: (message) => !isOld(message) && message.from === (asked.caught[0] ?? message).from,
   });
-  await cluster.untilOver(() => asked.caught.length > 0, 2 * ELECTION_MS);
+  await cluster.reachEditable("a candidate's request is held", () => asked.caught.length > 0, 2 * ELECTION_MS);
   const candidate = asked.caught[0]?.from ?? stage.follower;
   const others = cluster.except(candidate);
   cluster.pause(candidate);
   const news = cluster.hold({ to: candidate, where: ({ isAnswer }) => !isAnswer });
   if (mayCrash && dice.chance(300_000)) cluster.crashWithin(dice.pick(others), drawCrash(dice));
-  cluster.close(silence);
+  silence.close();
   walker.hold({ from: leader, where: (message) => isOld(message) && !message.isAnswer });
   await nextLeader(cluster);
   const target = dice.pick(others);
@@ -84,8 +88,8 @@ async function lateAnswers(stage: Stage): Promise<void> {
   const others = cluster.except(leader);
   const late = cluster.hold({ from: others, to: leader, part: "answer" });
   await busy(stage, dice.int(0, 3));
-  await cluster.untilOver(() => late.caught.length > 0, HEARTBEAT_MS);
-  cluster.close(late);
+  await cluster.reachEditable("an answer to the leader is held", () => late.caught.length > 0, HEARTBEAT_MS);
+  late.close();
   cluster.partition([leader], others);
   if (dice.chance(300_000)) cluster.pause(leader);
   await nextLeader(cluster);
@@ -93,7 +97,7 @@ async function lateAnswers(stage: Stage): Promise<void> {
   cluster.heal();
   if (dice.chance(300_000)) await wander(4);
   else for (const id of others) cluster.cut(leader, id);
-  const { nowUs } = cluster.sim;
+  const { nowUs } = cluster;
   const news = cluster.hold({ from: others, to: leader, where: ({ sentAtUs }) => sentAtUs >= nowUs });
   await busy(stage, 1);
   cluster.resume(leader);
@@ -127,7 +131,7 @@ async function bareMajority(stage: Stage): Promise<void> {
   await busy(stage, dice.int(0, 3));
   const { applied } = cluster.server(leader);
   await work();
-  await cluster.untilOver(() => cluster.server(leader).applied > applied, HEARTBEAT_MS);
+  await cluster.reachEditable("a bare majority commits", () => cluster.server(leader).applied > applied, HEARTBEAT_MS);
   if (mayCrash && dice.chance(500_000)) return walker.make(dice.pick(["bounce", "bounce several"]), follower);
   await strike(follower);
   await busy(stage, 1);
@@ -148,8 +152,8 @@ async function catchingUp(stage: Stage): Promise<void> {
   if (mayCrash && dice.chance(300_000)) await walker.make("crash within", absent);
   const answers = cluster.capture({ from: absent, part: "answer" });
   const wanted = dice.int(1, 5);
-  await cluster.untilOver(() => answers.seen.length >= wanted, 2 * HEARTBEAT_MS);
-  cluster.network.endCapture(answers);
+  await cluster.reachEditable("the returning server answers", () => answers.seen.length >= wanted, 2 * HEARTBEAT_MS);
+  answers.close();
   await strike(absent);
   await wander(dice.int(0, 2));
 }

@@ -1,4 +1,4 @@
-import type { ClusterEngine } from "../cluster/cluster";
+import type { Cluster } from "../cluster/verbs";
 import type { NodeId } from "../trace/event";
 
 /** What the partitioner is told. */
@@ -11,7 +11,7 @@ export interface Partitions {
 }
 
 /** One random split in two after the other; healed at the end. */
-export async function repartition(cluster: ClusterEngine, { rounds, lastMs, clerks = [] }: Partitions): Promise<void> {
+export async function repartition(cluster: Cluster, { rounds, lastMs, clerks = [] }: Partitions): Promise<void> {
   const [least, most] = lastMs;
   for (let round = 0; round < rounds; round++) {
     const sides: [NodeId[], NodeId[]] = [[], []];

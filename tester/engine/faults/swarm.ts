@@ -1,4 +1,5 @@
-import type { ClusterEngine } from "../cluster/cluster";
+import { engineOf, type ClusterEngine } from "../cluster/cluster";
+import type { Cluster } from "../cluster/verbs";
 import type { NodeId } from "../trace/event";
 import type { Message } from "../net/message";
 import { reliable, type NetworkProfile } from "../net/profile";
@@ -53,7 +54,8 @@ const GAPS_MS = [
  * A random schedule of faults (swarm testing: each run omits some kinds, so that the others come in longer rows). Ends
  * with a drawn majority healed on a reliable network and every other server cut off, so that progress is owed.
  */
-export async function swarm(cluster: ClusterEngine, options: SwarmOptions): Promise<void> {
+export async function swarm(target: Cluster, options: SwarmOptions): Promise<void> {
+  const cluster = engineOf(target);
   const { dice } = cluster;
   const kinds = drawKinds(cluster, options);
   cluster.step(`random faults: ${kinds.join(", ")}`);
@@ -69,7 +71,7 @@ export async function swarm(cluster: ClusterEngine, options: SwarmOptions): Prom
     const [low, high] = dice.pick(GAPS_MS);
     await cluster.sleep(dice.int(low, high));
   }
-  cluster.network.endCapture(requests);
+  requests.close();
   if (options.crashes === true) await endCrashes(cluster);
   healMajority(cluster);
 }
@@ -178,7 +180,7 @@ export async function repeatSome(cluster: ClusterEngine, requests: readonly Mess
   const { dice } = cluster;
   if (requests.length === 0) return;
   const again = Array.from({ length: dice.int(1, OLD_REQUESTS) }, () => dice.pick(requests));
-  await cluster.echo(again, 1, 1, () => false);
+  await cluster.deliverAgain(again, { thenWaitMs: 1 });
 }
 
 /** What the leader has just committed must be on enough disks: it crashes at once, perhaps with another server. */
@@ -187,7 +189,11 @@ async function crashAfterCommit(cluster: ClusterEngine, { commands }: SwarmOptio
   if (leader === undefined) return;
   const { applied } = cluster.server(leader);
   if (commands) await cluster.start(leader, cluster.command("random"));
-  await cluster.until(() => cluster.server(leader).applied > applied, COMMIT_WITHIN_MS);
+  await cluster.reach(
+    "the leader commits before it crashes",
+    () => cluster.server(leader).applied > applied,
+    COMMIT_WITHIN_MS,
+  );
   for (const id of [leader, ...cluster.dice.sample(cluster.except(leader), cluster.dice.int(0, 1))]) cluster.crash(id);
 }
 

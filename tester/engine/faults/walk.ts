@@ -5,8 +5,9 @@
  * A walk has many short episodes, and progress is owed after each. A long row of faults would hide a server that is stuck:
  * the next election or crash frees it.
  */
-import type { ClusterEngine } from "../cluster/cluster";
+import { engineOf, type ClusterEngine } from "../cluster/cluster";
 import type { Server } from "../cluster/server";
+import type { Cluster } from "../cluster/verbs";
 import { reliable, unreliable, type NetworkProfile } from "../net/profile";
 import type { NodeId } from "../trace/event";
 import { EPISODES } from "./episodes";
@@ -33,10 +34,11 @@ const SIGNS = {
   apply: ({ applied }) => applied,
 } satisfies Record<string, (server: Readonly<Server>) => unknown>;
 
-export async function walk(cluster: ClusterEngine, { episodes, mayCrash, work, demand }: WalkOptions): Promise<void> {
+export async function walk(walked: Cluster, { episodes, mayCrash, work, demand }: WalkOptions): Promise<void> {
+  const cluster = engineOf(walked);
   const { dice } = cluster;
   const walker = new Walker(cluster, cluster.capture({ to: cluster.servers, part: "request" }).seen);
-  await cluster.until(() => cluster.claimant() !== undefined, ELECTION_MS);
+  await cluster.reach("a first leader is elected", () => cluster.claimant() !== undefined, ELECTION_MS);
   for (let i = 0; i < episodes; i++) {
     cluster.beginRandomFault();
     const [name, episode] = dice.pick(Object.entries(EPISODES));
@@ -99,7 +101,11 @@ async function nextMoment(cluster: ClusterEngine): Promise<NodeId> {
   const sign = SIGNS[dice.pick(isLed ? (["save", "apply", "apply"] as const) : (["term", "lead", "lead"] as const))];
   const before = servers.map((id) => sign(cluster.server(id)));
   const changed = (): NodeId | undefined => servers.find((id) => sign(cluster.server(id)) !== before[id]);
-  await cluster.untilOver(() => changed() !== undefined, isLed ? HEARTBEAT_MS : ELECTION_MS);
+  await cluster.reachEditable(
+    "a server changes its state",
+    () => changed() !== undefined,
+    isLed ? HEARTBEAT_MS : ELECTION_MS,
+  );
   const target = changed() ?? dice.pick(servers);
   if (dice.chance(500_000))
     await cluster.sleep(dice.int(1, dice.pick([ROUND_TRIP_MS, ROUND_TRIP_MS, 3 * HEARTBEAT_MS])));

@@ -1,7 +1,7 @@
 /** The moves of a random walk. */
 import type { ClusterEngine } from "../cluster/cluster";
+import type { Hold } from "../cluster/verbs";
 import type { Message, Selector } from "../net/message";
-import type { Hold } from "../net/network";
 import type { NodeId } from "../trace/event";
 import { drawCrash } from "./crash";
 import { repeatSome } from "./swarm";
@@ -85,7 +85,7 @@ export class Walker {
     const { cluster } = this;
     const { dice, servers } = cluster;
     for (const hold of this.holds) {
-      if (dice.chance(500_000)) cluster.close(hold);
+      if (dice.chance(500_000)) hold.close();
       if (dice.chance(150_000)) this.release(hold);
     }
     for (const id of servers) if (dice.chance(500_000)) cluster.resume(id);

@@ -20,14 +20,14 @@ export interface Receiver {
 }
 
 /** Messages caught on their way until they are released. */
-export interface Hold {
+export interface HeldMessages {
   readonly selector: Selector;
   readonly caught: Message[];
   /** Since it was closed: it catches only what was sent until then, µs. */
   closedAtUs?: number;
 }
 
-function isCaught(message: Message, { selector, closedAtUs = Infinity }: Hold): boolean {
+function isCaught(message: Message, { selector, closedAtUs = Infinity }: HeldMessages): boolean {
   return message.sentAtUs <= closedAtUs && matches(selector, message);
 }
 
@@ -36,7 +36,7 @@ function linkOf(from: NodeId, to: NodeId): string {
 }
 
 /** Messages seen at sending, kept to be delivered again. */
-export interface Capture {
+export interface SeenMessages {
   readonly selector: Selector;
   readonly seen: Message[];
 }
@@ -59,8 +59,8 @@ export class Network {
   private readonly priorities: Priorities | undefined;
   private readonly copies = new Map<number, number>();
   private readonly fates: Stream;
-  private holds: Hold[] = [];
-  private captures: Capture[] = [];
+  private holds: HeldMessages[] = [];
+  private captures: SeenMessages[] = [];
 
   constructor(
     private readonly sim: Clock,
@@ -109,14 +109,14 @@ export class Network {
   }
 
   /** From now on, messages that match are caught at the instant at which they would arrive. */
-  hold(selector: Selector): Hold {
+  hold(selector: Selector): HeldMessages {
     const hold = { selector, caught: [] };
     this.holds.push(hold);
     return hold;
   }
 
   /** Messages that are sent from now on pass a hold; what it has caught, or is on its way, waits for the release. */
-  close(hold: Hold): void {
+  close(hold: HeldMessages): void {
     hold.closedAtUs ??= this.sim.nowUs;
   }
 
@@ -139,7 +139,7 @@ export class Network {
    * Ends a hold; what it caught arrives in a burst, in `order` (that of arrival unless another is given). Messages that
    * `order` leaves out are lost, and their callers learn that at once.
    */
-  release(hold: Hold, order: (caught: Message[]) => Message[] = (caught) => caught): void {
+  release(hold: HeldMessages, order: (caught: Message[]) => Message[] = (caught) => caught): void {
     this.holds = this.holds.filter((other) => other !== hold);
     let delayUs = this.profile.minUs;
     const arriving = order(hold.caught);
@@ -154,14 +154,14 @@ export class Network {
   }
 
   /** From now on, messages that match are remembered when they are sent. */
-  capture(selector: Selector): Capture {
+  capture(selector: Selector): SeenMessages {
     const capture = { selector, seen: [] };
     this.captures.push(capture);
     return capture;
   }
 
   /** Ends a capture; what it has seen stays with it. */
-  endCapture(capture: Capture): void {
+  endCapture(capture: SeenMessages): void {
     this.captures = this.captures.filter((other) => other !== capture);
   }
 

@@ -1,0 +1,40 @@
+/** Marks say whether a scenario's steering came to its points. They are no part of the trace, and never change a verdict. */
+
+/** A run keeps at most so many marks, with names of at most so many characters. */
+export const MARKS_MAX = 200;
+export const MARK_CHARS_MAX = 200;
+
+/** How often a scenario reached a situation that it steered toward, and how often it missed it. */
+export interface Mark {
+  /** The situation, as the scenario names it. */
+  name: string;
+  reached: number;
+  missed: number;
+}
+
+/** Counts marks by name: those of one run, or of many. */
+export class Marks {
+  private readonly byName = new Map<string, Mark>();
+
+  note(name: string, isReached: boolean): void {
+    this.add({ name: name.slice(0, MARK_CHARS_MAX), reached: isReached ? 1 : 0, missed: isReached ? 0 : 1 });
+  }
+
+  add({ name, reached, missed }: Mark): void {
+    const before = this.byName.get(name);
+    if (before === undefined && this.byName.size >= MARKS_MAX) return;
+    this.byName.set(name, { name, reached: reached + (before?.reached ?? 0), missed: missed + (before?.missed ?? 0) });
+  }
+
+  /** In the order in which they first came up. */
+  get all(): Mark[] {
+    return [...this.byName.values()];
+  }
+}
+
+/** Adds up the marks of several runs. */
+export function marksOfRuns(runs: readonly { marks?: readonly Mark[] | undefined }[]): Mark[] {
+  const sum = new Marks();
+  for (const { marks = [] } of runs) for (const mark of marks) sum.add(mark);
+  return sum.all;
+}
