@@ -1,16 +1,16 @@
+/** Writes the files of a failed run: its timeline page and its log. */
 import { folderName, typedPath, writeTexts } from "../base/platform/files";
 import { sha256 } from "../base/platform/sha256";
-import type { RunOutcome } from "../run/outcome";
-import type { ScenarioResult } from "../run/result";
-import { accountFor, traceOf } from "../explain/account";
+import { traceOf } from "../explain/parsed-trace";
 import { exportCommand } from "../report/run-commands";
 import { failureText } from "../report/failure";
 import { keepToken } from "./kept-token";
 import { logText } from "../report/log";
 import type { PageParts } from "../report/markup";
 import { paintFor } from "../report/terminal/paint";
-import { timelinePage } from "../report/timeline/html";
-import { timelineReport } from "../report/timeline/page-content";
+import type { ExplainedResult } from "../explain/explain";
+import type { Account } from "../explain/account";
+import { pageOfRun } from "../report/timeline/run-page";
 
 /** A run with many edits has a long token: no system takes names much longer. */
 const NAME_MAX = 120;
@@ -33,17 +33,6 @@ export function filePrefixOf(impl: string): string {
   return `${folderName(impl).replace(/[^\w.-]/g, "-")}-`;
 }
 
-/** The page of the run that a result shows; `undefined` where it has no trace. */
-export function pageOfRun(
-  { shown: outcome, trace, states, contrast }: Pick<ScenarioResult, "shown" | "trace" | "states" | "contrast">,
-  impl: string,
-  parts: PageParts,
-): string | undefined {
-  if (outcome === undefined || trace === undefined) return undefined;
-  const { events } = traceOf(outcome, trace);
-  return timelinePage(timelineReport({ account: accountFor(outcome, trace), events, states, contrast, impl }), parts);
-}
-
 /** Where a failure's files go, and what its page is made of. */
 export interface FailureFiles {
   folder: string;
@@ -60,17 +49,17 @@ export interface FailureFiles {
  * @returns the page, relative to where the command was typed, with slashes; `undefined` where there is no trace
  */
 export function writeTimeline(
-  result: ScenarioResult,
+  result: ExplainedResult,
   impl: string,
   { folder, parts, width, refused }: FailureFiles,
 ): string | undefined {
-  const { shown, trace } = result;
+  const { account, trace } = result;
   const page = pageOfRun(result, impl, parts());
-  if (shown === undefined || trace === undefined || page === undefined) return undefined;
-  const name = `${filePrefixOf(impl)}${fileNameOf(shown.token)}`;
+  if (account === undefined || trace === undefined || page === undefined) return undefined;
+  const name = `${filePrefixOf(impl)}${fileNameOf(account.run.token)}`;
   try {
-    keepToken(shown.token, folder);
-    writeTexts(folder, { [`${name}.log`]: logOf(shown, trace, impl, width), [`${name}.html`]: page });
+    keepToken(account.run.token, folder);
+    writeTexts(folder, { [`${name}.log`]: logOf(account, trace, impl, width), [`${name}.html`]: page });
   } catch (error) {
     if (refused === undefined) throw error;
     refused(error);
@@ -80,8 +69,9 @@ export function writeTimeline(
 }
 
 /** The failure's story, and then every event. */
-function logOf(run: RunOutcome, trace: string, impl: string, width: number | undefined): string {
-  const verdict = failureText(accountFor(run, trace), { impl, paint: paintFor(false), width }).split("\n");
+function logOf(account: Account, trace: string, impl: string, width: number | undefined): string {
+  const { run } = account;
+  const verdict = failureText(account, { impl, paint: paintFor(false), width }).split("\n");
   if (trace.length <= LOGGED_MAX) return logText(traceOf(run, trace).events, [run.token, ...verdict], { width });
   const command = exportCommand(run.token, impl);
   return [

@@ -21,7 +21,6 @@ import { notStartedText } from "../report/terminal/not-started";
 import { paintFor, topicPaint } from "../report/terminal/paint";
 import { perfettoOf } from "../report/perfetto";
 import { problemsText } from "../report/problems";
-import { TerminalReport } from "../report/terminal/terminal";
 import { timelinePage } from "../report/timeline/html";
 import { timelineReport } from "../report/timeline/page-content";
 import { RULES } from "../explain/raft/rule";
@@ -32,6 +31,7 @@ import { HANGING } from "../base/text/shown";
 import type { Happening, TraceEvent } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import { lineOf } from "./instructor/grade/printer";
+import { SuiteOutput } from "./suite-output";
 
 /** A run in which everything that a submission can say says this. */
 function eventsOf(text: string): TraceEvent[] {
@@ -135,7 +135,7 @@ function terminalOf(text: string): string {
   let printed = "";
   const failures = { folder: "", parts: () => ({ script: "", style: "" }) };
   const write = (part: string): void => void (printed += part);
-  const report = new TerminalReport({ write, paint: paintFor(true), impl: text, verbose: true, failures });
+  const report = new SuiteOutput({ write, paint: paintFor(true), impl: text, verbose: true, failures });
   const trace = eventsOf(text)
     .map((event) => JSON.stringify(event))
     .join("\n");

@@ -4,7 +4,6 @@ import { BUILT } from "../base/outputs";
 import { projectRoot } from "../base/kit-root";
 import { progressOn } from "../report/terminal/progress";
 import { resultsOf } from "../report/results";
-import { TerminalReport } from "../report/terminal/terminal";
 import { widthOf } from "../report/terminal/width";
 import { kitIdentity } from "../run/kit-identity";
 import { machineSentence, withFile } from "../base/machine-error";
@@ -18,10 +17,12 @@ import { pageParts } from "../report/page-parts";
 import { line, shown } from "../base/text/shown";
 import { paintOfOutput, print, sayAside } from "./say";
 import { jsonFile } from "../base/text/json";
+import { SuiteOutput } from "./suite-output";
+import { withAccounts } from "../explain/explain";
 
 /** A report to this process's standard output, with a progress line if that is a terminal. */
-export function terminalReport(impl: string, choice: ReportChoice): TerminalReport {
-  return new TerminalReport({
+export function terminalReport(impl: string, choice: ReportChoice): SuiteOutput {
+  return new SuiteOutput({
     write: print,
     impl,
     ...choice,
@@ -59,7 +60,7 @@ export function writeAsked(file: string, text: string): void {
 
 /** Writes the results as docs/reference/json.md says. */
 export function writeResults(file: string, suite: SuiteResult, seeds: SeedChoice, base: number): void {
-  const results = resultsOf(suite, {
+  const results = resultsOf(withAccounts(suite), {
     kit: kitIdentity(),
     seeds: { choice: showSeeds(seeds), base },
     verdict: verdictOf(suite),

@@ -1,15 +1,15 @@
 import { join } from "node:path";
-import { accountFor } from "../explain/account";
 import { failureText } from "../report/failure";
 import { paintFor } from "../report/terminal/paint";
-import { pageOfRun } from "./failure-files";
+import { pageOfRun } from "../report/timeline/run-page";
 import type { SuiteResult } from "../run/result";
 import { runSuite } from "../run/suite";
 import { chooseRun } from "./choose";
 import { chooseScenarios } from "../course/choose-tests";
 import { runAgain } from "./rerun";
 import { raftlab } from "./command.fixture";
-import { comparedForFirst } from "../search/compare-failure";
+import { comparedForFirst } from "./comparing-runs";
+import { explain, withAccount } from "../explain/explain";
 
 const impl = join(__dirname, "..", "run", "alive");
 
@@ -30,12 +30,12 @@ describe("a program with a class and methods of its own, under `plain`", () => {
 
   test("has a story that tells its messages by their own names, and a picture", () => {
     const failed = suite.scenarios[2];
-    const account = accountFor(failed.shown!, failed.trace);
+    const account = explain({ shown: failed.shown!, trace: failed.trace });
     expect(account.diagnosis).toMatchObject({ broken: [], hidden: [], readAgain: "" });
     const text = failureText(account, { paint: paintFor(false), impl: "mine" });
     expect(text).toContain("S1 is leader of term 2");
     expect(text).toContain("replay plain:2a/two-servers/1 --impl mine");
-    expect(pageOfRun(failed, impl, { script: "", style: "" })).toContain("plain:2a/two-servers/1");
+    expect(pageOfRun(withAccount(failed), impl, { script: "", style: "" })).toContain("plain:2a/two-servers/1");
   });
 
   test("is compared with runs under the same protocol", async () => {

@@ -1,15 +1,12 @@
-import { join } from "node:path";
 import type { Diagnosis } from "./diagnosis";
 import { RULES } from "./raft/rule";
-import { FAILED, FAILED_RESULT, suiteWith, VIOLATION } from "../run/result.fixture";
+import { FAILED, VIOLATION } from "../run/result.fixture";
 import type { Happening } from "../engine/trace/event";
 import { runEvent } from "../engine/trace/run-event.fixture";
 import { Trace } from "../engine/trace/trace";
 import { accountOf } from "./account";
 import { failureText } from "../report/failure";
 import { paintFor } from "../report/terminal/paint";
-import { resultsOf } from "../report/results";
-import { TerminalReport } from "../report/terminal/terminal";
 import { timelineReport } from "../report/timeline/page-content";
 
 const trace = new Trace();
@@ -55,21 +52,4 @@ test.each(CASES)("%s, %s: the terminal says all that the page says", (law, _, di
   const marks = data.marks.filter(({ kind }) => kind === "rule" || kind === "story").map(({ text }) => text);
   for (const text of [headline, ...facts, ...marks]) expect(terminal).toContain(text);
   expect(data.marks.at(-1)).toEqual({ n: 3, kind: "violation", text: `${VIOLATION.title}: ${VIOLATION.what}` });
-});
-
-test("a failed run's trace is read once for terminal, page, log and JSON", () => {
-  const parse = jest.spyOn(Trace, "parse");
-  const result = { ...FAILED_RESULT, shown: { ...FAILED }, trace: trace.jsonl() };
-  const suite = suiteWith([{ ...result, runs: [result.shown] }]);
-  const failures = {
-    folder: join(__filename, "none"),
-    parts: () => ({ script: "", style: "" }),
-    refused: () => undefined,
-  };
-  const write = (): void => undefined;
-  new TerminalReport({ write, failures, impl: "starter", paint: paintFor(false), verbose: true }).scenario(result);
-  const kit = { version: "", hash: "", nodeMajor: 22 };
-  const { scenarios } = resultsOf(suite, { kit, seeds: { choice: "", base: 1 }, verdict: "fail", exitCode: 1 });
-  expect(scenarios[0].runs[0].diagnosis).toBeDefined();
-  expect(parse).toHaveBeenCalledTimes(1);
 });

@@ -1,14 +1,11 @@
-/** What there is to say of a run that is shown: worked out once, and only laid out by terminal, page, files and grades. */
+/** Puts a run and its diagnosis into words. The terminal, the page, files and grades only lay these words out. */
 import type { Diagnosis, StoryLine } from "./diagnosis";
-import { dialects, protocolIn } from "../protocols/protocols";
-import { diagnose } from "./explainers";
+import { dialects } from "../protocols/protocols";
 import type { RunOutcome } from "../run/outcome";
-import { readAgainFor } from "./read-again";
 import type { Violation } from "../run/result";
 import { displayed, type Displayed } from "../base/text/displayed";
 import { joined, line, shown, shownLine, type Shown } from "../base/text/shown";
 import { nameOf, secondsOf } from "../engine/trace/event";
-import { Trace } from "../engine/trace/trace";
 
 /** The rule that was broken first, or that may have been. */
 interface Origin {
@@ -59,36 +56,7 @@ export interface Account {
   failure?: Failure;
 }
 
-const accounts = new WeakMap<RunOutcome, Account>();
-const traces = new WeakMap<RunOutcome, WeakRef<Trace>>();
-
-/** A run's trace, read once for all who show the run. */
-export function traceOf(run: RunOutcome, jsonl: string): Trace {
-  const known = traces.get(run)?.deref();
-  if (known !== undefined) return known;
-  const trace = Trace.parse(jsonl);
-  traces.set(run, new WeakRef(trace));
-  return trace;
-}
-
-/** The account of a run, worked out once, with a diagnosis if it failed and left a trace. */
-export function accountFor(run: RunOutcome, jsonl: string | undefined): Account {
-  let account = accounts.get(run);
-  if (account === undefined) accounts.set(run, (account = accountOf(run, diagnosisOf(run, jsonl))));
-  return account;
-}
-
-function diagnosisOf(run: RunOutcome, jsonl: string | undefined): Diagnosis | undefined {
-  const { violation, verdict } = run;
-  if (violation === undefined || jsonl === undefined || verdict !== "fail") return undefined;
-  const { events } = traceOf(run, jsonl);
-  const [first] = events;
-  if (first.kind === "run" && first.facts.isHunt) return undefined;
-  const explanation = diagnose(events, violation);
-  return { ...explanation, readAgain: readAgainFor(explanation.broken[0]?.rule, protocolIn(events).name) };
-}
-
-/** These speak for themselves: own errors, as the student's frames say more than a rule could, and a dialect's own rule. */
+/** Laws that need no guess: the student's stack frames say more than a rule could, and a dialect's rule names itself. */
 const OWN_ERRORS: ReadonlySet<string> = new Set([
   "submission",
   "endless-event",
@@ -97,7 +65,7 @@ const OWN_ERRORS: ReadonlySet<string> = new Set([
   ...dialects.map(({ changed }) => changed),
 ]);
 
-/** All that is said of a run, with a diagnosis or without. */
+/** Builds the account of a run, with a diagnosis or without. */
 export function accountOf(run: RunOutcome, diagnosis?: Diagnosis): Account {
   const { violation: found, stats } = run;
   if (found === undefined) return { run };
@@ -121,7 +89,7 @@ export function accountOf(run: RunOutcome, diagnosis?: Diagnosis): Account {
   };
 }
 
-/** What the diagnosis names first. An own error speaks for itself, so that only a certain rule is named beside it. */
+/** Returns the first rule of the diagnosis. Beside an error in the student's code, only a certain rule is named. */
 function originOf({ law, what }: Violation, diagnosis: Diagnosis | undefined): Origin | undefined {
   const first = diagnosis?.broken[0];
   if (first === undefined) return undefined;

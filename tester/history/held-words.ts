@@ -1,5 +1,5 @@
 import { textHeld, spellHeld, TEXT_MARK } from "./read/held";
-import type { History } from "./read/history";
+import type { ParsedHistory } from "./read/history";
 import type { KeyValueInput } from "../laws/linearizability/key-value";
 import { shorten } from "./report/words";
 import type { AnyOperation } from "./judged-part";
@@ -40,12 +40,12 @@ export function heldEnds(state: string): string {
 }
 
 /** What a part holds at first. */
-export function holdsAtFirst({ name, model }: History): string {
+export function holdsAtFirst({ name, model }: ParsedHistory): string {
   return name === "key-value" ? JSON.stringify(textHeld(model.initial)) : model.initial;
 }
 
 /** What a part holds after each operation of an order, in a few words. */
-export function holdsAfter(history: History, order: readonly AnyOperation[]): string[] {
+export function holdsAfter(history: ParsedHistory, order: readonly AnyOperation[]): string[] {
   if (history.name === "key-value") return keyHolds(order.map(({ input }) => input as KeyValueInput));
   let state = history.model.initial;
   return order.map(({ input, output }) => {

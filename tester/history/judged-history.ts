@@ -1,4 +1,4 @@
-import type { History } from "./read/history";
+import type { ParsedHistory } from "./read/history";
 import type { Budget } from "../laws/linearizability/budget";
 import type { KeyValueInput } from "../laws/linearizability/key-value";
 import type { HistoryReport, PageOperation } from "./report/history-report";
@@ -10,7 +10,7 @@ import { judge, violated, type AnyOperation, type JudgedPart } from "./judged-pa
 /** More of an operation is told nowhere: a history of long answers would be held in memory twice. */
 const MOST_TOLD = 10_000;
 
-function bars(history: History, { operations, verdict, order }: JudgedPart, part: number): PageOperation[] {
+function bars(history: ParsedHistory, { operations, verdict, order }: JudgedPart, part: number): PageOperation[] {
   const places = new Map(order.map((each, i) => [each, i]));
   const states = holdsAfter(history, order);
   const [smallest, stuck] = verdict.kind === "not" ? [verdict.smallest, verdict.stuck] : [[], []];
@@ -35,14 +35,14 @@ function bars(history: History, { operations, verdict, order }: JudgedPart, part
 }
 
 /** In a lane of one key its name would only take room. */
-function labelOf({ name, model }: History, { input, output }: AnyOperation): string {
+function labelOf({ name, model }: ParsedHistory, { input, output }: AnyOperation): string {
   if (name !== "key-value") return shorten(model.tell(input, output), MOST_SHOWN);
   const { op, value } = input as KeyValueInput;
   if (op === "get") return shorten(`get → ${output === undefined ? "?" : heldEnds(output as string)}`, MOST_SHOWN);
   return shorten(`${op} ${op === "put" ? heldEnds(value) : JSON.stringify(value)}`, MOST_SHOWN);
 }
 
-function timeOf({ timesUs }: History, { invokedAt, returnedAt }: AnyOperation): Pick<PageOperation, "time"> {
+function timeOf({ timesUs }: ParsedHistory, { invokedAt, returnedAt }: AnyOperation): Pick<PageOperation, "time"> {
   const fromUs = timesUs.get(invokedAt);
   const toUs = returnedAt === undefined ? undefined : timesUs.get(returnedAt);
   if (fromUs === undefined) return {};
@@ -56,7 +56,7 @@ function list(names: readonly string[]): string {
 
 type Said = Pick<HistoryReport, "verdict" | "headline" | "sentences" | "stop">;
 
-function saidOfViolation(history: History, bad: readonly JudgedPart[], parts: readonly JudgedPart[]): Said {
+function saidOfViolation(history: ParsedHistory, bad: readonly JudgedPart[], parts: readonly JudgedPart[]): Said {
   const [told] = bad;
   const { name, operations, order, anomaly } = told;
   const others = parts.filter((part) => part !== told && bad.includes(part)).map((part) => part.name);
@@ -74,7 +74,7 @@ function saidOfViolation(history: History, bad: readonly JudgedPart[], parts: re
   };
 }
 
-function saidOf(history: History, parts: readonly JudgedPart[]): Said {
+function saidOf(history: ParsedHistory, parts: readonly JudgedPart[]): Said {
   const bad = violated(parts);
   if (bad.length > 0) return saidOfViolation(history, bad, parts);
   const open = parts.find(({ verdict }) => verdict.kind === "unknown");
@@ -94,7 +94,7 @@ function saidOf(history: History, parts: readonly JudgedPart[]): Said {
 }
 
 /** Judges a history without problems, and says all that there is to say. `file` as it was named. */
-export function judgedHistory(file: string, history: History, budget: Budget): HistoryReport {
+export function judgedHistory(file: string, history: ParsedHistory, budget: Budget): HistoryReport {
   const parts = judge(history, budget);
   const operations = parts.flatMap((part, i) => bars(history, part, i)).sort((a, b) => a.from - b.from);
   const said = saidOf(history, parts);

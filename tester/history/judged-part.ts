@@ -1,4 +1,4 @@
-import type { History } from "./read/history";
+import type { ParsedHistory } from "./read/history";
 import { plainTexts } from "./read/key-value";
 import { anomalyOf } from "../laws/linearizability/anomalies";
 import type { Budget } from "../laws/linearizability/budget";
@@ -25,13 +25,13 @@ export interface JudgedPart {
 /** All keys together may take as many steps as so many alone: else a history of many keys would take as many times as long. */
 const KEYS_WORTH = 10;
 
-function nameOf({ name }: History, part: string): string {
+function nameOf({ name }: ParsedHistory, part: string): string {
   if (name === "key-value") return `key ${part}`;
   return part === "" ? "the register" : `register ${part}`;
 }
 
 /** Each part by itself, so that one's violation doesn't hide another's order. In the order of their names. */
-export function judge(history: History, budget: Budget): JudgedPart[] {
+export function judge(history: ParsedHistory, budget: Budget): JudgedPart[] {
   const parts = new Map<string, AnyOperation[]>();
   for (const each of history.operations) {
     const part = history.model.partOf(each.input);
@@ -51,7 +51,7 @@ function inOrder(names: readonly string[]): string[] {
 }
 
 function judgePart(
-  history: History,
+  history: ParsedHistory,
   part: string,
   operations: AnyOperation[],
   budget: Budget,
@@ -74,7 +74,7 @@ function judgePart(
   };
 }
 
-function anomalyIn({ name, clock }: History, operations: readonly AnyOperation[]): string | undefined {
+function anomalyIn({ name, clock }: ParsedHistory, operations: readonly AnyOperation[]): string | undefined {
   if (name !== "key-value") return undefined;
   const texts = plainTexts(operations as readonly Operation<KeyValueInput, KeyValueOutput>[]);
   const named = texts?.map((each) => ({ ...each, client: clientName(each.client) }));

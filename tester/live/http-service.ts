@@ -19,7 +19,7 @@ export interface Answer {
 export const answer = (status: number, text: string): Answer => ({ status, text: `${text}\n` });
 
 /** What a request says, as far as anybody here looks. */
-interface Request {
+interface HttpRequest {
   method: string;
   /** Parts of the path, decoded. */
   path: string[];
@@ -29,7 +29,10 @@ interface Request {
 }
 
 /** Answers a request; `undefined` for one that isn't for it. */
-export type Handler = (request: Request, response: ServerResponse) => Promise<Answer | undefined> | Answer | undefined;
+export type Handler = (
+  request: HttpRequest,
+  response: ServerResponse,
+) => Promise<Answer | undefined> | Answer | undefined;
 
 const LATE = answer(504, "No answer yet: no majority of the servers can be reached. It may still happen later.");
 
@@ -97,7 +100,7 @@ async function respond(
   }
   const header = incoming.headers["x-secret"];
   const secret = typeof header === "string" ? header : (url.searchParams.get("secret") ?? undefined);
-  const request: Request = { method: incoming.method ?? "GET", path, secret, body };
+  const request: HttpRequest = { method: incoming.method ?? "GET", path, secret, body };
   for (const handler of handlers) {
     const answered = await handler(request, response);
     if (answered !== undefined || response.headersSent) return answered;

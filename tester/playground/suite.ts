@@ -1,12 +1,12 @@
 /** The worker that runs suites: compiles the submission, has its runs done, and reports them as `raftlab test` does. */
-import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { initialize, transform } from "esbuild";
 import { pageParts } from "../report/page-parts";
 import { endOf } from "../run/early-stop";
-import { DEFAULT_IMPL, FAILURES } from "../report/run-commands";
+import { DEFAULT_IMPL } from "../report/run-commands";
 import { paintFor } from "../report/terminal/paint";
 import { TerminalReport } from "../report/terminal/terminal";
-import { pageOfRun } from "../cli/failure-files";
+import { pageOfRun } from "../report/timeline/run-page";
 import { compile } from "../run/gate/compile";
 import { labPart, protocolOfLab, scenariosOf } from "../course/registry";
 import type { ScenarioResult } from "../run/result";
@@ -16,6 +16,8 @@ import { Sources } from "../submission/sources";
 import { takeAssets } from "./assets";
 import type { Asked, Assets, FromSuite, Ran, RunHash, ToSuite } from "./messages";
 import { startRunners } from "./pool";
+import { withAccount, type ExplainedResult } from "../explain/explain";
+import { ResultQueue, type Batch } from "../report/terminal/result-queue";
 
 /** Runs at the same time. */
 const JOBS = Math.min(navigator.hardwareConcurrency, 8);
@@ -52,7 +54,6 @@ function newReport(verbose: boolean): TerminalReport {
     paint: paintFor(true),
     after: () => undefined,
     progress: { update, clear: () => undefined },
-    failures: { folder: `/${FAILURES}`, parts: () => pageParts("timeline-page") },
   });
 }
 
@@ -61,7 +62,7 @@ function hashesOf(results: readonly ScenarioResult[]): RunHash[] {
 }
 
 async function test({ files, lab, test: name, seeds, edits }: Asked): Promise<Ran | undefined> {
-  for (const folder of [DEFAULT_IMPL, FAILURES]) rmSync(`/${folder}`, { recursive: true });
+  rmSync(`/${DEFAULT_IMPL}`, { recursive: true });
   for (const [file, text] of Object.entries(files)) writeFileSync(`/${DEFAULT_IMPL}/${file}`, text);
   // Who chooses one test wants to watch it, even if it passes.
   const isWatched = name !== "";
@@ -77,6 +78,8 @@ async function test({ files, lab, test: name, seeds, edits }: Asked): Promise<Ra
   }
   const notes = new Sources(tree).notes.map((text) => ({ text }));
   if (notes.length > 0) report.warnings(notes);
+  const queue = new ResultQueue();
+  const print = (batches: readonly Batch[]): void => batches.forEach((batch) => report.results(batch));
   let hasFailed = false;
   const suite = await runSuite(
     {
@@ -94,30 +97,30 @@ async function test({ files, lab, test: name, seeds, edits }: Asked): Promise<Ra
       jobs: JOBS,
     },
     {
-      scenario: (result) => {
-        report.scenario(result);
+      scenario: (bare) => {
+        const result = withAccount(bare);
+        print(queue.add(result));
         if (isWatched && result.verdict === "pass") draw(result);
         if (result.verdict !== "fail" || hasFailed) return;
         // A terminal waits for the simplest failure. Here the first one can be read while the other tests run.
         hasFailed = true;
-        report.tellHeld();
+        print(queue.release());
         draw(result);
       },
-      progress: (done, total) => report.progress(done, total),
+      progress: (done, total) => {
+        print(queue.overdue());
+        report.progress(done, total);
+      },
     },
   );
+  print(queue.release());
   report.end(suite);
   const passed = suite.scenarios.filter(({ verdict }) => verdict === "pass").length;
   return { role, tests: scenarios.length, passed, runs: hashesOf(suite.scenarios) };
 }
 
-/** The report has written a failure's page already. */
-function draw(result: ScenarioResult): void {
-  const written = readdirSync(`/${FAILURES}`).find((name) => name.endsWith(".html"));
-  const page =
-    written === undefined
-      ? pageOfRun(result, DEFAULT_IMPL, pageParts("timeline-page"))
-      : readFileSync(`/${FAILURES}/${written}`, "utf8");
+function draw(result: ExplainedResult): void {
+  const page = pageOfRun(result, DEFAULT_IMPL, pageParts("timeline-page"));
   if (page !== undefined) tell({ kind: "timeline", token: result.shown!.token, page });
 }
 

@@ -1,10 +1,10 @@
 import type { RunOutcome } from "../run/outcome";
-import type { KitIdentity, ScenarioResult, SuiteResult } from "../run/result";
+import type { KitIdentity } from "../run/result";
 import { thoroughnessOfTests } from "../run/thoroughness";
-import { accountFor } from "../explain/account";
 // Types only: the schema's library is loaded by those alone who read such a file.
 import type { Results } from "./results-schema";
 import { labScores } from "./terminal/summary";
+import type { ExplainedResult, ExplainedSuite } from "../explain/explain";
 
 /** What the file says apart from the results themselves. */
 export interface ResultsContext {
@@ -22,16 +22,16 @@ function runOf({ lab, scenario, ...run }: RunOutcome): Run {
   return run.verdict === "pass" ? { ...run, story: [], logs: [] } : run;
 }
 
-function scenarioOf(result: ScenarioResult): Results["scenarios"][number] {
+function scenarioOf(result: ExplainedResult): Results["scenarios"][number] {
   const { lab, scenario, title, points, earned, verdict, isComplete, seedsPlanned, wallMs, shown } = result;
   const runs = result.runs.map((run) =>
-    run === shown ? { ...runOf(run), diagnosis: accountFor(run, result.trace).diagnosis } : runOf(run),
+    run === shown ? { ...runOf(run), diagnosis: result.account?.diagnosis } : runOf(run),
   );
   return { lab, scenario, title, points, earned, verdict, isComplete, seedsPlanned, wallMs, runs };
 }
 
 /** The results as `--json` writes them. */
-export function resultsOf(suite: SuiteResult, { kit, seeds, verdict, exitCode }: ResultsContext): Results {
+export function resultsOf(suite: ExplainedSuite, { kit, seeds, verdict, exitCode }: ResultsContext): Results {
   const { impl, submissionHash, problems, scenarios, isInterrupted, fault, wallMs } = suite;
   return {
     format: "raftlab/results/1",

@@ -10,13 +10,10 @@ import type { RunReply, RunRequest } from "../run/child/child-messages";
 import type { Compared, Smaller } from "../run/result";
 import type { Comparer } from "../run/suite";
 import { parseToken, type RunName } from "../course/token";
-import { line } from "../base/text/shown";
-import { keepToken } from "../cli/kept-token";
 import { simplestOf } from "../explain/simplest";
 import { Deadline } from "./deadline";
-import { failuresFolder } from "../cli/kept-failure";
-import { sayAside } from "../cli/say";
 import { isStuck } from "../run/early-stop";
+import { withAccount } from "../explain/explain";
 
 type Run = (request: RunRequest) => Promise<RunReply>;
 
@@ -26,18 +23,23 @@ interface Attempts {
   isOver(share?: number): boolean;
 }
 
-/** For the simplest failure of the first lab part that has any; it takes {@link SHRINK_WITHIN_S} at most. */
-export function comparedForFirst(): Comparer {
+/** Hears what a comparison does. */
+interface Listener {
+  begins(): void;
+  foundSmaller(token: string): void;
+}
+
+/** Compares only the simplest failure of the first lab part that has any. That takes {@link SHRINK_WITHIN_S} at most. */
+export function firstFailureComparer(listener: Listener): Comparer {
   let isFirst = true;
   return async (failed, pool) => {
-    const simplest = isFirst ? simplestOf(failed) : undefined;
+    const simplest = isFirst ? simplestOf(failed.map(withAccount)) : undefined;
     isFirst = false;
     const { shown, trace } = simplest ?? {};
     // An endless loop explains itself. To compare long traces takes too long.
     if (shown === undefined || isStuck(simplest!) || trace === undefined || trace.length > COMPARE_TRACE_MAX)
       return undefined;
-    if (process.stderr.isTTY)
-      sayAside(line`\r\x1b[KComparing the failure with other runs for at most ${SHRINK_WITHIN_S} s …`);
+    listener.begins();
     const deadline = new Deadline(SHRINK_WITHIN_S * 1_000, pool);
     const run: Run = (request) => deadline.run(pool, request);
     const compared: Compared = {};
@@ -49,7 +51,8 @@ export function comparedForFirst(): Comparer {
     } finally {
       deadline.end();
     }
-    return { ...simplest!, ...compared };
+    if (compared.smaller !== undefined) listener.foundSmaller(compared.smaller.token);
+    return { ...failed.find((each) => each.shown === shown)!, ...compared };
   };
 }
 
@@ -64,7 +67,6 @@ async function smallerThan(name: RunName, { run, isOver }: Attempts): Promise<Sm
   const search = { run, isSameFailure: sameFailureBy(diagnose), isOver: () => isOver() };
   const { first, best, token, isComplete } = await new Shrinker(name, search).shrink();
   if (best === undefined || best === first) return undefined;
-  keepToken(token, failuresFolder());
   const size = `${extentInWords(best.extent)}${isComplete ? "" : `; after ${SHRINK_WITHIN_S} s of shrinking`}`;
   return { token, size };
 }

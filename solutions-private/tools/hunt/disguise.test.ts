@@ -2,13 +2,13 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { HUNT_FILE } from "../../../tester/engine/realm/entries";
-import { accountFor } from "../../../tester/explain/account";
 import { runInProcess } from "../../../tester/run/debugger/in-process";
 import type { ScenarioResult } from "../../../tester/run/result";
 import { findScenario } from "../../../tester/course/registry";
 import { allMutants, REFERENCE, sourcesOf } from "../../programs/bank";
 import { drawFor } from "./deal";
 import { disguised } from "./disguise";
+import { explain } from "../../../tester/explain/explain";
 
 const KEY = Buffer.from("a key");
 const written = (name: string, student: string): Promise<string> => {
@@ -46,11 +46,13 @@ test("it has no comments, is the same each time, and differs from others in many
 test("beside the form for the answer, the tester tells what happened, and nothing about the rule", async () => {
   const text = await written("two-votes-a-term", "ada");
   const open = await run(text, "2a", "duelling-candidates");
-  expect(accountFor(open.shown!, open.trace).failure!.rule).toContain("a server votes for at most one candidate");
+  expect(explain({ shown: open.shown!, trace: open.trace }).failure!.rule).toContain(
+    "a server votes for at most one candidate",
+  );
   writeFileSync(join(folder, HUNT_FILE), "");
   const kept = await run(text, "2a", "duelling-candidates");
   expect(kept.shown!.violation!.what).toBe(open.shown!.violation!.what);
-  const { diagnosis, failure } = accountFor(kept.shown!, kept.trace);
+  const { diagnosis, failure } = explain({ shown: kept.shown!, trace: kept.trace });
   expect([diagnosis, failure!.rule, failure!.often, failure!.readAgain, failure!.story]).toEqual([
     undefined,
     "",

@@ -5,11 +5,12 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser } from "playwright-core";
 import { pageParts } from "../../../tester/report/page-parts";
-import { pageOfRun } from "../../../tester/cli/failure-files";
+import { pageOfRun } from "../../../tester/report/timeline/run-page";
 import type { RunReply } from "../../../tester/run/child/child-messages";
 import type { Failure } from "./failures";
 import { IMPL } from "./play";
 import { withPalette } from "./png";
+import { withAccount } from "../../../tester/explain/explain";
 
 /** The window; of it the picture shows what is below the page's own words. px */
 const WINDOW = { width: 1_100, height: 700 };
@@ -17,7 +18,7 @@ const WINDOW = { width: 1_100, height: 700 };
 export const PICTURE = { width: 1_100, height: 520 };
 
 function pageFor({ outcome, trace, states }: RunReply): string {
-  return pageOfRun({ shown: outcome, trace, states }, IMPL, pageParts("timeline-page"))!;
+  return pageOfRun(withAccount({ shown: outcome, trace, states }), IMPL, pageParts("timeline-page"))!;
 }
 
 /** A PNG of the page at the violation, or at the rule that was broken first. */

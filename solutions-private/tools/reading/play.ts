@@ -1,5 +1,4 @@
 /** The failures that stand in docs/students/reading-a-failure.md: their runs, played again. */
-import { accountFor } from "../../../tester/explain/account";
 import { failureText } from "../../../tester/report/failure";
 import { paintFor } from "../../../tester/report/terminal/paint";
 import { fileNameOf } from "../../../tester/cli/failure-files";
@@ -10,6 +9,7 @@ import { parseToken } from "../../../tester/course/token";
 import { allMutants } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Failure } from "./failures";
+import { explain } from "../../../tester/explain/explain";
 
 /** What a student's own folder is called. */
 export const IMPL = "starter";
@@ -32,5 +32,5 @@ export async function play({ mutant: name, token }: Failure): Promise<RunReply> 
 /** The message as a terminal shows it to whom the program is theirs. */
 export function messageOf({ outcome, trace }: RunReply): string {
   const timeline = `.raftlab/failures/starter-${fileNameOf(outcome.token)}.html`;
-  return failureText(accountFor(outcome, trace), { impl: IMPL, paint: paintFor(false), timeline }).slice(1);
+  return failureText(explain({ shown: outcome, trace }), { impl: IMPL, paint: paintFor(false), timeline }).slice(1);
 }

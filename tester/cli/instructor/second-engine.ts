@@ -1,6 +1,6 @@
 /** `raftlab replay TOKEN --engine quickjs`: the same run once more in another engine, compared event by event. */
 import { collectSubmission } from "../../grade/intake/submission";
-import { traceOf } from "../../explain/account";
+import { traceOf } from "../../explain/parsed-trace";
 import { warningsText } from "../../report/problems";
 import { compile } from "../../run/gate/compile";
 import { EXIT } from "../../run/outcome";

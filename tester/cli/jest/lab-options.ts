@@ -1,5 +1,4 @@
 import { DEFAULT_IMPL } from "../../report/run-commands";
-import type { TerminalOptions } from "../../report/terminal/terminal";
 import type { SuiteOptions } from "../../run/suite";
 import type { SeedChoice } from "../../course/tiers";
 import { chooseSeed, chooseSeeds, protocolFor } from "../choose";
@@ -7,6 +6,7 @@ import { chooseScenarios, filterScenarios, type Scenario } from "../../course/ch
 import { chooseJobs } from "../../run/jobs";
 import { endOf } from "../../run/early-stop";
 import { checkImpl } from "../submission";
+import type { SuiteOutputOptions } from "../suite-output";
 
 /** What `make test-2a` was asked for: SEED, SEEDS, BASE, TEST, IMPL, PROTOCOL, JOBS, SHRINK, FIRST, ALL; one left empty counts as not given. */
 export interface LabOptions {
@@ -25,7 +25,7 @@ export interface LabOptions {
 }
 
 /** What of the results is printed in full. */
-export type ReportChoice = Pick<TerminalOptions, "verbose" | "tellsAll">;
+export type ReportChoice = Pick<SuiteOutputOptions, "verbose" | "tellsAll">;
 
 function valueOf(text: string | undefined): string | undefined {
   return text === undefined || text === "" ? undefined : text;

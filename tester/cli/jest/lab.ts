@@ -1,4 +1,3 @@
-import { accountFor } from "../../explain/account";
 import { failureText } from "../../report/failure";
 import { notStartedText } from "../../report/terminal/not-started";
 import { paintFor } from "../../report/terminal/paint";
@@ -8,10 +7,11 @@ import { runSuite } from "../../run/suite";
 import { shown } from "../../base/text/shown";
 import { labOptions, type LabOptions } from "./lab-options";
 import { giveUp, NAME_PATTERN, SKIP_REST, told, TOLD_MARK, type SuiteMessage } from "./channel";
-import { comparedForFirst } from "../../search/compare-failure";
+import { comparedForFirst } from "../comparing-runs";
 import { keepFailure } from "../kept-failure";
 import { keepLatest } from "../latest-results";
 import { UsageError } from "../../base/usage-error";
+import { explain } from "../../explain/explain";
 
 /** jest's own limit must never be what ends a test: runs have limits of their own. */
 const NEVER_MS = 2 ** 31 - 1;
@@ -102,7 +102,7 @@ function expectPass(answer: Answer, impl: string): void {
     verdict === "not-started" && violation !== undefined
       ? notStartedText(violation, impl, paint)
       : run !== undefined
-        ? failureText(accountFor(run, answer.trace), { impl, paint })
+        ? failureText(explain({ shown: run, trace: answer.trace }), { impl, paint })
         : "";
   // Jest takes a line that begins with "at" for a frame, and prints that file's lines with all control characters.
   throw failing(`${TOLD_MARK} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1in ")}`);

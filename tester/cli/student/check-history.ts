@@ -1,5 +1,5 @@
 import { FILE_MOST } from "../../history/read/limits";
-import { HistoryReader, MODELS, type History, type ModelName } from "../../history/read/history";
+import { HistoryReader, MODELS, type ParsedHistory, type ModelName } from "../../history/read/history";
 import { BUDGET } from "../../laws/linearizability/budget";
 import { FileError, readFileUpTo } from "../../base/platform/text-file";
 import { historyPage } from "../../history/report/html";
@@ -68,7 +68,7 @@ function stepsOf(asked: string): number {
 }
 
 /** @returns the error of a file that can't be read */
-function historyIn(file: string, name: string, model: ModelName | "auto"): History | FileError {
+function historyIn(file: string, name: string, model: ModelName | "auto"): ParsedHistory | FileError {
   let bytes: Uint8Array;
   try {
     bytes = file === "-" ? readStandardInput(FILE_MOST) : readFileUpTo(file, FILE_MOST);
@@ -88,7 +88,7 @@ function historyIn(file: string, name: string, model: ModelName | "auto"): Histo
 }
 
 /** Why there is nothing to judge, a sentence each. */
-function nonsenseIn(name: string, { problems, operations }: History): string[] {
+function nonsenseIn(name: string, { problems, operations }: ParsedHistory): string[] {
   const sentences = problems.slice(0, MOST_PROBLEMS).map(({ line, text }) => `${name}: line ${line} ${text}.`);
   const more = problems.length - sentences.length;
   if (more > 0) sentences.push(`${name}: ${more} more lines can't be understood.`);
@@ -97,7 +97,12 @@ function nonsenseIn(name: string, { problems, operations }: History): string[] {
 }
 
 /** What can't be judged is neither right nor wrong. */
-function tellNonsense(file: string, sentences: string[], { json }: CheckHistoryOptions, history?: History): number {
+function tellNonsense(
+  file: string,
+  sentences: string[],
+  { json }: CheckHistoryOptions,
+  history?: ParsedHistory,
+): number {
   for (const sentence of sentences) sayAside(line`raftlab: ${shown(sentence)}`);
   const headline = "Unknown: the history can't be understood, so it was not checked.";
   sayAside(shown(headline));

@@ -1,15 +1,8 @@
-import { join } from "node:path";
-import { BUILT } from "../../base/outputs";
-import { Explorer, type Bounds, type Coverage } from "../../search/explorer";
-import { Journal } from "../../search/journal";
-import { projectRoot } from "../../base/kit-root";
+import type { Bounds, Coverage } from "../../search/explorer";
 import { accountOf } from "../../explain/account";
 import { failureText } from "../../report/failure";
 import { progressOn } from "../../report/terminal/progress";
-import { GivenUp } from "../../base/fault";
-import { kitIdentity } from "../../run/kit-identity";
 import { EXIT } from "../../run/outcome";
-import { Pool } from "../../run/child/pool";
 import { labPart, labs, protocolOfLab } from "../../course/registry";
 import { line, shownLines } from "../../base/text/shown";
 import { chooseSeed } from "../choose";
@@ -22,6 +15,7 @@ import { paintOfOutput, say } from "../say";
 import { submissionFolder, type SubmissionAsked } from "../submission";
 import { UsageError } from "../../base/usage-error";
 import { jsonFile } from "../../base/text/json";
+import { exploreProgram } from "../../search/explore-program";
 
 /** Options of `raftlab explore`, as typed. */
 export interface ExploreOptions extends SubmissionAsked {
@@ -71,38 +65,16 @@ export async function explore(lab: string, options: ExploreOptions): Promise<num
   const impl = submissionFolder(options, protocolOfLab(lab));
   const program = await compiledFor(lab, impl, protocolOfLab(lab));
   if (program === undefined) return EXIT.fail;
-  const name = `${lab}-${bounds.servers}-${bounds.deviations}-${bounds.within}-${bounds.seed}-${program.hash.slice(0, 12)}`;
-  const file = join(projectRoot(), BUILT, "explore", `${name}.jsonl`);
-  const journal = new Journal(file, { ...bounds, kit: kitIdentity().hash, submission: program.hash }, options.fresh);
-  if (journal.size > 0)
-    say(line`Continuing an earlier search of ${journal.size} groups of schedules (--fresh starts over).`);
-
-  const pool = new Pool(program, chooseJobs(options.jobs));
-  const signal = interruptSignal();
-  signal.addEventListener("abort", () => pool.close());
   const progress = progressOn(process.stderr);
-  const beganAtMs = performance.now();
-  let coverage: Coverage = { runs: 0, alike: 0, found: [], unknown: 0 };
-  const explorer = new Explorer(bounds, {
-    run: (request) => pool.run(request),
-    isDone: (edits) => journal.isDone(edits),
-    done: (edits) => journal.done(edits),
-    progress: (now, total) => {
-      coverage = now;
-      progress.update(now.runs, total);
-    },
+  const { coverage, isComplete, wallMs } = await exploreProgram(program, bounds, {
+    jobs: chooseJobs(options.jobs),
+    signal: interruptSignal(),
+    isFresh: options.fresh ?? false,
     stopsAtFirst: !options.keepGoing,
-  });
-  const isComplete = await explorer.explore().then(
-    () => true,
-    (error: unknown) => {
-      if (error instanceof GivenUp) return false;
-      throw error;
-    },
-  );
-  pool.close();
-  progress.clear();
-  const wallMs = performance.now() - beganAtMs;
+    resumes: (groups) =>
+      say(line`Continuing an earlier search of ${groups} groups of schedules (--fresh starts over).`),
+    progress: (runs, total) => progress.update(runs, total),
+  }).finally(() => progress.clear());
   for (const outcome of coverage.found.slice(0, 1))
     say(line`${failureText(accountOf(outcome), { impl, paint: paintOfOutput() })}\n`);
   // Numbers and words of the kit's own.

@@ -5,7 +5,7 @@ import { shown } from "../../base/text/shown";
 import { chooseSeed, chooseSeeds, protocolFor } from "../choose";
 import { chooseScenarios, filterScenarios } from "../../course/choose-tests";
 import { chooseJobs } from "../../run/jobs";
-import { comparedForFirst } from "../../search/compare-failure";
+import { comparedForFirst } from "../comparing-runs";
 import { confinementFrom } from "../../run/sandbox/choose-confinement";
 import { interruptSignal } from "../interrupt";
 import { terminalReport, writeResults } from "../output";

@@ -17,7 +17,7 @@ import { WholeStore, wholeStoreInsight } from "../../laws/linearizability/whole-
 import { kitRoot } from "../../base/kit-root";
 import { spreadOf, type Spread } from "./spread";
 
-type History = readonly Operation<KeyValueInput, KeyValueOutput>[];
+type Operations = readonly Operation<KeyValueInput, KeyValueOutput>[];
 type Kind = ReturnType<typeof check>["kind"];
 
 /** What the checker needs to judge one history, in a warm process. */
@@ -58,24 +58,24 @@ function measured(
   return { history, operations: operations.length, verdict: expected, targetMs, wallMs: spreadOf(wallMs) };
 }
 
-function byKey(history: History): Kind {
+function byKey(history: Operations): Kind {
   return check(keyValue, history, undefined, keyValueInsight).kind;
 }
 
-function whole(history: History): Kind {
+function whole(history: Operations): Kind {
   const store = new WholeStore(history.map(({ input }) => input.key));
   return check(store, history, undefined, wholeStoreInsight(store)).kind;
 }
 
 /** With nothing but the model: what the bare search is worth. */
-function bare(history: History): Kind {
+function bare(history: Operations): Kind {
   return check(new WholeStore(history.map(({ input }) => input.key)), history).kind;
 }
 
 /** A sample that nobody here wrote, by its file's name. */
-function sampleOf(name: string): History {
+function sampleOf(name: string): Operations {
   const file = join(kitRoot(), "tester", "history", "read", "samples", `${name}.txt`);
-  return plainTexts(readHistory(readFileSync(file, "utf8")).operations as History)!;
+  return plainTexts(readHistory(readFileSync(file, "utf8")).operations as Operations)!;
 }
 
 /** A hundred appends for each get: what the key holds becomes as long as the history. */

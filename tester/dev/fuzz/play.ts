@@ -8,7 +8,6 @@ import { kitRoot } from "../../base/kit-root";
 import { LoadedProgram } from "../../engine/realm/realm";
 import { logText } from "../../report/log";
 import { paintFor } from "../../report/terminal/paint";
-import { TerminalReport } from "../../report/terminal/terminal";
 import { compile } from "../../run/gate/compile";
 import { findScenario, labPart } from "../../course/registry";
 import { runOnce, type MailboxWrapper } from "../../run/run";
@@ -18,6 +17,7 @@ import type { SuiteResult } from "../../run/result";
 import { messageFrom } from "../../run/child/checked-answer";
 import { line, shown } from "../../base/text/shown";
 import { Trace } from "../../engine/trace/trace";
+import { SuiteOutput } from "../../cli/suite-output";
 
 /** Short tests of every lab, with all kinds of effects in them. */
 export const SHORT = [
@@ -89,7 +89,7 @@ export function read(message: string, run: RunName, folder: string): void {
 export function report(suite: SuiteResult, folder: string): void {
   if (suite.fault !== undefined) throw new Error(suite.fault);
   const failures = { folder, parts: () => pageParts("timeline-page") };
-  const told = new TerminalReport({ write: print, paint: paintFor(false), impl: "starter", verbose: true, failures });
+  const told = new SuiteOutput({ write: print, paint: paintFor(false), impl: "starter", verbose: true, failures });
   if (suite.problems.length > 0) told.problems(suite.problems);
   for (const result of suite.scenarios) told.scenario({ ...result, wallMs: 0 });
   told.end({ ...suite, wallMs: 0 });

@@ -7,12 +7,12 @@ import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { Findings } from "../finding";
 import { Acceptor } from "./acceptor";
 import { Candidacy } from "./candidacy";
-import { replyOf, requestOf, type Promised, type Reply, type Request } from "../../protocols/px/message";
+import { replyOf, requestOf, type Promised, type Reply, type PaxosRequest } from "../../protocols/px/message";
 import type { RuleName } from "./rule";
 
 interface Call {
   send: EventOf<"send">;
-  request: Request;
+  request: PaxosRequest;
   /** More than one where the network repeated the request: any of them may be the one that returned. */
   answers: Reply[];
 }
@@ -84,7 +84,7 @@ export class Watch {
     if (request?.kind === "decide") seen.decided = Math.max(seen.decided, lastOf(request));
   }
 
-  private proposes(event: EventOf<"send">, { ballot, proposals }: Request & { kind: "accept" }): void {
+  private proposes(event: EventOf<"send">, { ballot, proposals }: PaxosRequest & { kind: "accept" }): void {
     const { server } = event;
     const { acceptor, candidacy } = this.seen[server];
     const who = this.findings.name(server);
@@ -151,7 +151,7 @@ export class Watch {
   private promises(
     event: EventOf<"answer">,
     candidate: NodeId,
-    { ballot, from }: Request & { kind: "prepare" },
+    { ballot, from }: PaxosRequest & { kind: "prepare" },
     told: Promised,
   ): void {
     const { server } = event;
@@ -198,7 +198,11 @@ export class Watch {
   }
 
   /** An answer to a proposal reaches its leader. */
-  private accepted({ from }: EventOf<"return">, call: Call, { ballot, proposals }: Request & { kind: "accept" }): void {
+  private accepted(
+    { from }: EventOf<"return">,
+    call: Call,
+    { ballot, proposals }: PaxosRequest & { kind: "accept" },
+  ): void {
     if (!call.answers.some(({ promised }) => promised <= ballot)) {
       this.refused.set(call.send.server, { ballot, higher: Math.max(...call.answers.map(({ promised }) => promised)) });
       return;

@@ -1,5 +1,5 @@
 import { DEFAULT_IMPL } from "../../report/run-commands";
-import { accountFor, accountOf, type Account } from "../../explain/account";
+import { accountOf, type Account } from "../../explain/account";
 import { failureText } from "../../report/failure";
 import { fitted } from "../../report/terminal/fitted";
 import { outlineText } from "../../report/outline";
@@ -9,6 +9,7 @@ import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import { cutShown, paragraph, shown, type Shown } from "../../base/text/shown";
 import type { TestGrade } from "../result";
+import { explain } from "../../explain/explain";
 
 /** Most characters of a trace that is diagnosed or drawn: the longest have 20,000,000. The grader itself reads it. */
 export const TRACE_MAX = 40_000_000;
@@ -34,7 +35,7 @@ export function failureOf(result: ScenarioResult, sources: string): TestGrade["f
 /** The trace is a child's word: one that makes no sense is no reason for anybody to go without a grade. */
 function accountFrom(run: RunOutcome, trace: string | undefined): Account {
   try {
-    return accountFor(run, trace !== undefined && trace.length > TRACE_MAX ? undefined : trace);
+    return explain({ shown: run, trace: trace !== undefined && trace.length > TRACE_MAX ? undefined : trace });
   } catch {
     return accountOf(run);
   }

@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 import pLimit from "p-limit";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import type { PageParts } from "../../report/markup";
-import { pageOfRun } from "../../cli/failure-files";
+import { pageOfRun } from "../../report/timeline/run-page";
 import { compileIn } from "../../run/gate/compile-in-child";
 import { KitFault } from "../../base/fault";
 import { machineSentence } from "../../base/machine-error";
@@ -23,6 +23,7 @@ import { TIMELINES, timelineFile } from "./reports";
 import { BANNER, PAGE_FOLDERS, pageFolder, type Reader } from "./student-folder";
 import type { Grade, TestGrade } from "../result";
 import { writeWholeFile } from "../../base/whole-file";
+import { withAccount } from "../../explain/explain";
 
 /** Of which failed tests: the first of each lab part, all, or none. */
 export const TIMELINE_CHOICES = ["first", "all", "none"] as const;
@@ -206,7 +207,7 @@ async function pageOf(wanted: WantedTimeline, means: TimelineMeans): Promise<str
   if (result?.shown?.violation?.what !== failure!.violation.what) return undefined;
   if (result.trace !== undefined && result.trace.length > TRACE_MAX) return undefined;
   try {
-    const page = pageOfRun(result, DEFAULT_IMPL, parts);
+    const page = pageOfRun(withAccount(result), DEFAULT_IMPL, parts);
     return wanted.reader === "students" ? page : page?.replace("<body>", () => `<body>\n${BANNER}`);
   } catch {
     // The trace is a child's word, and makes no sense.

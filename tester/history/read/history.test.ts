@@ -3,10 +3,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { encode } from "../../engine/trace/codec";
 import type { TraceEvent } from "../../engine/trace/event";
-import { readHistory, type History, type ModelName } from "./history";
+import { readHistory, type ParsedHistory, type ModelName } from "./history";
 
 /** A history's operations in short: client, words, from, to. */
-function told({ model, operations }: History): string[] {
+function told({ model, operations }: ParsedHistory): string[] {
   return operations.map(
     ({ client, input, output, invokedAt, returnedAt }) =>
       `${client} ${model.tell(input, output)} ${invokedAt}-${returnedAt ?? ""}`,

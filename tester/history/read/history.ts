@@ -16,7 +16,7 @@ export const MODELS = ["key-value", "register"] as const;
 export type ModelName = (typeof MODELS)[number];
 
 /** What clients asked for and saw, from a file of any format. */
-export interface History {
+export interface ParsedHistory {
   name: ModelName;
   // Which model's is known at run time only; a model takes what its own vocabulary has made.
   model: Model<unknown, unknown, string>;
@@ -77,7 +77,7 @@ export class HistoryReader {
   }
 
   /** No more pieces. */
-  end(): History {
+  end(): ParsedHistory {
     this.lines.end();
     if (!this.hasZeros) this.format.end();
     if (this.lines.fault !== undefined) this.problems.push(this.lines.fault);
@@ -114,7 +114,7 @@ export class HistoryReader {
 }
 
 /** A history from a file's whole text. */
-export function readHistory(text: string, choice: ModelName | "auto" = "auto"): History {
+export function readHistory(text: string, choice: ModelName | "auto" = "auto"): ParsedHistory {
   const reader = new HistoryReader(choice);
   reader.feed(text);
   return reader.end();

@@ -17,7 +17,7 @@ export interface Promised {
   snapshot: number;
 }
 
-export type Request =
+export type PaxosRequest =
   | { kind: "prepare"; ballot: number; from: number }
   /** `decided`: all slots up to this one are, as the leader says. */
   | { kind: "accept"; ballot: number; proposals: SlotCommand[]; decided?: number | undefined }
@@ -60,7 +60,7 @@ function decisionsOf(value: unknown): { decided: SlotCommand[]; snapshot: number
 }
 
 /** A call between replicas; `undefined` where it is none of these, or can't be read. */
-export function requestOf({ method, args }: EventOf<"send">): Request | undefined {
+export function requestOf({ method, args }: EventOf<"send">): PaxosRequest | undefined {
   if (!method.startsWith("Replica.")) return undefined;
   const { ballot, from, proposals, decisions, decided } = fieldsOf(args);
   if (!isCount(ballot)) return undefined;

@@ -1,9 +1,9 @@
-import type { ScenarioResult } from "../../run/result";
 import { FAILED, FAILED_RESULT, outcomeWith, PASSED_RESULT, resultWith, VIOLATION } from "../../run/result.fixture";
 import { RULES } from "../../explain/raft/rule";
 import { TraceBuilder } from "../../explain/raft/trace-builder.fixture";
 import { paintFor } from "./paint";
 import { groupedLines, passedLine, tableHead } from "./test-lines";
+import { withAccount, type ExplainedResult } from "../../explain/explain";
 
 const plain = paintFor(false);
 
@@ -26,7 +26,7 @@ test("the others stand under what they broke, each with its time and token", () 
     resultWith([outcomeWith()], { verdict: "unknown", isComplete: false }),
     resultWith([], { verdict: "unknown", isComplete: false, shown: undefined }),
   ];
-  expect(groupedLines(results, plain).join("\n")).toBe(`FAILED: At most one leader per term
+  expect(groupedLines(results.map(withAccount), plain).join("\n")).toBe(`FAILED: At most one leader per term
      1.204 s  2a/initial-election/7
      1.204 s  2a/initial-election/7
 FAILED: No needless election
@@ -40,14 +40,14 @@ Not run
 });
 
 /** A run in which S0's term goes back. */
-function failedBackwards(token: string): ScenarioResult {
+function failedBackwards(token: string): ExplainedResult {
   const stage = new TraceBuilder();
   stage.state(0, 3);
   stage.fire(0);
   stage.state(0, 2);
   const violation = { ...VIOLATION, ...stage.violation("terms-only-grow", [0]) };
   const trace = stage.events.map((event) => JSON.stringify(event)).join("\n");
-  return resultWith([{ ...FAILED, token, violation }], { verdict: "fail", trace });
+  return withAccount(resultWith([{ ...FAILED, token, violation }], { verdict: "fail", trace }));
 }
 
 test("failures with one certain cause stand together; a cause that was told isn't told again", () => {
@@ -55,5 +55,5 @@ test("failures with one certain cause stand together; a cause that was told isn'
   const rule = `FAILED, broken first: ${RULES["terms-only-grow"].words}`;
   expect(groupedLines([other], plain)[0]).toBe(rule);
   expect(groupedLines([other], plain, 80, told)[0]).toBe("FAILED, the same rule broken first:");
-  expect(groupedLines([other], plain, 80, FAILED_RESULT)[0]).toBe(rule);
+  expect(groupedLines([other], plain, 80, withAccount(FAILED_RESULT))[0]).toBe(rule);
 });

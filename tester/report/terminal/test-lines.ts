@@ -13,10 +13,10 @@ import {
   type Spoken,
 } from "../../base/text/shown";
 import { secondsOf } from "../../engine/trace/event";
-import { accountFor } from "../../explain/account";
 import { fitted } from "./fitted";
 import type { Paint } from "./paint";
 import { WIDTH } from "./width";
+import type { ExplainedResult } from "../../explain/explain";
 
 /** The names of tests in the table are cut at this width, so that a line has 80 columns. */
 const TITLE_WIDTH = 41;
@@ -52,13 +52,13 @@ export function passedLine({ title, runs }: ScenarioResult, paint: Paint): Shown
 }
 
 /** The rule that was broken first, where the events of the run prove it. */
-function certainCause({ shown: run, trace }: ScenarioResult): string | undefined {
-  const failure = run && accountFor(run, trace).failure;
+function certainCause({ account }: ExplainedResult): string | undefined {
+  const failure = account?.failure;
   return failure?.origin?.isCertain === true ? failure.cause : undefined;
 }
 
 /** Why a test has no points, in words that several tests may share. `told` is the failure that was told in full. */
-function reasonOf(result: ScenarioResult, told: ScenarioResult | undefined): Shown {
+function reasonOf(result: ExplainedResult, told: ExplainedResult | undefined): Shown {
   const { verdict, shown: run, isComplete } = result;
   if (run === undefined) return line`Not run`;
   if (verdict === "fail") {
@@ -72,19 +72,19 @@ function reasonOf(result: ScenarioResult, told: ScenarioResult | undefined): Sho
 }
 
 /** `5.089 s  2a/re-election/1`: when in virtual time, and the run's token. */
-function runLine({ lab, scenario, shown: run }: ScenarioResult): Shown {
+function runLine({ lab, scenario, shown: run }: ExplainedResult): Shown {
   const at = run?.violation === undefined ? line`` : secondsOf(run.violation.atUs);
   return line`  ${aligned(at, 10)}  ${shownLine(run?.token ?? `${lab}/${scenario}`)}`;
 }
 
 /** Tests that didn't pass, a line each, under what they broke. `told` is the failure that was told in full, if any. */
 export function groupedLines(
-  results: readonly ScenarioResult[],
+  results: readonly ExplainedResult[],
   paint: Paint,
   width = WIDTH,
-  told?: ScenarioResult,
+  told?: ExplainedResult,
 ): Shown[] {
-  const groups = new Map<Shown, ScenarioResult[]>();
+  const groups = new Map<Shown, ExplainedResult[]>();
   for (const result of results) {
     const reason = reasonOf(result, told);
     groups.set(reason, [...(groups.get(reason) ?? []), result]);

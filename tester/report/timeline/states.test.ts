@@ -2,13 +2,13 @@ import { raftServers, type RaftState } from "../../explain/raft/server-tracker";
 import type { Happening } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { Trace } from "../../engine/trace/trace";
-import { History } from "./states";
+import { StatesOverTime } from "./states";
 
 /** The servers after each of these. `told` are fields after the happening of that position. */
 function after(happenings: Happening[], told: Inspected[] = []): (place: number) => readonly RaftState[] {
   const trace = new Trace();
   for (const happening of happenings) trace.record(trace.events.length, happening);
-  const history = new History(trace.events, told, raftServers(2));
+  const history = new StatesOverTime(trace.events, told, raftServers(2));
   return (place) => history.at(place) as readonly RaftState[];
 }
 

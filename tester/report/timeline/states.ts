@@ -27,7 +27,7 @@ function looksAlike(a: ServerState, b: ServerState): boolean {
 }
 
 /** The states of a whole run, at any event. */
-export class History {
+export class StatesOverTime {
   private readonly blank: ServerState;
   /** By server, ascending: each change. */
   private readonly changes: Since[][];

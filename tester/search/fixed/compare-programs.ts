@@ -1,6 +1,6 @@
 /** Runs the code before and after an edit side by side, for a limited time. */
 import pLimit from "p-limit";
-import type { Programs } from "./fix-check";
+import { FixCheck, type Finding, type NoAnswer, type Programs } from "./fix-check";
 import { certainRuleBy } from "../shrink/same-failure";
 import { diagnose } from "../../explain/explainers";
 import type { Program } from "../../engine/realm/program";
@@ -8,6 +8,17 @@ import { GivenUp } from "../../base/fault";
 import { FIXED_WITHIN_S } from "../../run/limits";
 import { Pool } from "../../run/child/pool";
 import { Deadline } from "../deadline";
+import type { RunName } from "../../course/token";
+
+/** Finds out whether an edit fixed a failed run. Returns undefined if the time ran out or the signal came. */
+export function checkFix(
+  programs: { before: Program; after: Program },
+  failed: RunName,
+  smaller: RunName | undefined,
+  { progress, ...plan }: { jobs: number; signal: AbortSignal; progress: (done: number, total: number) => void },
+): Promise<Finding | NoAnswer | undefined> {
+  return comparePrograms(programs, plan, (both) => new FixCheck(failed, smaller, { ...both, progress }).answer());
+}
 
 /** @returns what `ask` comes to, or `undefined` where {@link FIXED_WITHIN_S} or `signal` ended it before */
 export async function comparePrograms<T>(

@@ -1,7 +1,7 @@
 import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import { VIOLATION } from "../../run/result.fixture";
 import type { RunName } from "../../course/token";
-import { Inquiry, type Finding, type NoAnswer, type Programs } from "./fix-check";
+import { FixCheck, type Finding, type NoAnswer, type Programs } from "./fix-check";
 
 const NAME: RunName = { lab: "2a", scenario: "s", seed: 7, edits: "" };
 const FAULTS = Array.from({ length: 60 }, (_, i) => `f${i + 1}`);
@@ -36,7 +36,7 @@ function ask(
     ruleOf,
     isOver,
   };
-  return new Inquiry(NAME, { ...NAME, seed: 2, edits: "s3,f1-9" }, programs).answer();
+  return new FixCheck(NAME, { ...NAME, seed: 2, edits: "s3,f1-9" }, programs).answer();
 }
 
 test("fixed: about a hundred runs near it pass, in which the old code fails", async () => {
@@ -50,7 +50,7 @@ test("nothing waits for a run of the old code that takes too long", async () => 
   const programs = { after: replying(never), ruleOf: () => undefined, isOver: () => false };
   const before = (request: RunRequest): Promise<RunReply> =>
     request.edits === "f1" ? new Promise(() => undefined) : replying(always)(request);
-  expect(await new Inquiry(NAME, undefined, { ...programs, before }).answer()).toMatchObject({ answer: "fixed" });
+  expect(await new FixCheck(NAME, undefined, { ...programs, before }).answer()).toMatchObject({ answer: "fixed" });
 });
 
 test("unchanged: the run fails as before", async () => {

@@ -65,7 +65,7 @@ interface Pair {
 }
 
 /** Compares the two programs near one failed run. */
-export class Inquiry {
+export class FixCheck {
   private runs = 0;
   private runsBefore = 0;
   private failedBefore = 0;

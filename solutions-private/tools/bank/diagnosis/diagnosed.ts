@@ -1,6 +1,6 @@
 /** What the diagnosis says of each caught mutant's first failing run, held against the rule that was planted. */
 import type { Explanation } from "../../../../tester/explain/diagnosis";
-import { accountFor, type Account } from "../../../../tester/explain/account";
+import { type Account } from "../../../../tester/explain/account";
 import { failureText } from "../../../../tester/report/failure";
 import { paintFor } from "../../../../tester/report/terminal/paint";
 import type { Program } from "../../../../tester/engine/realm/program";
@@ -14,6 +14,7 @@ import type { Mutant, RuleName } from "../../../programs/change";
 import { playRows, rowOfMutant } from "../matrix/campaign";
 import type { MatrixJournal } from "../matrix/matrix-journal";
 import type { Field } from "../matrix/part";
+import { explain } from "../../../../tester/explain/explain";
 
 /** CPU time of a run that is known to fail: to write a long trace down takes more than to judge it. */
 const TRACE_CPU_MS = 4 * RUN_CPU_LIMIT_MS;
@@ -110,7 +111,7 @@ export async function diagnoseRun(
   if (ending.kind !== "reply" || ending.reply.outcome.violation === undefined)
     return { token: tokenOf({ lab, scenario, seed, edits: "" }) };
   const { outcome, trace } = ending.reply;
-  const account = accountFor(outcome, trace);
+  const account = explain({ shown: outcome, trace });
   const { token, stats } = outcome;
   return { token, events: stats.events, words: wordsBesideEvents(account), diagnosis: account.diagnosis };
 }

@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { comparePrograms } from "../../../../tester/search/fixed/compare-programs";
-import { Inquiry, type Answer } from "../../../../tester/search/fixed/fix-check";
+import { FixCheck, type Answer } from "../../../../tester/search/fixed/fix-check";
 import { inScratchFolder } from "../../../../tester/base/platform/scratch-folder";
 import type { Program } from "../../../../tester/engine/realm/program";
 import { compile } from "../../../../tester/run/gate/compile";
@@ -101,7 +101,7 @@ export async function askAboutPatches(mutant: Mutant, signal: AbortSignal): Prom
     const after = await patched(mutant, patch, run);
     const beganAtMs = performance.now();
     const found = await comparePrograms({ before, after }, { jobs: 2, signal }, (programs) =>
-      new Inquiry(run, undefined, programs).answer(),
+      new FixCheck(run, undefined, programs).answer(),
     );
     const wallMs = Math.round(performance.now() - beganAtMs);
     const token = `${run.lab}/${run.scenario}/${run.seed}`;

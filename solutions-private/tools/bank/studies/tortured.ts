@@ -6,12 +6,12 @@ import { builtPath } from "../../../../tester/base/outputs";
 import { judgeRecord, resultOfRecord } from "../../../../tester/live/record/judged-record";
 import { inScratchFolder } from "../../../../tester/base/platform/scratch-folder";
 import { kitRoot } from "../../../../tester/base/kit-root";
-import { accountFor } from "../../../../tester/explain/account";
 import { MAX_RAFT_STATE } from "../../../../labs/shared/small-state";
 import { rulesBrokenBy } from "../../../programs/also-broken";
 import { writeProgram } from "../../../programs/build";
 import type { Mutant } from "../../../programs/change";
 import { namingOf, type Naming } from "../diagnosis/diagnosed";
+import { explain } from "../../../../tester/explain/explain";
 
 /** What came of one program. */
 export interface Tortured {
@@ -57,7 +57,7 @@ export async function torture(mutant: Mutant, minutes: number, signal: AbortSign
     const judged = judgeRecord(file);
     if (judged.breach === undefined) return tortured;
     const { shown, trace } = resultOfRecord(file, judged);
-    const named = accountFor(shown!, trace).diagnosis?.broken.map(({ rule }) => rule) ?? [];
+    const named = explain({ shown: shown!, trace }).diagnosis?.broken.map(({ rule }) => rule) ?? [];
     const [planted, ...also] = rulesBrokenBy(mutant);
     const naming = namingOf({ planted, also, named });
     const atS = Math.round(judged.virtualUs / 100_000) / 10;

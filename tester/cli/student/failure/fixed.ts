@@ -1,4 +1,4 @@
-import { Inquiry, type Finding } from "../../../search/fixed/fix-check";
+import type { Finding } from "../../../search/fixed/fix-check";
 import { keepToken } from "../../kept-token";
 import { progressOn } from "../../../report/terminal/progress";
 import { FIXED_WITHIN_S } from "../../../run/limits";
@@ -7,7 +7,6 @@ import { parseToken, tokenOf } from "../../../course/token";
 import { line } from "../../../base/text/shown";
 import { chooseRun } from "../../choose";
 import { chooseJobs } from "../../../run/jobs";
-import { comparePrograms } from "../../../search/fixed/compare-programs";
 import { compiledFor } from "../../compiled-program";
 import { interruptSignal } from "../../interrupt";
 import { answerText, whyNoAnswer } from "./fixed-answer";
@@ -17,6 +16,7 @@ import { say } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { UsageError } from "../../../base/usage-error";
 import { jsonFile } from "../../../base/text/json";
+import { checkFix } from "../../../search/fixed/compare-programs";
 
 /** Options of `raftlab fixed`, as typed. */
 export interface FixedOptions extends SubmissionAsked {
@@ -41,9 +41,11 @@ export async function fixed(text: string, options: FixedOptions): Promise<number
   const smaller = kept.smaller === undefined ? undefined : parseToken(kept.smaller);
   const progress = progressOn(process.stderr);
   const programs = { before: kept.program, after: program };
-  const found = await comparePrograms(programs, { jobs, signal: interruptSignal() }, (both) =>
-    new Inquiry(run, smaller, { ...both, progress: (done, total) => progress.update(done, total) }).answer(),
-  ).finally(() => progress.clear());
+  const found = await checkFix(programs, run, smaller, {
+    jobs,
+    signal: interruptSignal(),
+    progress: (done, total) => progress.update(done, total),
+  }).finally(() => progress.clear());
   if (found === undefined) {
     say(line`There is no answer: you stopped the command, or it didn't end within ${FIXED_WITHIN_S} s.`);
     return EXIT.unknown;

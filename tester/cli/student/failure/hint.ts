@@ -1,6 +1,5 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { accountFor } from "../../../explain/account";
 import { notStartedText } from "../../../report/terminal/not-started";
 import { pathIn } from "../../../report/source-lines";
 import { problemsText } from "../../../report/problems";
@@ -17,6 +16,7 @@ import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { HUNT_FILE } from "../../../engine/realm/entries";
 import { areHintsAllowed, HINTS_FILE, takeHint } from "./taken-hints";
 import { UsageError } from "../../../base/usage-error";
+import { explain } from "../../../explain/explain";
 
 /** What can be said of a failure, the vaguest first. */
 interface Hints {
@@ -27,7 +27,7 @@ interface Hints {
 
 /** Rule, section, event, field. `undefined` where the events of the run don't prove which rule was broken first. */
 export function hintsFor(run: RunOutcome, trace: string | undefined): Hints | undefined {
-  const { diagnosis, failure } = accountFor(run, trace);
+  const { diagnosis, failure } = explain({ shown: run, trace });
   if (diagnosis === undefined || failure?.origin?.isCertain !== true) return undefined;
   const [{ rule, words, source }] = diagnosis.broken;
   const sections = [source, diagnosis.readAgain].filter((text) => text !== "").map(shown);

@@ -1,6 +1,6 @@
-import { traceOf } from "../../../explain/account";
+import { traceOf } from "../../../explain/parsed-trace";
 import { logText } from "../../../report/log";
-import { pageOfRun } from "../../failure-files";
+import { pageOfRun } from "../../../report/timeline/run-page";
 import { widthOf } from "../../../report/terminal/width";
 import type { ChooseHandedEvent } from "../../../run/debugger/in-process";
 import { kitIdentity } from "../../../run/kit-identity";
@@ -17,6 +17,7 @@ import { paintOfOutput, print, say } from "../../say";
 import { stopChoice } from "./stop-choice";
 import { submissionFolder, withSubmissionHash, type SubmissionAsked } from "../../submission";
 import { tellAll } from "../test";
+import { withAccount } from "../../../explain/explain";
 
 /** Options of `raftlab replay`, as typed. */
 export interface ReplayOptions extends SubmissionAsked {
@@ -90,7 +91,7 @@ function writeTrace({ scenarios }: SuiteResult, options: ReplayOptions): void {
 
 function writePage({ scenarios }: SuiteResult, impl: string, file: string): void {
   const [result] = scenarios;
-  const page = result && pageOfRun(result, impl, pageParts("timeline-page"));
+  const page = result && pageOfRun(withAccount(result), impl, pageParts("timeline-page"));
   if (page !== undefined) writeAsked(file, page);
 }
 

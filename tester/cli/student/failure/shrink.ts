@@ -1,17 +1,12 @@
-import { CpuBudget } from "../../../search/shrink/cpu-budget";
-import { sameFailureBy } from "../../../search/shrink/same-failure";
-import { Shrinker, type Search, type Shrunk } from "../../../search/shrink/shrinker";
+import type { Shrunk } from "../../../search/shrink/shrinker";
 import { extentInWords, storyLeft } from "../../../search/shrink/describe-run";
 import { replayCommand } from "../../../report/run-commands";
 import { accountOf } from "../../../explain/account";
 import { failureText } from "../../../report/failure";
 import { keepToken } from "../../kept-token";
 import { progressOn } from "../../../report/terminal/progress";
-import { diagnose } from "../../../explain/explainers";
-import { GivenUp } from "../../../base/fault";
-import type { RunReply, RunRequest } from "../../../run/child/child-messages";
+import type { RunReply } from "../../../run/child/child-messages";
 import { EXIT } from "../../../run/outcome";
-import { Pool } from "../../../run/child/pool";
 import { fixed, line, paragraph, shown, shownLine, type Shown } from "../../../base/text/shown";
 import { Trace } from "../../../engine/trace/trace";
 import { chooseRun } from "../../choose";
@@ -24,6 +19,7 @@ import { paintOfOutput, say } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { UsageError } from "../../../base/usage-error";
 import { jsonFile } from "../../../base/text/json";
+import { shrinkRun } from "../../../search/shrink/shrink-run";
 
 /** Options of `raftlab shrink`, as typed. */
 export interface ShrinkOptions extends SubmissionAsked {
@@ -32,53 +28,38 @@ export interface ShrinkOptions extends SubmissionAsked {
   json?: string;
 }
 
-function budgetOf(text: string): CpuBudget {
+function budgetSecondsOf(text: string): number {
   const seconds = /^\d{1,5}$/.test(text) ? Number(text) : 0;
   if (seconds < 1)
     throw new UsageError(`"${text}" is not a budget. Use a number of CPU seconds, an integer from 1 to 99999.`);
-  return new CpuBudget(seconds * 1_000);
+  return seconds;
 }
 
 /** `raftlab shrink TOKEN`: a smaller run that fails in the same way. @returns the exit code */
 export async function shrink(token: string, options: ShrinkOptions): Promise<number> {
   const { run } = chooseRun(token);
   const impl = submissionFolder(options, run.protocol);
-  const budget = budgetOf(options.budget);
+  const seconds = budgetSecondsOf(options.budget);
   const jobs = chooseJobs(options.jobs);
   const program = await compiledFor(run.lab, impl, run.protocol);
   if (program === undefined) return EXIT.fail;
-  const pool = new Pool(program, jobs);
   const signal = interruptSignal();
-  signal.addEventListener("abort", () => pool.close());
   const most = shownLine(options.budget);
   say(
     line`Searching for a smaller run, for at most ${most} s of CPU time. Ctrl-C ends the search with the best so far.`,
   );
   const progress = progressOn(process.stderr, "CPU seconds");
-  const search: Search = {
-    run: (request) => spend(pool, request, budget),
-    isSameFailure: sameFailureBy(diagnose),
-    isOver: () => budget.isSpent || signal.aborted,
-    progress: () => progress.update(Math.round(budget.spentMs / 1_000), Number(options.budget)),
-  };
-  try {
-    const shrunk = await new Shrinker(run, search).shrink();
-    progress.clear();
-    return tell(shrunk, { impl, options, spentMs: budget.spentMs, isInterrupted: signal.aborted });
-  } catch (error) {
-    if (!(error instanceof GivenUp)) throw error;
+  const found = await shrinkRun(program, run, {
+    budgetMs: seconds * 1_000,
+    jobs,
+    signal,
+    progress: (spentMs) => progress.update(Math.round(spentMs / 1_000), seconds),
+  }).finally(() => progress.clear());
+  if (found === undefined) {
     say(line`Stopped before the run to shrink had ended.`);
     return EXIT.unknown;
-  } finally {
-    progress.clear();
-    pool.close();
   }
-}
-
-async function spend(pool: Pool, request: RunRequest, budget: CpuBudget): Promise<RunReply> {
-  const reply = await pool.run(request);
-  budget.spend(reply);
-  return reply;
+  return tell(found.shrunk, { impl, options, spentMs: found.spentMs, isInterrupted: signal.aborted });
 }
 
 /** What else the outcome is told with. */

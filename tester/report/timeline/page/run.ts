@@ -5,7 +5,7 @@ import { methodName, nameOf, type EventOf, type NodeId, type TraceEvent } from "
 import { Teller } from "../../../engine/trace/teller";
 import { spansOf, type Span } from "../../../engine/trace/turns";
 import { messagesOf, type Message } from "../messages";
-import { History } from "../states";
+import { StatesOverTime } from "../states";
 import type { Mark, TimelineData } from "../timeline-data";
 
 /** A message, and the turns at which it begins and ends. */
@@ -38,7 +38,7 @@ export class Run {
   readonly flights: readonly Flight[];
   readonly picture: Picture;
   readonly teller: Teller;
-  readonly history: History;
+  readonly history: StatesOverTime;
   readonly operations: readonly Operation[];
   /** Servers, then clerks. */
   readonly nodes: readonly NodeId[];
@@ -60,7 +60,7 @@ export class Run {
     this.flights = messagesOf(this.events).map((message) => this.flight(message));
     this.buckets = Array.from({ length: Math.ceil(this.turns.length / BUCKET) }, () => []);
     for (const flight of this.flights) this.file(flight);
-    this.history = new History(this.events, data.states, this.picture.servers(this.servers));
+    this.history = new StatesOverTime(this.events, data.states, this.picture.servers(this.servers));
     this.operations = this.operationsOf();
     const most = this.events.reduce((max, event) => (event.kind === "boot" ? Math.max(max, event.server) : max), 0);
     this.nodes = Array.from({ length: Math.max(this.servers, most + 1) }, (_, node) => node);

@@ -1,12 +1,14 @@
-import { runEvent } from "../../engine/trace/run-event.fixture";
+import { runEvent } from "../engine/trace/run-event.fixture";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Problem, ScenarioResult, SuiteResult } from "../../run/result";
-import { Trace } from "../../engine/trace/trace";
-import { paintFor } from "./paint";
-import { FAILED_RESULT, outcomeWith, PASSED_RESULT, resultWith, suiteWith, VIOLATION } from "../../run/result.fixture";
-import { TerminalReport } from "./terminal";
+import type { Problem, ScenarioResult, SuiteResult } from "../run/result";
+import { Trace } from "../engine/trace/trace";
+import { paintFor } from "../report/terminal/paint";
+import { FAILED_RESULT, outcomeWith, PASSED_RESULT, resultWith, suiteWith, VIOLATION } from "../run/result.fixture";
+import { SuiteOutput } from "./suite-output";
+import { resultsOf } from "../report/results";
+import { withAccounts } from "../explain/explain";
 
 const folder = mkdtempSync(join(tmpdir(), "failures-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -15,7 +17,7 @@ const failures = { folder, parts: () => ({ script: "draw();", style: "" }) };
 /** All that is printed for a suite whose scenarios come one by one. */
 function printed(suite: SuiteResult, { verbose = false, tellsAll = false, warnings = [] as Problem[] } = {}): string {
   let text = "";
-  const report = new TerminalReport({
+  const report = new SuiteOutput({
     write: (part: string) => (text += part),
     paint: paintFor(false),
     impl: suite.impl,
@@ -162,4 +164,22 @@ test("a very long run's log is written only on request: its file says how", () =
   const log = readFileSync(join(folder, "starter-2a-re-election-77.log"), "utf8");
   expect(log.length).toBeLessThan(10_000);
   expect(log).toContain("npx raftlab export 2a/re-election/77 --to log --out run.log");
+});
+
+test("a failed run's trace is read once for terminal, page, log and JSON", () => {
+  const trace = new Trace();
+  trace.record(0, runEvent({ scenario: "re-election" }));
+  const shown = { ...FAILED_RESULT.shown! };
+  const suite = suiteWith([{ ...FAILED_RESULT, shown, runs: [shown], trace: trace.jsonl() }]);
+  const parse = jest.spyOn(Trace, "parse");
+  printed(suite);
+  const kit = { version: "", hash: "", nodeMajor: 22 };
+  const { scenarios } = resultsOf(withAccounts(suite), {
+    kit,
+    seeds: { choice: "", base: 1 },
+    verdict: "fail",
+    exitCode: 1,
+  });
+  expect(scenarios[0].runs[0].diagnosis).toBeDefined();
+  expect(parse).toHaveBeenCalledTimes(1);
 });

@@ -1,0 +1,56 @@
+/** The one way into the diagnosis for commands: they explain a result first, and report/ prints what that gives. */
+import { protocolIn } from "../protocols/protocols";
+import type { RunOutcome } from "../run/outcome";
+import type { ScenarioResult, SuiteResult } from "../run/result";
+import { accountOf, type Account } from "./account";
+import type { Diagnosis } from "./diagnosis";
+import { diagnose } from "./explainers";
+import { traceOf } from "./parsed-trace";
+import { readAgainFor } from "./read-again";
+
+/** A run, and its trace as JSONL if it left one. */
+interface TracedRun {
+  shown: RunOutcome;
+  trace?: string | undefined;
+}
+
+/** A test's result with the account of the run that it shows. A test that finished no run has no account. */
+export interface ExplainedResult extends ScenarioResult {
+  account: Account | undefined;
+}
+
+export interface ExplainedSuite extends SuiteResult {
+  scenarios: ExplainedResult[];
+}
+
+const accounts = new WeakMap<RunOutcome, Account>();
+
+/** Returns the account of a run. It has a diagnosis if the run failed and left a trace. Each run is diagnosed once. */
+export function explain({ shown: run, trace }: TracedRun): Account {
+  let account = accounts.get(run);
+  if (account === undefined) accounts.set(run, (account = accountOf(run, diagnosisOf(run, trace))));
+  return account;
+}
+
+/** Adds its account to a result. */
+export function withAccount<Result extends Pick<ScenarioResult, "shown" | "trace">>(
+  result: Result,
+): Result & Pick<ExplainedResult, "account"> {
+  const { shown, trace } = result;
+  return { ...result, account: shown && explain({ shown, trace }) };
+}
+
+export function withAccounts(suite: SuiteResult): ExplainedSuite {
+  return { ...suite, scenarios: suite.scenarios.map(withAccount) };
+}
+
+function diagnosisOf(run: RunOutcome, jsonl: string | undefined): Diagnosis | undefined {
+  const { violation, verdict } = run;
+  if (violation === undefined || jsonl === undefined || verdict !== "fail") return undefined;
+  const { events } = traceOf(run, jsonl);
+  const [first] = events;
+  // In a hunt, finding the cause is the student's task.
+  if (first.kind === "run" && first.facts.isHunt) return undefined;
+  const explanation = diagnose(events, violation);
+  return { ...explanation, readAgain: readAgainFor(explanation.broken[0]?.rule, protocolIn(events).name) };
+}

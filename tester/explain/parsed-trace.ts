@@ -1,0 +1,13 @@
+/** Parses a run's trace once for the diagnosis, the log and the page. */
+import { Trace } from "../engine/trace/trace";
+import type { RunOutcome } from "../run/outcome";
+
+const traces = new WeakMap<RunOutcome, WeakRef<Trace>>();
+
+export function traceOf(run: RunOutcome, jsonl: string): Trace {
+  const known = traces.get(run)?.deref();
+  if (known !== undefined) return known;
+  const trace = Trace.parse(jsonl);
+  traces.set(run, new WeakRef(trace));
+  return trace;
+}

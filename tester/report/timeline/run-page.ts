@@ -1,0 +1,17 @@
+/** The timeline page of a test's result. */
+import type { ExplainedResult } from "../../explain/explain";
+import { traceOf } from "../../explain/parsed-trace";
+import type { PageParts } from "../markup";
+import { timelinePage } from "./html";
+import { timelineReport } from "./page-content";
+
+/** Returns the page as HTML, or undefined if the result has no trace. */
+export function pageOfRun(
+  { account, trace, states, contrast }: Pick<ExplainedResult, "account" | "trace" | "states" | "contrast">,
+  impl: string,
+  parts: PageParts,
+): string | undefined {
+  if (account === undefined || trace === undefined) return undefined;
+  const { events } = traceOf(account.run, trace);
+  return timelinePage(timelineReport({ account, events, states, contrast, impl }), parts);
+}
