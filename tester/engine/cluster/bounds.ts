@@ -1,7 +1,7 @@
 /**
  * How long every correct Raft may take (docs/internals/determinism.md#verdicts), each with its reason. Counted from the demand,
  * which a scenario may only make once a majority is healthy. Those that handouts name are a course's to set, in
- * raftlab.config.ts. The measured misses of right programs stand in docs/internals/determinism.md.
+ * raftlab.config.ts. The measured misses of right programs stand in docs/internals/bounds.md.
  */
 import { bounds } from "../../../raftlab.config";
 

@@ -11,7 +11,7 @@ interface Allowance {
 }
 
 /**
- * Deterministic budgets (docs/internals/determinism.md#budgets): a runaway ends at the same event on every machine. Each limit is
+ * Deterministic budgets (docs/students/limits.md): a runaway ends at the same event on every machine. Each limit is
  * some twenty times what the busiest right program was seen to need, a 1 ms ticker and a call an entry included.
  */
 export const BUDGETS = {
