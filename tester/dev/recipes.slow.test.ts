@@ -17,6 +17,7 @@ import { zipSync } from "fflate";
 import { parse } from "yaml";
 import * as z from "zod";
 import { loadEsm } from "./docs/esm.fixture";
+import { sampleOf } from "./sample.fixture";
 import { kitRoot } from "../base/kit-root";
 
 jest.setTimeout(180_000);
@@ -219,7 +220,9 @@ const SYSTEMS: readonly [string, (shard: number) => { script: string; env: objec
 
 describe("run on a class of two", () => {
   const run = async (script: string, env: object): Promise<void> => {
-    await promisify(execFile)("bash", ["-c", script], { cwd: folder, env: { ...process.env, ...env } });
+    // One lab part shows that the scripts split and merge.
+    const short = script.replace(/ grade \S+/, "$& --labs 2a");
+    await promisify(execFile)("bash", ["-c", short], { cwd: folder, env: { ...process.env, ...env } });
   };
   const cli = "node kit/.raftlab/cli.js";
 
@@ -230,22 +233,25 @@ describe("run on a class of two", () => {
     await run(`${cli} grade class --out whole`, {});
   });
 
-  test.each(SYSTEMS)("%s: its shards, merged, are the class graded as a whole", async (_system, shardOf) => {
-    const { out } = shardOf(1);
-    // The last has nobody to grade, and says so.
-    for (const shard of [1, 2, 8]) await run(shardOf(shard).script, shardOf(shard).env);
-    expect(readdirSync(join(folder, out))).toHaveLength(3);
-    await run(textOf("slurm-merge.sh"), { SHARDS_DIR: out, GRADES: `merged-${out}` });
-    const csvOf = (name: string): string => readFileSync(join(folder, name, "grades.csv"), "utf8");
-    expect(csvOf(`merged-${out}`)).toBe(csvOf("whole"));
-    expect(csvOf("whole").split("\n")).toHaveLength(4);
+  test.each(sampleOf(SYSTEMS, 3))(
+    "%s: its shards, merged, are the class graded as a whole",
+    async (_system, shardOf) => {
+      const { out } = shardOf(1);
+      // The last has nobody to grade, and says so.
+      for (const shard of [1, 2, 8]) await run(shardOf(shard).script, shardOf(shard).env);
+      expect(readdirSync(join(folder, out))).toHaveLength(3);
+      await run(textOf("slurm-merge.sh"), { SHARDS_DIR: out, GRADES: `merged-${out}` });
+      const csvOf = (name: string): string => readFileSync(join(folder, name, "grades.csv"), "utf8");
+      expect(csvOf(`merged-${out}`)).toBe(csvOf("whole"));
+      expect(csvOf("whole").split("\n")).toHaveLength(4);
 
-    // A runner that was lost leaves nothing behind.
-    rmSync(join(folder, out, readdirSync(join(folder, out)).sort()[1]), { recursive: true });
-    const lost = run(textOf("slurm-merge.sh"), { SHARDS_DIR: out, GRADES: `lost-${out}` });
-    await expect(lost).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining("No grades of zoe: ") });
-    expect(existsSync(join(folder, `lost-${out}`))).toBe(false);
-  });
+      // A runner that was lost leaves nothing behind.
+      rmSync(join(folder, out, readdirSync(join(folder, out)).sort()[1]), { recursive: true });
+      const lost = run(textOf("slurm-merge.sh"), { SHARDS_DIR: out, GRADES: `lost-${out}` });
+      await expect(lost).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining("No grades of zoe: ") });
+      expect(existsSync(join(folder, `lost-${out}`))).toBe(false);
+    },
+  );
 });
 
 describe("on platforms that grade one submission", () => {
@@ -266,7 +272,11 @@ describe("on platforms that grade one submission", () => {
     return path;
   };
 
-  test("PrairieLearn: its question names the script, which reads and writes where PrairieLearn does", async () => {
+  /** CI runs the first platform, and `make test-long` runs all. */
+  const platforms: [title: string, check: () => Promise<void>][] = [];
+  const platform = (title: string, check: () => Promise<void>): number => platforms.push([title, check]);
+
+  platform("PrairieLearn: its question names the script, which reads and writes where PrairieLearn does", async () => {
     const { externalGradingOptions: options } = JSON.parse(textOf("prairielearn-info.json"));
     expect(options.entrypoint).toBe(`/grade/serverFilesCourse/${options.serverFilesCourse[0]}prairielearn-run.sh`);
     const grade = place("grade");
@@ -276,7 +286,7 @@ describe("on platforms that grade one submission", () => {
     expect(results).toMatchObject({ gradable: true, score: 1 });
   });
 
-  test("Autolab: make, in a folder with the hand-in, prints the scores last", async () => {
+  platform("Autolab: make, in a folder with the hand-in, prints the scores last", async () => {
     const job = place("autolab");
     writeFileSync(join(job, "Makefile"), script("autolab-Makefile"));
     writeFileSync(join(job, "handin.zip"), zipSync({ "raft.ts": raft }));
@@ -284,7 +294,7 @@ describe("on platforms that grade one submission", () => {
     expect(JSON.parse(stdout.trimEnd().split("\n").at(-1)!)).toEqual({ scores: { "2a": expect.any(Number) } });
   });
 
-  test("Classroom 50: python, in the student's repository, writes result.json", async () => {
+  platform("Classroom 50: python, in the student's repository, writes result.json", async () => {
     const repository = place("classroom50");
     writeFileSync(join(place("classroom50", "starter"), "raft.ts"), raft);
     const env = { CLASSROOM: "systems", ASSIGNMENT: "raft", USERNAME: "ada", SUBMISSION_TAG: "submit/1" };
@@ -293,6 +303,8 @@ describe("on platforms that grade one submission", () => {
     expect(result).toMatchObject({ schema: "classroom50/result/v1", owner: "ada", submission: "submit/1" });
     expect(result.score).toBe(result["max-score"]);
   });
+
+  test.each(sampleOf(platforms, 3))("%s", (_title, check) => check());
 
   test("GitHub, in a student's own repository: a workflow whose scripts a handout has", () => {
     const text = textOf("github-student.yml");

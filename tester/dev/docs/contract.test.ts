@@ -14,7 +14,7 @@ const promises = read("docs/students/interface.md")
 /** Section, first words, file and title of each row. */
 const rows = [
   ...read("docs/internals/contract-tests.md").matchAll(/^\| (.+?) +\| (.+?) … +\| `(.+?)` +\| (.+?) +\|$/gm),
-].map(([, section, words, file, title]) => ({ promise: `${section}: ${words}`, file: `tester/${file}`, title }));
+].map(([, section, words, file, title]) => ({ promise: `${section}: ${words}`, file, title }));
 
 test("each promise has a row, and each row a promise", () => {
   expect(promises.length).toBeGreaterThan(40);

@@ -1,6 +1,6 @@
-/** A recipe of CONTRIBUTING.md: the files that it creates, and the changes that it makes to others. */
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+/** A recipe on a page: the files that it creates, and the changes that it makes to others. */
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 
 /** What one block of a recipe does to one file. */
 interface Step {
@@ -9,19 +9,20 @@ interface Step {
   block: string;
 }
 
-/** The recipe under `### TITLE`. */
-export function recipeIn(page: string, title: string): Step[] {
-  const [, after = ""] = page.split(`\n### ${title}\n`);
-  const section = after.split("\n### ")[0];
-  return [...section.matchAll(/^(Create|Change) `([^`]+)`:\n\n```\w+\n([\s\S]*?)^```/gm)].map(
-    ([, verb, file, block]) => ({ verb: verb as Step["verb"], file, block }),
-  );
+/** Returns the steps of a page: each is a line "Create `FILE`:" or "Change `FILE`:", and the block after it. */
+export function recipeIn(page: string): Step[] {
+  return [...page.matchAll(/^(Create|Change) `([^`]+)`:\n\n```\w+\n([\s\S]*?)^```/gm)].map(([, verb, file, block]) => ({
+    verb: verb as Step["verb"],
+    file,
+    block,
+  }));
 }
 
 /** Follows a recipe in a copy of the kit. @throws Error where a file isn't as the recipe says */
 export function follow(root: string, recipe: readonly Step[]): void {
   for (const { verb, file, block } of recipe) {
     const path = join(root, file);
+    mkdirSync(dirname(path), { recursive: true });
     if (verb === "Change") writeFileSync(path, changed(readFileSync(path, "utf8"), block));
     else if (existsSync(path)) throw new Error(`${file} is there already`);
     else writeFileSync(path, block);
@@ -29,7 +30,7 @@ export function follow(root: string, recipe: readonly Step[]): void {
 }
 
 /** New lines go after the last known line, and before there is one, to the top of the file. */
-function changed(text: string, diff: string): string {
+export function changed(text: string, diff: string): string {
   const lines = text.split("\n");
   let at = 0;
   for (const each of diff.trimEnd().split("\n")) {

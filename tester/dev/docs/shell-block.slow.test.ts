@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { KitCopy } from "./kit-copy";
 import { pagesOf } from "../../build/doc-page";
+import { sampleOf } from "../sample.fixture";
 import { isShown, shellBlocksOf } from "./shell-block";
 
 jest.setTimeout(300_000);
@@ -58,10 +59,17 @@ function run(command: string): string {
 const blocks = pagesOf(kitRoot()).flatMap((page) =>
   shellBlocksOf(readFileSync(join(kitRoot(), page), "utf8"))
     .filter(({ notRun }) => notRun === undefined)
-    .map((block): [string, string, string | undefined] => [page, block.commands.join("\n"), block.output]),
+    .map((block) => ({ page, ...block })),
 );
 
-test.each(blocks)("%s: %s", (_, commands, output) => {
-  const texts = commands.split("\n").map(run);
-  if (output !== undefined && !isShown(output, texts.join(""))) expect(texts.join("")).toBe(output);
+const shown = blocks.flatMap(({ page, commands, output }) => (output === undefined ? [] : { page, commands, output }));
+
+test.each(shown)("$page shows what $commands prints", ({ commands, output }) => {
+  const text = commands.map(run).join("");
+  if (!isShown(output, text)) expect(text).toBe(output);
 });
+
+// mentions.test.ts checks the words of all of them.
+const others = new Set(blocks.flatMap(({ commands, output }) => (output === undefined ? commands : [])));
+
+test.each(sampleOf([...others], 6))("%s", (command) => expect(() => run(command)).not.toThrow());

@@ -30,9 +30,9 @@ test.each(pagesOf(kitRoot()))("%s has its commands in blocks that a test runs", 
 /** A failure of the private bank, which a test there holds to what is printed today. */
 const FAILURE = /^ {2}At most one leader [\s\S]*?^ {2}Timeline: .*$/m;
 
-test.each(["README.md", "docs/students/running-tests.md"])("%s shows a failure as it is printed", (page) => {
+test("docs/students/running-tests.md shows a failure as it is printed", () => {
   const [printed] = FAILURE.exec(read("docs/students/reading-a-failure.md"))!;
-  expect(FAILURE.exec(read(page))![0]).toBe(printed);
+  expect(FAILURE.exec(read("docs/students/running-tests.md"))![0]).toBe(printed);
 });
 
 test("labs/2a/README.md explains a failure line by line", () => {

@@ -1,0 +1,50 @@
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { kitRoot } from "../../base/kit-root";
+import { pagesOf } from "../../build/doc-page";
+import { program } from "../../cli";
+import { commandsIn, pathsIn, shortPathsIn, unknownWords } from "./mentions";
+
+const root = kitRoot();
+const raftlab = program();
+const unknownIn = (page: string): string[] => commandsIn(page).flatMap((words) => unknownWords(raftlab, words));
+
+// The changelog speaks of older versions.
+describe.each(pagesOf(root).filter((page) => page !== "CHANGELOG.md"))("%s", (page) => {
+  const text = readFileSync(join(root, page), "utf8");
+
+  test("names only paths that exist", () => {
+    expect(pathsIn(text).filter((path) => !existsSync(join(root, path)))).toEqual([]);
+  });
+
+  test("names only commands and options that exist", () => expect(unknownIn(text)).toEqual([]));
+});
+
+const sources = ["tester", "labs", "starter", "solutions-private"].flatMap((folder) =>
+  readdirSync(join(root, folder), { recursive: true, encoding: "utf8" }).map((name) =>
+    `/${folder}/${name}`.replaceAll("\\", "/"),
+  ),
+);
+
+// The other pages also name files that their readers write.
+test.each(pagesOf(root).filter((page) => /^(SECURITY|docs\/(internals|reference|decisions))/.test(page)))(
+  "%s abbreviates only paths that exist",
+  (page) => {
+    const named = shortPathsIn(readFileSync(join(root, page), "utf8"));
+    expect(named.filter((path) => !sources.some((source) => source.endsWith(`/${path}`)))).toEqual([]);
+  },
+);
+
+test("paths are found in prose, up to a placeholder, and without those that the page creates", () => {
+  const page = [
+    "See `tester/a.ts`, labs/2a/README.md. Or `labs/2b/hidden/NAME.ts`, `labs/<part>/` and `../labs/x`.",
+    "Create `labs/2b/new.ts`:",
+    "```ts\n// tester/b.ts\n```",
+  ];
+  expect(pathsIn(page.join("\n\n"))).toEqual(["tester/a.ts", "labs/2a/README.md", "labs/2b/hidden"]);
+});
+
+test("a command or an option that isn't there is found", () => {
+  const page = "raftlab is a kit. `raftlab grate x`, `raftlab live load --clients 2`\nnpx raftlab test --sed 1 # --no";
+  expect(unknownIn(page)).toEqual(["grate", "--sed"]);
+});

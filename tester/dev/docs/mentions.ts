@@ -1,0 +1,35 @@
+/** What a page mentions of the kit: paths of the repository, and commands with their options. */
+import type { Command } from "commander";
+
+/** A path from the top of the repository. With a placeholder, such as `labs/<part>/` or `NAME.ts`, it ends before that. */
+const PATH = /(?<![\w./-])(?:tester|labs|docs|starter|solutions-private|\.ci|\.vscode)(?:\/[\w.-]+)+/g;
+
+/** Returns the paths that a page names in its prose. Blocks of code may show files that the reader has yet to write. */
+export function pathsIn(page: string): string[] {
+  const prose = page.replace(/^```[\s\S]*?^```/gm, "").replace(/\]\([^)]*\)/g, "]");
+  const created = [...page.matchAll(/^Create `([^`]+)`/gm)].map(([, path]) => path);
+  return [...prose.matchAll(PATH)]
+    .map(([path]) => path.replace(/\/(?!README|UPDATE)[A-Z]{2,}.*|\.+$/, ""))
+    .filter((path) => !created.includes(path));
+}
+
+/** Returns the source files that a page names by the end of their path, such as `sim/random.ts`. */
+export function shortPathsIn(page: string): string[] {
+  return [...page.matchAll(/`(\w[\w-]*(?:\/[a-z\d.-]+)+\.ts)`/g)].map(([, path]) => path);
+}
+
+/** Returns the words after `raftlab` of each command on a page, in blocks and in the text. */
+export function commandsIn(page: string): string[][] {
+  const commands = page.matchAll(/(?:`|\$ |npx (?:--no-install )?)raftlab ([a-z][^`#|>)\n]*)/gm);
+  return [...commands].map(([, words]) => words.trim().split(/ +/));
+}
+
+/** Returns the command or the options among the words that the program doesn't have. */
+export function unknownWords(program: Command, words: readonly string[]): string[] {
+  const childOf = (parent: Command, word?: string): Command | undefined =>
+    parent.commands.find((each) => each.name() === word);
+  const command = childOf(program, words[0]);
+  if (command === undefined) return [words[0]];
+  const known = [...command.options, ...(childOf(command, words[1])?.options ?? [])].map(({ long }) => long);
+  return words.filter((word) => word.startsWith("--") && word !== "--help" && !known.includes(word));
+}
