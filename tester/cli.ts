@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 /** The `raftlab` command. Each subcommand's code is loaded when it is asked for: `--version` must be quick. */
+import "./load-course";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";

@@ -1,5 +1,5 @@
 /** Is the tester in order on this machine? Quick, and all of the kit's own tests that a handout has. */
-import { labs } from "./course/registry";
+import { labNames } from "./course/registry";
 import { Folders, toyRaft } from "./run/toy.fixture";
 import { raftlab } from "./cli/command.fixture";
 
@@ -10,7 +10,7 @@ afterAll(() => folders.remove());
 test("the command starts, and knows the labs", async () => {
   const { stdout, code } = await raftlab(["list"]);
   expect(code).toBe(0);
-  for (const lab of labs) expect(stdout).toContain(`\n${lab}/`);
+  for (const lab of labNames()) expect(stdout).toContain(`\n${lab}/`);
 });
 
 test("a run is judged, and twice the same", async () => {

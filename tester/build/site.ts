@@ -1,4 +1,5 @@
 /** `make site`: the playground and the handbook as a folder that any web server can show, under any path. */
+import "../load-course";
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Kit } from "../playground/kit";
@@ -53,7 +54,7 @@ export function kitOf(root: string, pages: readonly HandbookPage[]): Kit {
   const handoutOf = (lab: string): HandbookPage => pages.find(({ path }) => path === `labs/${lab}/README.md`)!;
   const textOf = (file: string): string => readFileSync(join(root, file), "utf8");
   return {
-    labs: defaultLabs.map((lab) => ({
+    labs: defaultLabs().map((lab) => ({
       lab,
       title: labPart(lab).title,
       handout: standalone(root, handoutOf(lab)),

@@ -7,7 +7,7 @@ import { protocols } from "../protocols/protocols";
 import { Edits } from "../engine/trace/edits";
 import { TOKEN_FORM, parseToken, type RunName } from "../course/token";
 import { MAX_SEED, parseSeed, parseSeeds, SEED_FORMS, type SeedChoice } from "../course/tiers";
-import { DEFAULT_PROTOCOL, protocolOfLab } from "../course/registry";
+import { defaultProtocol, protocolOfLab } from "../course/registry";
 import { typedText } from "../base/typed-path";
 import { UsageError } from "../base/usage-error";
 import { scenarioNamed, type Scenario } from "../course/choose-tests";
@@ -56,7 +56,7 @@ export function protocolFor(scenarios: readonly Scenario[], asked?: string): str
 
 /** The protocol that these lab parts share: one submission speaks one. @throws UsageError */
 export function protocolOfParts(parts: readonly string[]): string {
-  const [protocol = DEFAULT_PROTOCOL, ...others] = new Set(parts.map(protocolOfLab));
+  const [protocol = defaultProtocol(), ...others] = new Set(parts.map(protocolOfLab));
   if (others.length === 0) return protocol;
   const names = [protocol, ...others].join(", ");
   throw new UsageError(`These lab parts use different protocols: ${names}. Run one protocol at a time.`);

@@ -9,7 +9,7 @@ import { collectSubmission, hashOf } from "../grade/intake/submission";
 import { projectRoot } from "../base/kit-root";
 import { protocolOf } from "../protocols/protocols";
 import { DEFAULT_IMPL } from "../report/run-commands";
-import { DEFAULT_PROTOCOL } from "../course/registry";
+import { defaultProtocol } from "../course/registry";
 import type { SuiteResult } from "../run/result";
 import { Sources } from "../submission/sources";
 import { nearest, UsageError } from "../base/usage-error";
@@ -37,7 +37,7 @@ export function starterFor(impl: string, protocol: string): string {
  * labs' own lies in the starter.
  * @throws UsageError
  */
-export function checkImpl(impl: string, protocol = DEFAULT_PROTOCOL): string {
+export function checkImpl(impl: string, protocol = defaultProtocol()): string {
   const own = starterFor(impl, protocol);
   if (own !== impl) return own;
   const { file } = protocolOf(protocol).replica;

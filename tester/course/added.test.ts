@@ -1,5 +1,5 @@
 import { withAdded, withSharedPoints } from "./added";
-import { labPart, labs } from "./registry";
+import { labPart, labNames } from "./registry";
 import type { ScenarioDefinition } from "./scenario";
 
 const part = labPart("2a");
@@ -10,7 +10,7 @@ function shared(tests: ScenarioDefinition[], set: ScenarioDefinition[] = []): nu
   return withSharedPoints(tests, (test) => set.includes(test)).map(({ points }) => points);
 }
 
-test.each(labs)("without additions, lab %s has the points of its files", (lab) => {
+test.each(labNames())("without additions, lab %s has the points of its files", (lab) => {
   const own = Object.values(labPart(lab).scenarios).filter(({ isAdded }) => !isAdded);
   expect(shared(own)).toEqual(own.map(({ points }) => points));
 });

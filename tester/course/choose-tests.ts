@@ -1,18 +1,18 @@
 /** Finds the lab parts and tests that somebody named. */
 import { nearest, UsageError } from "../base/usage-error";
-import { defaultLabs, findScenario, isLab, labs, scenariosOf, type Lab } from "./registry";
+import { defaultLabs, findScenario, isLab, labNames, scenariosOf, type Lab } from "./registry";
 
 /** A scenario, as the registry has it. */
 export type Scenario = ReturnType<typeof scenariosOf>[number];
 
 /** @throws UsageError */
 export function checkLab(lab: string): void {
-  if (!isLab(lab)) throw new UsageError(`There is no lab "${lab}". The labs are ${labs.join(", ")}.`);
+  if (!isLab(lab)) throw new UsageError(`There is no lab "${lab}". The labs are ${labNames().join(", ")}.`);
 }
 
 /** The lab part of that name, or all parts of a lab: those of `2`, those of `vr`. @throws UsageError */
 export function partsNamed(name: string): readonly Lab[] {
-  const parts = labs.filter((each) => each === name || each.replace(/-?.$/, "") === name);
+  const parts = labNames().filter((each) => each === name || each.replace(/-?.$/, "") === name);
   if (parts.length === 0) checkLab(name);
   return parts;
 }
@@ -47,8 +47,8 @@ function scenariosNamed(what: string): readonly Scenario[] {
 export function chooseScenarios(names: readonly string[]): Scenario[] {
   const asked = names.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.trim());
   const wanted = asked.filter((name) => name !== "");
-  const chosen = new Set((wanted.length === 0 ? defaultLabs : wanted).flatMap((name) => scenariosNamed(name)));
-  return labs.flatMap((lab) => scenariosOf(lab)).filter((scenario) => chosen.has(scenario));
+  const chosen = new Set((wanted.length === 0 ? defaultLabs() : wanted).flatMap((name) => scenariosNamed(name)));
+  return labNames().flatMap((lab) => scenariosOf(lab)).filter((scenario) => chosen.has(scenario));
 }
 
 /** Those whose name or title has `part` in it; upper and lower case are the same. */

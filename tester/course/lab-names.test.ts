@@ -1,14 +1,14 @@
 /** What differs from lab part to lab part stands in its record: nothing else compares the names of labs. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { labs } from "./registry";
+import { labNames } from "./registry";
 
 /** What a submission might print: data for tests. */
 const TEXTS = join("text", "nasty.ts");
 
 const TESTER = join(__dirname, "..");
 
-const NAME = `["'\`](?:${labs.join("|")})["'\`]`;
+const NAME = `["'\`](?:${labNames().join("|")})["'\`]`;
 
 /** A comparison, a case, a key of a table; or a look at a part of a lab's name. */
 const COMPARISON = new RegExp(

@@ -4,17 +4,17 @@ import { basename, join } from "node:path";
 import { judge } from "../laws/law";
 import { laws } from "../laws/laws";
 import type { EventOf, Happening, TraceEvent } from "../engine/trace/event";
-import { findScenario, labPart, labs, scenariosOf } from "./registry";
+import { findScenario, labPart, labNames, scenariosOf } from "./registry";
 
 const LABS = join(__dirname, "..", "..", "labs");
 const SCENARIOS = join(__dirname, "..", "scenarios");
 
-describe.each(labs)("lab %s", (lab) => {
+describe.each(labNames())("lab %s", (lab) => {
   const scenarios = scenariosOf(lab);
 
   test("has a handout and a suite, and stands on labs before it", () => {
     for (const file of ["README.md", `${lab}.test.ts`]) expect(existsSync(join(LABS, lab, file))).toBe(true);
-    for (const needed of labPart(lab).standsOn) expect(labs.slice(0, labs.indexOf(lab))).toContain(needed);
+    for (const needed of labPart(lab).standsOn) expect(labNames().slice(0, labNames().indexOf(lab))).toContain(needed);
   });
 
   test("names its scenarios' lab part", () => {
@@ -62,14 +62,14 @@ test("every scenario that has a file is in a lab part's list, under its file's n
   expect(files.length).toBeGreaterThan(100);
   const unlisted = files.filter((file) => {
     const { default: story } = jest.requireActual<{ default: object }>(join(SCENARIOS, file));
-    return !labs.some((lab) => labPart(lab).scenarios[basename(file, ".ts")] === story);
+    return !labNames().some((lab) => labPart(lab).scenarios[basename(file, ".ts")] === story);
   });
   expect(unlisted).toEqual([]);
 });
 
 test("every folder of labs/ is a lab part in the list, in order", () => {
   const folders = readdirSync(LABS, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  expect(folders.map(({ name }) => name).sort()).toEqual(labs);
+  expect(folders.map(({ name }) => name).sort()).toEqual(labNames());
 });
 
 test("there is nothing under a name that isn't there", () => {

@@ -1,54 +1,41 @@
-/** The lab parts of `labs/labs.ts` and their scenarios, by name. */
-import * as listed from "../../labs/labs";
-import { playground, raft, tests } from "../../raftlab.config";
+/** Looks up the lab parts and the tests of the current course by name. */
 import { familyOf } from "../protocols/family";
+import type { TestSettings } from "../settings";
 import { carriedFrom, type LabPart } from "./lab-part";
 import { withSharedPoints } from "./added";
+import { currentCourse, type Course } from "./course";
 import { explored } from "./explored";
 import type { Scenario } from "./scenario";
 import { walkIn } from "./walks";
-import measured from "./grade-seeds.json";
 
-/** The protocol that the labs are about, where nobody says another: Raft, or the dialect of it that the course has chosen. */
-export const DEFAULT_PROTOCOL: string = raft;
+/** The name of a lab part, such as `2a`. */
+export type Lab = string;
 
-/** The name of a lab part. */
-export type Lab = keyof typeof listed;
-
-const PARTS: Readonly<Record<Lab, LabPart>> = listed;
-
-/** The lab parts, in the order in which they are done. */
-export const labs = Object.keys(PARTS).sort() as readonly Lab[];
-
-/** Seeds of the grade tier, by the test's name; `make seeds` writes them. */
-const gradeSeeds: Readonly<Record<string, number>> = measured;
-
-const named = new Map<string, readonly Scenario[]>(
-  labs.map((lab) => {
-    const set = (name: string): (typeof tests)[string] => {
-      const grade = gradeSeeds[`${lab}/${name}`];
-      return { ...(grade !== undefined && { grade }), ...tests[`${lab}/${name}`] };
-    };
-    const stories = Object.entries(PARTS[lab].scenarios);
-    const own = stories.map(([name, story]) => ({ ...story, ...set(name), ...carriedFrom(PARTS[lab]), lab, name }));
-    return [lab, withSharedPoints(own, ({ name }) => set(name).points !== undefined)];
-  }),
-);
-
-export function isLab(name: string): name is Lab {
-  return named.has(name);
+/** The protocol of the labs, unless a command names another: Raft, or the dialect that the course has chosen. */
+export function defaultProtocol(): string {
+  return currentCourse().raft;
 }
 
-/** @throws Error where there is no such lab part */
+/** The lab parts, in the order in which students do them. */
+export function labNames(): readonly Lab[] {
+  return Object.keys(currentCourse().parts).sort();
+}
+
+export function isLab(name: string): boolean {
+  return Object.hasOwn(currentCourse().parts, name);
+}
+
+/** @throws Error if there is no such lab part */
 export function labPart(name: string): LabPart {
   if (!isLab(name)) throw new Error(`there is no lab part "${name}"`);
-  return PARTS[name];
+  return currentCourse().parts[name];
 }
 
-/** The protocol that servers speak in a lab part, where nobody says another; Raft in one that doesn't exist. */
+/** The protocol that servers speak in a lab part, unless a command names another. An unknown part has the default. */
 export function protocolOfLab(name: string): string {
-  const { protocol } = isLab(name) ? PARTS[name] : { protocol: DEFAULT_PROTOCOL };
-  return protocol === familyOf(DEFAULT_PROTOCOL) ? DEFAULT_PROTOCOL : protocol;
+  const chosen = defaultProtocol();
+  const protocol = isLab(name) ? labPart(name).protocol : chosen;
+  return protocol === familyOf(chosen) ? chosen : protocol;
 }
 
 /** The protocol that is built in all of these lab parts; `undefined` where there are several, or none. */
@@ -59,27 +46,45 @@ export function protocolBuiltIn(names: readonly string[]): string | undefined {
 
 /** The lab parts in which a protocol is built, and the k/v service over it. */
 export function labsAbout(protocol: string): readonly Lab[] {
-  return labs.filter((lab) => PARTS[lab].protocol === familyOf(protocol) || PARTS[lab].role === "kv");
+  return labNames().filter((lab) => labPart(lab).protocol === familyOf(protocol) || labPart(lab).role === "kv");
 }
 
-/** The lab parts of the protocol that the labs are about: what is meant where nobody names any. */
-export const defaultLabs = labsAbout(DEFAULT_PROTOCOL);
+/** The lab parts that a command takes if it is given none. */
+export function defaultLabs(): readonly Lab[] {
+  return labsAbout(defaultProtocol());
+}
 
-/** A lab's scenarios, in order, the same objects each time; none for a lab that doesn't exist. */
+/** Applies the course's settings to the tests of a lab part. */
+function testsOf(lab: string, part: LabPart): readonly Scenario[] {
+  const { tests, gradeSeeds } = currentCourse();
+  const set = (name: string): TestSettings => {
+    const grade = gradeSeeds[`${lab}/${name}`];
+    return { ...(grade !== undefined && { grade }), ...tests[`${lab}/${name}`] };
+  };
+  const stories = Object.entries(part.scenarios);
+  const own = stories.map(([name, story]) => ({ ...story, ...set(name), ...carriedFrom(part), lab, name }));
+  return withSharedPoints(own, ({ name }) => set(name).points !== undefined);
+}
+
+const known = new WeakMap<Course, Map<Lab, readonly Scenario[]>>();
+
+/** A lab part's tests in order, the same objects each time. An unknown part has none. */
 export function scenariosOf(lab: string): readonly Scenario[] {
-  return named.get(lab) ?? [];
+  const course = currentCourse();
+  if (!known.has(course)) known.set(course, new Map(labNames().map((name) => [name, testsOf(name, labPart(name))])));
+  return known.get(course)!.get(lab) ?? [];
 }
 
 /** A scenario by its name; or the one that a search tells, which is in no list. */
 export function findScenario(lab: string, name: string): Scenario | undefined {
   const found = scenariosOf(lab).find((scenario) => scenario.name === name);
   if (found !== undefined || !isLab(lab)) return found;
-  const { search } = PARTS[lab];
-  const story = walkIn(PARTS[lab], name) ?? (search && explored(name, search));
-  return story && { ...story, ...carriedFrom(PARTS[lab]), lab, name };
+  const { search } = labPart(lab);
+  const story = walkIn(labPart(lab), name) ?? (search && explored(name, search));
+  return story && { ...story, ...carriedFrom(labPart(lab)), lab, name };
 }
 
 /** Whether the course has a playground with this lab part. */
 export function isOnline(lab: string): boolean {
-  return playground !== "" && protocolOfLab(lab) === DEFAULT_PROTOCOL;
+  return currentCourse().playground !== "" && protocolOfLab(lab) === defaultProtocol();
 }

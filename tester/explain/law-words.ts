@@ -1,4 +1,4 @@
-import { labPart, labs } from "../course/registry";
+import { labPart, labNames } from "../course/registry";
 import { DEMANDS } from "../laws/demands";
 import type { Law } from "../laws/law";
 import { lawsOf, protocols } from "../protocols/protocols";
@@ -24,7 +24,7 @@ const UNNAMED: LawWords = { title: "A law was broken", source: "", often: "" };
 
 /** A law of a lab part. Two lab parts may each have a law of this name, and the title tells them apart. */
 function lawOfLab(name: string, said?: LawWords): Law | undefined {
-  const named = labs.flatMap((lab) => labPart(lab).laws ?? []).filter((law) => law.name === name);
+  const named = labNames().flatMap((lab) => labPart(lab).laws ?? []).filter((law) => law.name === name);
   return named.find(({ title }) => title === said?.title) ?? named[0];
 }
 

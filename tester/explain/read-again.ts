@@ -1,8 +1,8 @@
 /** For each rule, the passage of a handout that helps most. */
-import { DEFAULT_PROTOCOL, labPart, labsAbout } from "../course/registry";
+import { defaultProtocol, labPart, labsAbout } from "../course/registry";
 
 /** The passage to read again: `labs/2b/README.md, "Hints", 7`; `""` if there is none. */
-export function readAgainFor(rule: string | undefined, protocol = DEFAULT_PROTOCOL): string {
+export function readAgainFor(rule: string | undefined, protocol = defaultProtocol()): string {
   for (const lab of labsAbout(protocol)) {
     const passage = rule === undefined ? undefined : labPart(lab).teaches[rule];
     if (passage === undefined) continue;

@@ -1,6 +1,6 @@
 /** What every submission of a class is graded on: tests, seeds and points. */
 import { createHash, createHmac } from "node:crypto";
-import { DEFAULT_PROTOCOL, labPart, protocolOfLab } from "../course/registry";
+import { defaultProtocol, labPart, protocolOfLab } from "../course/registry";
 import type { Planned } from "../run/suite";
 import { DEFAULT_SEEDS } from "../course/tiers";
 
@@ -85,7 +85,7 @@ export function planLabs(scenarios: readonly Planned[], seeds: SeedPlan, credit:
 
 /** A lab part for somebody who has a dialect of Raft to themselves: the other protocols have none. */
 export function planFor({ dialect }: { dialect?: string | undefined }, lab: LabPlan): LabPlan {
-  return dialect === undefined || protocolOfLab(lab.lab) !== DEFAULT_PROTOCOL ? lab : { ...lab, protocol: dialect };
+  return dialect === undefined || protocolOfLab(lab.lab) !== defaultProtocol() ? lab : { ...lab, protocol: dialect };
 }
 
 /** Of a scenario its data alone: a plan can be sent elsewhere. */

@@ -8,7 +8,7 @@ import { momentFrom } from "./roster/parse-date";
 import { LAB_POINTS, objectionIn } from "./result";
 import { kitRoot } from "../base/kit-root";
 import { dialects } from "../protocols/protocols";
-import { isLab, labs, scenariosOf } from "../course/registry";
+import { isLab, labNames, scenariosOf } from "../course/registry";
 import type { Bounds, Grading, RaftRules, TestSettings } from "../settings";
 import { chooseScenarios } from "../course/choose-tests";
 import { nearest, UsageError } from "../base/usage-error";
@@ -62,11 +62,11 @@ const settingsSchema: z.ZodType<Settings> = z.object({
 
 /** A name in the settings that nothing has, in a clause. */
 function strangeName({ tests, grading }: Settings): string | undefined {
-  const known = labs.flatMap((lab) => scenariosOf(lab).map(({ name }) => `${lab}/${name}`));
+  const known = labNames().flatMap((lab) => scenariosOf(lab).map(({ name }) => `${lab}/${name}`));
   const test = Object.keys(tests).find((name) => !known.includes(name));
   if (test !== undefined) return `there is no test "${test}"; did you mean ${nearest(test, known)}?`;
   const lab = [...Object.keys(grading.labs), ...Object.keys(grading.late.due)].find((name) => !isLab(name));
-  return lab === undefined ? undefined : `there is no lab part "${lab}", but ${labs.join(", ")}`;
+  return lab === undefined ? undefined : `there is no lab part "${lab}", but ${labNames().join(", ")}`;
 }
 
 /** What is wrong with settings, in a clause; `undefined` for nothing. */
@@ -77,7 +77,7 @@ export function objectionToSettings(settings: unknown): string | undefined {
   if (strange !== undefined) return strange;
   const { tests } = read.data;
   // Without points of the course's own, the kit's hold, which its tests add up.
-  const changed = labs.filter((lab) =>
+  const changed = labNames().filter((lab) =>
     scenariosOf(lab).some(({ name }) => tests[`${lab}/${name}`]?.points !== undefined),
   );
   for (const lab of changed) {

@@ -7,7 +7,7 @@ import * as api from "../api";
 import { program } from "../cli";
 import { addOldOptions } from "../cli/instructor/grade/old-options";
 import { kitRoot } from "../base/kit-root";
-import { labs, scenariosOf } from "../course/registry";
+import { labNames, scenariosOf } from "../course/registry";
 
 type Names = Record<"targets" | "scripts" | "exports" | "tests", string[]> & { commands: Record<string, string[]> };
 
@@ -40,7 +40,7 @@ describe.each(["0.1", "0.2"])("version %s", (version) => {
 
   test("npm scripts, exports and tests", () => {
     const { scripts } = JSON.parse(readFileSync(join(kitRoot(), "package.json"), "utf8")) as { scripts: object };
-    const tests = labs.flatMap((lab) => scenariosOf(lab).map(({ name }) => `${lab}/${name}`));
+    const tests = labNames().flatMap((lab) => scenariosOf(lab).map(({ name }) => `${lab}/${name}`));
     expect(without(names.scripts, Object.keys(scripts))).toEqual([]);
     expect(without(names.exports, Object.keys(api))).toEqual([]);
     expect(without(names.tests, tests)).toEqual([]);

@@ -6,7 +6,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { sampleOf } from "../dev/sample.fixture";
-import { labs, protocolOfLab, scenariosOf } from "../course/registry";
+import { labNames, protocolOfLab, scenariosOf } from "../course/registry";
 import { hashesOf } from "./rerun.fixture";
 
 const REFERENCE = "solutions-private/reference";
@@ -24,7 +24,7 @@ const ONE_IN = 4;
 if (!existsSync(join(kitRoot(), REFERENCE))) {
   test.skip("skipped: no solutions-private/reference here to run", () => undefined);
 } else {
-  test.each(labs)("lab %s", async (lab) => {
+  test.each(labNames())("lab %s", async (lab) => {
     const runs = { impl: referenceFor(lab), seeds: "7..7" };
     const before = await hashesOf({ ...runs, scenarios: [lab] }, { jobs: 2 });
     expect(before.traces.size).toBe(scenariosOf(lab).length);

@@ -11,7 +11,7 @@ import type { Role } from "../submission/compiler/compile";
 import { compile } from "./gate/compile";
 import { kitRoot } from "../base/kit-root";
 import { LoadedProgram } from "../engine/realm/realm";
-import { DEFAULT_PROTOCOL, labs, scenariosOf } from "../course/registry";
+import { defaultProtocol, labNames, scenariosOf } from "../course/registry";
 import type { Scenario } from "../course/scenario";
 import { labPart } from "../course/registry";
 import { runOnce } from "./run";
@@ -20,7 +20,7 @@ import { seedsFor, type SeedChoice } from "../course/tiers";
 const SOLUTIONS = join(kitRoot(), "solutions-private");
 const REFERENCE = join(SOLUTIONS, "reference");
 
-const all = labs.flatMap((lab) => scenariosOf(lab));
+const all = labNames().flatMap((lab) => scenariosOf(lab));
 
 /** What comes less often than in half of the runs may be chance, and is promised or not. */
 const OFTEN = 0.5;
@@ -29,7 +29,7 @@ const OFTEN = 0.5;
 const MORE_SEEDS: SeedChoice = { kind: "count", count: 20 };
 
 async function loadReference(role: Role, protocol: string): Promise<LoadedProgram> {
-  const folder = protocol === DEFAULT_PROTOCOL ? REFERENCE : join(SOLUTIONS, protocol, "reference");
+  const folder = protocol === defaultProtocol() ? REFERENCE : join(SOLUTIONS, protocol, "reference");
   const compiled = await compile(folder, role, protocol);
   if (!compiled.ok) throw new Error("the reference doesn't compile");
   return new LoadedProgram(compiled.program);

@@ -1,5 +1,5 @@
 /** Every style in which the reference and most mutants can be written, and the frozen Rafts. */
-import { labs, scenariosOf } from "../../../tester/course/registry";
+import { labNames, scenariosOf } from "../../../tester/course/registry";
 import { frozenRafts } from "../frozen/frozen-rafts";
 import { diskStyles } from "./disk";
 import { LAB_2, type Style } from "./style";
@@ -10,7 +10,7 @@ const plain: Style = { name: "plain", way: "The reference's own style.", labs: L
 
 /** Exempt from the scenarios of the lab parts that it isn't for. */
 function forItsLabs(style: Style): Style {
-  const others = labs.filter((lab) => !style.labs.includes(lab)).flatMap((lab) => scenariosOf(lab));
+  const others = labNames().filter((lab) => !style.labs.includes(lab)).flatMap((lab) => scenariosOf(lab));
   return { ...style, exempt: [...(style.exempt ?? []), ...others.map(({ lab, name }) => `${lab}/${name}`)] };
 }
 

@@ -1,6 +1,6 @@
 /** Edits never make a right program fail: what a story's pieces were needed for isn't demanded without them. */
 import { Pool } from "../../../tester/run/child/pool";
-import { DEFAULT_PROTOCOL, labPart, labs, labsAbout, scenariosOf } from "../../../tester/course/registry";
+import { defaultProtocol, labPart, labNames, labsAbout, scenariosOf } from "../../../tester/course/registry";
 import { Randomness } from "../../../tester/engine/sim/random";
 import { allVariants } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
@@ -11,7 +11,7 @@ import { REFERENCE } from "../../programs/bank";
 const PROGRAMS = [REFERENCE, ...allVariants];
 const OF_A_VARIANT = 6;
 
-const ALL = labs.flatMap((lab) => scenariosOf(lab));
+const ALL = labNames().flatMap((lab) => scenariosOf(lab));
 
 test.each(PROGRAMS.map((program, i) => ({ program, i })))(
   "$program.name, edited at random, passes",
@@ -46,7 +46,7 @@ test("the reference passes each test of Raft without any one of its faults", asy
     raft: new Pool(await buildProgram(REFERENCE, "raft"), 2),
     kv: new Pool(await buildProgram(REFERENCE, "kv"), 2),
   };
-  const runs = labsAbout(DEFAULT_PROTOCOL)
+  const runs = labsAbout(defaultProtocol())
     .flatMap((lab) => scenariosOf(lab))
     .flatMap(({ lab, name }) =>
       Array.from({ length: FAULTS }, (_, i) => ({ lab, scenario: name, seed: 1, edits: `f${i + 1}` })),

@@ -1,4 +1,4 @@
-import { defaultLabs, findScenario, labs, type Lab } from "../../../tester/course/registry";
+import { defaultLabs, findScenario, labNames, type Lab } from "../../../tester/course/registry";
 import { protocolOf } from "../../../tester/protocols/protocols";
 import { fakes } from "../../programs/fakes/fakes";
 import { allMutants, allVariants, sourcesOf } from "../../programs/bank";
@@ -14,9 +14,9 @@ test("there are at least ten, of names that no other program has", () => {
 });
 
 test("every lab part has several", () => {
-  for (const lab of labs) {
+  for (const lab of labNames()) {
     const count = fakes.filter((fake) => fake.labs.includes(lab)).length;
-    expect([lab, count >= (defaultLabs.includes(lab) ? 5 : 3)]).toEqual([lab, true]);
+    expect([lab, count >= (defaultLabs().includes(lab) ? 5 : 3)]).toEqual([lab, true]);
   }
 });
 

@@ -1,4 +1,5 @@
 /** What `raftlab mutants` starts (tester/cli/instructor/mutants.ts): the bank, as a process that is sent what was asked for. */
+import "../../../tester/load-course";
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { explain, watchOutput } from "../../../tester/cli/ending";
@@ -6,7 +7,7 @@ import { interruptSignal } from "../../../tester/cli/interrupt";
 import type { MutantsOptions, MutantsRequest } from "../../../tester/cli/instructor/mutants";
 import { writeAsked } from "../../../tester/cli/output";
 import { EXIT } from "../../../tester/run/outcome";
-import { labs, scenariosOf } from "../../../tester/course/registry";
+import { labNames, scenariosOf } from "../../../tester/course/registry";
 import { writeProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
 import { diagnoseAll } from "./diagnosis/diagnosing";
@@ -104,7 +105,7 @@ function tell(matrix: Matrix, options: MutantsOptions): number {
 /** A test is worth what it alone catches: said, and written down. */
 function weigh(matrix: Matrix, file: string): void {
   const credits = creditsOf(matrix);
-  const points = new Map(labs.flatMap(scenariosOf).map((test) => [`${test.lab}/${test.name}`, test.points]));
+  const points = new Map(labNames().flatMap(scenariosOf).map((test) => [`${test.lab}/${test.name}`, test.points]));
   say(`\n${weightsText(credits, (name) => points.get(name) ?? 0)}`);
   const { seeds } = matrix;
   writeAsked(file, jsonFile({ format: "raftlab/credits/1", seeds, credits }));

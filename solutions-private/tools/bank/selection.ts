@@ -1,4 +1,4 @@
-import { type Lab, labs, labsAbout, protocolOfLab } from "../../../tester/course/registry";
+import { type Lab, labNames, labsAbout, protocolOfLab } from "../../../tester/course/registry";
 import type { MutantsOptions } from "../../../tester/cli/instructor/mutants";
 import { nearest, UsageError } from "../../../tester/base/usage-error";
 import { chooseProtocol, chooseSeed } from "../../../tester/cli/choose";
@@ -67,8 +67,8 @@ function isUntil(word: string): word is Until {
 export function understand(names: readonly string[], options: MutantsOptions): BankSelection {
   const { scenario, classic, until = "cell", without } = options;
   const lab = options.lab?.toLowerCase();
-  if (lab !== undefined && !labs.includes(lab as Lab))
-    throw new UsageError(`There is no lab "${lab}". The labs are ${labs.join(", ")}.`);
+  if (lab !== undefined && !labNames().includes(lab as Lab))
+    throw new UsageError(`There is no lab "${lab}". The labs are ${labNames().join(", ")}.`);
   if (!isUntil(until)) throw new UsageError(`--until takes ${UNTIL.join(", ")}, not "${until}".`);
   const seeds = seedsIn(options);
   const protocol = chooseProtocol(options.protocol) ?? protocolOfLab(lab ?? "");

@@ -1,4 +1,5 @@
 /** `make class OUT=DIR`: writes the class to grade into a folder that isn't there yet. */
+import "../../../tester/load-course";
 import { existsSync } from "node:fs";
 import { writeClass } from "./classroom";
 

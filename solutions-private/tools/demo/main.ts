@@ -1,4 +1,5 @@
 /** `make demo`: grades a class of three with `raftlab grade`, and shows one failure and where to look next. */
+import "../../../tester/load-course";
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { BUILT } from "../../../tester/base/outputs";

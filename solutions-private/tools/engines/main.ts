@@ -4,6 +4,7 @@
  *
  *   node .raftlab/engines.js FILE [RUNS]
  */
+import "../../../tester/load-course";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../../../tester/base/outputs";

@@ -1,4 +1,5 @@
 /** `make bench-site`: how long people wait for the playground, and what a run costs in each host. `make site` comes first. */
+import "../../../tester/load-course";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { SITE } from "../../../tester/base/outputs";
@@ -75,7 +76,7 @@ async function waits(): Promise<string[][]> {
 async function ratios(): Promise<string[][]> {
   const hosts = [quickjsHost, ...(await browserHosts())];
   const rows = [["time of a run, over Node's", "Node, ms", ...hosts.map(({ name }) => name)]];
-  for (const { lab, name: scenario } of sampleOf(defaultLabs.flatMap(scenariosOf), 10)) {
+  for (const { lab, name: scenario } of sampleOf(defaultLabs().flatMap(scenariosOf), 10)) {
     const program = await buildProgram(REFERENCE, labPart(lab).role);
     // Only the last runs count: Node takes long to warm up.
     const requests = Array.from({ length: 5 * TIMES }, (_, i) => ({

@@ -1,4 +1,5 @@
 /** `raftlab hunt`, in a process of its own: draws a wrong program for each student, writes them, and writes the key. */
+import "../../../tester/load-course";
 import { join } from "node:path";
 import { explain, watchOutput } from "../../../tester/cli/ending";
 import type { HuntRequest } from "../../../tester/cli/instructor/hunt";

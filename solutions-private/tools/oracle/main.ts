@@ -3,6 +3,7 @@
  *
  *   node .raftlab/oracle.js FILE [RUNS]
  */
+import "../../../tester/load-course";
 import { sampleOf } from "../../../tester/grade/execute/verification";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { findScenario, labPart } from "../../../tester/course/registry";

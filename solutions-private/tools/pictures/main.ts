@@ -1,4 +1,5 @@
 /** `make pictures`: draws the handouts' pictures anew, from runs of the reference. */
+import "../../../tester/load-course";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { drawAll } from "./pictures";

@@ -1,4 +1,5 @@
 /** `make reading`: writes docs/students/reading-a-failure.md anew, and takes its pictures. */
+import "../../../tester/load-course";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../../../tester/report/chromium";

@@ -1,4 +1,5 @@
 /** `node systems.js [STEP...] [--copies N] [--sandbox KIND] [--labs LABS]`: tries the kit with this Node on this system. */
+import "../../../tester/load-course";
 import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

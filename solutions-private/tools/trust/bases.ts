@@ -6,6 +6,7 @@
  * The results are those of `raftlab mutants --tier grade --base BASE --until third`. But here one child makes all runs of a
  * program, and begins with the tests that have caught it before: first those of the folder's `matrix.json`.
  */
+import "../../../tester/load-course";
 import { writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
@@ -68,7 +69,7 @@ async function main(folder: string): Promise<number> {
   if (results.length < names.length) return EXIT.unknown;
   const codes = BASES.map((base, k) => {
     const mutants = owed.map((mutant, i) => ({ mutant, played: results[i][k] }));
-    const harvest = { mutants, variants: [], scenarios: defaultLabs.flatMap(scenariosOf) };
+    const harvest = { mutants, variants: [], scenarios: defaultLabs().flatMap(scenariosOf) };
     const matrix = tally(harvest, { kit, seeds: { choice: "grade", base }, until: "third" });
     writeFileSync(join(folder, `grade-${base}.json`), jsonFile(matrix));
     const seldom = matrix.totals.seldom?.join(", ") || "none";

@@ -53,7 +53,7 @@ function ofRightRafts(): Campaign[] {
     mutants("right-sample", 10, "--variants --seeds 900001..900003"),
     mutants("right-production", 15, `${PRODUCTION_LIKE.join(" ")} --variants --seeds 900004..900018`),
     mutants("right-service", 15, "reference --variants --scenario 3a,3b --seeds 201..500"),
-    ...defaultLabs.flatMap((lab) => {
+    ...defaultLabs().flatMap((lab) => {
       const [all, reference, minutes] = labPart(lab).role === "kv" ? [25, 200, 30] : [200, 2_000, 80];
       return [
         mutants(`right-${lab}`, minutes, `--variants --lab ${lab} --seeds 1..${all}`),

@@ -1,5 +1,5 @@
 /** What the classic scenarios alone catch: by campaigns, each of the mutants that the ones before let through. */
-import { type Lab, labs as allLabs } from "../../../tester/course/registry";
+import { type Lab, labNames } from "../../../tester/course/registry";
 import { parseSeeds } from "../../../tester/course/tiers";
 import { caught, type Evidence } from "./evidence";
 import { table, thousands } from "../bank/markdown";
@@ -66,7 +66,7 @@ export function classicSection(
 function notCaught({ seeds, survivors }: Step, labs: ReadonlyMap<string, Lab>): string[] {
   const further =
     seeds < ENDS.at(-1)! ? " The seeds after these aren't measured yet: `make trust-classic` goes on." : "";
-  const byLab = allLabs.flatMap((lab) => {
+  const byLab = labNames().flatMap((lab) => {
     const own = survivors.filter((name) => labs.get(name) === lab);
     return own.length === 0 ? [] : [`- ${lab}: ${own.join(", ")}`];
   });

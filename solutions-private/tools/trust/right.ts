@@ -1,5 +1,5 @@
 /** What campaigns of right programs say, as a section of docs/instructors/trust.md. */
-import { labs as allLabs } from "../../../tester/course/registry";
+import { labNames } from "../../../tester/course/registry";
 import type { Evidence } from "./evidence";
 import { table, thousands } from "../bank/markdown";
 
@@ -75,7 +75,7 @@ function alarmLines(held: readonly Held[]): string[] {
 }
 
 const byLab = (held: readonly Held[]): Held[][] =>
-  allLabs.map((lab) => held.filter((each) => each.lab === lab)).filter((own) => own.length > 0);
+  labNames().map((lab) => held.filter((each) => each.lab === lab)).filter((own) => own.length > 0);
 
 /**
  * The section.

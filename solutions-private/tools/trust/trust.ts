@@ -6,6 +6,7 @@
  *   node .raftlab/trust.js page          takes in what campaigns have written, and writes the page
  *   node .raftlab/trust.js next SERIES   tells the seeds of the next campaign of `classic` or `weekend`, and then its programs
  */
+import "../../../tester/load-course";
 import { spawnSync } from "node:child_process";
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

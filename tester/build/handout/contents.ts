@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { OUTPUTS, outputsOf, packagesFor } from "../../base/outputs";
 import { closureOf, packagesIn } from "../sources";
 import { lockFor, type LockFile } from "../runtime-lock";
-import { labPart, labs } from "../../course/registry";
+import { labPart, labNames } from "../../course/registry";
 import { courseSettings } from "../../grade/settings";
 import { UsageError } from "../../base/usage-error";
 import type { Contents } from "../../base/written-folder";
@@ -108,9 +108,9 @@ function makefileOf(root: string): string {
 
 /** @throws UsageError where the starter lacks a gap: then it is somebody's solution */
 export function checkGaps(root: string): void {
-  for (const file of new Set(labs.flatMap((lab) => labPart(lab).gaps))) {
+  for (const file of new Set(labNames().flatMap((lab) => labPart(lab).gaps))) {
     const text = readFileSync(join(root, file), "utf8");
-    const missing = labs.filter((lab) => labPart(lab).gaps.includes(file) && !text.includes(`todo("${lab}", `));
+    const missing = labNames().filter((lab) => labPart(lab).gaps.includes(file) && !text.includes(`todo("${lab}", `));
     if (missing.length > 0)
       throw new UsageError(
         `${file} has no gap left for lab ${missing.join(", ")}. Restore the starter, so that students don't get a solution.`,

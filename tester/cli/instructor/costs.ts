@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { Journal } from "../../grade/execute/journal";
 import type { Unit } from "../../grade/result";
 import { EXIT } from "../../run/outcome";
-import { labs } from "../../course/registry";
+import { labNames } from "../../course/registry";
 import { aligned, joined, line, padded, shown, shownLine, type Shown } from "../../base/text/shown";
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
@@ -17,7 +17,7 @@ export interface Cost {
 
 /** Of submissions with all points of a lab part: others end early. The median one, as machines are busy at times. */
 export function costsOf(units: readonly Unit[]): Cost[] {
-  return labs.flatMap((lab) => {
+  return labNames().flatMap((lab) => {
     const full = units.filter(
       ({ result }) => result.lab === lab && result.earned === result.points && result.points > 0,
     );

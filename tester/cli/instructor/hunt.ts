@@ -1,7 +1,7 @@
 /** A bug hunt: each student gets a wrong program of the bank, and finds out what is wrong with it. */
 import { Roster } from "../../grade/roster/roster";
 import { studentKey, type Student } from "../../grade/roster/student";
-import { DEFAULT_PROTOCOL } from "../../course/registry";
+import { defaultProtocol } from "../../course/registry";
 import { chooseJobs } from "../../run/jobs";
 import { runBank } from "./mutants";
 import { rosterFrom } from "../../grade/roster/roster-options";
@@ -38,8 +38,8 @@ const HUNTED = ["2a", "2b", "2c", "2d"];
 export async function hunt(out: string, options: HuntOptions): Promise<number> {
   const lab = options.lab.toLowerCase();
   if (!HUNTED.includes(lab)) throw new UsageError(`--lab takes ${HUNTED.join(", ")}, not "${options.lab}".`);
-  if (DEFAULT_PROTOCOL !== "raft")
-    throw new UsageError(`The programs of a hunt speak plain Raft, and raftlab.config.ts says ${DEFAULT_PROTOCOL}.`);
+  if (defaultProtocol() !== "raft")
+    throw new UsageError(`The programs of a hunt speak plain Raft, and raftlab.config.ts says ${defaultProtocol()}.`);
   const students = studentsFrom(options);
   const key = saltKeyFrom(options.salt ?? process.env.RAFTLAB_SALT, printer);
   if (key === undefined) throw new UsageError("A hunt needs --salt: the programs are drawn with it. See raftlab salt.");

@@ -2,6 +2,7 @@
  * The commands that only instructors have: built into a bundle of its own, which cli.ts adds where it is there. A handout
  * is made without it (handout/selection.ts). Each command's code is loaded when it is asked for, as cli.ts does.
  */
+import "../../load-course";
 import type { Command } from "commander";
 import { FORMAT_NAMES } from "../../grade/formats/formats";
 import type { BundleOptions } from "./bundle";

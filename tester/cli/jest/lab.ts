@@ -1,3 +1,4 @@
+import "../../load-course";
 import { failureText } from "../../report/failure";
 import { notStartedText } from "../../report/terminal/not-started";
 import { paintFor } from "../../report/terminal/paint";

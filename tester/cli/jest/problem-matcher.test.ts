@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
-import { labs } from "../../course/registry";
+import { labNames } from "../../course/registry";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { accountOf } from "../../explain/account";
 import { failureText } from "../../report/failure";
@@ -66,5 +66,5 @@ test("type errors and warnings are marked, each with its severity", () => {
 
 test("a failure without a line of the student's own marks nothing, and every lab part can be chosen", () => {
   expect(marksIn(failureText(accountOf(FAILED), { impl: "starter", paint, width }))).toEqual([]);
-  expect([...inputs[0].options].sort()).toEqual([...labs].sort());
+  expect([...inputs[0].options].sort()).toEqual([...labNames()].sort());
 });

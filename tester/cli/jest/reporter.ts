@@ -1,4 +1,5 @@
 /** jest's reporter for the labs: prints the lines that students know, and nothing of jest's own. */
+import "../../load-course";
 import type { Reporter, Test, TestCaseResult, TestResult } from "@jest/reporters";
 import { reportChoice } from "./lab-options";
 import { giveUp, told, TOLD_MARK, type SuiteMessage } from "./channel";

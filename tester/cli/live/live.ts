@@ -8,7 +8,7 @@ import type { Program } from "../../engine/realm/program";
 import { fitted } from "../../report/terminal/fitted";
 import { widthOf } from "../../report/terminal/width";
 import { EXIT } from "../../run/outcome";
-import { labPart, labs } from "../../course/registry";
+import { labPart, labNames } from "../../course/registry";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { nameOf, secondsOf, type Thrown } from "../../engine/trace/event";
 import { interruptSignal } from "../interrupt";
@@ -95,7 +95,7 @@ function broken(breach: Breach): Shown {
 /** Something isn't written yet that the servers need. */
 function gapText({ text, frames, todo }: Thrown): string {
   const [place = ""] = frames;
-  const isOfService = labs.some((lab) => lab === todo!.lab && labPart(lab).role === "kv");
+  const isOfService = labNames().some((lab) => lab === todo!.lab && labPart(lab).role === "kv");
   const other = isOfService ? " If only the service is missing, run your Raft alone: raftlab live --lab 2c." : "";
   return `${text.replace(/^Todo: /, "Not written yet: ")} (${place.trim()}).${other}`;
 }

@@ -3,7 +3,7 @@ import { accountOf } from "../../explain/account";
 import { failureText } from "../../report/failure";
 import { progressOn } from "../../report/terminal/progress";
 import { EXIT } from "../../run/outcome";
-import { labPart, labs, protocolOfLab } from "../../course/registry";
+import { labPart, labNames, protocolOfLab } from "../../course/registry";
 import { line, shownLines } from "../../base/text/shown";
 import { chooseSeed } from "../choose";
 import { checkLab, scenarioNamed } from "../../course/choose-tests";
@@ -51,7 +51,7 @@ function boundsOf(lab: string, options: ExploreOptions): Bounds {
   };
   checkLab(lab);
   if (labPart(lab).search === undefined) {
-    const searched = labs.filter((each) => labPart(each).search !== undefined);
+    const searched = labNames().filter((each) => labPart(each).search !== undefined);
     const names = new Intl.ListFormat("en-GB").format(searched);
     throw new UsageError(`raftlab explore searches only the labs of Raft itself: ${names}.`);
   }

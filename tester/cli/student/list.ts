@@ -1,7 +1,7 @@
 /** `raftlab list`: the scenarios, with points and seeds. */
 import { hung } from "../../report/terminal/fitted";
 import { widthOf } from "../../report/terminal/width";
-import { labs } from "../../course/registry";
+import { labNames } from "../../course/registry";
 import { DEFAULT_SEEDS } from "../../course/tiers";
 import { aligned, joined, line, padded, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { chooseScenarios, type Scenario } from "../../course/choose-tests";
@@ -37,7 +37,7 @@ function table(scenarios: readonly Scenario[], width: number): Shown[] {
 
 /** `raftlab list [labs…|lab/scenario…]`: the scenarios, their points, servers and seeds (quick/grade). */
 export function list(what: readonly string[]): number {
-  const chosen = chooseScenarios(what.length === 0 ? labs : what);
+  const chosen = chooseScenarios(what.length === 0 ? labNames() : what);
   const width = widthOf(process.stdout, process.env);
   for (const [i, lab] of [...new Set(chosen.map((each) => each.lab))].entries()) {
     if (i > 0) say(line``);

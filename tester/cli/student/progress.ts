@@ -1,7 +1,7 @@
 /** `raftlab progress`: the points of all lab parts, as the latest run of each test left them. */
 import { EXIT } from "../../run/outcome";
 import { protocolOf } from "../../protocols/protocols";
-import { labPart, labs, protocolOfLab, scenariosOf } from "../../course/registry";
+import { labPart, labNames, protocolOfLab, scenariosOf } from "../../course/registry";
 import { fitted } from "../../report/terminal/fitted";
 import type { Paint } from "../../report/terminal/paint";
 import { labName, plural } from "../../report/terminal/test-lines";
@@ -67,9 +67,9 @@ function nextLine(rows: readonly Row[]): Shown {
 export function progress({ impl }: { impl: string }): number {
   const folder = checkImpl(impl);
   const paint = paintOfOutput();
-  const rows = labs.map((lab) => rowOf(lab, latestResults(folder), codeIn(folder)));
+  const rows = labNames().map((lab) => rowOf(lab, latestResults(folder), codeIn(folder)));
   const width = widthOf(process.stdout, process.env);
-  const protocols = [...new Set(labs.map(protocolOfLab))];
+  const protocols = [...new Set(labNames().map(protocolOfLab))];
   const lines = protocols.flatMap((protocol) => {
     const own = rows.filter(({ lab }) => protocolOfLab(lab) === protocol).map((row) => rowLine(row, paint));
     return protocols.length === 1 ? own : [paint.strong(shownLine(protocolOf(protocol).title ?? protocol)), ...own];

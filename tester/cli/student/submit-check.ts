@@ -9,7 +9,7 @@ import { clickableLine } from "../../report/problems";
 import { EXIT } from "../../run/outcome";
 import type { Problem } from "../../run/result";
 import { line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
-import { defaultLabs, labs as allLabs } from "../../course/registry";
+import { defaultLabs, labNames } from "../../course/registry";
 import { checkSubmission, protocolOfParts } from "../choose";
 import { partsNamed } from "../../course/choose-tests";
 import { starterFor } from "../submission";
@@ -97,7 +97,7 @@ function jsonOf({ submission, parts, warnings }: Acceptance): object {
 /** `raftlab submit-check [labs…]`: what the grader will accept. @returns the exit code */
 export async function submitCheck(names: readonly string[], options: SubmitCheckOptions): Promise<number> {
   const named = names.flatMap(partsNamed);
-  const labs = names.length === 0 ? defaultLabs : allLabs.filter((lab) => named.includes(lab));
+  const labs = names.length === 0 ? defaultLabs() : labNames().filter((lab) => named.includes(lab));
   const impl = checkSubmission(starterFor(options.impl, protocolOfParts(labs)));
   const acceptance = await acceptanceOf(impl, labs);
   const text = textOf(acceptance, impl, paintOfOutput());

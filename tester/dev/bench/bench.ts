@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 /** `make bench`: what the simulator costs. Figures, no verdicts: a busy machine shows higher ones. */
+import "../../load-course";
 import { writeFileSync } from "node:fs";
 import { cpus } from "node:os";
 import { join } from "node:path";
@@ -50,7 +51,7 @@ async function measure(impl: string): Promise<Figures> {
   const ping = await load(join(kitRoot(), "tester", "dev", "bench", "ping"), "raft");
   const scenarios: Cost[] = [];
   const all: Sample[] = [];
-  const runs = defaultLabs
+  const runs = defaultLabs()
     .flatMap((lab) => scenariosOf(lab))
     .map((each): Run => [labPart(each.lab).role === "kv" ? service : submission, each]);
   for (const [program, each] of runs) {

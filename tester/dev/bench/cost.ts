@@ -1,5 +1,5 @@
 import type { LoadedProgram } from "../../engine/realm/realm";
-import { labPart, labs } from "../../course/registry";
+import { labPart, labNames } from "../../course/registry";
 import type { Scenario } from "../../course/scenario";
 import { sample, type Sample } from "./sample";
 import { spreadOf, type Spread } from "./spread";
@@ -51,7 +51,7 @@ export interface TargetFigure {
 
 /** For each lab that has classic scenarios. */
 export function targetFigures(costs: readonly Cost[]): TargetFigure[] {
-  return labs.flatMap((lab) => {
+  return labNames().flatMap((lab) => {
     const medians = costs.filter((cost) => cost.lab === lab && cost.isClassic).map(({ cpuMs }) => cpuMs.median);
     return medians.length === 0 ? [] : [{ lab, targetMs: labPart(lab).targetCpuMs, cpuMs: spreadOf(medians) }];
   });

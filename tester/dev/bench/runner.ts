@@ -1,9 +1,10 @@
 /** Runs scenarios of the checkout that it is built from, in a child process as grading does, and says what each cost. */
+import "../../load-course";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { compile } from "../../run/gate/compile";
 import { Pool } from "../../run/child/pool";
-import { DEFAULT_PROTOCOL, labPart, labs, scenariosOf } from "../../course/registry";
+import { defaultProtocol, labPart, labNames, scenariosOf } from "../../course/registry";
 
 /** One run to do. */
 export interface Wanted {
@@ -22,7 +23,7 @@ const pools = new Map<string, Promise<Pool>>();
 
 /** A child with the reference of a protocol. */
 async function newPool(role: "raft" | "kv", protocol: string): Promise<Pool> {
-  const folders = protocol === DEFAULT_PROTOCOL ? ["reference"] : [protocol, "reference"];
+  const folders = protocol === defaultProtocol() ? ["reference"] : [protocol, "reference"];
   const compiled = await compile(join(kitRoot(), "solutions-private", ...folders), role, protocol);
   if (!compiled.ok) throw new Error(`the reference for ${protocol} doesn't compile`);
   return new Pool(compiled.program, 1);
@@ -38,6 +39,6 @@ async function run({ lab, scenario, seed }: Wanted): Promise<Ran> {
 }
 
 // First, what there is to run: another version has other scenarios.
-process.send!(labs.flatMap(scenariosOf).map(({ lab, name }) => `${lab}/${name}`));
+process.send!(labNames().flatMap(scenariosOf).map(({ lab, name }) => `${lab}/${name}`));
 process.on("message", (wanted: Wanted) => void run(wanted).then((ran) => process.send!(ran)));
 process.on("disconnect", () => process.exit());

@@ -2,6 +2,7 @@
  * `make fuzz`: so many cases of a seed, spread over all boundaries or at one of them. It goes on where it was given up, as
  * long as the kit is the same. `node fuzz.js judge SEED BOUNDARY` is the process that judges.
  */
+import "../../load-course";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { Socket } from "node:net";

@@ -9,7 +9,7 @@ import { Journal } from "../execute/journal";
 import { planFor, type Plan } from "../plan";
 import { isGraded, type Grade, type LabGrade } from "../result";
 import { sampleOf, verify } from "../execute/verification";
-import { labs } from "../../course/registry";
+import { labNames } from "../../course/registry";
 import { displayed } from "../../base/text/displayed";
 import { line } from "../../base/text/shown";
 import { executorFor, type ExecutorMeans } from "../execute/executor";
@@ -60,7 +60,7 @@ function meansFrom(
   const plans = new Map(planned.map((lab) => [groundHashOf(kit, lab), lab]));
   return {
     kit,
-    journal: new Journal(join(options.out, JOURNAL_FILE), { plans, labs }),
+    journal: new Journal(join(options.out, JOURNAL_FILE), { plans, labs: labNames() }),
     counts: (name, lab) => !isWantedAgain(name, lab, again),
   };
 }

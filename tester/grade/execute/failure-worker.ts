@@ -1,4 +1,5 @@
 /** A thread of the grader that explains one failed test after the other: see failure-threads.ts. */
+import "../../load-course";
 import { parentPort } from "node:worker_threads";
 import { failureOf } from "./failure";
 

@@ -1,5 +1,5 @@
 /** For tests: any grade, with names and messages as people and programs write them at their worst. */
-import { labs as LABS } from "../../course/registry";
+import { labNames } from "../../course/registry";
 import fc from "fast-check";
 import { VIOLATION } from "../../run/result.fixture";
 import { anyNasty } from "../../base/text/nasty.fixture";
@@ -62,7 +62,7 @@ export const anyGrade: fc.Arbitrary<Grade> = fc
   })
   .map(({ submission, notes, labs }) =>
     gradeWith(
-      labs.map((lab, i) => ({ ...lab, lab: LABS[i] })),
+      labs.map((lab, i) => ({ ...lab, lab: labNames()[i] })),
       { submission, notes },
     ),
   );

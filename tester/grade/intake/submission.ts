@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { few } from "../../base/text/few";
 import { interfaceOf } from "../../run/gate/compile";
 import { machineSentence, systemCode } from "../../base/machine-error";
-import { DEFAULT_PROTOCOL } from "../../course/registry";
+import { defaultProtocol } from "../../course/registry";
 import { sealOf } from "../../run/gate/seal";
 import { archiveEnding, isZip, showName } from "../../submission/file-name";
 import { FolderTree, isTheMachines, openBytes } from "../../submission/folder-tree";
@@ -87,7 +87,7 @@ function collectFrom({ tree, notes, folder }: Found, protocol: string): Submissi
  */
 export function collectSubmission(
   path: string | ReadonlyMap<string, string>,
-  protocol: string = DEFAULT_PROTOCOL,
+  protocol: string = defaultProtocol(),
 ): Submission {
   const nothing = { files: [], ignored: [], notes: [] };
   try {

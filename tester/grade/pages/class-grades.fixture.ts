@@ -111,7 +111,7 @@ function testsOf(lab: string, dice: Dice): SampleTest[] {
 /** `count` submissions, the same for the same seed: right, wrong, half done, rejected, spoiled, with names of every kind. */
 export function sampleGrades(count: number, seed = 1): Grade[] {
   const dice = new Dice(seed);
-  const planned = defaultLabs.map((lab) => ({ lab, tests: testsOf(lab, dice) }));
+  const planned = defaultLabs().map((lab) => ({ lab, tests: testsOf(lab, dice) }));
   return Array.from({ length: count }, (_, i) => gradeOf(nameOf(i), planned, dice));
 }
 

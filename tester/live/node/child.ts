@@ -3,6 +3,7 @@
  * switch on that port. `node live-child.js replay FILE` runs a record again, and prints what came of it.
  * `node live-child.js watch FOLDER` holds a running cluster against the laws each time that it is asked.
  */
+import "../../load-course";
 import { readFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";

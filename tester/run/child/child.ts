@@ -4,6 +4,7 @@
  * `node child.js plain|watched|announced`: the latter two repeat a run that took too much, and say on a pipe of its own
  * where it is. `node child.js self-test` only shows that a sandbox can start it, and ends.
  */
+import "../../load-course";
 import { builtPath } from "../../base/outputs";
 import { join } from "node:path";
 import { getHeapStatistics } from "node:v8";

@@ -2,12 +2,12 @@
 import { compile as compileFor, type Compiled, type Origin, type Role } from "../../submission/compiler/compile";
 import type { ProtocolInterface } from "../../engine/realm/entries";
 import { protocolOf } from "../../protocols/protocols";
-import { DEFAULT_PROTOCOL } from "../../course/registry";
+import { defaultProtocol } from "../../course/registry";
 
 export { HUNT_FILE } from "../../engine/realm/entries";
 
 /** What a protocol demands of a submission, as data that goes to another process. */
-export function interfaceOf(protocol = DEFAULT_PROTOCOL): ProtocolInterface {
+export function interfaceOf(protocol = defaultProtocol()): ProtocolInterface {
   const { name, replica } = protocolOf(protocol);
   return { name, replica };
 }

@@ -7,7 +7,7 @@ import { UsageError } from "../../../../tester/base/usage-error";
 import { showProblem } from "../../../../tester/submission/compiler/problem";
 import { compile } from "../../../../tester/run/gate/compile";
 import { EXIT } from "../../../../tester/run/outcome";
-import { labPart, labs, type Lab } from "../../../../tester/course/registry";
+import { labPart, labNames, type Lab } from "../../../../tester/course/registry";
 import { shownLine } from "../../../../tester/base/text/shown";
 import { diagnoseRun } from "./diagnosed";
 import { frozenKit } from "../frozen-kit";
@@ -51,7 +51,7 @@ function submissionsIn(folder: string): { name: string; labs: readonly Lab[] }[]
     const hasService = existsSync(join(folder, name, "server.ts"));
     const isFor = (lab: Lab): boolean =>
       listed.get(name)?.includes(lab) ?? (hasService || labPart(lab).role === "raft");
-    return { name, labs: labs.filter(isFor) };
+    return { name, labs: labNames().filter(isFor) };
   });
 }
 

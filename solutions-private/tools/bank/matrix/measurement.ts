@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { progressOn } from "../../../../tester/report/terminal/progress";
 import { kitIdentity } from "../../../../tester/run/kit-identity";
 import { showSeeds } from "../../../../tester/course/tiers";
-import { labs, labsAbout, scenariosOf } from "../../../../tester/course/registry";
+import { labNames, labsAbout, scenariosOf } from "../../../../tester/course/registry";
 import { playRows, rowOfMutant, type Row } from "./campaign";
 import type { Variant } from "../../../programs/change";
 import { frozenKit, MATRIX_FOLDER } from "../frozen-kit";
@@ -46,7 +46,7 @@ async function harvestOf(selection: BankSelection, circumstances: Circumstances)
   return {
     mutants: wrong.map(({ changed }, i) => ({ mutant: changed, played: played[i] })),
     variants: right.map(({ changed }, i) => ({ variant: changed, played: played[wrong.length + i] })),
-    scenarios: labs.filter((lab) => inLabs.has(lab)).flatMap((lab) => scenariosOf(lab).filter(field.isIn)),
+    scenarios: labNames().filter((lab) => inLabs.has(lab)).flatMap((lab) => scenariosOf(lab).filter(field.isIn)),
   };
 }
 

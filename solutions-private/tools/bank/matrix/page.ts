@@ -1,4 +1,4 @@
-import { labs as allLabs } from "../../../../tester/course/registry";
+import { labNames } from "../../../../tester/course/registry";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../../tester/base/kit-root";
@@ -44,7 +44,7 @@ ${!isByCell(until) ? `<p>Each row ends at its ${until} kill: what isn’t filled
 function grid({ mutants, scenarios }: Matrix): string {
   const columns = scenarios.filter((column) => column.mutants > 0);
   if (columns.length === 0) return "";
-  const bodies = allLabs.map((lab) => ({ lab, rows: mutants.filter((row) => row.lab === lab) }));
+  const bodies = labNames().map((lab) => ({ lab, rows: mutants.filter((row) => row.lab === lab) }));
   return `<div class="frame"><table class="matrix">
 ${gridHead(columns)}
 ${bodies
@@ -57,7 +57,7 @@ ${bodies
 const SUMS = ["kills", "cheapest killer", "CPU ms", "law"];
 
 function gridHead(columns: readonly Column[]): string {
-  const labs = allLabs.map((lab) => columns.filter((column) => column.lab === lab)).filter((own) => own.length > 0);
+  const labs = labNames().map((lab) => columns.filter((column) => column.lab === lab)).filter((own) => own.length > 0);
   // A group of columns is as wide as those of it that are shown.
   const groups = labs.map((own) =>
     own.map((column, i) => `<th class="${kindOf(column)}">${i === 0 ? own[0].lab : ""}</th>`).join(""),

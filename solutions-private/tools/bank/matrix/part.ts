@@ -1,4 +1,4 @@
-import { DEFAULT_PROTOCOL, type Lab, labPart, labs, labsAbout } from "../../../../tester/course/registry";
+import { defaultProtocol, type Lab, labPart, labNames, labsAbout } from "../../../../tester/course/registry";
 import type { Role } from "../../../../tester/submission/compiler/compile";
 import { seedsFor, type SeedChoice } from "../../../../tester/course/tiers";
 import { scenariosOf } from "../../../../tester/course/registry";
@@ -43,7 +43,7 @@ const RUNS_A_PART = 2_000;
 export function labsFrom(lab: Lab): readonly Lab[] {
   const { role, protocol } = labPart(lab);
   const isAlike = (later: Lab): boolean => labPart(later).role === role && labPart(later).protocol === protocol;
-  return labs.slice(labs.indexOf(lab)).filter(isAlike);
+  return labNames().slice(labNames().indexOf(lab)).filter(isAlike);
 }
 
 /** Of a mutant. What comes of one part settles what is left to do in those after it. */
@@ -70,7 +70,7 @@ function hasReferencesRaft({ folder, changes }: Changed): boolean {
 /** Of a right program: every lab in which it differs from the reference, but for what it is exempt from. */
 export function partsOfVariant(variant: Changed & Partial<Variant>, field: Field): Part[] {
   const { exempt = [], protocol } = variant;
-  const own = labsAbout(protocol ?? DEFAULT_PROTOCOL)
+  const own = labsAbout(protocol ?? defaultProtocol())
     .flatMap((lab) => scenariosOf(lab))
     .filter(({ lab, name }) => !exempt.includes(`${lab}/${name}`));
   const roles: readonly Role[] = hasReferencesRaft(variant) ? ["kv"] : ["raft", "kv"];

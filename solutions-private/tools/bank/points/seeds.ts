@@ -6,10 +6,11 @@
  *
  * The matrices are those of `raftlab mutants --weights --until cell-third --json`: each program on the tests of its own lab part.
  */
+import "../../../../tester/load-course";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../../tester/base/kit-root";
-import { labs, scenariosOf } from "../../../../tester/course/registry";
+import { labNames, scenariosOf } from "../../../../tester/course/registry";
 import { DEFAULT_SEEDS } from "../../../../tester/course/tiers";
 import { jsonFile } from "../../../../tester/base/text/json";
 import { nameOfCell } from "../matrix/cell";
@@ -20,7 +21,7 @@ const TABLE = join(kitRoot(), "tester", "course", "grade-seeds.json");
 const REASONS = join(kitRoot(), "solutions-private", "evidence", "seeds.json");
 
 /** Tests as {@link nameOfCell} names them, in the order of the labs. */
-const tests = labs.flatMap(scenariosOf).map(({ lab, name, quick = DEFAULT_SEEDS.quick }) => ({
+const tests = labNames().flatMap(scenariosOf).map(({ lab, name, quick = DEFAULT_SEEDS.quick }) => ({
   test: nameOfCell({ lab, scenario: name }),
   quick,
 }));

@@ -7,7 +7,7 @@ import { creditsOf, creditsSchema, pointsByRule, SLACK, weightsText } from "./we
 
 const file = join(kitRoot(), "solutions-private", "evidence", "credits.json");
 const { credits } = creditsSchema.parse(JSON.parse(readFileSync(file, "utf8")));
-const tests = defaultLabs
+const tests = defaultLabs()
   .flatMap((lab) => scenariosOf(lab))
   .map(({ lab, name, points }) => ({ name: `${lab}/${name}`, points }));
 

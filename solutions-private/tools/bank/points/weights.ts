@@ -1,5 +1,5 @@
 /** What a test is worth: by what it alone catches. docs/decisions/0022-points-follow-what-a-test-catches.md says why. */
-import { labs } from "../../../../tester/course/registry";
+import { labNames } from "../../../../tester/course/registry";
 import * as z from "zod";
 import { nameOfCell } from "../matrix/cell";
 import type { Matrix } from "../matrix/matrix";
@@ -36,7 +36,7 @@ export function creditsOf({ mutants, scenarios }: Pick<Matrix, "mutants" | "scen
 /** The points of each test by the rule, not rounded: half of a part's 100 alike, half by credit. */
 export function pointsByRule(credits: Credits): Readonly<Record<string, number>> {
   const byRule: Record<string, number> = {};
-  for (const lab of labs) {
+  for (const lab of labNames()) {
     const own = Object.entries(credits).filter(([name]) => name.startsWith(`${lab}/`));
     const sum = own.reduce((total, [, credit]) => total + credit, 0);
     for (const [name, credit] of own) {

@@ -3,6 +3,7 @@
  *
  *   node .raftlab/fixed-bank.js FILE [COUNT]
  */
+import "../../../../tester/load-course";
 import { allMutants } from "../../../programs/bank";
 import { askAboutPatches, canBePatched, wordsSummary } from "./patched";
 import { resumed } from "../resumed";

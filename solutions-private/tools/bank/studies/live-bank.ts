@@ -3,6 +3,7 @@
  *
  *   node .raftlab/live-bank.js FILE [COUNT]
  */
+import "../../../../tester/load-course";
 import { allMutants } from "../../../programs/bank";
 import { resumed } from "../resumed";
 import { canBeTortured, torture } from "./tortured";

@@ -3,6 +3,7 @@
  *
  *   node .raftlab/search-bank.js FILE
  */
+import "../../../../tester/load-course";
 import { writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { progressOn } from "../../../../tester/report/terminal/progress";

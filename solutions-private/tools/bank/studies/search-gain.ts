@@ -6,6 +6,7 @@
  * It takes the third of the wrong programs that the fewest tests of MATRIX catch. Neither side gets the steered tests: they were
  * written for these very programs, and a search is for bugs that nobody has written a test for.
  */
+import "../../../../tester/load-course";
 import { availableParallelism } from "node:os";
 import { GuidedSearch, walksOf, type Story } from "../../../../tester/search/guided-search";
 import { Pool } from "../../../../tester/run/child/pool";

@@ -5,6 +5,7 @@
  *
  * KILLS is what `raftlab mutants --until first --tier grade --json KILLS` wrote.
  */
+import "../../../../tester/load-course";
 import { readFileSync } from "node:fs";
 import * as z from "zod";
 import { allMutants } from "../../../programs/bank";

@@ -1,9 +1,9 @@
 /** `raftlab link TOKEN`: an address that opens a submission and one of its runs in the course's playground. */
-import { playground } from "../../../../raftlab.config";
+import { currentCourse } from "../../../course/course";
 import { collectSubmission } from "../../../grade/intake/submission";
 import { fragmentOf } from "../../../playground/link";
 import { EXIT } from "../../../run/outcome";
-import { DEFAULT_PROTOCOL } from "../../../course/registry";
+import { defaultProtocol } from "../../../course/registry";
 import { tokenOf } from "../../../course/token";
 import { chooseRun } from "../../choose";
 import { printData } from "../../say";
@@ -21,11 +21,11 @@ export interface LinkOptions extends SubmissionAsked {
 /** Prints the address alone, so that a script can take it. @returns the exit code */
 export function link(token: string, options: LinkOptions): number {
   const { run } = chooseRun(token);
-  if (run.protocol !== DEFAULT_PROTOCOL)
+  if (run.protocol !== defaultProtocol())
     throw new UsageError(
-      `The playground can't repeat ${token}: its labs are about ${DEFAULT_PROTOCOL}, and this run is about ${run.protocol}.`,
+      `The playground can't repeat ${token}: its labs are about ${defaultProtocol()}, and this run is about ${run.protocol}.`,
     );
-  const site = siteIn(options.site ?? playground);
+  const site = siteIn(options.site ?? currentCourse().playground);
   const { files, problem } = collectSubmission(submissionFolder(options, run.protocol));
   if (problem !== undefined) throw new UsageError(problem);
   const texts = Object.fromEntries(files.map(({ name, text }) => [name, text]));

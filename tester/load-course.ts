@@ -1,0 +1,10 @@
+/** Hands the course of this build to the kit. Only entries import this file, before anything else. */
+import { playground, raft, tests } from "../raftlab.config";
+import { useCourse } from "./course/course";
+import gradeSeeds from "./course/grade-seeds.json";
+
+useCourse(() => {
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- the labs load only when a command needs them
+  const parts = require("../labs/labs") as typeof import("../labs/labs");
+  return { parts, raft, tests, gradeSeeds, playground };
+});
