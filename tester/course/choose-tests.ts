@@ -48,7 +48,9 @@ export function chooseScenarios(names: readonly string[]): Scenario[] {
   const asked = names.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.trim());
   const wanted = asked.filter((name) => name !== "");
   const chosen = new Set((wanted.length === 0 ? defaultLabs() : wanted).flatMap((name) => scenariosNamed(name)));
-  return labNames().flatMap((lab) => scenariosOf(lab)).filter((scenario) => chosen.has(scenario));
+  return labNames()
+    .flatMap((lab) => scenariosOf(lab))
+    .filter((scenario) => chosen.has(scenario));
 }
 
 /** Those whose name or title has `part` in it; upper and lower case are the same. */

@@ -26,6 +26,7 @@ export function useCourse(loader: () => Course): void {
 
 /** @throws Error if the entry has set no course */
 export function currentCourse(): Course {
-  if (load === undefined) throw new Error("no course is set: the program's entry must import tester/load-course.ts first");
+  if (load === undefined)
+    throw new Error("no course is set: the program's entry must import tester/load-course.ts first");
   return (loaded ??= load());
 }

@@ -24,7 +24,9 @@ const UNNAMED: LawWords = { title: "A law was broken", source: "", often: "" };
 
 /** A law of a lab part. Two lab parts may each have a law of this name, and the title tells them apart. */
 function lawOfLab(name: string, said?: LawWords): Law | undefined {
-  const named = labNames().flatMap((lab) => labPart(lab).laws ?? []).filter((law) => law.name === name);
+  const named = labNames()
+    .flatMap((lab) => labPart(lab).laws ?? [])
+    .filter((law) => law.name === name);
   return named.find(({ title }) => title === said?.title) ?? named[0];
 }
 

@@ -10,7 +10,9 @@ const plain: Style = { name: "plain", way: "The reference's own style.", labs: L
 
 /** Exempt from the scenarios of the lab parts that it isn't for. */
 function forItsLabs(style: Style): Style {
-  const others = labNames().filter((lab) => !style.labs.includes(lab)).flatMap((lab) => scenariosOf(lab));
+  const others = labNames()
+    .filter((lab) => !style.labs.includes(lab))
+    .flatMap((lab) => scenariosOf(lab));
   return { ...style, exempt: [...(style.exempt ?? []), ...others.map(({ lab, name }) => `${lab}/${name}`)] };
 }
 

@@ -105,7 +105,11 @@ function tell(matrix: Matrix, options: MutantsOptions): number {
 /** A test is worth what it alone catches: said, and written down. */
 function weigh(matrix: Matrix, file: string): void {
   const credits = creditsOf(matrix);
-  const points = new Map(labNames().flatMap(scenariosOf).map((test) => [`${test.lab}/${test.name}`, test.points]));
+  const points = new Map(
+    labNames()
+      .flatMap(scenariosOf)
+      .map((test) => [`${test.lab}/${test.name}`, test.points]),
+  );
   say(`\n${weightsText(credits, (name) => points.get(name) ?? 0)}`);
   const { seeds } = matrix;
   writeAsked(file, jsonFile({ format: "raftlab/credits/1", seeds, credits }));

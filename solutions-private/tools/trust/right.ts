@@ -75,7 +75,9 @@ function alarmLines(held: readonly Held[]): string[] {
 }
 
 const byLab = (held: readonly Held[]): Held[][] =>
-  labNames().map((lab) => held.filter((each) => each.lab === lab)).filter((own) => own.length > 0);
+  labNames()
+    .map((lab) => held.filter((each) => each.lab === lab))
+    .filter((own) => own.length > 0);
 
 /**
  * The section.

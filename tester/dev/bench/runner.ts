@@ -39,6 +39,10 @@ async function run({ lab, scenario, seed }: Wanted): Promise<Ran> {
 }
 
 // First, what there is to run: another version has other scenarios.
-process.send!(labNames().flatMap(scenariosOf).map(({ lab, name }) => `${lab}/${name}`));
+process.send!(
+  labNames()
+    .flatMap(scenariosOf)
+    .map(({ lab, name }) => `${lab}/${name}`),
+);
 process.on("message", (wanted: Wanted) => void run(wanted).then((ran) => process.send!(ran)));
 process.on("disconnect", () => process.exit());

@@ -46,7 +46,9 @@ async function harvestOf(selection: BankSelection, circumstances: Circumstances)
   return {
     mutants: wrong.map(({ changed }, i) => ({ mutant: changed, played: played[i] })),
     variants: right.map(({ changed }, i) => ({ variant: changed, played: played[wrong.length + i] })),
-    scenarios: labNames().filter((lab) => inLabs.has(lab)).flatMap((lab) => scenariosOf(lab).filter(field.isIn)),
+    scenarios: labNames()
+      .filter((lab) => inLabs.has(lab))
+      .flatMap((lab) => scenariosOf(lab).filter(field.isIn)),
   };
 }
 

@@ -57,7 +57,9 @@ ${bodies
 const SUMS = ["kills", "cheapest killer", "CPU ms", "law"];
 
 function gridHead(columns: readonly Column[]): string {
-  const labs = labNames().map((lab) => columns.filter((column) => column.lab === lab)).filter((own) => own.length > 0);
+  const labs = labNames()
+    .map((lab) => columns.filter((column) => column.lab === lab))
+    .filter((own) => own.length > 0);
   // A group of columns is as wide as those of it that are shown.
   const groups = labs.map((own) =>
     own.map((column, i) => `<th class="${kindOf(column)}">${i === 0 ? own[0].lab : ""}</th>`).join(""),

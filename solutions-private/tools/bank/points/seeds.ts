@@ -21,10 +21,12 @@ const TABLE = join(kitRoot(), "tester", "course", "grade-seeds.json");
 const REASONS = join(kitRoot(), "solutions-private", "evidence", "seeds.json");
 
 /** Tests as {@link nameOfCell} names them, in the order of the labs. */
-const tests = labNames().flatMap(scenariosOf).map(({ lab, name, quick = DEFAULT_SEEDS.quick }) => ({
-  test: nameOfCell({ lab, scenario: name }),
-  quick,
-}));
+const tests = labNames()
+  .flatMap(scenariosOf)
+  .map(({ lab, name, quick = DEFAULT_SEEDS.quick }) => ({
+    test: nameOfCell({ lab, scenario: name }),
+    quick,
+  }));
 
 const quick = new Map(tests.map((each) => [each.test, each.quick]));
 const quickOf = (test: string): number => quick.get(test)!;
