@@ -23,7 +23,7 @@ export { duplicating, even, reliable, reordering, unreliable, type NetworkProfil
 // Steps that steer, and schedules of random faults.
 export { blackouts } from "./engine/faults/blackout";
 export { everyoneRestarts } from "./engine/faults/everyone-restarts";
-export { repartition } from "./engine/faults/partitioner";
+export { repartition } from "./engine/faults/repartition";
 export {
   ARRIVAL_MS,
   committed,
@@ -48,7 +48,7 @@ export {
   betweenWordAndSave,
   drawCrash,
   firstOf,
-} from "./engine/faults/crash";
+} from "./engine/faults/crash-plans";
 
 // Bounds that every correct program keeps.
 export {

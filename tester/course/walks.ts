@@ -2,7 +2,7 @@
 import type { Clerk } from "../engine/cluster/clerk";
 import type { Started } from "../engine/cluster/host";
 import { walk } from "../engine/faults/walk";
-import { HEARTBEAT_MS } from "../engine/faults/walker";
+import { HEARTBEAT_MS } from "../engine/faults/walk-moves";
 import { reliable } from "../engine/net/profile";
 import type { NodeId } from "../engine/trace/event";
 import type { LabPart, Search } from "./lab-part";

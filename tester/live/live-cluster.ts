@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { majorityOf } from "../engine/cluster/health";
+import { majorityOf } from "../engine/cluster/healthy-majority";
 import type { Calls } from "../engine/net/calls";
 import type { NetworkProfile } from "../engine/net/profile";
 import type { Program } from "../engine/realm/program";

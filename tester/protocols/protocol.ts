@@ -1,6 +1,6 @@
 /** What a protocol is to the tester. All else in tester/ knows the interface (api.ts) alone. */
 import type { Law } from "../laws/law";
-import type { Differences } from "../engine/cluster/differences";
+import type { Differences } from "../engine/cluster/protocol-differences";
 import type { ProtocolInterface } from "../engine/realm/entries";
 import type { MessageWords } from "../engine/trace/teller";
 

@@ -1,6 +1,6 @@
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
-import { quietSeconds } from "../../shared/pace";
+import { quietSeconds } from "../../shared/message-rates";
 
 /**
  * While nothing happens, a leader's heartbeats are few, and go to everybody (Raft §5.2). Without them another leads.

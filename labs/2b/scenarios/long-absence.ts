@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
-import { heartbeatsIn } from "../../shared/pace";
+import { heartbeatsIn } from "../../shared/message-rates";
 
 /** How long a server may be away without anybody spending more on it than on the others. */
 const ABSENCE_MS = 60_000;

@@ -1,6 +1,6 @@
 import { duplicating, reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
-import { storm } from "../../shared/storm";
+import { storm } from "../../shared/changing-leaders";
 
 /**
  * Requests arrive twice, and late ones after newer ones, while leaders change.

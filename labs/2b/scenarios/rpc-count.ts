@@ -1,7 +1,7 @@
 /** Scenario: how many messages agreement and a quiet second take. */
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
-import { atMostOnEachLink, countLinks, heartbeatsIn, quietSeconds } from "../../shared/pace";
+import { atMostOnEachLink, countLinks, heartbeatsIn, quietSeconds } from "../../shared/message-rates";
 
 const COMMANDS = 12;
 

@@ -1,6 +1,6 @@
 /** Operations one after the other come back quickly. */
 import { reliable, scenario } from "raftlab/kit";
-import { oneAfterTheOther } from "../../shared/one-after-the-other";
+import { oneAfterTheOther } from "../../shared/operation-speed";
 
 /**
  * One client appends as fast as it is answered.

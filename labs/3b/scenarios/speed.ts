@@ -1,6 +1,6 @@
 /** Operations one after the other come back quickly, with snapshots too. */
 import { reliable, scenario } from "raftlab/kit";
-import { oneAfterTheOther } from "../../shared/one-after-the-other";
+import { oneAfterTheOther } from "../../shared/operation-speed";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
 /**

@@ -11,14 +11,14 @@ import { nameOf } from "../trace/event";
 import type { Recorder } from "../trace/trace";
 import { REAL_BOOT_MS, REAL_PATIENCE } from "./bounds";
 import { Clerk } from "./clerk";
-import type { Differences } from "./differences";
-import { healthyMajority, canDecide, majorityOf } from "./health";
+import type { Differences } from "./protocol-differences";
+import { healthyMajority, canDecide, majorityOf } from "./healthy-majority";
 import { Host, type Hosting, type HostOptions, type ClerkRequest, type Started } from "./host";
 import { Marks } from "./marks";
 import type { CrashPlan } from "./process";
 import type { Server } from "./server";
 import { Snapshotter, type Below } from "./snapshotter";
-import type { Storm } from "./storm";
+import type { Storm } from "./busy-server";
 import type { Capture, Cluster, Hold, Redelivery } from "./verbs";
 import { Waiting } from "./waiting";
 

@@ -13,7 +13,7 @@ import {
   SETTLE_MS,
 } from "./bounds";
 import type { ClusterEngine } from "./cluster";
-import { HALF } from "./differences";
+import { HALF } from "./protocol-differences";
 import type { Started } from "./host";
 
 /** Who must have applied a command for it to count as agreed on. */

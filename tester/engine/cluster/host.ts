@@ -11,9 +11,9 @@ import type { JsonText, NodeId, OperationKind, Role } from "../trace/event";
 import type { Recorder } from "../trace/trace";
 import { Budget } from "./budget";
 import { Process } from "./process";
-import { breachOf, type Position } from "./rights";
+import { breachOf, type Position } from "./allowed-effects";
 import { Server } from "./server";
-import { stormIn, type Storm } from "./storm";
+import { stormIn, type Storm } from "./busy-server";
 
 /** Timers fire up to this late, drawn (docs/students/interface.md#time). */
 const TIMER_LATENESS_MAX_US = 1_000;

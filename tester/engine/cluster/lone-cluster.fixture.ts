@@ -7,7 +7,7 @@ import { decodeEffects } from "../realm/effects";
 import { encode } from "../realm/wire";
 import { Trace } from "../trace/trace";
 import { ClusterEngine } from "./cluster";
-import type { Differences } from "./differences";
+import type { Differences } from "./protocol-differences";
 
 /** An effect, as its fields; what isn't one is refused as it is from a real realm. */
 export type Effect = readonly (string | number | boolean | undefined)[];

@@ -3,7 +3,7 @@ import type { Cluster } from "../cluster/verbs";
 import type { NodeId } from "../trace/event";
 import type { Message } from "../net/message";
 import { reliable, type NetworkProfile } from "../net/profile";
-import { drawCrash } from "./crash";
+import { drawCrash } from "./crash-plans";
 
 /** What a random schedule is told. */
 export interface SwarmOptions {

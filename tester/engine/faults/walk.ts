@@ -10,9 +10,9 @@ import type { Server } from "../cluster/server";
 import type { Cluster } from "../cluster/verbs";
 import { reliable, unreliable, type NetworkProfile } from "../net/profile";
 import type { NodeId } from "../trace/event";
-import { EPISODES } from "./episodes";
+import { EPISODES } from "./walk-episodes";
 import { drawProfile, endCrashes, healMajority } from "./swarm";
-import { CRASHES, ELECTION_MS, HEARTBEAT_MS, MOVES, ROUND_TRIP_MS, Walker, type Move } from "./walker";
+import { CRASHES, ELECTION_MS, HEARTBEAT_MS, MOVES, ROUND_TRIP_MS, Walker, type Move } from "./walk-moves";
 
 export interface WalkOptions {
   episodes: number;

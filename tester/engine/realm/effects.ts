@@ -1,6 +1,6 @@
 /**
  * Reads what comes out of a realm, as a stranger's: each field is held against its shape and its range. What a server may
- * do is held against its rights in engine/cluster/rights.ts.
+ * do is held against its rights in engine/cluster/allowed-effects.ts.
  *
  * JSON that crosses must be JSON, and stand on one line: the trace writes it into its own lines as it is.
  */

@@ -1,5 +1,5 @@
 /** Where Viewstamped Replication doesn't owe what Raft does. */
-import type { Differences } from "../../engine/cluster/differences";
+import type { Differences } from "../../engine/cluster/protocol-differences";
 
 export const differences: Differences = {
   forgets:

@@ -3,7 +3,7 @@
  * understands it adapts it in a few lines.
  */
 import type { Law } from "../../../laws/law";
-import type { Differences } from "../../../engine/cluster/differences";
+import type { Differences } from "../../../engine/cluster/protocol-differences";
 import type { Protocol } from "../../protocol";
 import { raft } from "../raft";
 

@@ -2,7 +2,7 @@
 import { answeredByTheService } from "../../../laws/answered-by-the-service";
 import { committedByAMajority } from "../../../laws/committed-by-a-majority";
 import type { Law } from "../../../laws/law";
-import { HALF } from "../../../engine/cluster/differences";
+import { HALF } from "../../../engine/cluster/protocol-differences";
 import { electedByAMajority } from "../laws/elected-by-a-majority";
 import { dialect } from "./dialect";
 

@@ -3,7 +3,7 @@ import type { ClusterEngine } from "../cluster/cluster";
 import type { Hold } from "../cluster/verbs";
 import type { Message, Selector } from "../net/message";
 import type { NodeId } from "../trace/event";
-import { drawCrash } from "./crash";
+import { drawCrash } from "./crash-plans";
 import { repeatSome } from "./swarm";
 
 export const MOVES = [

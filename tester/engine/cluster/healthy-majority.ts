@@ -1,6 +1,6 @@
 import type { Links } from "../net/links";
 import type { NodeId } from "../trace/event";
-import type { Differences } from "./differences";
+import type { Differences } from "./protocol-differences";
 import type { Server } from "./server";
 
 /** The least number of servers that is more than half of `size`. */

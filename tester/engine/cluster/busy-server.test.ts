@@ -1,6 +1,6 @@
 import { STORM_PER_SECOND } from "./budget";
 import { LoneCluster, type Behaviour } from "./lone-cluster.fixture";
-import { stormIn } from "./storm";
+import { stormIn } from "./busy-server";
 
 /** Server 1 sets a timer of one millisecond in each timer's handler, for ever; the others do nothing. */
 const ticking: Behaviour = ({ me }) => {

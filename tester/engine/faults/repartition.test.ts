@@ -1,5 +1,5 @@
 import { LoneCluster, planned } from "../cluster/lone-cluster.fixture";
-import { repartition } from "./partitioner";
+import { repartition } from "./repartition";
 
 const faults = ({ trace }: LoneCluster): string[] =>
   trace.events.flatMap((event) => (event.kind === "fault" ? [event.text] : []));

@@ -2,8 +2,8 @@
 import type { ClusterEngine } from "../cluster/cluster";
 import type { Message } from "../net/message";
 import type { NodeId } from "../trace/event";
-import { drawCrash } from "./crash";
-import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS, type Walker } from "./walker";
+import { drawCrash } from "./crash-plans";
+import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS, type Walker } from "./walk-moves";
 
 interface Stage {
   cluster: ClusterEngine;

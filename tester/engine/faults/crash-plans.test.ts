@@ -14,7 +14,7 @@ import {
   betweenWordAndSave,
   drawCrash,
   firstOf,
-} from "./crash";
+} from "./crash-plans";
 
 const save: RealmEffect = ["save", "s", undefined];
 const answer: RealmEffect = ["answer", 1, "null"];

@@ -1,6 +1,6 @@
 import { Links } from "../net/links";
 import type { NodeId } from "../trace/event";
-import { healthyMajority, canDecide, majorityOf } from "./health";
+import { healthyMajority, canDecide, majorityOf } from "./healthy-majority";
 import { Server } from "./server";
 
 test.each([
