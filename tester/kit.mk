@@ -10,17 +10,21 @@ TRUST := .raftlab/trust
 BUILD := node $(BIN)/ts-node/dist/bin.js --transpile-only tester/build/build.ts
 BUILD_BANK := $(BUILD) trust.js seeds.js search-bank.js shrink-bank.js fixed-bank.js live-bank.js oracle.js
 
-.PHONY: demo systems windows check test suites sources test-long oracle search-gain engines bench-site diagnosis shrink-bank fixed-bank live-bank class pictures reading site site-serve mutants matrix compare weights seeds fakes variants zoo fuzz docs messages trust trust-bases trust-left search-bank trust-classic trust-weekend trust-page bench format types lint format-check handout
+.PHONY: demo systems windows check test fast-suites suites sources test-long oracle search-gain engines bench-site diagnosis shrink-bank fixed-bank live-bank class pictures reading site site-serve mutants matrix compare weights seeds fakes variants zoo fuzz docs messages trust trust-bases trust-left search-bank trust-classic trust-weekend trust-page bench format types lint format-check handout
 
 demo: build ## grade a class of three, and show a failure and the report
 	@$(BUILD) demo.js
 	@node .raftlab/demo.js
 
-check: sources ## check types, lint and format, and run the fast tests of the kit
-	@$(KIT) --maxWorkers=2 --testPathIgnorePatterns '\.(slow|long)\.test\.ts$$'
+# The linter has work for one core only, so the tests run beside it.
+check: build ## check types, lint and format, and run the fast tests of the kit
+	@$(MAKE) -j2 fast-suites sources
 
-test: sources ## do the same, and run the slow tests too, as CI does
-	@$(MAKE) suites
+test: build ## do the same, and run the slow tests too, as CI does
+	@$(MAKE) -j2 suites sources
+
+fast-suites: build
+	@$(KIT) --maxWorkers=2 --testPathIgnorePatterns '\.(slow|long)\.test\.ts$$'
 
 suites: build
 	@$(KIT) --maxWorkers=3 --testSequencer ./.raftlab/slow-first.js --json --outputFile .raftlab/kit-tests.json
@@ -179,16 +183,10 @@ bench: build ## measure how fast the simulator is, or compare it with another bu
 format: $(INSTALLED) ## format all sources
 	@npm run --silent format
 
-# Types and lint take about as long, on one core each.
-sources: build
-	@$(MAKE) -j2 types lint format-check
+sources: types lint format-check
 
 types: build
-	@node $(BIN)/typescript/bin/tsc --noEmit -p .
-	@node $(BIN)/typescript/bin/tsc --noEmit -p starter
-	@node $(BIN)/typescript/bin/tsc --noEmit -p tester/engine/realm/inside
-	@node $(BIN)/typescript/bin/tsc --noEmit -p tester/tsconfig.pages.json
-	@node $(BIN)/typescript/bin/tsc --noEmit -p tester/playground
+	@npm run --silent types
 
 lint: build
 	@npm run --silent lint
