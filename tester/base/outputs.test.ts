@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "./kit-root";
-import { withLabScripts } from "../build/lab-scripts";
+import { labParts, withLabScripts } from "../build/lab-scripts";
 import { EXTERNALS, OUTPUTS, outputsOf } from "./outputs";
 import { closureOf, packagesIn } from "../build/sources";
 
@@ -39,5 +39,5 @@ test("every entry is there, but for private ones where solutions-private was del
 });
 
 test("package.json has the scripts of all labs: `npm run lab-scripts` writes them", () => {
-  expect(manifest.scripts).toEqual(withLabScripts(kitRoot(), manifest.scripts));
+  expect(manifest.scripts).toEqual(withLabScripts(labParts(kitRoot()), manifest.scripts));
 });

@@ -1,6 +1,6 @@
 /** Writes a command's files into a folder, and never destroys one that somebody changed. */
 import { createHash } from "node:crypto";
-import { existsSync, lstatSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { few } from "./text/few";
 import { withFile } from "./machine-error";
@@ -15,7 +15,7 @@ export type Contents = ReadonlyMap<string, Buffer>;
 type Sums = ReadonlyMap<string, string>;
 
 /** What was written, and the SHA-256 of each: `sha256sum -c SHA256SUMS` compares. */
-const SUMS = "SHA256SUMS";
+export const SUMS = "SHA256SUMS";
 
 /** Most changed files that a refusal names. */
 const NAMED_MAX = 5;
@@ -71,6 +71,7 @@ class Update {
   constructor(
     private readonly folder: string,
     private readonly contents: Contents,
+    private readonly isGivenOnce: (path: string) => boolean = () => false,
   ) {
     this.before = writtenBefore(folder, contents);
   }
@@ -84,12 +85,22 @@ class Update {
   /** Writes everything but the changed files. The sums come last, so that a run that was cut short can be repeated. */
   write(): KeptFile[] {
     const obsolete = [...this.before.keys()].filter((path) => !this.contents.has(path));
-    for (const path of obsolete) if (this.isReplaceable(path, path)) rmSync(join(this.folder, path), { force: true });
+    for (const path of obsolete) if (this.isReplaceable(path, path)) this.remove(path);
     const changed = this.changed();
     for (const [path, bytes] of this.contents) if (!changed.includes(path)) this.writeFile(path, bytes);
     const kept = changed.map((path) => this.keep(path));
     this.writeFile(SUMS, Buffer.from(sumsOf(this.contents)));
     return kept;
+  }
+
+  /** Removes a file, and the folders that this leaves empty. */
+  private remove(path: string): void {
+    rmSync(join(this.folder, path), { force: true });
+    for (let above = dirname(path); above !== "."; above = dirname(above)) {
+      const folder = join(this.folder, above);
+      if (!lstatSync(folder, { throwIfNoEntry: false })?.isDirectory() || readdirSync(folder).length > 0) return;
+      rmdirSync(folder);
+    }
   }
 
   private keep(path: string): KeptFile {
@@ -108,7 +119,8 @@ class Update {
     if (found === undefined) return true;
     if (!found.isFile()) return false;
     const bytes = readFileSync(file);
-    return sha256(bytes) === this.before.get(path) || this.contents.get(path)?.equals(bytes) === true;
+    if (this.contents.get(path)?.equals(bytes)) return true;
+    return sha256(bytes) === this.before.get(path) && !(place === path && this.isGivenOnce(path));
   }
 
   private writeFile(path: string, bytes: Buffer): void {
@@ -121,15 +133,16 @@ class Update {
 /**
  * Writes `contents` into `folder`, and beside them their {@link SUMS}. With `force` the folder may hold something: what an
  * earlier run wrote is replaced, and all else stays. A changed file stays too, and gets its new version beside it.
+ * So does a file for which `isGivenOnce` holds, changed or not: people may have changed it in clones of the folder.
  * @returns the changed files, and the SHA-256 of the sums, hex: one number for all of `contents`
  */
 export function updateFolder(
   folder: string,
   contents: Contents,
-  options: { force?: boolean },
+  options: { force?: boolean; isGivenOnce?: (path: string) => boolean },
 ): { hash: string; kept: KeptFile[] } {
   checkFree(folder, options);
-  const kept = writeTyped(folder, () => new Update(folder, contents).write());
+  const kept = writeTyped(folder, () => new Update(folder, contents, options.isGivenOnce).write());
   return { hash: sha256(Buffer.from(sumsOf(contents))), kept };
 }
 

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type BuildOptions, type OutputFile } from "esbuild";
 import { BUILT, EXTERNALS, OUTPUTS, type OutputName, type Runner } from "../base/outputs";
-import { findLabs, type Folders } from "./course/lab-files";
+import { findLabs } from "./course/lab-files";
 import { withLabs } from "./course/lab-list";
 
 /** How a file is bundled for what runs it. */
@@ -35,15 +35,15 @@ function replace({ path, contents }: OutputFile): void {
  * @throws UsageError if a file in labs/ can't be added to its lab part
  */
 export async function bundled(
-  folders: Folders,
+  kit: string,
   names: readonly OutputName[],
   more: BuildOptions = {},
 ): Promise<OutputFile[]> {
-  const plugins = [...(more.plugins ?? []), withLabs(folders, findLabs(folders))];
+  const plugins = [...(more.plugins ?? []), withLabs(kit, findLabs(kit))];
   const built = (Object.keys(BUNDLING) as Runner[]).map(async (runner) => {
     const own = names.filter((name) => OUTPUTS[name].runner === runner);
     const entryPoints = own.map((name) => ({ in: OUTPUTS[name].entry, out: name.replace(/\.\w+$/, "") }));
-    const places = { entryPoints, absWorkingDir: folders.kit, outdir: BUILT };
+    const places = { entryPoints, absWorkingDir: kit, outdir: BUILT };
     const options = { ...BUNDLING[runner], ...places, logLevel: "warning", ...more, plugins } as const;
     return (await build({ ...options, write: false })).outputFiles;
   });
@@ -52,7 +52,7 @@ export async function bundled(
 
 /** Builds these files into the kit's folder of built files. It throws as {@link bundled} does. */
 export async function buildOutputs(kit: string, names: readonly OutputName[], more: BuildOptions = {}): Promise<void> {
-  (await bundled({ kit, course: kit }, names, more)).forEach(replace);
+  (await bundled(kit, names, more)).forEach(replace);
 }
 
 /**

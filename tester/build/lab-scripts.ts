@@ -11,7 +11,7 @@ const LAB_SCRIPT = /^(pretest|test|watch)-/;
 
 /** The lab parts of the kit in `root`. */
 export function labParts(root: string): string[] {
-  return findLabs({ kit: root, course: root }).map(({ lab }) => lab);
+  return findLabs(root).map(({ lab }) => lab);
 }
 
 /** These parts, and the labs that they belong to: `2` for `2a`, and `vr` for `vr-1`. The Makefile has the same rule. */
@@ -32,16 +32,16 @@ function scriptsOf(parts: readonly string[]): Scripts {
   return Object.fromEntries([...tests, ...watches]) as Scripts;
 }
 
-/** `scripts` with those of the labs in `root`, which come last. */
-export function withLabScripts(root: string, scripts: Scripts): Scripts {
+/** `scripts` with those of these lab parts, which come last. */
+export function withLabScripts(parts: readonly string[], scripts: Scripts): Scripts {
   const others = Object.entries(scripts).filter(([name]) => !LAB_SCRIPT.test(name));
-  return { ...Object.fromEntries(others), ...scriptsOf(labParts(root)) };
+  return { ...Object.fromEntries(others), ...scriptsOf(parts) };
 }
 
 function rewrite(root: string): void {
   const file = join(root, "package.json");
   const manifest = JSON.parse(readFileSync(file, "utf8")) as { scripts: Scripts };
-  const scripts = withLabScripts(root, manifest.scripts);
+  const scripts = withLabScripts(labParts(root), manifest.scripts);
   writeFileSync(file, jsonFile({ ...manifest, scripts }));
 }
 

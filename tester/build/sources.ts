@@ -1,8 +1,10 @@
 /** What sources import, file by file, down to packages. */
 import { readFileSync, statSync } from "node:fs";
 import { isBuiltin } from "node:module";
-import { dirname, join, posix } from "node:path";
+import { join, posix } from "node:path";
 import ts from "typescript";
+import { UsageError } from "../base/usage-error";
+import { isSecret, secretImport } from "./course/lab-files";
 
 /** What a text imports: import and export statements, import(), require(), `import("x")` types. */
 export function importsOf(text: string): string[] {
@@ -20,26 +22,35 @@ function isOwn(imported: string): boolean {
 /** The file of the kit that an import of its own means. */
 function importedFile(root: string, importer: string, imported: string): string {
   if (imported === KIT) return "tester/kit.ts";
-  const path = posix.join(dirname(importer), imported);
-  const found = [path, `${path}.ts`, `${path}.d.ts`].find((each) =>
+  const path = posix.join(posix.dirname(importer), imported);
+  const found = [path, `${path.replace(/\.js$/, "")}.ts`, `${path}.d.ts`, `${path}/index.ts`].find((each) =>
     statSync(join(root, each), { throwIfNoEntry: false })?.isFile(),
   );
   if (found === undefined) throw new Error(`${importer} imports ${imported}, which is not there`);
   return found;
 }
 
-function importsIn(root: string, file: string): string[] {
-  return file.endsWith(".ts") ? importsOf(readFileSync(join(root, file), "utf8")) : [];
+type Texts = ReadonlyMap<string, string>;
+
+function importsIn(root: string, file: string, texts?: Texts): string[] {
+  return file.endsWith(".ts") ? importsOf(texts?.get(file) ?? readFileSync(join(root, file), "utf8")) : [];
 }
 
-/** `files`, and all files of the kit that these import, directly or not. */
-export function closureOf(root: string, files: readonly string[]): Set<string> {
+/**
+ * Returns `files`, and all files of the kit that these import, directly or not.
+ * @param texts stand in place of the files at their paths
+ * @throws UsageError if a file outside `hidden/` imports from there, even if it is only a type
+ */
+export function closureOf(root: string, files: readonly string[], texts?: Texts): Set<string> {
   const reached = new Set<string>();
   const visit = (file: string): void => {
     if (reached.has(file)) return;
     reached.add(file);
-    const imported = importsIn(root, file).filter(isOwn);
-    for (const each of imported) visit(importedFile(root, file, each));
+    for (const each of importsIn(root, file, texts).filter(isOwn)) {
+      const imported = importedFile(root, file, each);
+      if (isSecret(imported) && !isSecret(file)) throw new UsageError(secretImport(file, imported));
+      visit(imported);
+    }
   };
   files.forEach(visit);
   return reached;

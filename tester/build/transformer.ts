@@ -21,7 +21,7 @@ const OPTIONS = {
 /** The list of lab parts is written anew, as in a build. */
 function textAt(path: string, source: string): string {
   const kit = dirname(dirname(path));
-  return path === join(kit, LAB_LIST) ? labList(findLabs({ kit, course: kit })) : source;
+  return path === join(kit, LAB_LIST) ? labList(findLabs(kit)) : source;
 }
 
 const transformer: SyncTransformer = {

@@ -78,7 +78,7 @@ export function objectionToSettings(settings: unknown): string | undefined {
   const { tests } = read.data;
   // Without points of the course's own, the kit's hold, which its tests add up.
   const changed = labNames().filter((lab) =>
-    scenariosOf(lab).some(({ name }) => tests[`${lab}/${name}`]?.points !== undefined),
+    scenariosOf(lab).some(({ name, isAdded }) => isAdded || tests[`${lab}/${name}`]?.points !== undefined),
   );
   for (const lab of changed) {
     const points = scenariosOf(lab).reduce(

@@ -5,6 +5,7 @@ import ts from "typescript";
 import { OUTPUTS } from "../../../tester/base/outputs";
 import { handbookPages } from "../../../tester/build/handbook";
 import { kitOf } from "../../../tester/build/site";
+import { releaseOf } from "../../../tester/build/course/release";
 import { closureOf } from "../../../tester/build/sources";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { handoutOf } from "../../../tester/build/handout/contents";
@@ -25,7 +26,10 @@ const ALLOWED: readonly { path: string; excerpt: string; because: string }[] = [
 
 const all = secrets();
 const search = new LeakSearch(all);
-const handout: FileText[] = [...handoutOf(kitRoot())].map(([path, bytes]) => ({ path, text: bytes.toString("utf8") }));
+const handout: FileText[] = [...handoutOf(releaseOf(kitRoot()))].map(([path, bytes]) => ({
+  path,
+  text: bytes.toString("utf8"),
+}));
 const reference = all.programs.find(({ path }) => path.endsWith("reference/raft.ts"))!.text;
 
 function isAllowed({ path, excerpt }: Leak): boolean {

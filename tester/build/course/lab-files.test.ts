@@ -1,13 +1,20 @@
 import { build } from "esbuild";
-import { kitRoot } from "../../base/kit-root";
 import { folderWith } from "./course.fixture";
 import { findLabs } from "./lab-files";
 import { LAB_LIST, withLabs } from "./lab-list";
 
 const TEST = "export default {};\n";
 
-function over(files: Record<string, string>) {
-  return { kit: kitRoot(), course: folderWith(files) };
+function over(files: Record<string, string>): string {
+  const kit = {
+    "tester/course/added.ts": "export const withAdded = (part, found) => [part, found];\n",
+    "labs/labs.ts": "",
+    "labs/2a/lab.ts":
+      'import own from "./scenarios/re-election";\nimport lent from "../2b/scenarios/lent.js";\nexport default {};',
+    "labs/2a/scenarios/re-election.ts": TEST,
+    "labs/2b/scenarios/lent.ts": TEST,
+  };
+  return folderWith({ ...kit, ...files });
 }
 
 test("a course adds tests, laws and lab parts by their files, and helpers are none of these", () => {
@@ -27,41 +34,32 @@ test("a course adds tests, laws and lab parts by their files, and helpers are no
       "labs/shared/helper.ts": TEST,
     }),
   );
-  const added = found.flatMap(({ scenarios, hidden, laws }) => [...scenarios, ...hidden, ...laws]);
-  expect(added.map(([name]) => name)).toEqual(["again", "mine", "secret", "strict", "off"]);
-  expect(found.map(({ lab }) => lab)).toEqual(expect.arrayContaining(["2a", "9z", "vr-2"]));
-  expect(found.map(({ lab }) => lab)).not.toContain("shared");
+  expect(found).toEqual([
+    { lab: "2a", scenarios: ["again", "mine"], hidden: ["secret"], laws: ["strict"] },
+    { lab: "9z", scenarios: ["off"], hidden: [], laws: [] },
+  ]);
 });
 
 test.each([
   ["labs/2a/hidden/My Test.ts", "Rename labs/2a/hidden/My Test.ts: a name has only small letters, digits and hyphens."],
-  [
-    "labs/2a/hidden/re-election.ts",
-    "Rename labs/2a/hidden/re-election.ts: its lab part has another file of that name.",
-  ],
-  ["labs/2a/scenarios/re-election.ts", "its lab part has another file of that name."],
+  ["labs/2a/hidden/re-election.ts", "Rename labs/2a/hidden/re-election.ts: its lab part has a test of that name."],
   ["labs/2e/hidden/x.ts", "labs/2e/hidden/x.ts belongs to no lab part, because there is no labs/2e/lab.ts."],
-  ["labs/2a/lab.ts", "The kit has a lab part 2a. Give your labs/2a/lab.ts another folder."],
+  ["labs/a2/scenarios/x.ts", "belongs to no lab part"],
 ])("%s is refused", (path, sentence) => {
   expect(() => findLabs(over({ [path]: TEST }))).toThrow(sentence);
 });
 
 test("only a hidden file may import from hidden/", async () => {
   const bundle = (importer: string) => {
-    const folders = over({
+    const kit = over({
       "labs/9z/lab.ts": TEST,
       "labs/9z/hidden/steps.ts": 'export const word = "sesame";\n',
       [importer]: 'import { word } from "../hidden/steps";\nexport default word;\n',
     });
-    const plugins = [
-      withLabs(
-        folders,
-        findLabs(folders).filter(({ lab }) => lab === "9z"),
-      ),
-    ];
+    const plugins = [withLabs(kit, findLabs(kit))];
     return build({
       entryPoints: [LAB_LIST],
-      absWorkingDir: kitRoot(),
+      absWorkingDir: kit,
       bundle: true,
       write: false,
       logLevel: "silent",

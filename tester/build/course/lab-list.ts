@@ -1,54 +1,57 @@
 /** Writes labs/labs.ts from the files that are found, and lets esbuild bundle that in place of the kit's own list. */
-import { dirname, join, relative, resolve } from "node:path";
+import { realpathSync } from "node:fs";
+import { basename, dirname, relative, resolve } from "node:path";
 import type { Plugin } from "esbuild";
-import { ADDED_KINDS, isSecret, rootsOf, secretImport, type Folders, type LabFiles, type Source } from "./lab-files";
+import { ADDED_KINDS, isSecret, secretImport, type LabFiles } from "./lab-files";
 
 /** The list, from the kit's folder. */
 export const LAB_LIST = "labs/labs.ts";
 
-function slashed(path: string): string {
-  return path.replaceAll("\\", "/");
-}
-
-/**
- * Returns the text of the list.
- * @param kit the folder in which the list will lie; without it, all files are taken to lie in one folder with the list
- */
-export function labList(parts: readonly LabFiles[], kit?: string): string {
+/** Returns the text of the list. */
+export function labList(parts: readonly LabFiles[]): string {
   const imports: string[] = [];
-  const imported = ({ root, path }: Source): string => {
-    const from = slashed(relative(join(kit ?? root, "labs"), join(root, path))).replace(/\.ts$/, "");
-    const name = `file${imports.length}`;
-    imports.push(`import ${name} from ${JSON.stringify(from.startsWith("../") ? from : `./${from}`)};`);
-    return name;
+  const imported = (path: string): string => {
+    imports.push(`import file${imports.length + 1} from "./${path}";`);
+    return `file${imports.length}`;
   };
-  const exports = parts.map((part, i) => {
-    const added = ADDED_KINDS.filter((kind) => part[kind].size > 0).map((kind) => {
-      const files = [...part[kind]].map(([name, source]) => `"${name}": ${imported(source)}`);
-      return `, ${kind}: { ${files.join(", ")} }`;
+  const exports = parts.map(({ lab, ...files }, i) => {
+    const added = ADDED_KINDS.filter((kind) => files[kind].length > 0).map((kind) => {
+      const named = files[kind].map((name) => `"${name}": ${imported(`${lab}/${kind}/${name}`)}`);
+      return `, ${kind}: { ${named.join(", ")} }`;
     });
-    const found = `{ lab: "${part.lab}"${added.join("")} }`;
-    return `const part${i} = withAdded(${imported(part.record)}, ${found});\nexport { part${i} as "${part.lab}" };`;
+    const part = `withAdded(${imported(`${lab}/lab`)}, { lab: "${lab}"${added.join("")} })`;
+    return `const part${i} = ${part};\nexport { part${i} as "${lab}" };`;
   });
   const head = "/** The lab parts. The build finds them by their folders, so this list needs no edit. */";
   return [head, 'import { withAdded } from "../tester/course/added";', ...imports, ...exports, ""].join("\n");
 }
 
-/** Bundles these lab parts, and refuses a file outside `hidden/` that imports from there. */
-export function withLabs(folders: Folders, parts: readonly LabFiles[]): Plugin {
-  const list = join(folders.kit, LAB_LIST);
-  const pathsOf = (file: string) => rootsOf(folders).map((root) => slashed(relative(root, file)));
+/**
+ * Bundles these texts in place of the kit's files, and refuses a file outside `hidden/` that imports from there.
+ * @param texts by their paths from `kit`
+ */
+export function withTexts(kit: string, texts: ReadonlyMap<string, string>): Plugin {
+  // esbuild names files by their real paths.
+  const root = realpathSync(kit);
+  const pathOf = (file: string): string => relative(root, file).replaceAll("\\", "/");
+  const names = [...texts.keys()].map((path) => basename(path).replaceAll(".", "\\."));
   return {
-    name: "labs",
+    name: "course",
     setup(build) {
-      build.onLoad({ filter: /[\\/]labs[\\/]labs\.ts$/ }, ({ path }) =>
-        path === list ? { contents: labList(parts, folders.kit), loader: "ts" } : undefined,
-      );
+      build.onLoad({ filter: new RegExp(`(${names.join("|")})$`) }, ({ path }) => {
+        const contents = texts.get(pathOf(path));
+        return contents === undefined ? undefined : { contents, loader: "default" };
+      });
       build.onResolve({ filter: /(^|[\\/])[Hh]idden([\\/]|$)/ }, ({ path, importer }) => {
-        const secret = pathsOf(resolve(dirname(importer), path)).find(isSecret);
-        if (secret === undefined || importer === list || pathsOf(importer).some(isSecret)) return undefined;
-        return { errors: [{ text: secretImport(pathsOf(importer)[0], secret) }] };
+        const [from, to] = [importer, resolve(dirname(importer), path)].map(pathOf);
+        const isAllowed = !isSecret(to) || isSecret(from) || from === LAB_LIST;
+        return isAllowed ? undefined : { errors: [{ text: secretImport(from, to) }] };
       });
     },
   };
+}
+
+/** Bundles these lab parts. */
+export function withLabs(kit: string, parts: readonly LabFiles[]): Plugin {
+  return withTexts(kit, new Map([[LAB_LIST, labList(parts)]]));
 }

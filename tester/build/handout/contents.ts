@@ -1,14 +1,15 @@
 /** The students' repository, as a function of the kit's files alone: the same kit gives the same bytes. */
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { OUTPUTS, outputsOf, packagesFor } from "../../base/outputs";
-import { closureOf, packagesIn } from "../sources";
-import { lockFor, type LockFile } from "../runtime-lock";
-import { labPart, labNames } from "../../course/registry";
-import { courseSettings } from "../../grade/settings";
 import { UsageError } from "../../base/usage-error";
 import type { Contents } from "../../base/written-folder";
-import { forCourse } from "./course-text";
+import { filesAt } from "../course/lab-files";
+import type { Release } from "../course/release";
+import { withLabScripts } from "../lab-scripts";
+import { lockFor, type LockFile } from "../runtime-lock";
+import { closureOf, packagesIn } from "../sources";
+import { readmeOf, readingsOf } from "./readings";
 import {
   DESCRIPTION,
   FIELDS_LEFT_OUT,
@@ -21,10 +22,8 @@ import {
   TAKEN,
   TOOLS,
 } from "./selection";
+import { starterOf } from "./starter";
 import { jsonFile } from "../../base/text/json";
-
-/** The README that students get. */
-export const README = "tester/build/handout/README.md";
 
 /** What an instructor decides about a handout. */
 export interface HandoutChoice {
@@ -54,23 +53,23 @@ interface Manifest {
   overrides: Texts;
 }
 
-/** All files at or below a path, with slashes; names that begin with a dot only where they are named. */
-export function filesAt(root: string, path: string): string[] {
-  if (!statSync(join(root, path)).isDirectory()) return [path];
-  const names = readdirSync(join(root, path)).filter((name) => !name.startsWith("."));
-  return names.flatMap((name) => filesAt(root, `${path}/${name}`));
-}
-
 /** @param files what the handout has of the kit */
-function manifestOf(root: string, files: Iterable<string>, choice: HandoutChoice): Manifest {
+function manifestOf({ root, labs }: Release, files: ReadonlySet<string>, choice: HandoutChoice): Manifest {
   const kit = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as Manifest;
   const needed = new Set([...packagesIn(root, files), ...packagesFor("handout"), ...TOOLS]);
+  const labPackages = packagesIn(
+    root,
+    [...files].filter((file) => file.startsWith("labs/")),
+  );
+  const strange = [...labPackages].find((name) => !(name in kit.dependencies));
+  if (strange !== undefined)
+    throw new UsageError(`A file in labs/ imports the package ${strange}, which a handout doesn't install.`);
   const only = (texts: Texts, isKept: (name: string) => boolean) =>
     Object.fromEntries(Object.entries(texts).filter(([name]) => isKept(name)));
   return {
     ...(Object.fromEntries(Object.entries(kit).filter(([name]) => !FIELDS_LEFT_OUT.includes(name))) as typeof kit),
     description: DESCRIPTION,
-    scripts: { ...only(kit.scripts, (name) => SCRIPTS.test(name)), ...OWN_SCRIPTS },
+    scripts: withLabScripts(labs, { ...only(kit.scripts, (name) => SCRIPTS.test(name)), ...OWN_SCRIPTS }),
     dependencies: only(kit.dependencies, (name) => needed.has(name)),
     ...settingsOf(choice),
   };
@@ -106,39 +105,40 @@ function makefileOf(root: string): string {
   return text.replace(KIT_TARGETS, OWN_TARGETS);
 }
 
-/** @throws UsageError where the starter lacks a gap: then it is somebody's solution */
-export function checkGaps(root: string): void {
-  for (const file of new Set(labNames().flatMap((lab) => labPart(lab).gaps))) {
-    const text = readFileSync(join(root, file), "utf8");
-    const missing = labNames().filter((lab) => labPart(lab).gaps.includes(file) && !text.includes(`todo("${lab}", `));
-    if (missing.length > 0)
-      throw new UsageError(
-        `${file} has no gap left for lab ${missing.join(", ")}. Restore the starter, so that students don't get a solution.`,
-      );
-  }
+/** Returns what both kinds of handout have. @throws UsageError if the starter holds a solution */
+export function commonFilesOf(release: Release): Map<string, Buffer> {
+  const { root } = release;
+  const taken = [...TAKEN.flatMap((path) => filesAt(root, path)), ...starterOf(release)];
+  const files = new Map([
+    ...taken.map((path): [string, Buffer] => [path, readFileSync(join(root, path))]),
+    ...readingsOf(release),
+  ]);
+  return files.set("README.md", Buffer.from(readmeOf(release)));
+}
+
+function suiteOf(lab: string): [path: string, text: string] {
+  return [`labs/${lab}/${lab}.test.ts`, `import { lab } from "../../tester/cli/jest/lab";\n\nlab("${lab}");\n`];
 }
 
 /**
- * Every file of a handout made from the kit in `root`.
- * @throws UsageError where the starter holds a solution
+ * Returns every file of a handout with the tester's sources.
+ * @throws UsageError if the starter holds a solution
  */
-export function handoutOf(root: string, choice: HandoutChoice = ALL): Contents {
-  checkGaps(root);
+export function handoutOf(release: Release, choice: HandoutChoice = ALL): Contents {
+  const { root, labs, texts } = release;
+  const contents = commonFilesOf(release);
   const entries = outputsOf("handout").map((name) => OUTPUTS[name].entry);
-  const files = new Set([
-    ...TAKEN.filter((path) => existsSync(join(root, path))).flatMap((path) => filesAt(root, path)),
-    ...closureOf(root, [...entries, ...READ_LATER]),
-  ]);
-  const manifest = manifestOf(root, files, choice);
-  const settings = courseSettings();
-  const contents = new Map(
-    [...files].sort().map((file) => [file, forCourse(file, readFileSync(join(root, file)), settings)]),
-  );
-  contents.set("README.md", readFileSync(join(root, README)));
-  contents.set("Makefile", Buffer.from(makefileOf(root)));
-  contents.set("package.json", Buffer.from(jsonFile(manifest)));
-  contents.set("package-lock.json", Buffer.from(jsonFile(lockOf(root, manifest))));
-  contents.set("tsconfig.json", Buffer.from(jsonFile(tsconfigOf(root))));
-  contents.set("tester/jest.config.json", Buffer.from(jsonFile(jestConfigOf(root))));
+  const sources = closureOf(root, [...entries, ...READ_LATER], texts);
+  for (const file of sources) contents.set(file, Buffer.from(texts.get(file) ?? readFileSync(join(root, file))));
+  const manifest = manifestOf(release, sources, choice);
+  const written = [
+    ...labs.map(suiteOf),
+    ["Makefile", makefileOf(root)],
+    ["package.json", jsonFile(manifest)],
+    ["package-lock.json", jsonFile(lockOf(root, manifest))],
+    ["tsconfig.json", jsonFile(tsconfigOf(root))],
+    ["tester/jest.config.json", jsonFile(jestConfigOf(root))],
+  ];
+  for (const [path, text] of written) contents.set(path, Buffer.from(text));
   return contents;
 }

@@ -1,18 +1,19 @@
 /** The students' repository with the tester as one packed file: the same kit gives the same bytes. */
+import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { gzipSync } from "fflate";
 import { createTar } from "nanotar";
-import { builtPath, outputsOf, packagesFor } from "../../base/outputs";
-import { labParts } from "../lab-scripts";
+import { BUILT, builtPath, outputsOf, packagesFor } from "../../base/outputs";
+import { bundled } from "../bundling";
+import type { Release } from "../course/release";
+import { withWholeLabs } from "../lab-scripts";
 import { DECLARATIONS } from "../gradescope/bundle";
-import { runtimeManifests, type LockFile } from "../runtime-lock";
+import { runtimeManifests, type LockFile, type RuntimeManifests } from "../runtime-lock";
 import { jsonFile } from "../../base/text/json";
 import type { Contents } from "../../base/written-folder";
-import { checkGaps, filesAt, README, settingsOf, type HandoutChoice } from "./contents";
-import { courseSettings } from "../../grade/settings";
-import { forCourse } from "./course-text";
-import { DESCRIPTION, TAKEN } from "./selection";
+import { commonFilesOf, settingsOf, type HandoutChoice } from "./contents";
+import { DESCRIPTION } from "./selection";
 
 const TEMPLATES = "tester/build/handout/packed";
 /** Where the tester lies once it is installed. */
@@ -28,7 +29,7 @@ interface Manifest {
   license: string;
   engines: object;
   bin: object;
-  exports: object;
+  exports: Record<string, unknown>;
 }
 
 /** All parts of the kit that are files, and what it says of itself. */
@@ -51,26 +52,25 @@ class Kit {
 }
 
 /** `raftlab-0.2.0.tgz`: what `npm install` takes. Its files have no date, and so the same kit gives the same bytes. */
-function tarballOf(kit: Kit, dependencies: object): Buffer {
-  const { version, license, engines, bin, exports } = kit.manifest;
+async function tarballOf(release: Release, kit: Kit, dependencies: object): Promise<Buffer> {
+  const { version, license, engines, bin } = kit.manifest;
+  const exports = { ".": kit.manifest.exports["."], "./package.json": "./package.json" };
   const manifest = { name: "raftlab", version, description: DESCRIPTION, license, engines, bin, exports, dependencies };
-  const paths = ["LICENSE", ...outputsOf("package").map(builtPath), ...DECLARATIONS].sort();
+  // The kit's own built files have all lab parts and the hidden tests.
+  const built = await bundled(release.root, outputsOf("package"), { plugins: [release.plugin] });
   const files = [
     { name: "package/package.json", data: jsonFile(manifest) },
-    ...paths.map((path) => ({ name: `package/${path}`, data: kit.bytes(path) })),
-  ];
+    ...["LICENSE", ...DECLARATIONS].map((path) => ({ name: `package/${path}`, data: kit.bytes(path) })),
+    ...built.map(({ path, contents }) => ({ name: `package/${BUILT}/${basename(path)}`, data: contents })),
+  ].sort((a, b) => (a.name < b.name ? -1 : 1));
   const tar = createTar(files, { attrs: { mtime: 0, mode: "644", uid: 0, gid: 0, user: "", group: "" } });
   return Buffer.from(gzipSync(tar, { mtime: 0 }));
 }
 
-function scriptsOf(root: string): Record<string, string> {
-  const parts = labParts(root);
-  const labs = [...new Set(parts.map((part) => part.replace(/-?.$/, "")))];
+function scriptsOf(parts: readonly string[]): Record<string, string> {
   return {
     check: "tsc --noEmit -p starter && raftlab submit-check",
-    ...Object.fromEntries(
-      [...parts, ...labs].sort().map((name) => [`test-${name}`, `raftlab test ${name} --variables`]),
-    ),
+    ...Object.fromEntries(withWholeLabs(parts).map((name) => [`test-${name}`, `raftlab test ${name} --variables`])),
     ...Object.fromEntries(parts.map((part) => [`watch-${part}`, `raftlab test ${part} --watch`])),
     replay: "raftlab replay",
     hint: "raftlab hint",
@@ -80,17 +80,19 @@ function scriptsOf(root: string): Record<string, string> {
 }
 
 /** The two files that `npm ci` reads. The other packages are those that the kit was tried with. */
-function manifestsOf(root: string, kit: Kit, tarball: string, runtime: ReturnType<typeof runtimeManifests>) {
+function manifestsOf(labs: readonly string[], kit: Kit, [tarball, bytes]: [string, Buffer], runtime: RuntimeManifests) {
   const { version, license, engines, bin } = kit.manifest;
   const own = { name: "raft-labs", version: "1.0.0", license, engines, dependencies: { raftlab: `file:${tarball}` } };
   const { "": _, ...others } = runtime.lock.packages;
   const { dependencies } = runtime.manifest;
-  const raftlab = { version, resolved: `file:${tarball}`, license, dependencies, bin, engines };
+  // A later handout has the same version. The checksum changes the lock file, so that make installs the new tester.
+  const integrity = `sha512-${createHash("sha512").update(bytes).digest("base64")}`;
+  const raftlab = { version, resolved: `file:${tarball}`, integrity, license, dependencies, bin, engines };
   const packages = { "": own, ...others, [INSTALLED]: raftlab };
   const { name, version: ownVersion, ...rest } = own;
   const { lockfileVersion } = runtime.lock;
   return {
-    manifest: { name, version: ownVersion, private: true, description: DESCRIPTION, scripts: scriptsOf(root), ...rest },
+    manifest: { name, version: ownVersion, private: true, description: DESCRIPTION, scripts: scriptsOf(labs), ...rest },
     lock: { name, version: ownVersion, lockfileVersion, requires: true, packages },
   };
 }
@@ -110,28 +112,23 @@ function starterConfig(kit: Kit): object {
 /** Settings for an extension that needs jest, which a packed handout doesn't install. */
 const FOR_JEST: readonly string[] = [".vscode/extensions.json", ".vscode/settings.json"];
 
-/** Of the folder labs/, the handouts and their pictures. */
-function isRead(path: string): boolean {
-  if (FOR_JEST.includes(path)) return false;
-  return !path.startsWith("labs/") || /\.(md|svg)$/.test(path);
-}
-
 /**
- * Every file of a handout made from the kit in `root`, whose built files must be there.
- * @throws UsageError where the starter holds a solution
+ * Returns every file of a handout with the tester as one file.
+ * @throws UsageError if the starter holds a solution
  */
-export function packedHandoutOf(root: string, choice: HandoutChoice): Contents {
-  checkGaps(root);
-  const kit = new Kit(root);
+export async function packedHandoutOf(release: Release, choice: HandoutChoice): Promise<Contents> {
+  const contents = commonFilesOf(release);
+  for (const path of FOR_JEST) contents.delete(path);
+  const kit = new Kit(release.root);
   const { version } = kit.manifest;
   const runtime = runtimeManifests("raftlab", version, packagesFor("package"), kit.lock);
-  const tarball = `raftlab-${version}.tgz`;
-  const { manifest, lock } = manifestsOf(root, kit, tarball, runtime);
-  const taken = TAKEN.flatMap((path) => filesAt(root, path)).filter(isRead);
-  const settings = courseSettings();
-  const contents = new Map(taken.sort().map((path) => [path, forCourse(path, kit.bytes(path), settings)]));
+  const tarball: [string, Buffer] = [
+    `raftlab-${version}.tgz`,
+    await tarballOf(release, kit, runtime.manifest.dependencies),
+  ];
+  const { manifest, lock } = manifestsOf(release.labs, kit, tarball, runtime);
   const texts = {
-    "README.md": `${kit.text(README)}\n${kit.text(`${TEMPLATES}/UPDATE.md`)}`,
+    "README.md": `${contents.get("README.md")!.toString("utf8")}\n${kit.text(`${TEMPLATES}/UPDATE.md`)}`,
     Makefile: kit.text(`${TEMPLATES}/Makefile`),
     "package.json": jsonFile({ ...manifest, ...settingsOf(choice) }),
     "package-lock.json": jsonFile(lock),
@@ -142,6 +139,5 @@ export function packedHandoutOf(root: string, choice: HandoutChoice): Contents {
     const text = contents.get(path)!.toString("utf8");
     contents.set(path, Buffer.from(text.replaceAll(CLI, `${INSTALLED}/${CLI}`)));
   }
-  contents.set(tarball, tarballOf(kit, runtime.manifest.dependencies));
-  return contents;
+  return contents.set(...tarball);
 }

@@ -1,29 +1,14 @@
 /** What of the kit goes into a handout. Data for contents.ts; docs/decisions/0013-what-a-handout-contains.md says why. */
 
-/** Files and folders that are taken as they are, with all that is in them. */
-export const TAKEN = [
-  "starter/raft.ts",
-  "starter/server.ts",
-  "starter/client.ts",
-  "starter/tsconfig.json",
-  "starter/vr",
-  "starter/px",
-  "labs",
-  "docs/students",
-  "LICENSE",
-  ".gitattributes",
-  ".gitignore",
-  ".npmrc",
-  ".nvmrc",
-  ".prettierrc",
-  ".vscode",
-] as const;
+/** Files and folders that are taken as they are, with all that is in them. The labs and the starter depend on the release. */
+export const TAKEN = ["LICENSE", ".gitattributes", ".gitignore", ".npmrc", ".nvmrc", ".prettierrc", ".vscode"] as const;
 
 /**
  * Of tester/, a handout has what its built files are made from, as the table in tester/build says, and all that these
  * import. And besides: what builds them, what is read when a submission is checked, and the handout's own test.
  */
 export const READ_LATER = [
+  "labs/jest.config.json",
   "tester/build/build.ts",
   "tester/report/page.css",
   "tester/report/paper.css",

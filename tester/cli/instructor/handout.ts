@@ -1,13 +1,22 @@
+/** `raftlab handout`: writes the students' repository, or adds lab parts to it. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
-import { EXIT } from "../../run/outcome";
-import { line, shownLine, type Shown } from "../../base/text/shown";
+import { joined, line, shownLine, type Shown } from "../../base/text/shown";
+import { SUMS, updateFolder, type KeptFile } from "../../base/written-folder";
+import { labsFrom, releaseOf } from "../../build/course/release";
 import { handoutOf } from "../../build/handout/contents";
 import { packedHandoutOf } from "../../build/handout/packed";
+import { firstLab } from "../../build/handout/readings";
+import { isStudents, withGround } from "../../build/handout/starter";
+import { labNames, scenariosOf } from "../../course/registry";
+import { plural } from "../../report/terminal/test-lines";
+import { EXIT } from "../../run/outcome";
 import { say } from "../say";
-import { updateFolder, type KeptFile } from "../../base/written-folder";
 
 /** Options of `raftlab handout`, as typed. */
 export interface HandoutOptions {
+  labs?: string;
   force?: boolean;
   /** With the tester as one file, which npm installs. */
   packed?: boolean;
@@ -22,19 +31,43 @@ function keptLines(kept: readonly KeptFile[]): Shown[] {
       ? line`  ${shownLine(path)}`
       : line`  ${shownLine(path)} (the kit's new version is ${shownLine(beside)})`,
   );
-  const mayBeSolution = kept.some(({ path }) => path.startsWith("starter/"));
+  const mayBeSolution = kept.some(({ path }) => isStudents(path));
   const warning = line`Look at starter/ before you hand this out: it may hold a solution.`;
-  return [line`Somebody changed these files, so they stay as they are:`, ...files, ...(mayBeSolution ? [warning] : [])];
+  const head = line`These files differ from the kit's and may be somebody's work, so they stay as they are:`;
+  return [head, ...files, ...(mayBeSolution ? [warning] : [])];
 }
 
-/** `raftlab handout OUT`: writes the students' repository. @returns the exit code */
-export function handout(out: string, options: HandoutOptions): number {
-  const contents = (options.packed ? packedHandoutOf : handoutOf)(kitRoot(), options);
-  const { hash, kept } = updateFolder(out, contents, options);
-  const bytes = [...contents.values()].reduce((sum, { length }) => sum + length, 0);
-  const size = Math.round(bytes / 1_024);
-  say(line`${shownLine(out)}: ${contents.size} files, ${size} KiB. Try it there: make check, make test-2a.`);
-  keptLines(kept).forEach((each) => say(each));
+/** Says what the handout has beside the lab parts that were asked for, and what it lacks. */
+function releaseLines(labs: readonly string[], asked: readonly string[]): Shown[] {
+  const named = (some: readonly string[]): Shown => joined(some.map(shownLine), ", ");
+  const stayed = labs.filter((lab) => !asked.includes(lab));
+  const missing = withGround(labs).filter((lab) => !labs.includes(lab));
+  const hidden = labs.flatMap((lab) => scenariosOf(lab)).filter(({ isHidden }) => isHidden).length;
+  return [
+    ...(labs.length < labNames().length ? [line`Lab parts: ${named(labs)}.`] : []),
+    ...(stayed.length > 0 ? [line`The folder had these already, and keeps them: ${named(stayed)}.`] : []),
+    ...(missing.length > 0 ? [line`They stand on lab parts that the handout lacks: ${named(missing)}.`] : []),
+    ...(hidden > 0 ? [line`Left out: ${plural(hidden, "hidden test")}.`] : []),
+  ];
+}
+
+/** Returns the lab parts of an earlier handout in this folder. */
+function labsIn(out: string): string[] {
+  return existsSync(join(out, SUMS)) ? labNames().filter((lab) => existsSync(join(out, "labs", lab, "README.md"))) : [];
+}
+
+/** @returns the exit code */
+export async function handout(out: string, options: HandoutOptions): Promise<number> {
+  const asked = labsFrom(options.labs);
+  const before = labsIn(out);
+  const release = releaseOf(kitRoot(), [...before, ...asked]);
+  const contents = await (options.packed ? packedHandoutOf : handoutOf)(release, options);
+  const isNextStep = before.length > 0 && release.labs.length > before.length;
+  const { hash, kept } = updateFolder(out, contents, { force: options.force || isNextStep, isGivenOnce: isStudents });
+  const size = Math.round([...contents.values()].reduce((sum, { length }) => sum + length, 0) / 1_024);
+  const first = shownLine(firstLab(release));
+  say(line`${shownLine(out)}: ${contents.size} files, ${size} KiB. Try it there: make check, make test-${first}.`);
+  for (const each of [...releaseLines(release.labs, asked), ...keptLines(kept)]) say(each);
   say(line`handout     ${shownLine(hash)}`);
   return EXIT.pass;
 }

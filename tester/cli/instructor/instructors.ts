@@ -283,12 +283,13 @@ function addHandoutCommand(raftlab: Command): void {
   raftlab
     .command("handout")
     .description("write the students' repository to a folder")
-    .argument("<out>", "an empty or new folder")
+    .argument("<out>", "an empty or new folder, or one with an earlier handout")
+    .option("--labs <labs>", "only these lab parts, such as 2a,2b, and those that the folder has (default: all)")
     .option("--packed", "with the tester as one file, which npm installs, instead of its sources")
     .option("--no-hints", "without `raftlab hint`")
     .option("--force", "replace what an earlier run wrote there; other files stay")
-    .action((out: string, options: HandoutOptions) => {
-      process.exitCode = load.handout().handout(out, options);
+    .action(async (out: string, options: HandoutOptions) => {
+      process.exitCode = await load.handout().handout(out, options);
     });
 }
 

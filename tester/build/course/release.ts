@@ -1,0 +1,95 @@
+/** The course as students get it: the lab parts that are released, and no trace of a hidden test. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Plugin } from "esbuild";
+import { jsonFile } from "../../base/text/json";
+import { UsageError } from "../../base/usage-error";
+import { partsNamed } from "../../course/choose-tests";
+import { labNames, scenariosOf } from "../../course/registry";
+import { courseSettings, type Settings } from "../../grade/settings";
+import { findLabs, type LabFiles } from "./lab-files";
+import { LAB_LIST, labList, withTexts } from "./lab-list";
+
+const GRADE_SEEDS = "tester/course/grade-seeds.json";
+
+/** All that a handout or a site is made from. */
+export interface Release {
+  /** The kit's folder. */
+  root: string;
+  /** The released lab parts, in order. */
+  labs: readonly string[];
+  /** The settings that concern these. */
+  settings: Settings;
+  /** The students' versions of the kit's files that name lab parts and tests, by path. */
+  texts: ReadonlyMap<string, string>;
+  /** Makes esbuild bundle these versions. */
+  plugin: Plugin;
+}
+
+/** Returns the lab parts that `2a,2B` or `2` names, or all if nothing was typed. @throws UsageError */
+export function labsFrom(typed: string | undefined): string[] {
+  if (typed === undefined) return [...labNames()];
+  const names = typed.toLowerCase().match(/[^\s,]+/g);
+  if (names === null) throw new UsageError("--labs takes lab parts, such as 2a,2b.");
+  return names.flatMap(partsNamed);
+}
+
+function only<T>(record: Readonly<Record<string, T>>, keys: readonly string[]): Record<string, T> {
+  return Object.fromEntries(Object.entries(record).filter(([key]) => keys.includes(key)));
+}
+
+/** Returns the open tests of these parts. A test that was moved to `hidden/` since the build isn't among them. */
+function openTests(parts: readonly LabFiles[]): { key: string; points: number; hasHidden: boolean }[] {
+  return parts.flatMap(({ lab, hidden }) =>
+    scenariosOf(lab)
+      .filter(({ name, isHidden }) => !isHidden && !hidden.includes(name))
+      .map(({ name, points }) => ({ key: `${lab}/${name}`, points, hasHidden: hidden.length > 0 })),
+  );
+}
+
+/** Beside hidden tests, the open ones have their points written out, so that students see the points of the grade. */
+function settingsFor(parts: readonly LabFiles[], { bounds, raft, tests, grading, playground }: Settings): Settings {
+  const labs = parts.map(({ lab }) => lab);
+  const open = openTests(parts).filter(({ key, hasHidden }) => hasHidden || key in tests);
+  const set = open.map(({ key, points, hasHidden }) => [key, { ...tests[key], ...(hasHidden && { points }) }] as const);
+  const late = { ...grading.late, due: only(grading.late.due, labs) };
+  return {
+    bounds,
+    raft,
+    tests: Object.fromEntries(set),
+    grading: { ...grading, labs: only(grading.labs, labs), late },
+    playground,
+  };
+}
+
+const TYPES: Readonly<Record<keyof Settings, string>> = {
+  bounds: "Bounds",
+  raft: "RaftRules",
+  tests: "Record<string, TestSettings>",
+  grading: "Grading",
+  playground: "string",
+};
+
+/** The file is written from its values, because the instructor's comments and code may speak of hidden tests. */
+function settingsText(settings: Settings): string {
+  const head = `/** The settings of your course. The grader has its own copy. */
+import type { Bounds, Grading, RaftRules, TestSettings } from "./tester/settings";`;
+  const values = Object.entries(TYPES).map(
+    ([name, type]) => `export const ${name}: ${type} = ${JSON.stringify(settings[name as keyof Settings], null, 2)};`,
+  );
+  return `${[head, ...values].join("\n\n")}\n`;
+}
+
+/** Returns what students get of the kit in `root`. @throws UsageError if the settings make no sense */
+export function releaseOf(root: string, released: readonly string[] = labNames()): Release {
+  const parts = findLabs(root).filter(({ lab }) => released.includes(lab));
+  const settings = settingsFor(parts, courseSettings());
+  const seeds = JSON.parse(readFileSync(join(root, GRADE_SEEDS), "utf8")) as Record<string, number>;
+  const keys = openTests(parts).map(({ key }) => key);
+  const texts = new Map([
+    [LAB_LIST, labList(parts.map((part) => ({ ...part, hidden: [] })))],
+    ["raftlab.config.ts", settingsText(settings)],
+    [GRADE_SEEDS, jsonFile(only(seeds, keys))],
+  ]);
+  return { root, labs: parts.map(({ lab }) => lab), settings, texts, plugin: withTexts(root, texts) };
+}

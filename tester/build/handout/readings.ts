@@ -1,0 +1,61 @@
+/** The pages and pictures that students read, for the lab parts that are released. */
+import { readFileSync } from "node:fs";
+import { join, posix } from "node:path";
+import { defaultLabs, labPart } from "../../course/registry";
+import { filesAt, isSecret } from "../course/lab-files";
+import type { Release } from "../course/release";
+import { forCourse } from "./course-text";
+
+const README = "tester/build/handout/README.md";
+
+/** Code belongs to the tester, and a folder of scenarios or laws may hold data that only these read. */
+function isRead(path: string): boolean {
+  return !isSecret(path) && !/\.[cm]?[jt]s$|^labs\/[^/]+\/(scenarios|laws)\//.test(path);
+}
+
+/** Turns each link into labs/ that leads to none of these paths into its plain text. */
+function withoutDeadLinks(page: string, text: string, paths: readonly string[]): string {
+  return text.replace(/!?\[([^\]]*)\]\(([^):#\s]+)(?:#[^)\s]*)?\)/g, (link, words: string, to: string) => {
+    const target = posix.join(posix.dirname(page), to);
+    const isDead = target.startsWith("labs/") && !paths.some((path) => path.startsWith(target));
+    return isDead && (isSecret(target) || !target.startsWith(`${posix.dirname(page)}/`)) ? words : link;
+  });
+}
+
+/** Returns the students' docs and the released handouts with their pictures, by path. */
+export function readingsOf({ root, labs, settings }: Release): Map<string, Buffer> {
+  const folders = [...labs.map((lab) => `labs/${lab}`), "docs/students"];
+  const files = new Map([
+    // `make` lists a lab part by the heading of its handout.
+    ...labs.map((lab): [string, Buffer] => [
+      `labs/${lab}/README.md`,
+      Buffer.from(`# Lab ${lab.toUpperCase()}: ${labPart(lab).title}\n`),
+    ]),
+    ...folders
+      .flatMap((folder) => filesAt(root, folder))
+      .filter(isRead)
+      .map((path): [string, Buffer] => [path, forCourse(path, readFileSync(join(root, path)), settings)]),
+  ]);
+  const paths = [...files.keys()];
+  for (const page of paths.filter((path) => path.endsWith(".md")))
+    files.set(page, Buffer.from(withoutDeadLinks(page, files.get(page)!.toString("utf8"), paths)));
+  return files;
+}
+
+/** Returns the lab part with which students begin. */
+export function firstLab({ labs }: Release): string {
+  return labs.find((lab) => defaultLabs().includes(lab)) ?? labs[0];
+}
+
+/** Returns the handout's first page. The template speaks of Lab 2A, and has one row in its table of labs. */
+export function readmeOf(release: Release): string {
+  const first = firstLab(release);
+  const rows = release.labs.map((lab) => {
+    const link = `[${labPart(lab).title.replace(/[|[\]]/g, "\\$&")}](labs/${lab}/README.md)`;
+    return `| ${lab.toUpperCase()} | ${link}${lab === first ? ": begin here" : ""} |`;
+  });
+  return readFileSync(join(release.root, README), "utf8")
+    .replaceAll("test-2a", `test-${first}`)
+    .replaceAll("Lab 2A", `Lab ${first.toUpperCase()}`)
+    .replace(/^\| 2A .*$/m, () => rows.join("\n"));
+}

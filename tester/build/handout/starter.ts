@@ -1,0 +1,64 @@
+/** Chooses the starter files of the released lab parts. */
+import { existsSync, readFileSync } from "node:fs";
+import { join, posix } from "node:path";
+import { kitRoot, projectRoot } from "../../base/kit-root";
+import { UsageError } from "../../base/usage-error";
+import { isLab, labPart, labNames } from "../../course/registry";
+import { filesAt } from "../course/lab-files";
+import type { Release } from "../course/release";
+import { closureOf } from "../sources";
+
+const STARTER = "starter";
+const SETTINGS = `${STARTER}/tsconfig.json`;
+
+/** Whether students write their code in this file. The settings of their editor are the kit's. */
+export function isStudents(path: string): boolean {
+  return path.startsWith(`${STARTER}/`) && path !== SETTINGS;
+}
+
+/** Returns these lab parts, and all that they stand on. */
+export function withGround(labs: readonly string[]): string[] {
+  const all = new Set(labs);
+  for (const lab of all) for (const below of labPart(lab).standsOn.filter(isLab)) all.add(below);
+  return [...all].sort();
+}
+
+/** A file with one gap filled gives that lab part away, even if the part isn't released yet. */
+function checkGaps(root: string, file: string): void {
+  if (!existsSync(join(root, file))) throw new UsageError(`A lab part has its gaps in ${file}, which is not there.`);
+  const text = readFileSync(join(root, file), "utf8");
+  const isFilled = (lab: string) => !new RegExp(`todo\\(\\s*["'\`]${lab}["'\`]`).test(text);
+  const filled = labNames().filter((lab) => labPart(lab).gaps.includes(file) && isFilled(lab));
+  if (filled.length > 0)
+    throw new UsageError(
+      `${file} has no gap left for lab ${filled.join(", ")}. Restore the starter, so that students don't get a solution.`,
+    );
+}
+
+/** Returns the files that a lab part needs. One that names no gaps builds on the first part of its protocol and role. */
+function gapsOf(lab: string): string[] {
+  const gapsBelow = (name: string) => withGround([name]).flatMap((each) => labPart(each).gaps);
+  const { protocol, role } = labPart(lab);
+  const alike = labNames().find((each) => labPart(each).protocol === protocol && labPart(each).role === role);
+  return gapsBelow(labPart(lab).gaps.length > 0 ? lab : alike!).concat(gapsBelow(lab));
+}
+
+/**
+ * Returns the paths of the starter. A file or a subfolder in which only later lab parts have gaps comes with these.
+ * @throws UsageError if a file holds a solution
+ */
+export function starterOf({ root, labs }: Release): string[] {
+  const needed = labs.flatMap(gapsOf);
+  const unitOf = (path: string): string => (posix.dirname(path) === STARTER ? path : posix.dirname(path));
+  const gaps = labNames().flatMap((lab) => labPart(lab).gaps);
+  const isDue = (unit: string): boolean => needed.map(unitOf).includes(unit);
+  const later = gaps.map(unitOf).filter((unit) => !isDue(unit));
+  const isLater = (path: string) => later.some((unit) => path === unit || path.startsWith(`${unit}/`));
+  for (const file of needed) checkGaps(root, file);
+  // People try things in the starter of a checkout, so another file there may be a solution.
+  const offered = projectRoot() === kitRoot() ? [SETTINGS, ...needed.map(unitOf)] : [STARTER];
+  const given = offered.flatMap((path) => filesAt(root, path)).filter((path) => !isLater(path));
+  const files = [...closureOf(root, given)].filter((path) => path.startsWith(`${STARTER}/`));
+  for (const file of files) checkGaps(root, file);
+  return files;
+}
