@@ -39,16 +39,17 @@ function run(commands: readonly string[]) {
 }
 
 beforeAll(() => {
-  for (const folder of ["course", "class/ada"]) mkdirSync(join(scratch, folder), { recursive: true });
+  mkdirSync(join(scratch, "course"));
   const handedIn = join(scratch, "class", "grace", "starter");
   cpSync(join(kitRoot(), "starter"), handedIn, { recursive: true });
   cpSync(join(kitRoot(), "tester", "run", "bad-submissions", "throw-in-timer", "raft.ts"), join(handedIn, "raft.ts"));
+  cpSync(handedIn, join(scratch, "class", "ada"), { recursive: true });
   writeFileSync(join(scratch, "class.csv"), tableOf("rosters.md"));
 });
 
 test("the class is graded, as the page shows", () => {
   const { status, stdout, stderr } = run([...grading.commands, `printf %s "$RAFTLAB_SALT" > ../salt`]);
-  expect({ status, stderr }).toMatchObject({ status: 0 });
+  expect(status === 0 || stderr).toBe(true);
   if (!isShown(grading.output!, stdout)) expect(stdout).toBe(grading.output);
   salt = readFileSync(join(scratch, "salt"), "utf8");
 });
@@ -65,5 +66,5 @@ test.each(sampleOf([...complaint.commands].reverse(), 3))("%s", (command) => {
 test.each(sampleOf(others, others.length))("$commands", ({ commands }) => {
   writeFileSync(join(scratch, "grades", "adjustments.csv"), tableOf("complaints-and-upgrades.md"));
   const { status, stderr } = run(commands);
-  expect({ status, stderr }).toMatchObject({ status: 0 });
+  expect(status === 0 || stderr).toBe(true);
 });
