@@ -2,9 +2,13 @@
 export { law } from "./course/lab-law";
 export { lab, worth } from "./course/lab-part";
 export { scenario, type ScenarioContext } from "./course/scenario";
+export { service } from "./course/service";
+export { keyValueLaw } from "./laws/key-value-law";
+export { argumentsOf, resultOf } from "./engine/trace/operations";
+export type { Json } from "./api";
 export type { Clerk } from "./engine/cluster/clerk";
 export type { Started } from "./engine/cluster/host";
-export type { NodeId, OperationKind } from "./engine/trace/event";
+export type { NodeId } from "./engine/trace/event";
 
 // What a scenario commands and demands.
 export type { Demands } from "./engine/cluster/demands";

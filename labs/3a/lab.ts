@@ -1,5 +1,6 @@
 /** Lab 3A: what the kit knows of this lab part. */
 import { lab } from "raftlab/kit";
+import keyValue from "../shared/key-value";
 import basic from "./scenarios/basic";
 import anyKeyAndValue from "./scenarios/any-key-and-value";
 import speed from "./scenarios/speed";
@@ -30,7 +31,7 @@ import kill from "./scenarios/kill";
 
 export default lab({
   title: "the k/v service",
-  role: "kv",
+  service: keyValue,
   standsOn: ["2b"],
   gaps: ["starter/server.ts", "starter/client.ts"],
   targetCpuMs: 150,

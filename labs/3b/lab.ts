@@ -1,5 +1,6 @@
 /** Lab 3B: what the kit knows of this lab part. */
 import { lab } from "raftlab/kit";
+import keyValue from "../shared/key-value";
 import snapshotRpc from "./scenarios/snapshot-rpc";
 import snapshotSize from "./scenarios/snapshot-size";
 import speed from "./scenarios/speed";
@@ -18,7 +19,7 @@ import kill from "./scenarios/kill";
 
 export default lab({
   title: "the k/v service with snapshots",
-  role: "kv",
+  service: keyValue,
   standsOn: ["3a", "2d"],
   gaps: ["starter/server.ts"],
   targetCpuMs: 150,

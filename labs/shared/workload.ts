@@ -1,4 +1,4 @@
-import type { Clerk, OperationKind, ScenarioContext } from "raftlab/kit";
+import type { Clerk, ScenarioContext } from "raftlab/kit";
 import { anotherServes } from "./change-of-leader";
 
 /** What clients do: a fixed number of operations, so that a run's cost is known. */
@@ -57,7 +57,7 @@ async function readBack(
 /** What a client does next. */
 interface Step {
   thinkMs: number;
-  op: OperationKind;
+  op: "get" | "put" | "append";
   key: string;
 }
 

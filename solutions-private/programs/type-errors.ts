@@ -6,6 +6,7 @@ import { interfaceOf } from "../../tester/run/gate/compile";
 import { findTypeErrors } from "../../tester/submission/type-check/type-errors";
 import { writeProgram } from "./build";
 import type { Changed } from "./change";
+import { roleInterface } from "../../tester/course/roles";
 
 /** The type errors that a student would see in each of these programs. About a second a program. */
 export function typeErrorsOf(programs: readonly Changed[]): Promise<{ name: string; text: string }[]> {
@@ -14,7 +15,12 @@ export function typeErrorsOf(programs: readonly Changed[]): Promise<{ name: stri
       const own = join(folder, changed.name);
       writeProgram(own, changed);
       // What server.ts imports is checked with it: raft.ts.
-      const { diagnostics, contract } = findTypeErrors(own, "kv", interfaceOf(changed.protocol).replica, kitRoot());
+      const { diagnostics, contract } = findTypeErrors(
+        own,
+        roleInterface("kv"),
+        interfaceOf(changed.protocol).replica,
+        kitRoot(),
+      );
       return [...diagnostics, ...contract].map((problem) => ({ name: changed.name, text: showProblem(problem) }));
     }),
   );

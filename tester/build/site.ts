@@ -12,6 +12,7 @@ import { buildOutputs } from "./bundling";
 import { handbookPages, standalone, writeHandbook, type HandbookPage } from "./handbook";
 import { BUILT, builtPath, SITE, type OutputName } from "../base/outputs";
 import { WITH_TYPESCRIPT, WITHOUT_NODE } from "./without-node";
+import { services } from "../course/roles";
 
 /** A site with examples has a folder of its own: a Raft with one mistake is nearly a solution, and students must not get it. */
 const LECTURE_SITE = `${BUILT}/lecture-site`;
@@ -100,7 +101,11 @@ function languageFiles(names: readonly string[]): Map<string, string> {
 function declarationsOf(root: string): Declarations {
   const language = [...languageFiles(LIB_FILES)].map(([name, text]) => [`${LANGUAGE}/${name}`, text]);
   const own = DECLARED.map((file) => [`/${file}`, readFileSync(join(root, file), "utf8")]);
-  return { files: Object.fromEntries([...language, ...own]) as Record<string, string>, replica: interfaceOf().replica };
+  return {
+    files: Object.fromEntries([...language, ...own]) as Record<string, string>,
+    replica: interfaceOf().replica,
+    services: services(),
+  };
 }
 
 /** Packed with xz: a third less than with gzip. */

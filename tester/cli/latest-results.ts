@@ -11,6 +11,7 @@ import type { SuiteResult } from "../run/result";
 import { findScenario } from "../course/registry";
 import { DEFAULT_SEEDS } from "../course/tiers";
 import { Sources } from "../submission/sources";
+import { serviceFiles } from "../course/roles";
 
 /** What came of a test the last time it was run. */
 export interface LatestResult {
@@ -40,7 +41,7 @@ function read(file: string): Latest {
 
 /** A hash of a submission's sources as they are now. */
 export function codeIn(impl: string): string {
-  return sha256(new Sources(impl).files.flatMap(({ name, text }) => [name, text]));
+  return sha256(new Sources(impl, undefined, serviceFiles()).files.flatMap(({ name, text }) => [name, text]));
 }
 
 /** The latest results of a submission's tests, by `2a/initial-election`. */

@@ -13,6 +13,7 @@ import { defaultProtocol } from "../course/registry";
 import type { SuiteResult } from "../run/result";
 import { Sources } from "../submission/sources";
 import { nearest, UsageError } from "../base/usage-error";
+import { serviceFiles } from "../course/roles";
 
 /** A submission as typed: `--impl PATH`, or `--grades DIR NAME`. */
 export interface SubmissionAsked {
@@ -73,5 +74,5 @@ function gradedFolder(words: readonly string[]): string {
 /** The suite with the hash that grades, pages and submit-check show too: that of all files which a grader takes. */
 export function withSubmissionHash<T extends SuiteResult>(suite: T): T {
   if (suite.submissionHash === undefined) return suite;
-  return { ...suite, submissionHash: hashOf(new Sources(suite.impl).files) };
+  return { ...suite, submissionHash: hashOf(new Sources(suite.impl, undefined, serviceFiles()).files) };
 }

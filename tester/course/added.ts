@@ -38,7 +38,7 @@ export function withAdded(part: LabPart, found: Found): LabPart {
   const open = testsIn("scenarios", Object.keys(part.scenarios).length > 0 ? { isAdded: true } : {});
   const hidden = testsIn("hidden", { isAdded: true, isHidden: true });
   const laws = Object.entries(found.laws ?? {}).map(([name, law]) => {
-    if (isLaw(law)) return law;
+    if (isLaw(law)) return { ...law, name };
     throw new UsageError(`The default export of labs/${found.lab}/laws/${name}.ts must be a law().`);
   });
   return {

@@ -1,10 +1,6 @@
 /** Checks what a course hands to `scenario`, `law`, `lab` and `service`. Its files may run without a type check. */
+import { UsageError } from "../base/usage-error";
 import { didYouMean } from "../engine/realm/near-name";
-
-/** A mistake in a course's definitions. Its message is one sentence for the instructor. */
-export class DefinitionError extends Error {
-  override readonly name = "DefinitionError";
-}
 
 /** What a field must be: a test, and the words for it. */
 export interface Rule {
@@ -50,7 +46,7 @@ function show(value: unknown): string {
 
 /** @param owner what is being defined, after "In": `the lab "leases"` */
 export function checkValue(owner: string, name: string, value: unknown, { wanted, fits }: Rule): void {
-  if (!fits(value)) throw new DefinitionError(`In ${owner}, ${name} must be ${wanted}, but is ${show(value)}.`);
+  if (!fits(value)) throw new UsageError(`In ${owner}, ${name} must be ${wanted}, but is ${show(value)}.`);
 }
 
 /** Checks each field that has a rule. */
@@ -65,7 +61,7 @@ export function checkFields(owner: string, given: unknown, rules: Readonly<Recor
 export function checkNames(owner: string, noun: string, given: unknown, known: readonly string[]): void {
   const stray = Object.keys(isObject(given) ? given : {}).find((name) => !known.includes(name));
   if (stray === undefined) return;
-  throw new DefinitionError(`In ${owner}, "${stray}" is no ${noun}${didYouMean(stray, known) || "."}`);
+  throw new UsageError(`In ${owner}, "${stray}" is no ${noun}${didYouMean(stray, known) || "."}`);
 }
 
 /** Checks a definition that has these fields and no others. */

@@ -1,4 +1,5 @@
 /** Makes a law from a lab's handlers for the events of a run. */
+import { UsageError } from "../base/usage-error";
 import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import { EVENT_KINDS } from "../engine/trace/shape";
 import type { Finding, Law } from "../laws/law";
@@ -7,11 +8,9 @@ import {
   checkFields,
   checkNames,
   checkValue,
-  DefinitionError,
   FUNCTION,
   isObject,
   listOf,
-  NAME,
   OBJECT,
   optional,
   TEXT,
@@ -20,8 +19,6 @@ import {
 
 /** What a failure says about a law, beside its title. */
 export interface LawData {
-  /** The name in JSON reports. By default it is the name of the law's file in `laws/`, or is made from the title. */
-  name?: string;
   /** Where the law is written down: `Raft §5.2`. */
   source?: string;
   /** One likely cause, which a failure shows after "Often:". */
@@ -53,7 +50,7 @@ export type LawHandlers = {
   [Kind in Exclude<TraceEvent["kind"], "run">]?: (event: EventOf<Kind>) => LawFinding | string | undefined;
 };
 
-const DATA = { name: optional(NAME), source: optional(TEXT), often: optional(TEXT) };
+const DATA = { source: optional(TEXT), often: optional(TEXT) };
 
 const FINDING = {
   what: TEXT,
@@ -64,7 +61,7 @@ const FINDING = {
 
 /**
  * Defines a law: something that holds at every event of every run of a correct program. A run fails at the first event
- * that breaks it.
+ * that breaks it. Its name in JSON reports is the name of its file in `laws/`, or else is made from the title.
  * @param title the law in a few words: `Nobody leads term 0`
  * @param watch is called once for each run, so the law's memory belongs in its local variables
  */
@@ -77,12 +74,12 @@ export function law(title: string, data: LawData, watch: (run: LawContext) => La
     checked(owner, watch({ servers, nameOf: (node) => nameOf(node, servers) }));
   // A misspelled kind of event shows when the course is loaded, and not in a student's run.
   handlersFor(3);
-  const { name = nameFrom(title), source = "", often = "" } = data;
+  const { source = "", often = "" } = data;
   const fold: Law["fold"] = ({ servers }) => {
     const handlers = handlersFor(servers);
     return (event) => look(owner, handlers, event);
   };
-  return { name, title, source, often, fold };
+  return { name: nameFrom(title), title, source, often, fold };
 }
 
 /** Tells a law from anything else that a course's file may export. */
@@ -110,7 +107,7 @@ function look(owner: string, handlers: LawHandlers, event: TraceEvent): Finding 
   try {
     said = handler.call(handlers, event);
   } catch (cause) {
-    throw new DefinitionError(`In ${owner}, ${event.kind} threw at event ${event.n}: ${String(cause)}`, { cause });
+    throw new UsageError(`In ${owner}, ${event.kind} threw at event ${event.n}: ${String(cause)}`, { cause });
   }
   if (said === undefined) return undefined;
   const found = typeof said === "string" ? { what: said } : said;

@@ -16,6 +16,7 @@ import {
 } from "./definition";
 import { isLaw } from "./lab-law";
 import { isScenario, type Scenario, type ScenarioDefinition } from "./scenario";
+import { isService, type Service } from "./service";
 
 /** What a search for failures may do, beside changing the fate of messages. */
 export interface Search {
@@ -33,8 +34,8 @@ export interface LabDefinition {
   scenarios?: Readonly<Record<string, ScenarioDefinition>>;
   /** Laws that judge all of its runs, beside the laws of the protocol. */
   laws?: readonly Law[];
-  /** Which files a submission is loaded from; `kv` also means that clerks ask a key/value service. */
-  role?: Role;
+  /** The service that students build on their replica. Without one, the tests run the replica alone. */
+  service?: Service;
   /** The name of the protocol that the servers speak. The default is `raft`. */
   protocol?: string;
   /** The lab parts that this one needs. A grader that sees one of them fail doesn't run this one. */
@@ -51,13 +52,18 @@ export interface LabDefinition {
 
 /** A lab part with its defaults filled in. */
 export interface LabPart
-  extends Required<Omit<LabDefinition, "laws" | "search">>, Pick<LabDefinition, "laws" | "search"> {}
+  extends
+    Required<Omit<LabDefinition, "laws" | "search" | "service">>,
+    Pick<LabDefinition, "laws" | "search" | "service"> {
+  /** The name of its service, or `raft` if it has none. */
+  role: Role;
+}
 
 const FIELDS: Readonly<Record<keyof LabDefinition, Rule>> = {
   title: TITLE,
   scenarios: optional({ ...OBJECT, wanted: "an object with a scenario under each name" }),
   laws: optional(listOf("laws made with law()", isLaw)),
-  role: optional(NAME),
+  service: optional({ wanted: "made with service()", fits: isService }),
   protocol: optional(NAME),
   standsOn: optional(listOf("names of lab parts", NAME.fits)),
   search: optional({
@@ -73,8 +79,9 @@ const FIELDS: Readonly<Record<keyof LabDefinition, Rule>> = {
 export function lab(definition: LabDefinition): LabPart {
   const owner = typeof definition?.title === "string" ? `the lab "${definition.title}"` : "a lab";
   checkDefinition(owner, definition, FIELDS);
-  const { scenarios = {}, laws = [], role = "raft", protocol = "raft", standsOn = [], gaps = [] } = definition;
+  const { scenarios = {}, laws = [], protocol = "raft", standsOn = [], gaps = [] } = definition;
   const { targetCpuMs = 150, teaches = {} } = definition;
+  const role = definition.service?.interface.name ?? "raft";
   for (const [name, story] of Object.entries(scenarios)) {
     checkValue(owner, "the name of a scenario", name, NAME);
     checkValue(owner, `the scenario "${name}"`, story, { wanted: "made with scenario()", fits: isScenario });
@@ -88,6 +95,6 @@ export function worth(points: number, story: ScenarioDefinition): ScenarioDefini
 }
 
 /** Returns what a scenario carries of its lab part, so that a run needs nothing else. */
-export function carriedFrom({ role, laws }: LabPart): Pick<Scenario, "role" | "laws"> {
-  return { role, laws };
+export function carriedFrom({ role, service, laws = [] }: LabPart): Pick<Scenario, "role" | "service" | "laws"> {
+  return { role, service: service?.interface, laws: service === undefined ? laws : [service.law, ...laws] };
 }

@@ -44,9 +44,9 @@ export function protocolBuiltIn(names: readonly string[]): string | undefined {
   return built.size === 1 ? [...built][0] : undefined;
 }
 
-/** The lab parts in which a protocol is built, and the k/v service over it. */
+/** The lab parts in which a protocol is built, and the services over it. */
 export function labsAbout(protocol: string): readonly Lab[] {
-  return labNames().filter((lab) => labPart(lab).protocol === familyOf(protocol) || labPart(lab).role === "kv");
+  return labNames().filter((lab) => labPart(lab).protocol === familyOf(protocol) || labPart(lab).role !== "raft");
 }
 
 /** The lab parts that a command takes if it is given none. */

@@ -8,6 +8,7 @@ import type { Demands } from "../engine/cluster/demands";
 import type { FaultKind } from "../engine/faults/fault-kind";
 import type { Role } from "../engine/trace/event";
 import { checkFields, checkValue, COUNT, FUNCTION, isObject, listOf, optional, TITLE, type Rule } from "./definition";
+import type { ServiceInterface } from "../engine/realm/entries";
 
 /** The settings of a scenario. Lists, score sheets and tables are made from them. */
 export interface ScenarioData extends ClusterSetting {
@@ -56,7 +57,9 @@ export interface Scenario extends ScenarioDefinition {
   name: string;
   /** What its lab part runs a submission as; `raft` if absent. */
   role?: Role | undefined;
-  /** The laws of its lab part. */
+  /** What a submission must export for the service of its lab part. */
+  service?: ServiceInterface | undefined;
+  /** The laws of its lab part and of that service. */
   laws?: readonly Law[] | undefined;
   /** Seeds of the grade tier, where they aren't the kit's default. */
   grade?: number;

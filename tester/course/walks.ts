@@ -7,6 +7,7 @@ import { reliable } from "../engine/net/profile";
 import type { NodeId } from "../engine/trace/event";
 import type { LabPart, Search } from "./lab-part";
 import { scenario, type ScenarioContext, type ScenarioDefinition } from "./scenario";
+import type { Walk } from "./service";
 
 /** Their names, which end in the number of servers. Three servers find most for their cost, so a search draws them more often. */
 export const WALKS: readonly string[] = ["walk-3", "walk-3", "walk-3", "walk-3", "walk-4", "walk-5"];
@@ -18,9 +19,13 @@ const EPISODES = 12;
 const CLERKS = 4;
 
 /** The walk of that name in a lab part, if it has one. */
-export function walkIn({ role, search, scenarios }: LabPart, name: string): ScenarioDefinition | undefined {
+export function walkIn({ service, search, scenarios }: LabPart, name: string): ScenarioDefinition | undefined {
   const servers = WALKS.includes(name) ? Number(name.at(-1)) : undefined;
-  const body = role === "kv" ? withClients : search && ((stage: ScenarioContext) => withCommands(stage, search));
+  const asked = service?.walk;
+  const body =
+    service === undefined
+      ? search && ((stage: ScenarioContext) => withCommands(stage, search))
+      : asked && ((stage: ScenarioContext) => withClients(stage, asked));
   if (servers === undefined || body === undefined) return undefined;
   const setting = (field: "snapshotEvery" | "snapshotBytes" | "maxRaftState"): number | undefined =>
     Object.values(scenarios).find((test) => test[field] !== undefined)?.[field];
@@ -63,19 +68,19 @@ async function withCommands({ cluster, demands }: ScenarioContext, { mayStart, m
   await walk(cluster, { episodes: EPISODES, mayCrash, work, demand });
 }
 
-/** All clients use one key, so each read is a witness of all writes before it. Half of them only read. */
-async function withClients({ cluster, clients }: ScenarioContext): Promise<void> {
+/** Half of the clerks only read. */
+async function withClients({ cluster, clients }: ScenarioContext, asked: Walk): Promise<void> {
   const { dice } = cluster;
   const clerks = await clients.several(CLERKS);
   const operate = (clerk: Clerk, i: number): Promise<unknown> =>
-    i % 2 === 0 ? clerk.get("x") : clerk.append("x", `(${cluster.command("w")})`);
+    clerk.ask(...(i % 2 === 0 ? asked.read : asked.write(cluster.command("w"))));
   const work = (): void => {
     for (const [i, clerk] of clerks.entries())
       if (clerk.open === undefined && dice.chance(400_000)) void operate(clerk, i);
   };
   const demand = async (): Promise<void> => {
     await clients.answered();
-    await clients.get(dice.pick(clerks), "x");
+    await clients.ask(dice.pick(clerks), ...asked.read);
   };
   await walk(cluster, { episodes: EPISODES / 2, mayCrash: true, work, demand });
 }

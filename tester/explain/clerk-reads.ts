@@ -77,7 +77,7 @@ export function readBesideTheLog(
   if (law !== "linearizable" && law !== "no-answer-without-majority") return undefined;
   const open = new Map<number, EventOf<"invoke">>();
   for (const event of events) {
-    if (event.kind === "invoke" && event.op === "get") open.set(event.operation, event);
+    if (event.kind === "invoke" && event.op === "get" && event.args === undefined) open.set(event.operation, event);
     if (event.kind === "apply") {
       const asked = [...open.values()].filter(({ key }) => event.command.includes(JSON.stringify(key)));
       for (const { operation } of asked) open.delete(operation);

@@ -2,6 +2,7 @@ import { labPart, labNames } from "../course/registry";
 import { DEMANDS } from "../laws/demands";
 import type { Law } from "../laws/law";
 import { lawsOf, protocols } from "../protocols/protocols";
+import { carriedFrom } from "../course/lab-part";
 
 /** What is said of a law, whatever broke it. */
 export type LawWords = Pick<Law, "title" | "source" | "often">;
@@ -25,7 +26,7 @@ const UNNAMED: LawWords = { title: "A law was broken", source: "", often: "" };
 /** A law of a lab part. Two lab parts may each have a law of this name, and the title tells them apart. */
 function lawOfLab(name: string, said?: LawWords): Law | undefined {
   const named = labNames()
-    .flatMap((lab) => labPart(lab).laws ?? [])
+    .flatMap((lab) => carriedFrom(labPart(lab)).laws ?? [])
     .filter((law) => law.name === name);
   return named.find(({ title }) => title === said?.title) ?? named[0];
 }

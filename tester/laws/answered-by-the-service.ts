@@ -1,5 +1,6 @@
 import { brief } from "../engine/trace/brief";
 import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
+import { isWrite, tellCall } from "../engine/trace/operations";
 import type { HappenedBefore } from "./happened-before";
 import type { Finding, Law } from "./law";
 
@@ -33,15 +34,15 @@ export const answeredByTheService: Law = {
 };
 
 function onAnswer({ invoke, epoch }: Asked, before: HappenedBefore, servers: number): Finding | undefined {
-  const { server: clerk, op, value } = invoke;
-  const words = `${nameOf(clerk, servers)}'s ${wordsOf(invoke)}`;
+  const { server: clerk, value } = invoke;
+  const words = `${nameOf(clerk, servers)}'s ${tellCall(invoke, brief)}`;
   const reached = before.reached(clerk, clerk, epoch);
   const found = (what: string, expected: string): Finding => {
     return { servers: [clerk], what, expected, got: gotFrom(reached, servers) };
   };
   if (reached.length === 0)
     return found(`${words} returned, but no server had answered it.`, "an answer from a server");
-  if (op === "get" || value === "") return undefined;
+  if (!isWrite(invoke) || value === "") return undefined;
   const needed = Math.floor(servers / 2) + 1;
   if (reached.length < needed) {
     const expected = `at least ${needed} of ${servers} servers known to have heard of it`;
@@ -51,11 +52,6 @@ function onAnswer({ invoke, epoch }: Asked, before: HappenedBefore, servers: num
   const what = `${words} was answered, but no server had applied it.`;
   const expected = "an entry that went through a server's ApplyChannel after the operation began";
   return { servers: [clerk], what, expected, got: "none" };
-}
-
-function wordsOf({ op, key, value }: EventOf<"invoke">): string {
-  const args = [key, ...(value === undefined ? [] : [value])].map((text) => brief(JSON.stringify(text)));
-  return `${op}(${args.join(", ")})`;
 }
 
 function gotFrom(reached: readonly NodeId[], servers: number): string {

@@ -52,7 +52,7 @@ export const appliedInOrder: Law = {
           const name = nameOf(event.server, servers);
           const found = onSnapshot(progress.get(event.server)!, event, name);
           // In lab 2d another law knows the index of every snapshot, and says more.
-          return found ?? (role === "kv" ? beyond(event, highest, name) : undefined);
+          return found ?? (role !== "raft" ? beyond(event, highest, name) : undefined);
         }
         default:
           return undefined;

@@ -22,7 +22,7 @@ export const committedByAMajority: Law = {
   often: "an entry is applied as soon as it is started, or the leader counts the copies wrongly.",
   kinds: ["start", "apply"],
   fold: ({ servers, role }, before) => {
-    if (role === "kv") return () => undefined;
+    if (role !== "raft") return () => undefined;
     const starts = new Map<string, Start[]>();
     const needed = Math.floor(servers / 2) + 1;
     return (event) => {

@@ -97,7 +97,7 @@ export class HappenedBefore {
   private readonly applies: boolean;
 
   constructor(private readonly run: Pick<EventOf<"run">, "servers" | "role">) {
-    this.applies = run.role === "kv";
+    this.applies = run.role !== "raft";
   }
 
   /** The next event of the run. */

@@ -6,7 +6,17 @@ import { judge, type Law } from "./law";
 import { laws } from "./laws";
 
 /** Files of checks/ that hold no law of their own. */
-const NO_LAWS = ["happened-before", "law", "laws", "made-trace.fixture", "points", "violation"];
+const NO_LAWS = [
+  "key-value-law",
+  "linearizable",
+  "service-model",
+  "happened-before",
+  "law",
+  "laws",
+  "made-trace.fixture",
+  "points",
+  "violation",
+];
 
 /** Three laws speak of many things: a breach bears the name of what it is about. */
 const FILES: { [law: string]: string } = { submission: "submission-errors", budget: "budgets", demand: "demands" };

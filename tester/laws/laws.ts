@@ -6,7 +6,6 @@ import { demands } from "./demands";
 import { killedIsSilent } from "./killed-is-silent";
 import { endlessEvent } from "./endless-event";
 import type { Law } from "./law";
-import { linearizable } from "./linearizable";
 import { oneLeaderATerm } from "./one-leader-a-term";
 import { onlyStartedCommands } from "./only-started-commands";
 import { sameCommandSameIndex } from "./same-command-same-index";
@@ -30,7 +29,6 @@ export const laws: readonly Law[] = [
   sameCommandSameIndex,
   committedByAMajority,
   killedIsSilent,
-  linearizable,
   answeredByTheService,
   demands,
   showsItsPoint,

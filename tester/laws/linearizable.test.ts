@@ -1,9 +1,8 @@
-import type { OperationKind } from "../engine/trace/event";
-import { linearizable } from "./linearizable";
+import { keyValueLaw as linearizable } from "./key-value-law";
 import { breach, END, type TimedHappening } from "./made-trace.fixture";
 
 /** Clerk C0 is node 3, after three servers. */
-const invoke = (clerk: number, operation: number, op: OperationKind, value?: string, key = "k"): TimedHappening => ({
+const invoke = (clerk: number, operation: number, op: string, value?: string, key = "k"): TimedHappening => ({
   kind: "invoke",
   server: 3 + clerk,
   operation,

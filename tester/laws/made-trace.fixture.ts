@@ -1,6 +1,6 @@
 /** For tests: a trace written by hand, and what the laws say of it. */
 import { runEvent } from "../engine/trace/run-event.fixture";
-import type { EventOf, Happening, OperationKind, Role } from "../engine/trace/event";
+import type { EventOf, Happening, Role } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import { answeredByTheService } from "./answered-by-the-service";
 import { committedByAMajority } from "./committed-by-a-majority";
@@ -102,13 +102,14 @@ export function tell(from: number, to: number): TimedHappening[] {
 }
 
 export const fire = (server: number): TimedHappening => ({ kind: "fire", server, timer: 1 });
-export const invoke = (
-  clerk: number,
-  op: OperationKind,
-  key: string,
-  value?: string,
-  operation = 1,
-): TimedHappening => ({ kind: "invoke", server: clerk, operation, op, key, value });
+export const invoke = (clerk: number, op: string, key: string, value?: string, operation = 1): TimedHappening => ({
+  kind: "invoke",
+  server: clerk,
+  operation,
+  op,
+  key,
+  value,
+});
 export const ok = (clerk: number, value?: string, operation = 1): TimedHappening => ({
   kind: "ok",
   server: clerk,

@@ -24,7 +24,7 @@ export function onlyStartedCommandsOr(noOp: JsonText): Law {
 
 function foldWith(allowed: readonly JsonText[]): Law["fold"] {
   return ({ servers, role }) => {
-    if (role === "kv") return () => undefined;
+    if (role !== "raft") return () => undefined;
     const started = new Set(allowed);
     return (event) => {
       if (event.kind === "start") started.add(canonical(event.command));

@@ -1,5 +1,6 @@
 import { canonical } from "../engine/trace/canonical";
 import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
+import { isWrite } from "../engine/trace/operations";
 
 /** The subject of a test. A run counts as passed only if it shows this. */
 export interface PointWords {
@@ -134,7 +135,7 @@ class Writes {
   private readonly open = new Set<number>();
 
   isAnswer(event: TraceEvent): boolean {
-    if (event.kind === "invoke" && event.op !== "get") this.open.add(event.operation);
+    if (event.kind === "invoke" && isWrite(event)) this.open.add(event.operation);
     return event.kind === "ok" && this.open.delete(event.operation);
   }
 }

@@ -23,7 +23,7 @@ function foldOf(points: Readonly<Record<Point, PointWords>>): Law["fold"] {
   return (run) => {
     const shows = run.shows ?? [];
     // What clients write goes through a log, and each server applies it: another order of writes is no answer.
-    const isServed = run.role === "kv" && shows.length > 0;
+    const isServed = run.role !== "raft" && shows.length > 0;
     const owed = run.edits === "" ? [...shows, ...(isServed ? ["agreement"] : [])] : [];
     const folds = new Map(owed.map((point) => [point as Point, points[point as Point].fold(run)]));
     return (event) => {

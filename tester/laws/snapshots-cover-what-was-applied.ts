@@ -14,7 +14,7 @@ export const snapshotsCoverWhatWasApplied: Law = {
   kinds: ["snapshot", "applySnapshot", "save"],
   fold: ({ servers, role }) => {
     const indices = new Map<string, number>();
-    if (role === "kv") return () => undefined;
+    if (role !== "raft") return () => undefined;
     return (event) => {
       if (event.kind === "snapshot") indices.set(event.snapshot, event.index);
       const isTold = event.kind === "applySnapshot" || (event.kind === "save" && event.snapshot !== undefined);

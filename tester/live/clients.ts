@@ -1,11 +1,11 @@
 /** The clients of a real cluster: clerks of the key/value service, or callers of `start` where there is only a log. */
 import type { Effect } from "../engine/realm/mailbox";
-import type { JsonText, NodeId, OperationKind } from "../engine/trace/event";
+import type { JsonText, NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
 
 /** What a client of the key/value service asks for. */
 export interface Asked {
-  op: OperationKind;
+  op: "get" | "put" | "append";
   key: string;
   value?: string;
 }

@@ -8,7 +8,7 @@ import type { NetworkProfile } from "../engine/net/profile";
 import type { Program } from "../engine/realm/program";
 import type { Boot, Effect, EventIn } from "../engine/realm/mailbox";
 import { withFile } from "../base/machine-error";
-import { UNREACHABLE_MAX_MS } from "../run/run";
+import { unreachableMaxMs } from "../run/run";
 import { Randomness } from "../engine/sim/random";
 import { nameOf, type FaultVerb, type Happening, type NodeId } from "../engine/trace/event";
 import { Boots } from "./boots";
@@ -87,7 +87,7 @@ export class LiveCluster {
       clock: this.clock,
       randomness: this.randomness,
       network,
-      unreachableMaxUs: UNREACHABLE_MAX_MS[program.role] * 1_000,
+      unreachableMaxUs: unreachableMaxMs(program.role) * 1_000,
       lost: (happening, call) => this.note(happening, call),
     });
     this.servers = Array.from({ length: facts.servers }, (_, id) => {

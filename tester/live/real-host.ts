@@ -1,5 +1,5 @@
 /** Servers and clerks of a story as real processes: does for them what the simulator's host does for realms. */
-import type { HostOptions, Hosting, ClerkRequest, Started } from "../engine/cluster/host";
+import type { HostOptions, Hosting, Started } from "../engine/cluster/host";
 import { Server } from "../engine/cluster/server";
 import type { Disk } from "../engine/cluster/disk";
 import type { Calls } from "../engine/net/calls";
@@ -7,6 +7,8 @@ import type { Effect } from "../engine/realm/mailbox";
 import type { JsonText, NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
 import { SavedFile } from "./node/saved-file";
+import { eventOf } from "../engine/cluster/clerk";
+import type { ClerkRequest } from "../engine/trace/operations";
 
 /** A server as its process has shown itself so far. */
 class RealServer extends Server {
@@ -120,14 +122,10 @@ export class RealHost implements Hosting {
     return Promise.resolve();
   }
 
-  operate(
-    clerk: NodeId,
-    { op, key, value }: ClerkRequest,
-    answered: (value: string | undefined) => void,
-  ): Promise<void> {
+  operate(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): Promise<void> {
     const operation = ++this.operationNumber;
     this.operations.set(operation, answered);
-    this.live.give(clerk, ["operation", operation, op, key, value]);
+    this.live.give(clerk, eventOf(operation, request));
     return Promise.resolve();
   }
 

@@ -5,7 +5,7 @@ import { reliable } from "../engine/net/profile";
 import { protocolOf } from "../protocols/protocols";
 import type { Program } from "../engine/realm/program";
 import { machineSentence } from "../base/machine-error";
-import { play, UNREACHABLE_MAX_MS } from "../run/run";
+import { play, unreachableMaxMs } from "../run/run";
 import type { Scenario } from "../course/scenario";
 import { Edits } from "../engine/trace/edits";
 import type { Happening } from "../engine/trace/event";
@@ -64,8 +64,9 @@ export async function runReal({ program, scenario, seed, data, signal }: RealRun
     record,
     edits: new Edits(""),
     role: program.role,
+    service: program.service,
     differences: protocolOf(program.protocol).differences,
-    unreachableMaxMs: UNREACHABLE_MAX_MS[program.role],
+    unreachableMaxMs: unreachableMaxMs(program.role),
     realm: () => {
       throw new Error("a real server has its realm in its own process");
     },

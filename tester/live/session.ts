@@ -56,8 +56,10 @@ export class Session {
   /** @returns the port of its HTTP service; 0 takes any */
   async start(port: number, handlers: readonly Handler[] = []): Promise<number> {
     const { data } = this.options;
-    const own = this.isKeyValue ? keyValueHandler(this.clerks) : logHandler(this.log);
-    const served = await serveHttp(port, [own, this.control, ...handlers]);
+    // A course's own service has no routes: only a test can ask its clerks.
+    const ofLog = this.options.program.role === "raft" ? [logHandler(this.log)] : [];
+    const own = this.isKeyValue ? [keyValueHandler(this.clerks)] : ofLog;
+    const served = await serveHttp(port, [...own, this.control, ...handlers]);
     this.http = served.server;
     await this.cluster.start();
     tellRunning(data, { port: served.port, secret: this.secret });

@@ -243,7 +243,8 @@ class TraceWriter {
   private operation(event: TraceEvent, node: NodeId, text: string): void {
     if (event.kind === "invoke") {
       this.operations.set(event.operation, { node, name: text.replace(/ \?$/, ""), fromUs: event.atUs });
-    } else if (event.kind === "ok") this.endOperation(event.operation, event.atUs, { answer: event.value ?? "ok" });
+    } else if (event.kind === "ok")
+      this.endOperation(event.operation, event.atUs, { answer: event.reply ?? event.value ?? "ok" });
   }
 
   private endOperation(operation: number, atUs: number, args: object): void {

@@ -20,7 +20,9 @@ import { verdictOfBreach } from "./verdict";
 const RUN_LIMIT_MS = 3_600_000;
 
 /** How long the caller of a dead or cut-off server may wait for the news, ms: docs/students/interface.md. */
-export const UNREACHABLE_MAX_MS: Readonly<Record<Role, number>> = { raft: 6_999, kv: 99 };
+export function unreachableMaxMs(role: Role): number {
+  return role === "raft" ? 6_999 : 99;
+}
 
 /** Told which server runs an event, and when: what a watchdog names when it never comes back. */
 interface Watch {
@@ -112,7 +114,7 @@ export async function runOnce(
     realm,
     watch,
     role,
-    unreachableMaxMs: UNREACHABLE_MAX_MS[role],
+    unreachableMaxMs: unreachableMaxMs(role),
     differences: protocolOf(protocol).differences,
     inspected:
       states && ((server, fields, printedAt) => states.push({ n: trace.events.length - 1, server, fields, printedAt })),

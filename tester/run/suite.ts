@@ -419,7 +419,7 @@ interface Group {
 
 function groupsOf({ scenarios, protocol }: SuiteOptions): Group[] {
   const groups = new Map<string, Group>();
-  for (const role of ["raft", "kv"] as const) {
+  for (const role of new Set(["raft", ...scenarios.map(({ lab }) => labPart(lab).role)])) {
     for (const scenario of scenarios.filter(({ lab }) => labPart(lab).role === role)) {
       const spoken = protocol ?? protocolOfLab(scenario.lab);
       const key = `${role} ${spoken}`;

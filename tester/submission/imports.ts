@@ -93,3 +93,6 @@ export function withExactImports({ name, text }: { name: string; text: string },
     return file === undefined ? whole : JSON.stringify(top + file);
   });
 }
+
+/** What the compiler and the type check say of an import of the kit, which an editor may well have suggested. */
+export const IMPORTS_THE_KIT = `imports "raftlab/kit", which is for tests; a submission may import only "raftlab" and its own files`;

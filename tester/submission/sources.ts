@@ -15,9 +15,9 @@ export class Sources {
   readonly problem: string | undefined;
   private readonly lookup: Lookup;
 
-  /** @param main the file with the class that the labs' protocol demands */
-  constructor(origin: Origin, main?: string) {
-    const taken = takeFiles(typeof origin === "string" ? new FolderTree(origin) : origin, [], main);
+  /** `main` and `entries` are as for {@link takeFiles}. */
+  constructor(origin: Origin, main?: string, entries?: readonly string[]) {
+    const taken = takeFiles(typeof origin === "string" ? new FolderTree(origin) : origin, [], main, entries);
     this.files = taken.files;
     this.notes = taken.notes;
     this.problem = taken.problem;

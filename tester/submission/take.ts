@@ -88,13 +88,14 @@ class Taking {
     private readonly tree: Tree,
     folder: Path,
     private readonly main: string,
+    private readonly entries: readonly string[],
   ) {
     this.listing = new Listing(tree, folder);
   }
 
   all(): Taken {
     const { top } = this.listing;
-    const entries = top.filter(({ name }) => isEntryFile(name) || folded(name) === this.main);
+    const entries = top.filter(({ name }) => isEntryFile(name) || [this.main, ...this.entries].includes(folded(name)));
     if (entries.length === 0) return this.nothing();
     for (const entry of entries) this.takeEntry(entry);
     for (const item of top) if (item.name.endsWith(".ts") && isSimple(item.name)) this.take(item);
@@ -205,11 +206,12 @@ function checkCollisions(files: readonly SubmittedFile[]): void {
 /**
  * Takes the files of a folder in a tree. It reads, follows no link, and runs and writes nothing.
  * @param main the file with the class that the labs' protocol demands
+ * @param entries other files that the labs load: those of the course's own services
  * @throws Error only if the system refuses to read
  */
-export function takeFiles(tree: Tree, folder: Path = [], main = "raft.ts"): Taken {
+export function takeFiles(tree: Tree, folder: Path = [], main = "raft.ts", entries: readonly string[] = []): Taken {
   try {
-    return new Taking(tree, folder, main).all();
+    return new Taking(tree, folder, main, entries).all();
   } catch (error) {
     if (error instanceof Refusal) return { files: [], ignored: [], notes: [], problem: error.message };
     throw error;

@@ -16,7 +16,7 @@ const ALL = labNames().flatMap((lab) => scenariosOf(lab));
 test.each(PROGRAMS.map((program, i) => ({ program, i })))(
   "$program.name, edited at random, passes",
   async ({ program, i }) => {
-    const pools = {
+    const pools: Record<string, Pool> = {
       raft: new Pool(await buildProgram(program, "raft"), 1),
       kv: new Pool(await buildProgram(program, "kv"), 1),
     };
@@ -42,7 +42,7 @@ test.each(PROGRAMS.map((program, i) => ({ program, i })))(
 const FAULTS = 8;
 
 test("the reference passes each test of Raft without any one of its faults", async () => {
-  const pools = {
+  const pools: Record<string, Pool> = {
     raft: new Pool(await buildProgram(REFERENCE, "raft"), 2),
     kv: new Pool(await buildProgram(REFERENCE, "kv"), 2),
   };

@@ -17,6 +17,7 @@ import type { Changed, Mutant, Variant } from "../../programs/change";
 import { isOwed } from "./matrix/matrix";
 import { partsOfMutant, partsOfVariant, type Field } from "./matrix/part";
 import { UNTIL, type Until } from "./matrix/until";
+import { keyValueLaw } from "../../../tester/laws/key-value-law";
 
 /** What was asked for, understood. */
 export interface BankSelection {
@@ -114,7 +115,7 @@ function checkRun(
 
 /** What can break: laws, and demands, which are one law. */
 export function lawNamesOf(protocol: string): string[] {
-  const laws = lawsOf(protocolOf(protocol)).map(({ name }) => name);
+  const laws = lawsOf(protocolOf(protocol), [keyValueLaw]).map(({ name }) => name);
   return [...new Set([...laws.filter((name) => name !== "demand"), ...Object.keys(DEMANDS)])];
 }
 

@@ -138,7 +138,7 @@ export const SCENES = {
 
 const programs = new Map<string, Promise<LoadedProgram>>();
 
-async function load(role: "raft" | "kv", protocol: string): Promise<LoadedProgram> {
+async function load(role: string, protocol: string): Promise<LoadedProgram> {
   const reference = bankOf(protocol).variants[0];
   return new LoadedProgram(await buildProgram(reference, role));
 }

@@ -95,7 +95,7 @@ function broken(breach: Breach): Shown {
 /** Something isn't written yet that the servers need. */
 function gapText({ text, frames, todo }: Thrown): string {
   const [place = ""] = frames;
-  const isOfService = labNames().some((lab) => lab === todo!.lab && labPart(lab).role === "kv");
+  const isOfService = labNames().some((lab) => lab === todo!.lab && labPart(lab).role !== "raft");
   const other = isOfService ? " If only the service is missing, run your Raft alone: raftlab live --lab 2c." : "";
   return `${text.replace(/^Todo: /, "Not written yet: ")} (${place.trim()}).${other}`;
 }
@@ -117,7 +117,7 @@ function greeting({ cluster, secret }: Session, { role }: Program, port: number)
       : [line`  curl localhost:${port}/log -d hello`, line`  curl localhost:${port}/log`];
   return paragraph([
     line`${cluster.size} servers run: ${shownLine(own.join(", "))}`,
-    ...ways,
+    ...(role === "kv" || role === "raft" ? ways : []),
     line`Page: http://localhost:${port}/?secret=${shownLine(secret)}`,
     line`In another terminal: npx raftlab live kill S1. Ctrl-C ends everything.`,
     line``,

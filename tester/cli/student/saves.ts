@@ -4,6 +4,7 @@ import { join, relative } from "node:path";
 import { watch, type FSWatcher } from "chokidar";
 import { IMPORTABLE } from "../../submission/imports";
 import { Sources } from "../../submission/sources";
+import { serviceFiles } from "../../course/roles";
 
 /** Editors write a file in several steps. */
 const SETTLE_MS = 100;
@@ -15,7 +16,7 @@ const UNWATCHED = /(^|[/\\])(node_modules|\.git|\.raftlab)([/\\]|$)/;
 function signatureOf(folder: string): string {
   // A file beside the others counts even if it isn't taken: it may be the reason why none is.
   const beside = readdirSync(folder).filter((name) => name.endsWith(".ts"));
-  const names = [...beside, ...new Sources(folder).files.map(({ name }) => name)];
+  const names = [...beside, ...new Sources(folder, undefined, serviceFiles()).files.map(({ name }) => name)];
   const stats = names.map((name) => statSync(join(folder, name), { throwIfNoEntry: false }));
   return names.map((name, i) => `${name} ${stats[i]?.mtimeMs} ${stats[i]?.ino} ${stats[i]?.size}`).join("\n");
 }

@@ -22,7 +22,7 @@ export interface Ran {
 const pools = new Map<string, Promise<Pool>>();
 
 /** A child with the reference of a protocol. */
-async function newPool(role: "raft" | "kv", protocol: string): Promise<Pool> {
+async function newPool(role: string, protocol: string): Promise<Pool> {
   const folders = protocol === defaultProtocol() ? ["reference"] : [protocol, "reference"];
   const compiled = await compile(join(kitRoot(), "solutions-private", ...folders), role, protocol);
   if (!compiled.ok) throw new Error(`the reference for ${protocol} doesn't compile`);

@@ -1,50 +1,87 @@
+/** A scenario's handle on one clerk, and the form in which its operations go to its realm and come back. */
+import type { Json } from "../../api";
+import type { OperationSignature, ServiceInterface } from "../realm/entries";
+import type { EventIn } from "../realm/mailbox";
 import type { NodeId } from "../trace/event";
-import type { ClerkRequest } from "./host";
+import { isJson } from "../trace/json-text";
+import { resultOf, type ClerkAnswer, type ClerkRequest } from "../trace/operations";
 
-/**
- * One client of the k/v service: a realm of its own, at most one operation open (docs/students/interface.md#clerks).
- */
+/** One client of the lab part's service. It has globals of its own, and at most one operation open. */
 export class Clerk {
-  /** What it waits for. */
+  /** The operation that it waits for. */
   open: ClerkRequest | undefined;
-  /** What it asked for last, answered or not. */
+  /** The operation that it asked for last, answered or not. */
   last: ClerkRequest | undefined;
   /** How long its longest operation took so far, ms. */
   longestMs = 0;
 
+  /** @internal */
   constructor(
+    /** Its number in events and faults. */
     readonly id: NodeId,
+    private readonly service: ServiceInterface,
     private readonly nowMs: () => number,
     private readonly operate: (
       clerk: NodeId,
       request: ClerkRequest,
-      answered: (value: string | undefined) => void,
+      answered: (text: string | undefined) => void,
     ) => void,
   ) {}
 
-  /** Resolves when the service has answered: perhaps never. */
+  /** Short for `ask("get", key)`. */
   async get(key: string): Promise<string> {
-    return (await this.ask({ op: "get", key }))!;
+    return await this.ask<string>("get", key);
   }
 
+  /** Short for `ask("put", key, value)`. */
   async put(key: string, value: string): Promise<void> {
-    await this.ask({ op: "put", key, value });
+    await this.ask("put", key, value);
   }
 
+  /** Short for `ask("append", key, value)`. */
   async append(key: string, value: string): Promise<void> {
-    await this.ask({ op: "append", key, value });
+    await this.ask("append", key, value);
   }
 
-  private ask(request: ClerkRequest): Promise<string | undefined> {
+  /** Begins an operation. Resolves with its result when the service has answered, which may be never. */
+  ask<Result = Json>(op: string, ...args: Json[]): Promise<Result> {
     if (this.open !== undefined) throw new Error("this scenario asks a clerk for two things at once");
+    const request = requestOf(this.service, op, args);
     this.open = this.last = request;
     const beganAtMs = this.nowMs();
     return new Promise((resolve) => {
-      this.operate(this.id, request, (value) => {
+      this.operate(this.id, request, (text) => {
         this.open = undefined;
         this.longestMs = Math.max(this.longestMs, this.nowMs() - beganAtMs);
-        resolve(value);
+        resolve(resultOf(answerOf(request.args !== undefined, text)) as Result);
       });
     });
   }
+}
+
+/** Whether an operation has the short form of trace/operations.ts. */
+function isOnStrings({ takes, returns, isWrite }: OperationSignature): boolean {
+  return `${Object.values(takes).join()}:${returns}` === (isWrite ? "string,string:void" : "string:string");
+}
+
+function requestOf({ name, operations }: ServiceInterface, op: string, args: readonly Json[]): ClerkRequest {
+  if (!Object.hasOwn(operations, op))
+    throw new Error(`this scenario asks for ${op}, but the service "${name}" has no such operation`);
+  const signature = operations[op];
+  const parameters = Object.keys(signature.takes);
+  if (args.length !== parameters.length)
+    throw new Error(`this scenario asks for ${op}(${parameters.join(", ")}) with ${JSON.stringify(args)}`);
+  if (!isOnStrings(signature)) return { op, key: "", args: JSON.stringify(args), isWrite: signature.isWrite };
+  const [key, value] = args as string[];
+  return signature.isWrite ? { op, key, value } : { op, key };
+}
+
+/** The event that makes a clerk's realm begin an operation. */
+export function eventOf(operation: number, { op, key, value, args, isWrite = false }: ClerkRequest): EventIn {
+  return args === undefined ? ["operation", operation, op, key, value] : ["ask", operation, op, args, isWrite];
+}
+
+/** The fields of `ok` for the text of the effect `done`. JSON goes into a trace unquoted, so it is checked here. */
+export function answerOf(isInJson: boolean, text: string | undefined): ClerkAnswer {
+  return isInJson && text !== undefined && isJson(text) && !text.includes("\n") ? { reply: text } : { value: text };
 }

@@ -1,4 +1,6 @@
+import type { Json } from "../../api";
 import type { NodeId } from "../trace/event";
+import { tellCall } from "../trace/operations";
 import {
   AGREE_UNDER_LOSS_WITHIN_MS,
   AGREE_WITHIN_MS,
@@ -11,49 +13,57 @@ import type { Clerk } from "./clerk";
 import type { ClusterEngine } from "./cluster";
 import type { Demands } from "./demands";
 
-/** The clients of the k/v service, and what a scenario demands for them. What they read is the laws' affair. */
+/** The clerks of the lab part's service, and what a scenario demands for them. The service's model judges their results. */
 export class Clients {
   private readonly clerks: Clerk[] = [];
 
+  /** @internal */
   constructor(
     private readonly cluster: ClusterEngine,
     private readonly demands: Demands,
   ) {}
 
-  /** A new clerk. */
+  /** Starts a new clerk. */
   async clerk(): Promise<Clerk> {
     const clerk = await this.cluster.clerk();
     this.clerks.push(clerk);
     return clerk;
   }
 
-  /** So many new clerks. */
+  /** Starts this many new clerks. */
   async several(count: number): Promise<Clerk[]> {
     const clerks: Clerk[] = [];
     while (clerks.length < count) clerks.push(await this.clerk());
     return clerks;
   }
 
-  /** A get that a healthy majority owes an answer; its value. */
+  /** Demands that a healthy majority answers this operation in time, and returns its result. */
+  async ask<Result = Json>(clerk: Clerk, op: string, ...args: Json[]): Promise<Result> {
+    const result = clerk.ask<Result>(op, ...args);
+    await this.answered(clerk);
+    return result;
+  }
+
+  /** Short for `ask(clerk, "get", key)`. */
   async get(clerk: Clerk, key: string): Promise<string> {
     const read = clerk.get(key);
     await this.answered(clerk);
     return read;
   }
 
-  /** A put that a healthy majority owes an answer. */
+  /** Short for `ask(clerk, "put", key, value)`. */
   async put(clerk: Clerk, key: string, value: string): Promise<void> {
     void clerk.put(key, value);
     await this.answered(clerk);
   }
 
-  /** An append that a healthy majority owes an answer. */
+  /** Short for `ask(clerk, "append", key, value)`. */
   async append(clerk: Clerk, key: string, value: string): Promise<void> {
     void clerk.append(key, value);
     await this.answered(clerk);
   }
 
-  /** What these clerks (all of them by default) wait for is answered in time: a majority is healthy and they reach it. */
+  /** Demands that these clerks (all by default) get their answers in time. They must reach a healthy majority. */
   async answered(...clerks: readonly Clerk[]): Promise<void> {
     const { cluster } = this;
     const whom = clerks.length > 0 ? clerks : this.clerks;
@@ -69,7 +79,7 @@ export class Clients {
     return new Promise(() => undefined);
   }
 
-  /** None of these clerks may get an answer to what it asked for last, within `forMs`: they reach no majority. */
+  /** Demands that none of these clerks gets an answer within `forMs`, because they reach no majority. */
   async unanswered(clerks: readonly Clerk[], forMs: number): Promise<void> {
     const { cluster } = this;
     if (this.demands.isWaived("fault", "command", "wait")) return void (await cluster.untilOver(() => false, forMs));
@@ -84,7 +94,7 @@ export class Clients {
     }
   }
 
-  /** What these clerks waited for was answered within `limitMs`, the longest of all. */
+  /** Demands that no operation so far took longer than `withinMs`. The failure gives `why` as the reason. */
   neverWaitedLongerThan(withinMs: number, why: string): void {
     const limitMs = this.cluster.patience * withinMs;
     const longest = [...this.clerks].sort((a, b) => b.longestMs - a.longestMs)[0];
@@ -99,7 +109,7 @@ export class Clients {
     );
   }
 
-  /** At most `limitMs` an operation, on average. */
+  /** Demands that so many operations, which took `tookMs` together, took at most `withinMs` each on average. */
   inSpeed(operations: number, tookMs: number, withinMs: number, why: string): void {
     const limitMs = this.cluster.patience * withinMs;
     const eachMs = tookMs / operations;
@@ -125,8 +135,6 @@ export class Clients {
   }
 
   private tell({ id, last }: Clerk): string {
-    const { op, key, value } = last!;
-    const args = [key, ...(value === undefined ? [] : [value])].map((text) => JSON.stringify(text)).join(", ");
-    return `${this.cluster.name(id)}'s ${op}(${args})`;
+    return `${this.cluster.name(id)}'s ${tellCall(last!)}`;
   }
 }

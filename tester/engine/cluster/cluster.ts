@@ -13,7 +13,7 @@ import { REAL_BOOT_MS, REAL_PATIENCE } from "./bounds";
 import { Clerk } from "./clerk";
 import type { Differences } from "./protocol-differences";
 import { healthyMajority, canDecide, majorityOf } from "./healthy-majority";
-import { Host, type Hosting, type HostOptions, type ClerkRequest, type Started } from "./host";
+import { Host, type Hosting, type HostOptions, type Started } from "./host";
 import { Marks } from "./marks";
 import type { CrashPlan } from "./process";
 import type { Server } from "./server";
@@ -21,6 +21,8 @@ import { Snapshotter, type Below } from "./snapshotter";
 import type { Storm } from "./busy-server";
 import type { Capture, Cluster, Hold, Redelivery } from "./verbs";
 import { Waiting } from "./waiting";
+import type { ServiceInterface } from "../realm/entries";
+import type { ClerkRequest } from "../trace/operations";
 
 /** Servers boot up to this far apart, drawn (docs/students/interface.md#time). */
 const BOOT_WITHIN_MS = 100;
@@ -54,8 +56,10 @@ interface RealWorld {
 /** What a cluster is made from. */
 export interface ClusterOptions extends ClusterSetting {
   seed: number;
-  /** What the servers run; `kv` makes {@link ClusterEngine.clerk} work. */
+  /** What the servers run. */
   role: Role;
+  /** What clerks can be asked, if the role is a service. */
+  service?: ServiceInterface | undefined;
   unreachableMaxMs: number;
   /** Where the protocol isn't held to what Raft owes. */
   differences?: Differences | undefined;
@@ -386,10 +390,13 @@ export class ClusterEngine implements Cluster {
 
   /** A new clerk of the k/v service. It reaches every server, unless it is partitioned or disconnected as they are. */
   clerk(): Promise<Clerk> {
+    const { service } = this.options;
+    if (service === undefined) throw new Error("this scenario starts a clerk, but its lab part has no service");
     return this.asEvent(
       async () =>
         new Clerk(
           await this.host.bootClerk(),
+          service,
           () => this.nowMs,
           (...asked) => this.operate(...asked),
         ),

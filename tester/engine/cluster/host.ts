@@ -7,9 +7,11 @@ import { isDeed, misuse, type Boot, type Effect, type EventIn, type Mailbox } fr
 import { thrownOf } from "../realm/thrown";
 import type { Randomness, Stream } from "../sim/random";
 import type { RunClock } from "../sim/simulator";
-import type { JsonText, NodeId, OperationKind, Role } from "../trace/event";
+import type { JsonText, NodeId, Role } from "../trace/event";
+import type { ClerkRequest } from "../trace/operations";
 import type { Recorder } from "../trace/trace";
 import { Budget } from "./budget";
+import { answerOf, eventOf } from "./clerk";
 import { Process } from "./process";
 import { breachOf, type Position } from "./allowed-effects";
 import { Server } from "./server";
@@ -61,14 +63,6 @@ export interface StateMachine {
   applied(server: Server, index: number, command: JsonText): void;
 }
 
-/** What a clerk is asked for. */
-export interface ClerkRequest {
-  op: OperationKind;
-  key: string;
-  /** What is put or appended. */
-  value?: string;
-}
-
 /** An answer of `start`, as the server gave it. */
 export interface Started {
   index: number;
@@ -79,6 +73,7 @@ export interface Started {
 /** A clerk's operation that is under way, and what to do with its answer. */
 interface Operation {
   clerk: NodeId;
+  isInJson: boolean;
   answered: (value: string | undefined) => void;
 }
 
@@ -215,12 +210,12 @@ export class Host implements Nodes {
     await this.turn(this.servers[id], ["snapshot", index, snapshot]);
   }
 
-  /** A clerk begins an operation, an event of its own; `answered` hears what a get read once it returns. */
+  /** A clerk begins an operation, an event of its own; `answered` hears its result once it returns. */
   async operate(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): Promise<void> {
     const operation = ++this.operationNumber;
-    this.operations.set(operation, { clerk, answered });
+    this.operations.set(operation, { clerk, isInJson: request.args !== undefined, answered });
     this.options.record({ kind: "invoke", server: clerk, operation, ...request });
-    await this.turn(this.process(clerk), ["operation", operation, request.op, request.key, request.value]);
+    await this.turn(this.process(clerk), eventOf(operation, request));
   }
 
   incarnation(node: NodeId): number | undefined {
@@ -388,8 +383,9 @@ export class Host implements Nodes {
   }
 
   private done(clerk: NodeId, operation: number, value: string | undefined): void {
-    this.options.record({ kind: "ok", server: clerk, operation, value });
-    this.operations.get(operation)?.answered(value);
+    const { isInJson, answered } = this.operations.get(operation)!;
+    this.options.record({ kind: "ok", server: clerk, operation, ...answerOf(isInJson, value) });
+    answered(value);
     this.operations.delete(operation);
   }
 

@@ -8,6 +8,7 @@ import { encode } from "../realm/wire";
 import { Trace } from "../trace/trace";
 import { ClusterEngine } from "./cluster";
 import type { Differences } from "./protocol-differences";
+import keyValue from "../../../labs/shared/key-value";
 
 /** An effect, as its fields; what isn't one is refused as it is from a real realm. */
 export type Effect = readonly (string | number | boolean | undefined)[];
@@ -99,6 +100,7 @@ export class LoneCluster {
       servers,
       network,
       role,
+      service: keyValue.interface,
       snapshotEvery,
       unreachableMaxMs: 6_999,
       edits: new Edits(edits),

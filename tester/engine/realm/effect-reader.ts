@@ -8,16 +8,18 @@ import { Positions } from "./source-map";
 export class EffectReader {
   private readonly positions: Positions;
   private readonly className: string;
+  private readonly serverName: string | undefined;
 
-  constructor({ map, replica }: Pick<Program, "map" | "replica">) {
+  constructor({ map, replica, service }: Pick<Program, "map" | "replica" | "service">) {
     this.positions = new Positions(map);
     this.className = replica.className;
+    this.serverName = service?.server.className;
   }
 
   /** The effects that a text tells of. Where it makes no sense, they end in a failure of the submission's. */
   read(text: unknown): Effect[] {
     if (typeof text !== "string") return [misuse("its effects are no text")];
-    const { effects, fault } = decodeEffects(text, this.className);
+    const { effects, fault } = decodeEffects(text, this.className, this.serverName);
     if (fault !== undefined) effects.push(misuse(`its effects ${fault}`));
     return Positions.occurIn(text) ? effects.map((effect) => this.rewrite(effect)) : effects;
   }

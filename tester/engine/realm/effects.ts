@@ -7,7 +7,7 @@
 import { isJson, JSON_DEPTH_MAX } from "../trace/json-text";
 import type { Effect, ThrownHow } from "./mailbox";
 import { EFFECTS_MAX, isAtEnd, isMethod, Malformed, open, readOptional, readText, readWord } from "./wire";
-import { THROWN_TEXT_MAX, TIMER_MAX_MS } from "./wire";
+import { THROWN_TEXT_MAX, TIMER_MAX_MS, USUAL_SERVER } from "./wire";
 
 const FRAMES_MAX = 50;
 
@@ -24,12 +24,13 @@ const serial = (): number => integer(1, MAX);
 const count = (): number => integer(0, MAX);
 const flag = (): boolean => integer(0, 1) === 1;
 
-/** Name of the replica's class, in what is being read. */
+/** The names of the classes that can be called, in what is being read. */
 let className = "";
+let serverName = "";
 
 function method(): string {
   const text = readText();
-  if (!isMethod(text, className)) throw new Malformed("call a method that has no such name");
+  if (!isMethod(text, className, serverName)) throw new Malformed("call a method that has no such name");
   return text;
 }
 
@@ -100,12 +101,13 @@ export interface Decoded {
   fault: string | undefined;
 }
 
-/** Reads effects, whatever the text is. @param replica name of the replica's class */
-export function decodeEffects(text: string, replica: string): Decoded {
+/** Reads effects, whatever the text is. `replica` and `server` name the classes that can be called. */
+export function decodeEffects(text: string, replica: string, server = USUAL_SERVER): Decoded {
   const effects: Effect[] = [];
   if (text.length > 2 * EFFECTS_MAX) return { effects, fault: "take too much room" };
   open(text);
   className = replica;
+  serverName = server;
   try {
     while (!isAtEnd()) effects.push(effectOf());
   } catch (error) {

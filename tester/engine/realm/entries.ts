@@ -1,5 +1,4 @@
 /** Where a submission begins, and what its protocol demands there. */
-import type { Role } from "../trace/event";
 
 export type { Role } from "../trace/event";
 
@@ -9,7 +8,7 @@ export interface ReplicaClass {
   file: string;
   /** `Raft`; its methods are called as `Raft.x`. */
   className: string;
-  /** The field of class KVServer that holds it. */
+  /** The field of a service's server that holds it. */
   field: string;
   /** Fields that are told where somebody inspects a run, and the one that holds the log. */
   fields: readonly string[];
@@ -26,9 +25,42 @@ export interface ProtocolInterface {
   replica: ReplicaClass;
 }
 
+/** A class that a submission must export. */
+export interface ExportedClass {
+  /** The file at the top of the submission: `server.ts`. */
+  file: string;
+  /** The name under which the file exports it. */
+  className: string;
+}
+
+/** One method of a clerk. Types are written as in TypeScript, and may use `Json`. */
+export interface OperationSignature {
+  /** The type of each parameter, in order: `{ key: "string", version: "number" }`. There are none by default. */
+  takes: Readonly<Record<string, string>>;
+  /** The type of the result, without `Promise`. The default is `void`. */
+  returns: string;
+  /** The operation changes the state, so its answer must wait until a majority has it and a server has applied it. */
+  isWrite: boolean;
+}
+
+/** What a submission must export for a service. It is plain data, which crosses into other processes and realms. */
+export interface ServiceInterface {
+  /** The service's name, which is the role of its runs. */
+  name: string;
+  /** The server's class. */
+  server: ExportedClass;
+  /** The clerk's class. */
+  clerk: ExportedClass;
+  /** The clerk's methods. */
+  operations: Readonly<Record<string, OperationSignature>>;
+}
+
+/** What a role demands: the replica alone, or a service on it. */
+export type RoleInterface = "raft" | ServiceInterface;
+
 /** The files in which a submission begins. */
-export function entriesOf(role: Role, { file }: ReplicaClass): readonly string[] {
-  return role === "raft" ? [file] : ["server.ts", "client.ts"];
+export function entriesOf(role: RoleInterface, { file }: ReplicaClass): readonly string[] {
+  return role === "raft" ? [file] : [...new Set([role.server.file, role.clerk.file])];
 }
 
 /** The answer of a student who hunts a bug: where it lies beside a program, the tester explains no failure of that. */

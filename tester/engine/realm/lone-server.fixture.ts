@@ -11,6 +11,7 @@ import type { Boot, Effect, EventIn } from "./mailbox";
 import { LoadedProgram, Realm } from "./realm";
 import { thrownOf } from "./thrown";
 import { endOfEvent } from "../../base/platform/end-of-event";
+import keyValue from "../../../labs/shared/key-value";
 
 /** A protocol as the starter has it. */
 export const DEMANDING: ProtocolInterface = {
@@ -25,6 +26,9 @@ export const DEMANDING: ProtocolInterface = {
     others: { Proxima: ["ascend", "descend"] },
   },
 };
+
+/** The service of the starter. */
+export const KEY_VALUE = keyValue.interface;
 
 /** Writes files into a fresh folder, and takes it away again when `use` is done. */
 export async function withFolder<T>(files: Record<string, string>, use: (dir: string) => T | Promise<T>): Promise<T> {
@@ -41,7 +45,7 @@ export async function withFolder<T>(files: Record<string, string>, use: (dir: st
 }
 
 export function compileFiles(files: Record<string, string>, role: Role = "raft"): Promise<Compiled> {
-  return withFolder(files, (dir) => compile(dir, role, DEMANDING));
+  return withFolder(files, (dir) => compile(dir, role === "raft" ? role : KEY_VALUE, DEMANDING));
 }
 
 /** Compiles what must compile. */

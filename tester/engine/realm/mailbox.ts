@@ -10,8 +10,8 @@ import type { JsonText, Thrown } from "../trace/event";
 
 /** What a fresh realm is told when it boots (as JSON, field of the `boot` event). */
 export interface Boot {
-  /** `raft` runs raft.ts alone (labs 2a–2d), `kv` server.ts, `clerk` client.ts. */
-  role: "raft" | "kv" | "clerk";
+  /** `raft` runs the replica alone, `clerk` the service's clerk, and the service's name its server. */
+  role: string;
   /** Number of servers in the cluster. */
   servers: number;
   /** This server's number; −1 for a clerk. */
@@ -44,7 +44,9 @@ export type EventIn =
   | [kind: "start", command: JsonText]
   | [kind: "snapshot", index: number, snapshot: string]
   | [kind: "kill"]
-  | [kind: "operation", id: number, op: "get" | "put" | "append", key: string, value: string | undefined];
+  /** The two forms of a clerk's operation (trace/operations.ts). */
+  | [kind: "operation", id: number, op: string, key: string, value: string | undefined]
+  | [kind: "ask", id: number, op: string, args: JsonText, isWrite: boolean];
 
 /** How an error came about. */
 export type ThrownHow = Thrown["how"];
@@ -66,7 +68,7 @@ export type Effect =
   | [kind: "log", level: "log" | "info" | "warn" | "error" | "debug", text: string]
   /** `frames` are lines; `lab` and `what` are a todo's. */
   | [kind: "throw", how: ThrownHow, text: string, frames: string, lab: string | undefined, what: string | undefined]
-  /** A clerk's operation has returned; `value` is what a get read. */
+  /** A clerk's operation has returned; `value` is its result, which is JSON after `ask`. */
   | [kind: "done", operation: number, value: string | undefined];
 
 /** One booted realm, as its host sees it. */

@@ -1,4 +1,4 @@
-import type { ReplicaClass, Role } from "./entries";
+import type { ReplicaClass, Role, ServiceInterface } from "./entries";
 
 /** A compiled submission: plain data, to be sent to the children that run it. */
 export interface Program {
@@ -6,6 +6,8 @@ export interface Program {
   /** Name of the protocol that it was compiled for, and what that demands. */
   protocol: string;
   replica: ReplicaClass;
+  /** What its role demands, unless that is the replica alone. */
+  service?: ServiceInterface | undefined;
   /** One statement, which hands the submission's modules to the code inside the realm. */
   script: string;
   /** JSON of the script's source map; its sources are named as the compiler's `sourceName` does. */

@@ -2,12 +2,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { compile } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
-import { DEMANDING, LoneServer, throwsIn } from "./lone-server.fixture";
+import { DEMANDING, KEY_VALUE, LoneServer, throwsIn } from "./lone-server.fixture";
 import { findTypeErrors } from "../../submission/type-check/type-errors";
 
 const starter = join(kitRoot(), "starter");
 
-test.each(["raft", "kv"] as const)("the starter has no type error (%s)", (role) => {
+test.each(["raft", KEY_VALUE] as const)("the starter has no type error (%#)", (role) => {
   expect(findTypeErrors(starter, role, DEMANDING.replica, kitRoot())).toEqual({
     diagnostics: [],
     contract: [],
@@ -15,10 +15,10 @@ test.each(["raft", "kv"] as const)("the starter has no type error (%s)", (role) 
   });
 });
 
-test.each(["raft", "kv"] as const)("its first failure is a gap of lab 2a (%s)", async (role) => {
+test.each(["raft", KEY_VALUE] as const)("its first failure is a gap of lab 2a (%#)", async (role) => {
   const compiled = await compile(starter, role, DEMANDING);
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
-  const effects = await new LoneServer(compiled.program).boot({ role });
+  const effects = await new LoneServer(compiled.program).boot({ role: role === "raft" ? role : role.name });
   expect(throwsIn(effects)).toMatchObject([{ how: "todo", todo: { lab: "2a" } }]);
   expect(effects).toHaveLength(1);
 });

@@ -29,8 +29,8 @@ export const TIMER_MAX_MS = 2_147_483_647;
 
 const METHOD_MAX = 200;
 const METHOD = /^[^\s.\p{C}]+$/u;
-/** The class that stands on the replica in lab 3. */
-const SERVICE = "KVServer";
+/** The server's class that api.ts names. A replica that runs alone may name it too, and is told that there is none. */
+export const USUAL_SERVER = "KVServer";
 
 /** What a field of an event or an effect may be. */
 export type Field = string | number | boolean | undefined;
@@ -108,10 +108,10 @@ export function encodeEvent(nowUs: number, event: EventIn): string {
   return nowUs + ";" + encode(event);
 }
 
-/** True for what `call` takes as a method: `"Raft.x"` where the replica's class is `Raft`, or `"KVServer.x"`. */
-export function isMethod(method: string, className: string): boolean {
+/** True for what `call` takes as a method: `"Raft.x"`, where `Raft` is the class of the replica or of the service's server. */
+export function isMethod(method: string, replica: string, server: string): boolean {
   const dot = indexOf(method, ".");
   const owner = dot < 0 ? "" : slice(method, 0, dot);
-  if (method.length > METHOD_MAX || (owner !== className && owner !== SERVICE)) return false;
+  if (method.length > METHOD_MAX || (owner !== replica && owner !== server)) return false;
   return execOf(METHOD, slice(method, dot + 1)) !== null;
 }

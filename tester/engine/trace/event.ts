@@ -16,8 +16,8 @@ export type JsonText = string;
 /** A server's or a clerk's number. */
 export type NodeId = number;
 
-/** What a submission is run as: its Raft alone, or a key/value service with clerks. */
-export type Role = "raft" | "kv";
+/** What a submission is run as: `raft` for its replica alone, or else the name of a service with clerks, such as `kv`. */
+export type Role = string;
 
 /** What a scenario sets for its servers, so that a trace's reader needn't know the scenario. */
 interface RunFacts {
@@ -92,9 +92,6 @@ export const DEMAND_NAMES = [
 ] as const;
 export type DemandName = (typeof DEMAND_NAMES)[number];
 
-/** What a clerk can be asked for. */
-export type OperationKind = "get" | "put" | "append";
-
 /** What an event says, apart from its number and instant. */
 export type Happening =
   /**
@@ -162,10 +159,19 @@ export type Happening =
   | { kind: "throw"; server: NodeId; error: Thrown }
   /** The tester, as the service above Raft, hands a snapshot down: all entries up to and including `index`. */
   | { kind: "snapshot"; server: NodeId; index: number; snapshot: string }
-  /** A clerk (its node) begins an operation; `value` is what is put or appended. Operations count from 1 in a run. */
-  | { kind: "invoke"; server: NodeId; operation: number; op: OperationKind; key: string; value?: string | undefined }
-  /** The clerk's operation returns; `value` is what a get read. One that never returns may still take effect. */
-  | { kind: "ok"; server: NodeId; operation: number; value?: string | undefined }
+  /** A clerk (its node) begins an operation. Operations count from 1 in a run. operations.ts reads the arguments. */
+  | {
+      kind: "invoke";
+      server: NodeId;
+      operation: number;
+      op: string;
+      key: string;
+      value?: string | undefined;
+      args?: JsonText | undefined;
+      isWrite?: boolean | undefined;
+    }
+  /** The clerk's operation returns. One that never returns may still take effect. operations.ts reads the result. */
+  | { kind: "ok"; server: NodeId; operation: number; value?: string | undefined; reply?: JsonText | undefined }
   /** A deterministic budget ran out. */
   | { kind: "overrun"; server: NodeId; budget: string; limit: number; unit: string; hint: string }
   /** A demand of the scenario was not met. The law's words live in checks/. */

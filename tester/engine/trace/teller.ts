@@ -2,6 +2,7 @@
 import { brief } from "./brief";
 import { isEndless, methodName, nameOf, type EventOf, type Happening, type NodeId, type TraceEvent } from "./event";
 import { OF_THE_INTERFACE, type Numbers } from "./numbers";
+import { argumentsOf, tellCall, tellResult } from "./operations";
 
 /** Says of a message what its protocol makes of it; `undefined` where that is nothing. `who` sends it to `whom`. */
 export interface MessageWords {
@@ -125,15 +126,21 @@ const VOCABULARY: Vocabulary = {
       `saves ${sizeBytes} bytes${snapshotBytes === undefined ? "" : ` and a snapshot of ${snapshotBytes}`}`,
   },
   invoke: {
-    label: ({ op, key, value }) => `${op}(${value === undefined ? key : `${key}, ${brief(value, 16)}`})`,
-    line: (event) => `${event.op}(${argumentsOf(event)}) ?`,
-    sentence: (event, { name }) => `${name(event.server)} asks for ${event.op}(${brief(argumentsOf(event))})`,
+    label: (event) => {
+      const { op, key, value } = event;
+      if (event.args !== undefined) return tellCall(event, (text) => brief(text, 16));
+      return `${op}(${value === undefined ? key : `${key}, ${brief(value, 16)}`})`;
+    },
+    line: (event) => `${tellCall(event)} ?`,
+    sentence: (event, { name }) => `${name(event.server)} asks for ${event.op}(${brief(listOf(argumentsOf(event)))})`,
   },
   ok: {
-    label: ({ value }) => (value === undefined ? "= ok" : `= ${brief(JSON.stringify(value), 24)}`),
-    line: ({ value }) => (value === undefined ? "= ok" : `= ${JSON.stringify(value)}`),
-    sentence: ({ server, value }, { name }) =>
-      `${name(server)} is answered${value === undefined ? "" : `: ${brief(JSON.stringify(value))}`}`,
+    label: (event) => `= ${brief(tellResult(event) ?? "ok", 24)}`,
+    line: (event) => `= ${tellResult(event) ?? "ok"}`,
+    sentence: (event, { name }) => {
+      const result = tellResult(event);
+      return `${name(event.server)} is answered${result === undefined ? "" : `: ${brief(result)}`}`;
+    },
   },
   log: { label: ({ text }) => `| ${brief(text, 48)}`, line: ({ text }) => `| ${text}` },
 
@@ -168,8 +175,8 @@ const VOCABULARY: Vocabulary = {
   held: { line: (event, teller) => `held: ${teller.message(event)}` },
 };
 
-function argumentsOf({ key, value }: EventOf<"invoke">): string {
-  return (value === undefined ? [key] : [key, value]).map((text) => JSON.stringify(text)).join(", ");
+function listOf(args: readonly unknown[]): string {
+  return args.map((each) => JSON.stringify(each)).join(", ");
 }
 
 /** Tells the events of one run. */

@@ -27,12 +27,12 @@ function clerksIn(world: World): Waiting[] {
     if (event.kind === "invoke") open.set(event.operation, event);
     if (event.kind === "ok") open.delete(event.operation);
   }
-  return [...open.values()].flatMap(({ n, server, atUs, op, key }) => {
+  return [...open.values()].flatMap(({ n, server, atUs, op, key, args }) => {
     const calls = [...world.calls.values()].filter(({ send }) => send.server === server && send.n > n);
     const last = calls.filter(({ isReturned }) => isReturned).at(-1);
     if (last === undefined) return [];
     const to = nameOf(last.send.to, world.servers);
-    const text = `waits for its ${op} of ${JSON.stringify(key)}; has asked ${calls.length} times, and was told last by ${to}: ${brief(last.answer!.reply)}`;
+    const text = `waits for its ${op} of ${args ?? JSON.stringify(key)}; has asked ${calls.length} times, and was told last by ${to}: ${brief(last.answer!.reply)}`;
     return [{ server, sinceUs: atUs, text }];
   });
 }

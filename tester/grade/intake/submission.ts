@@ -13,6 +13,7 @@ import { takeFiles, type SubmittedFile, type Taken } from "../../submission/take
 import { Refusal, type Tree } from "../../submission/tree";
 import { ZipTree } from "../../submission/zip-tree";
 import { LooseFiles } from "./loose-files";
+import { serviceFiles } from "../../course/roles";
 
 export { FILE_BYTES_MAX } from "../../submission/source-text";
 export { isEntryFile, type SubmittedFile } from "../../submission/take";
@@ -66,7 +67,7 @@ function treeAt(path: string | ReadonlyMap<string, string>): Found {
 function collectFrom({ tree, notes, folder }: Found, protocol: string): Submission {
   try {
     const place = placeOf(tree, protocol);
-    const taken = takeFiles(tree, place.folder, interfaceOf(protocol).replica.file);
+    const taken = takeFiles(tree, place.folder, interfaceOf(protocol).replica.file, serviceFiles());
     return {
       ...taken,
       ignored: [...few(tree.strays, STRAYS_MAX, "more such names"), ...taken.ignored],

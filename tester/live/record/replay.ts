@@ -5,6 +5,7 @@ import type { Effect } from "../../engine/realm/mailbox";
 import { LoadedProgram, Realm } from "../../engine/realm/realm";
 import type { NodeId } from "../../engine/trace/event";
 import { DamagedRecord, readRecord, type RecordedTurn } from "./record";
+import { roleInterface } from "../../course/roles";
 
 /** What came of it. */
 export interface Replayed {
@@ -49,7 +50,7 @@ async function replay(file: string, replayed: Replayed, debugged?: Debugged): Pr
   const realms = new Map<NodeId, Realm>();
   let program: LoadedProgram | undefined;
   for (const line of readRecord(file)) {
-    if (line.kind === "head") program = new LoadedProgram(debugged?.program ?? line.program);
+    if (line.kind === "head") program = new LoadedProgram(debugged?.program ?? withService(line.program));
     if (line.kind !== "turn") continue;
     if (line.event[0] === "boot") realms.set(line.node, new Realm(program!));
     const number = replayed.events + 1;
@@ -78,4 +79,11 @@ function difference({ node, atUs, event, effects }: RecordedTurn, again: readonl
 /** The fields of an effect are texts, numbers and flags. */
 function isSame(a: Effect | undefined, b: Effect | undefined): boolean {
   return a !== undefined && a.length === b?.length && a.every((field, i) => field === b[i]);
+}
+
+/** Programs in records of version 0.2 don't name their service. The script hands it over as its call's last argument. */
+function withService(program: Program): Program {
+  const service = program.service ?? roleInterface(program.role);
+  if (service === "raft" || program.service !== undefined) return program;
+  return { ...program, service, script: program.script.replace(/\);\}$/, () => `,${JSON.stringify(service)});}`) };
 }

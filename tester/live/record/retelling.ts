@@ -4,6 +4,8 @@ import type { Effect } from "../../engine/realm/mailbox";
 import { thrownOf } from "../../engine/realm/thrown";
 import type { Happening, NodeId } from "../../engine/trace/event";
 import type { Recorded, RecordedDeed, RecordedTurn } from "./record";
+import { answerOf } from "../../engine/cluster/clerk";
+import type { ClerkRequest } from "../../engine/trace/operations";
 
 /** A call, as a trace numbers it. */
 interface Call {
@@ -27,7 +29,7 @@ interface Known {
 /** Takes a record's lines in the order of their instants. Calls and operations are numbered as they come. */
 export class Retelling {
   private readonly calls = new Map<string, Call>();
-  private readonly operations = new Map<string, number>();
+  private readonly operations = new Map<string, { operation: number; isInJson: boolean }>();
   private readonly nodes = new Map<NodeId, Known>();
 
   /** What one line tells, in order. */
@@ -81,13 +83,17 @@ export class Retelling {
         return { kind: "snapshot", server, index: event[1], snapshot: event[2] };
       case "kill":
         return { kind: "kill", server };
-      case "operation": {
-        const [, own, op, name, value] = event;
-        const operation = this.operations.size + 1;
-        this.operations.set(this.keyOf(server, own), operation);
-        return { kind: "invoke", server, operation, op, key: name, value };
-      }
+      case "operation":
+        return this.invoke(server, event[1], { op: event[2], key: event[3], value: event[4] });
+      case "ask":
+        return this.invoke(server, event[1], { op: event[2], key: "", args: event[3], isWrite: event[4] });
     }
+  }
+
+  private invoke(server: NodeId, own: number, request: ClerkRequest): Happening {
+    const operation = this.operations.size + 1;
+    this.operations.set(this.keyOf(server, own), { operation, isInJson: request.args !== undefined });
+    return { kind: "invoke", server, operation, ...request };
   }
 
   private effect(server: NodeId, effect: Effect): Happening {
@@ -122,8 +128,10 @@ export class Retelling {
         return { kind: "log", server, level: effect[1], text: effect[2] };
       case "throw":
         return { kind: "throw", server, error: thrownOf(effect) };
-      case "done":
-        return { kind: "ok", server, operation: this.operations.get(this.keyOf(server, effect[1]))!, value: effect[2] };
+      case "done": {
+        const { operation, isInJson } = this.operations.get(this.keyOf(server, effect[1]))!;
+        return { kind: "ok", server, operation, ...answerOf(isInJson, effect[2]) };
+      }
     }
   }
 

@@ -1,7 +1,7 @@
 /** What TypeScript knows of a submission: how a name goes on, what type it has, and which errors there are. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import * as ts from "typescript";
-import { entriesOf, type ReplicaClass } from "../../engine/realm/entries";
+import { entriesOf, type ReplicaClass, type ServiceInterface } from "../../engine/realm/entries";
 import type { Role } from "../../submission/compiler/compile";
 import type { Problem } from "../../submission/compiler/problem";
 import { engineLint } from "../../submission/compiler/engine-lint";
@@ -41,13 +41,15 @@ export interface Meaning {
 export class Language {
   private readonly service: ts.LanguageService;
   private readonly replica: ReplicaClass;
+  private readonly services: readonly ServiceInterface[];
   private names: readonly string[] = [];
   private sources = new Sources(new MemoryTree({}));
 
-  constructor({ files, replica }: Declarations) {
+  constructor({ files, replica, services }: Declarations) {
     const system = useMemory();
     for (const [path, text] of Object.entries(files)) writeFileSync(path, text);
     this.replica = replica;
+    this.services = services;
     const options = optionsFor("/");
     this.service = ts.createLanguageService({
       getCompilationSettings: () => options,
@@ -73,7 +75,8 @@ export class Language {
   /** Takes the submission as it is now. */
   take(files: Readonly<Record<string, string>>): void {
     rmSync(OWN_FOLDER, { recursive: true });
-    this.sources = new Sources(new MemoryTree(files), this.replica.file);
+    const entries = this.services.flatMap((service) => entriesOf(service, this.replica));
+    this.sources = new Sources(new MemoryTree(files), this.replica.file, entries);
     this.names = Object.keys(files);
     for (const name of this.names) writeFileSync(pathOf(name), files[name]);
   }
@@ -106,13 +109,14 @@ export class Language {
 
   /** What keeps the grader from running the submission in a role. */
   errors(role: Role): Problem[] {
-    const { diagnostics, contract } = findTypeErrors(this.sources, role, this.replica, "/");
+    const demanded = this.services.find(({ name }) => name === role) ?? "raft";
+    const { diagnostics, contract } = findTypeErrors(this.sources, demanded, this.replica, "/");
     return [...diagnostics, ...contract];
   }
 
   /** What the command line would say about the types in a file. */
   problems(file: string): Problem[] {
-    const role = entriesOf("kv", this.replica).includes(file) ? "kv" : "raft";
+    const role = this.services.find((service) => entriesOf(service, this.replica).includes(file)) ?? "raft";
     const { diagnostics, contract, warnings } = findTypeErrors(this.sources, role, this.replica, "/");
     return [...diagnostics, ...contract, ...warnings, ...engineLint(file, readFileSync(pathOf(file), "utf8"))].filter(
       (problem) => problem.file === file,

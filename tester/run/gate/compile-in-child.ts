@@ -7,6 +7,7 @@ import { folderAt, GateStep, type StepResult, type StepOptions } from "./gate-st
 import { compileCommand } from "../sandbox/child-command";
 import type { Sandbox } from "../sandbox/sandbox";
 import { answerUnderSeal, checkSeal } from "./seal";
+import { roleInterface } from "../../course/roles";
 
 /** esbuild gives up its whole process over code that is nested too deeply. */
 const OVERFLOWN = /stack overflow|goroutine stack exceeds|service (was stopped|is no longer running)/i;
@@ -28,7 +29,8 @@ export async function compileIn(
   const demanded = JSON.stringify(interfaceOf(options.protocol));
   const commandFor = (word: string) =>
     compileCommand(kitRoot(), [word, demanded, wordOfSeal(options.seal)], folderAt(dir));
-  return compiledOf(await new GateStep<Compiled>("The compilation", commandFor, role, sandbox, options).said);
+  const word = JSON.stringify(roleInterface(role));
+  return compiledOf(await new GateStep<Compiled>("The compilation", commandFor, word, sandbox, options).said);
 }
 
 function compiledOf(said: StepResult<Compiled>): Compiled {

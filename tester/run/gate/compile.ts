@@ -3,6 +3,7 @@ import { compile as compileFor, type Compiled, type Origin, type Role } from "..
 import type { ProtocolInterface } from "../../engine/realm/entries";
 import { protocolOf } from "../../protocols/protocols";
 import { defaultProtocol } from "../../course/registry";
+import { roleInterface } from "../../course/roles";
 
 export { HUNT_FILE } from "../../engine/realm/entries";
 
@@ -14,5 +15,5 @@ export function interfaceOf(protocol = defaultProtocol()): ProtocolInterface {
 
 /** As submission/compiler/compile.ts does it. */
 export function compile(origin: Origin, role: Role, protocol?: string, isDebugged = false): Promise<Compiled> {
-  return compileFor(origin, role, interfaceOf(protocol), isDebugged);
+  return compileFor(origin, roleInterface(role), interfaceOf(protocol), isDebugged);
 }

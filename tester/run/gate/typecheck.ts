@@ -1,3 +1,4 @@
+import { UsageError } from "../../base/usage-error";
 import type { Role } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
 import { wordOfSeal } from "../../submission/compiler/seal";
@@ -7,6 +8,7 @@ import { folderAt, GateStep, type StepResult, type StepOptions } from "./gate-st
 import type { Problem } from "../result";
 import { typecheckCommand } from "../sandbox/child-command";
 import type { Sandbox } from "../sandbox/sandbox";
+import { roleInterface } from "../../course/roles";
 
 /** The type check of a submission, in a process beside the simulation, so that nobody waits twice. */
 export class Typecheck {
@@ -22,7 +24,7 @@ export class Typecheck {
     const demanded = JSON.stringify(interfaceOf(options.protocol));
     const seal = wordOfSeal(options.seal);
     const commandFor = (word: string) => typecheckCommand(kitRoot(), [store, word, demanded, seal], folderAt(dir));
-    this.step = new GateStep("The type check", commandFor, role, sandbox, options);
+    this.step = new GateStep("The type check", commandFor, JSON.stringify(roleInterface(role)), sandbox, options);
     this.problems = this.step.said.then(problemsOf);
     // Whoever gives the check up doesn't read its answer.
     this.problems.catch(() => undefined);
@@ -43,5 +45,6 @@ function problemsOf(said: StepResult<Checked>): Problem[] {
   if ("breakdown" in said) return [{ text: "The TypeScript compiler itself breaks down over this code." }];
   const checked = said.answer;
   if ("broken" in checked) return [{ text: `The TypeScript compiler itself fails on this code: ${checked.broken}.` }];
+  if (checked.fault !== undefined) throw new UsageError(checked.fault);
   return [...checked.diagnostics, ...checked.contract];
 }

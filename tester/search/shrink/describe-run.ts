@@ -1,5 +1,6 @@
 import { nameOf, secondsOf, type TraceEvent } from "../../engine/trace/event";
 import type { Extent } from "../../run/extent";
+import { tellCall } from "../../engine/trace/operations";
 
 /** Most lines of what is left of a story. */
 const LINES_MAX = 20;
@@ -46,11 +47,8 @@ function deed(event: TraceEvent, servers: number): string | undefined {
       return event.incarnation === 1 ? undefined : `restart ${nameOf(event.server, servers)}`;
     case "start":
       return `a command for ${nameOf(event.server, servers)}`;
-    case "invoke": {
-      const { op, key, value } = event;
-      const args = [key, ...(value === undefined ? [] : [value])].map((text) => JSON.stringify(text)).join(", ");
-      return `${nameOf(event.server, servers)} asks for ${op}(${args})`.slice(0, 100);
-    }
+    case "invoke":
+      return `${nameOf(event.server, servers)} asks for ${tellCall(event)}`.slice(0, 100);
     case "lose":
       return event.why === "lost"
         ? `a ${event.part} from ${nameOf(event.from, servers)} to ${nameOf(event.to, servers)} is lost`

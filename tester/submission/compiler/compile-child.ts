@@ -1,10 +1,10 @@
 /**
- * `node compile-child.js raft|kv PROTOCOL SEAL DIR`: prints the compiled submission, or its problems, or how its seal was broken, as
+ * `node compile-child.js ROLE PROTOCOL SEAL DIR`: prints the compiled submission, or its problems, or how its seal was broken, as
  * one line of JSON. With `self-test` in place of a role it compiles a line of its own: it ends well if the machine does.
  */
 import { transform } from "esbuild";
-import { compile, type Role } from "./compile";
-import type { ProtocolInterface } from "../../engine/realm/entries";
+import { compile } from "./compile";
+import type { ProtocolInterface, RoleInterface } from "../../engine/realm/entries";
 import { endIfOrphaned } from "../../engine/realm/orphan";
 import { sealFromWord, underSeal } from "./seal";
 
@@ -13,5 +13,5 @@ const [role, protocol, seal, folder] = process.argv.slice(2) as [string, string,
 const work = (): Promise<object> =>
   role === "self-test"
     ? transform("let x = 1;")
-    : compile(folder, role as Role, JSON.parse(protocol) as ProtocolInterface);
+    : compile(folder, JSON.parse(role) as RoleInterface, JSON.parse(protocol) as ProtocolInterface);
 void underSeal(folder, sealFromWord(seal), work).then((answer) => process.stdout.write(`${JSON.stringify(answer)}\n`));

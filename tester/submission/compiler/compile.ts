@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { build, type BuildFailure, type Message, type OnLoadArgs, type OnResolveArgs, type Plugin } from "esbuild";
-import { ownPath } from "../imports";
+import { IMPORTS_THE_KIT, ownPath } from "../imports";
 import { Sources, type Origin } from "../sources";
 import { isRefusal } from "../take";
 import {
@@ -13,7 +13,8 @@ import {
   OWN_SOURCE,
   type ProtocolInterface,
   type ReplicaClass,
-  type Role,
+  type RoleInterface,
+  type ServiceInterface,
 } from "../../engine/realm/entries";
 import { kitRoot } from "../../base/kit-root";
 import type { Problem } from "./problem";
@@ -32,16 +33,16 @@ const ENTRY = "raftlab-entry";
  * The script that hands the modules over: a function that runs them and returns their exports, what is demanded of them, and
  * a function that sets the count of their steps. Strict, as modules are.
  */
-function scriptOf(modules: string, replica: ReplicaClass): string {
+function scriptOf(modules: string, replica: ReplicaClass, service?: ServiceInterface): string {
   const { counted, name } = countSteps(modules);
   const before = `"use strict";{let ${name}=0;globalThis[Symbol.for("raftlab.load")]((${name}Over) => {`;
-  return `${before}${counted}return submission;},${JSON.stringify(replica)},(steps) => {${name}=steps;});}`;
+  return `${before}${counted}return submission;},${JSON.stringify(replica)},(steps) => {${name}=steps;},${JSON.stringify(service)});}`;
 }
 
 /** The same for a debugger, which stops nowhere but in the student's own code: no steps are counted. */
-function uncountedScriptOf(modules: string, replica: ReplicaClass): string {
+function uncountedScriptOf(modules: string, replica: ReplicaClass, service?: ServiceInterface): string {
   const before = `"use strict";globalThis[Symbol.for("raftlab.load")](() => {`;
-  return `${before}${modules}return submission;},${JSON.stringify(replica)},Object);`;
+  return `${before}${modules}return submission;},${JSON.stringify(replica)},Object,${JSON.stringify(service)});`;
 }
 
 /** The files that protocols demand for their class. */
@@ -49,10 +50,10 @@ const REPLICA_FILES: readonly string[] = ["raft.ts", "replica.ts"];
 
 const RULE = `a submission may import only "raftlab" and its own files`;
 
-function entryCode(role: Role, { file }: ReplicaClass): string {
+function entryCode(role: RoleInterface, { file }: ReplicaClass): string {
   return role === "raft"
     ? `export * as replica from "./${file}";`
-    : `export * as server from "./server.ts";\nexport * as client from "./client.ts";`;
+    : `export * as server from "./${role.server.file}";\nexport * as client from "./${role.clerk.file}";`;
 }
 
 /** Resolves what may be imported, refuses what may not, and notes the submission's files as they are read. */
@@ -63,6 +64,7 @@ function allowList(sources: Sources, entry: string, files: Map<string, string>):
     if (kind === "dynamic-import") return refusal(`imports "${path}" by import(); ${RULE}, by import statements`);
     if (kind !== "import-statement") return refusal(`imports "${path}" by ${kind}; ${RULE}, by import statements`);
     if (path === "raftlab") return { path: "api.ts", namespace: API };
+    if (path === "raftlab/kit") return refusal(IMPORTS_THE_KIT);
     if (!path.startsWith(".")) return refusal(`imports "${path}"; ${RULE}`);
     // What lies outside isn't even looked for: whether it is there is nothing to learn from an error.
     const own = ownPath(namespace === OWN ? importer : "", path);
@@ -142,7 +144,7 @@ function isFullStack(error: unknown): boolean {
 /** Compiles a submission. Reads files, writes none; problems are the submission's, a throw is our own bug. */
 export async function compile(
   origin: Origin,
-  role: Role,
+  role: RoleInterface,
   { name, replica }: ProtocolInterface,
   isDebugged = false,
 ): Promise<Compiled> {
@@ -150,7 +152,7 @@ export async function compile(
   const folder = resolve(typeof origin === "string" ? origin : "/");
   if (typeof origin === "string" && !existsSync(folder))
     return { ok: false, problems: [{ text: `There is no folder ${folder}.` }] };
-  const sources = new Sources(origin, replica.file);
+  const sources = new Sources(origin, replica.file, entriesOf(role, replica));
   const missing = missingFiles(sources, entriesOf(role, replica));
   if (missing.length > 0) return { ok: false, problems: missing };
   const files = new Map<string, string>();
@@ -182,11 +184,15 @@ export async function compile(
     });
     const outputs = result.outputFiles;
     const modules = outputs.find(({ path }) => path.endsWith(".js"))!.text;
-    const script = (isDebugged ? uncountedScriptOf : scriptOf)(modules, replica);
+    const service = role === "raft" ? undefined : role;
+    const script = (isDebugged ? uncountedScriptOf : scriptOf)(modules, replica, service);
     const map = outputs.find(({ path }) => path.endsWith(".map"))!.text;
     const own = { files: [...files.keys()].sort(), hash: hashOf(files) };
     const isHunt = sources.named(HUNT_FILE) !== undefined || undefined;
-    return { ok: true, program: { role, protocol: name, replica, script, map, ...own, isHunt } };
+    return {
+      ok: true,
+      program: { role: service?.name ?? "raft", protocol: name, replica, service, script, map, ...own, isHunt },
+    };
   } catch (error) {
     if (isFullStack(error)) return { ok: false, problems: [{ text: NESTED_TOO_DEEPLY }] };
     const { errors } = error as BuildFailure;

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
-import { DEMANDING, withFolder } from "../../engine/realm/lone-server.fixture";
+import { DEMANDING, KEY_VALUE, withFolder } from "../../engine/realm/lone-server.fixture";
 import { findTypeErrors } from "./type-errors";
 
 const RAFT = readFileSync(join(__dirname, "..", "..", "..", "starter", "raft.ts"), "utf8");
@@ -69,7 +69,7 @@ test("a clerk's operation that returns too early is warned of, and one that awai
     const client = textOf("client.ts").replace('todo("3a", "Clerk.put");', body);
     const files = { "raft.ts": RAFT, "server.ts": textOf("server.ts"), "client.ts": client };
     return withFolder(files, (dir) =>
-      findTypeErrors(dir, "kv", DEMANDING.replica, kitRoot()).warnings.map(({ text }) => text),
+      findTypeErrors(dir, KEY_VALUE, DEMANDING.replica, kitRoot()).warnings.map(({ text }) => text),
     );
   };
   const call = 'this.servers[0]!.call("KVServer.putAppend", { op: "put", key, value })';

@@ -1,5 +1,6 @@
 /** Promises that are most likely missing an `await`. Only uses that can't do what they say: right programs send and go on. */
 import * as ts from "typescript";
+import type { RoleInterface } from "../../engine/realm/entries";
 
 /** One of them, and the place where it stands. */
 export interface PromiseWarning {
@@ -14,13 +15,14 @@ const DONE_EARLY = "returns before this call is done: await it";
 
 /** Array methods that take what their callback returns for true or false. */
 const TESTING = new Set(["filter", "some", "every", "find", "findIndex", "findLast", "findLastIndex"]);
-/** A clerk's methods that end when the operation is done. */
-const OPERATIONS = new Set(["get", "put", "append"]);
 
 class Search {
   readonly found: PromiseWarning[] = [];
 
-  constructor(private readonly checker: ts.TypeChecker) {}
+  constructor(
+    private readonly checker: ts.TypeChecker,
+    private readonly role: RoleInterface,
+  ) {}
 
   visit(node: ts.Node): void {
     this.checkConditions(node);
@@ -69,8 +71,10 @@ class Search {
 
   /** A clerk's operation that awaits nothing and drops a promise. */
   private checkOperation(method: ts.MethodDeclaration): void {
-    const isClerks = ts.isClassDeclaration(method.parent) && method.parent.name?.text === "Clerk";
-    if (!isClerks || !OPERATIONS.has(method.name.getText()) || method.body === undefined) return;
+    if (this.role === "raft") return;
+    const { clerk, operations } = this.role;
+    const isClerks = ts.isClassDeclaration(method.parent) && method.parent.name?.text === clerk.className;
+    if (!isClerks || !Object.hasOwn(operations, method.name.getText()) || method.body === undefined) return;
     if (/\bawait\b|\breturn\b/.test(method.body.getText())) return;
     for (const statement of method.body.statements)
       if (ts.isExpressionStatement(statement) && this.isPromise(statement.expression))
@@ -98,8 +102,8 @@ function isPause(node: ts.Node): boolean {
 }
 
 /** The warnings about one file of a program without type errors. */
-export function promiseWarnings(program: ts.Program, source: ts.SourceFile): PromiseWarning[] {
-  const search = new Search(program.getTypeChecker());
+export function promiseWarnings(program: ts.Program, source: ts.SourceFile, role: RoleInterface): PromiseWarning[] {
+  const search = new Search(program.getTypeChecker(), role);
   search.visit(source);
   return search.found;
 }

@@ -1,5 +1,6 @@
 /**
  * The classes that the tester demands of a submission, as types: typecheck.ts compares the submission's with these.
+ * The type of a clerk is written from its service's operations.
  *
  * Methods on purpose, not properties of function type: TypeScript then lets a submission narrow an argument, as in
  * `start(command: MyCommand)`.
@@ -15,21 +16,15 @@ export interface Replica {
   snapshot?(index: number, snapshot: string): void;
 }
 
-export interface KVServer {
+export interface Server {
   /** Stands for the field of the name that the protocol gives. */
   readonly replica: Replica;
   kill(): void;
 }
 
-export interface Clerk {
-  get(key: string): Promise<string>;
-  put(key: string, value: string): Promise<void>;
-  append(key: string, value: string): Promise<void>;
-}
-
 /** What each is constructed with. */
 export type NewReplica = new (peers: readonly Peer[], me: number, persister: Persister, applyCh: ApplyCh) => unknown;
-export type NewKVServer = new (
+export type NewServer = new (
   servers: readonly Peer[],
   me: number,
   persister: Persister,

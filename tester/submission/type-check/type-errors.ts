@@ -2,11 +2,11 @@
 import { join } from "node:path";
 import * as ts from "typescript";
 import { Sources } from "../sources";
-import { entriesOf, type ReplicaClass, type Role } from "../../engine/realm/entries";
+import { entriesOf, type ReplicaClass, type RoleInterface } from "../../engine/realm/entries";
 import { LIB_FILES } from "./lib";
 import type { Problem } from "../compiler/problem";
 import { promiseWarnings } from "./promise-warnings";
-import { hostFor, OWN_FOLDER } from "./type-host";
+import { CLERK_FILE, hostFor, OWN_FOLDER } from "./type-host";
 import { inOurWords, lacks } from "./type-words";
 
 /** What {@link findTypeErrors} finds. */
@@ -17,6 +17,8 @@ export interface TypeErrors {
   contract: Problem[];
   /** What is most likely a mistake, and keeps nobody from running the code. The notes on its files come first. */
   warnings: Problem[];
+  /** A mistake in the types that the service declares. It is the course's fault, and nothing else was checked. */
+  fault?: string;
 }
 
 /** A class that is demanded: from which file, and the name of its type in required-classes.ts. */
@@ -31,12 +33,30 @@ interface RequiredExport extends RequiredClass {
   newType: string;
 }
 
-function demandsOf(role: Role, { file, className }: ReplicaClass): readonly RequiredExport[] {
+function demandsOf(role: RoleInterface, { file, className }: ReplicaClass): readonly RequiredExport[] {
   if (role === "raft") return [{ file, className, type: "Replica", newType: "NewReplica" }];
   return [
-    { file: "server.ts", className: "KVServer", type: "KVServer", newType: "NewKVServer" },
-    { file: "client.ts", className: "Clerk", type: "Clerk", newType: "NewClerk" },
+    { ...role.server, type: "Server", newType: "NewServer" },
+    { ...role.clerk, type: "Clerk", newType: "NewClerk" },
   ];
+}
+
+/** The source of the interface `Clerk`, with a method for each operation of the service. */
+function clerkSource(role: RoleInterface): string {
+  const methods = Object.entries(role === "raft" ? {} : role.operations).map(([op, { takes, returns }]) => {
+    const parameters = Object.entries(takes).map(([name, type]) => `${name}: ${type}`);
+    return `${op}(${parameters.join(", ")}): Promise<${returns}>;`;
+  });
+  return ['import type { Json } from "raftlab";', "export interface Clerk {", ...methods, "}"].join("\n");
+}
+
+/** A misspelled type would count as `any`, and let everything pass. */
+function faultIn(program: ts.Program, role: RoleInterface): string | undefined {
+  const source = program.getSourceFile(CLERK_FILE)!;
+  const [wrong] = [...program.getSyntacticDiagnostics(source), ...program.getSemanticDiagnostics(source)];
+  if (role === "raft" || wrong === undefined) return undefined;
+  const words = ts.flattenDiagnosticMessageText(wrong.messageText, " ");
+  return `In the service "${role.name}", an operation has a type that TypeScript doesn't accept: ${words}`;
 }
 
 /** As starter/tsconfig.json has them, for editors. */
@@ -71,7 +91,9 @@ class Contract {
   ) {
     this.checker = program.getTypeChecker();
     this.demanded = new Map(
-      this.exportsOf(demandedFile).map((symbol) => [symbol.name, this.checker.getDeclaredTypeOfSymbol(symbol)]),
+      [demandedFile, CLERK_FILE]
+        .flatMap((file) => this.exportsOf(file))
+        .map((symbol) => [symbol.name, this.checker.getDeclaredTypeOfSymbol(symbol)]),
     );
   }
 
@@ -96,7 +118,7 @@ class Contract {
     const { file, className, type } = demanded;
     if (type === "Replica") this.checkProtocol(owner, instance, file);
     for (const wanted of this.demanded.get(type)!.getProperties()) {
-      const name = wanted.name === "replica" ? this.replica.field : wanted.name;
+      const name = type === "Server" && wanted.name === "replica" ? this.replica.field : wanted.name;
       const found = this.checker.getPropertyOfType(instance, name);
       if (found !== undefined) this.checkMember(found, wanted, demanded);
       else if (!(wanted.flags & ts.SymbolFlags.Optional)) {
@@ -229,8 +251,8 @@ function libraryReferences(source: ts.SourceFile): Problem[] {
   });
 }
 
-function warningsIn(program: ts.Program, source: ts.SourceFile): Problem[] {
-  const found = promiseWarnings(program, source);
+function warningsIn(program: ts.Program, source: ts.SourceFile, role: RoleInterface): Problem[] {
+  const found = promiseWarnings(program, source, role);
   return found.map(({ at, text }) => ({ ...placeOf(source, at.getStart(source)), text: `warning: ${text}` }));
 }
 
@@ -241,18 +263,21 @@ function warningsIn(program: ts.Program, source: ts.SourceFile): Problem[] {
  */
 export function findTypeErrors(
   submission: string | Sources,
-  role: Role,
+  role: RoleInterface,
   replica: ReplicaClass,
   kit: string,
 ): TypeErrors {
-  const sources = typeof submission === "string" ? new Sources(submission, replica.file) : submission;
+  const files = entriesOf(role, replica);
+  const sources = typeof submission === "string" ? new Sources(submission, replica.file, files) : submission;
   if (sources.problem !== undefined) return { diagnostics: [{ text: sources.problem }], contract: [], warnings: [] };
   const spelled = (file: string): string => sources.named(file)?.name ?? file;
   const demandedFile = join(kit, "tester", "submission", "type-check", "required-classes.ts");
-  const entries = entriesOf(role, replica).map((file) => OWN_FOLDER + spelled(file));
-  const roots = [...entries, demandedFile, join(kit, "tester", "realm", "globals.d.ts")];
+  const entries = files.map((file) => OWN_FOLDER + spelled(file));
+  const roots = [...entries, demandedFile, CLERK_FILE, join(kit, "tester", "realm", "globals.d.ts")];
   const options = optionsFor(kit);
-  const program = ts.createProgram(roots, options, hostFor(options, sources, kit));
+  const program = ts.createProgram(roots, options, hostFor(options, sources, kit, clerkSource(role)));
+  const fault = faultIn(program, role);
+  if (fault !== undefined) return { diagnostics: [], contract: [], warnings: [], fault };
   const own = program.getSourceFiles().filter(({ fileName }) => fileName.startsWith(OWN_FOLDER));
   // One missing bracket makes errors all over its file: only the first is worth reading.
   const syntax = own.flatMap((source) => program.getSyntacticDiagnostics(source).slice(0, 1));
@@ -264,7 +289,7 @@ export function findTypeErrors(
   for (const source of own) diagnostics.push(...libraryReferences(source), ...absentNames(program, source));
   const contract = new Contract(program, replica, demandedFile);
   for (const demand of demandsOf(role, replica)) contract.check({ ...demand, file: spelled(demand.file) });
-  const warnings = diagnostics.length > 0 ? [] : own.flatMap((source) => warningsIn(program, source));
+  const warnings = diagnostics.length > 0 ? [] : own.flatMap((source) => warningsIn(program, source, role));
   const notes = sources.notes.map((text) => ({ text }));
   return { diagnostics, contract: contract.problems, warnings: [...notes, ...warnings] };
 }

@@ -21,7 +21,11 @@ function real(path: string): string {
   }
 }
 
-export function hostFor(options: ts.CompilerOptions, sources: Sources, kit: string): ts.CompilerHost {
+/** Where the compiler finds the type that a service demands of its clerk. */
+export const CLERK_FILE = "/raftlab-clerk.ts";
+
+/** @param clerk the text of {@link CLERK_FILE} */
+export function hostFor(options: ts.CompilerOptions, sources: Sources, kit: string, clerk: string): ts.CompilerHost {
   const host = ts.createCompilerHost(options);
   const languages = dirname(ts.getDefaultLibFilePath(options));
   const shown = [languages, join(kit, "tester", "realm"), join(kit, "tester", "submission", "type-check")].map(
@@ -32,8 +36,11 @@ export function hostFor(options: ts.CompilerOptions, sources: Sources, kit: stri
     const at = real(path);
     return at === api || shown.some((each) => at.startsWith(each));
   };
-  const ownText = (path: string): string | undefined =>
-    path.startsWith(OWN_FOLDER) ? sources.named(path.slice(OWN_FOLDER.length))?.text.replace(/^\ufeff/, "") : undefined;
+  const ownText = (path: string): string | undefined => {
+    if (path === CLERK_FILE) return clerk;
+    if (!path.startsWith(OWN_FOLDER)) return undefined;
+    return sources.named(path.slice(OWN_FOLDER.length))?.text.replace(/^\ufeff/, "");
+  };
   const { fileExists, readFile, directoryExists } = host;
   host.fileExists = (path) => ownText(path) !== undefined || (isShown(path) && fileExists.call(host, path));
   host.readFile = (path) => ownText(path) ?? (isShown(path) ? readFile.call(host, path) : undefined);

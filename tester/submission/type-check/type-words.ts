@@ -1,4 +1,5 @@
 /** TypeScript's messages in words that help a student, who can change neither the compiler's options nor its packages. */
+import { IMPORTS_THE_KIT } from "../imports";
 import { LANGUAGE } from "./lib";
 import { didYouMean } from "../../engine/realm/near-name";
 
@@ -86,5 +87,6 @@ function withoutSettings(words: string): string {
 
 /** The text of a problem, from the number and the message of tsc's. */
 export function inOurWords(code: number, words: string): string {
+  if (/^Cannot find module .*'raftlab\/kit'/.test(words)) return IMPORTS_THE_KIT;
   return aboutName(words) ?? aboutCall(words) ?? aboutLanguage(words) ?? `error TS${code}: ${withoutSettings(words)}`;
 }

@@ -1,9 +1,9 @@
 /**
- * `node typecheck-child.js kept|fresh raft|kv PROTOCOL SEAL DIR`: prints what the type check finds, or how the submission's seal was
+ * `node typecheck-child.js kept|fresh ROLE PROTOCOL SEAL DIR`: prints what the type check finds, or how the submission's seal was
  * broken, as one line of JSON. Runs beside the simulation. With `self-test` in place of a role it looks at a line of its own:
  * it ends well if the machine does.
  */
-import type { ProtocolInterface, Role } from "../../engine/realm/entries";
+import type { ProtocolInterface, RoleInterface } from "../../engine/realm/entries";
 import { endIfOrphaned } from "../../engine/realm/orphan";
 import { sealFromWord, underSeal } from "../compiler/seal";
 import { checkAnew, typecheck, type TypeErrors } from "./typecheck";
@@ -16,7 +16,7 @@ function isOurs(error: Error): boolean {
   return "code" in error;
 }
 
-function check(store: string, role: Role, { replica }: ProtocolInterface, folder: string): Checked {
+function check(store: string, role: RoleInterface, { replica }: ProtocolInterface, folder: string): Checked {
   try {
     return store === "kept" ? typecheck(folder, role, replica) : checkAnew(folder, role, replica);
   } catch (error) {
@@ -35,5 +35,7 @@ function selfTest(): TypeErrors {
 endIfOrphaned();
 const [store, role, protocol, seal, folder] = process.argv.slice(2) as [string, string, string, string, string];
 const work = () =>
-  role === "self-test" ? selfTest() : check(store, role as Role, JSON.parse(protocol) as ProtocolInterface, folder);
+  role === "self-test"
+    ? selfTest()
+    : check(store, JSON.parse(role) as RoleInterface, JSON.parse(protocol) as ProtocolInterface, folder);
 void underSeal(folder, sealFromWord(seal), work).then((answer) => process.stdout.write(`${JSON.stringify(answer)}\n`));

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { parseConfigFileTextToJson } from "typescript";
 import { kitRoot } from "../../base/kit-root";
 import { LIB } from "./lib";
-import { DEMANDING, withFolder } from "../../engine/realm/lone-server.fixture";
+import { DEMANDING, KEY_VALUE, withFolder } from "../../engine/realm/lone-server.fixture";
 import { showProblem } from "../compiler/problem";
 import { findTypeErrors } from "./type-errors";
 import { typecheck } from "./typecheck";
@@ -180,7 +180,7 @@ test("contract of lab 3", async () => {
     "client.ts": `export class Clerk { async get(key: string) { return 5; } async put(k: string, v: string) {} }`,
   };
   const contract = await withFolder(files, (dir) =>
-    findTypeErrors(dir, "kv", DEMANDING.replica, kitRoot()).contract.map(({ text }) => text),
+    findTypeErrors(dir, KEY_VALUE, DEMANDING.replica, kitRoot()).contract.map(({ text }) => text),
   );
   expect(contract).toEqual(
     [
@@ -204,7 +204,7 @@ test("an unchanged submission is not checked again, a changed one is", async () 
       // eslint-disable-next-line @typescript-eslint/no-require-imports
       const again = require("./typecheck") as typeof import("./typecheck");
       expect(again.typecheck(dir, "raft", DEMANDING.replica)).toEqual({ diagnostics: [], contract: [], warnings: [] });
-      expect(() => again.typecheck(dir, "kv", DEMANDING.replica)).toThrow("the compiler was loaded");
+      expect(() => again.typecheck(dir, KEY_VALUE, DEMANDING.replica)).toThrow("the compiler was loaded");
     });
   });
 });

@@ -4,14 +4,14 @@ import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node
 import { join } from "node:path";
 import { BUILT } from "../../base/outputs";
 import { Sources } from "../sources";
-import type { ReplicaClass, Role } from "../../engine/realm/entries";
+import { entriesOf, type ReplicaClass, type RoleInterface } from "../../engine/realm/entries";
 import { kitRoot, projectRoot } from "../../base/kit-root";
 import type { TypeErrors } from "./type-errors";
 
 export type { TypeErrors } from "./type-errors";
 
 /** Counts up when the way of checking changes, so that what was kept before counts no more. */
-const FORMAT = 6;
+const FORMAT = 7;
 /** The kit's files on which an answer depends. */
 const DECLARATIONS = [
   "tester/api.ts",
@@ -20,7 +20,7 @@ const DECLARATIONS = [
   "tester/submission/type-check/lib.ts",
 ];
 
-function keyOf({ files, notes, problem }: Sources, role: Role, replica: ReplicaClass, kit: string): string {
+function keyOf({ files, notes, problem }: Sources, role: RoleInterface, replica: ReplicaClass, kit: string): string {
   const compiler = require.resolve("typescript/package.json");
   const { version } = JSON.parse(readFileSync(compiler, "utf8")) as { version: string };
   const declarations = DECLARATIONS.map((name) => readFileSync(join(kit, name), "utf8"));
@@ -58,8 +58,8 @@ function discard(path: string): void {
 }
 
 /** The type errors of the submission in `dir`, and the breaches of its contract. Its entry files must be there. */
-export function typecheck(dir: string, role: Role, replica: ReplicaClass): TypeErrors {
-  const sources = new Sources(dir, replica.file);
+export function typecheck(dir: string, role: RoleInterface, replica: ReplicaClass): TypeErrors {
+  const sources = new Sources(dir, replica.file, entriesOf(role, replica));
   const kit = kitRoot();
   const store = join(projectRoot(), BUILT, "typecheck");
   const path = join(store, `${keyOf(sources, role, replica, kit)}.json`);
@@ -71,7 +71,7 @@ export function typecheck(dir: string, role: Role, replica: ReplicaClass): TypeE
 }
 
 /** The same, whatever was found before; keeps nothing. */
-export function checkAnew(submission: string | Sources, role: Role, replica: ReplicaClass): TypeErrors {
+export function checkAnew(submission: string | Sources, role: RoleInterface, replica: ReplicaClass): TypeErrors {
   // Loaded only now: the compiler alone takes longer to load than a submission takes to check.
   // eslint-disable-next-line @typescript-eslint/no-require-imports
   const { findTypeErrors } = require("./type-errors") as typeof import("./type-errors");

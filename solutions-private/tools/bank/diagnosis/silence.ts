@@ -66,7 +66,7 @@ function chosen(runs: readonly PlannedRun[], wanted: number, number: number): Pl
 /** @returns whether it was done to its end */
 async function listenTo(
   variant: Variant,
-  role: "raft" | "kv",
+  role: string,
   runs: readonly PlannedRun[],
   { kit, journal, signal, tell }: Listening,
   silence: Silence,

@@ -8,6 +8,8 @@ import { typecheck } from "../../../submission/type-check/typecheck";
 import { compile, interfaceOf } from "../../../run/gate/compile";
 import { labPart, protocolBuiltIn } from "../../../course/registry";
 import { gapsIn, type Gap } from "./gaps";
+import { roleInterface } from "../../../course/roles";
+import { UsageError } from "../../../base/usage-error";
 
 /** One lab part. */
 export interface Part {
@@ -40,7 +42,12 @@ const programOf = ({ role, protocol }: LabPart): string => `${role} ${protocol}`
 async function checkProgram(folder: string, { role, protocol }: LabPart): Promise<Found> {
   const compiled = await compile(folder, role, protocol);
   if (!compiled.ok) return { problems: compiled.problems, warnings: [] };
-  const { diagnostics, contract, warnings } = typecheck(folder, role, interfaceOf(protocol).replica);
+  const { diagnostics, contract, warnings, fault } = typecheck(
+    folder,
+    roleInterface(role),
+    interfaceOf(protocol).replica,
+  );
+  if (fault !== undefined) throw new UsageError(fault);
   return { problems: [...diagnostics, ...contract], warnings };
 }
 

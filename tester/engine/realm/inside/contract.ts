@@ -9,9 +9,6 @@ export interface RequiredClass {
   methods: readonly string[];
 }
 
-export const KV_SERVER: RequiredClass = { file: "server.ts", className: "KVServer", methods: ["kill"] };
-export const CLERK: RequiredClass = { file: "client.ts", className: "Clerk", methods: ["get", "put", "append"] };
-
 /** What every protocol's replica has. Its handlers have whatever names they are called by. */
 export function requiredClass({ file, className }: ReplicaClass): RequiredClass {
   return { file, className, methods: ["start", "getState", "kill"] };

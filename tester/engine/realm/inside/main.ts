@@ -16,8 +16,7 @@ import { takeEffects } from "./outbox";
 import { serve, settle } from "./rpc";
 import { writeStack, type CallSite } from "./stack";
 import { resetSteps } from "./steps";
-import { askState, boot, inspectReplica, installLoader, kill, operate, snapshot, start } from "./submission";
-import type { Operation } from "./submission";
+import { ask, askState, boot, inspectReplica, installLoader, kill, operate, snapshot, start } from "./submission";
 import { tell } from "./thrown";
 import { fire } from "./timers";
 
@@ -38,7 +37,9 @@ function dispatch(): void {
     case "snapshot":
       return snapshot(+readWord(), readText());
     case "operation":
-      return operate(+readWord(), readText() as Operation, readText(), readOptional());
+      return operate(+readWord(), readText(), readText(), readOptional());
+    case "ask":
+      return ask(+readWord(), readText(), readText());
     case "kill":
       return kill();
     case "boot":

@@ -12,7 +12,7 @@ import {
 } from "./builtins";
 import { ObjectPrototype, own, parse, PromiseBuiltin, put, setAdd, setHas, slice } from "./builtins";
 import { didYouMean } from "../near-name";
-import { isMethod } from "../wire";
+import { isMethod, USUAL_SERVER } from "../wire";
 import { toJson } from "./json";
 import { noteDeed } from "./busy-line";
 import { emit } from "./outbox";
@@ -28,6 +28,8 @@ const known = new Set<string>();
 
 /** Name of the replica's class. */
 let className = "";
+/** Name of the class of the service's server. */
+let serverName = "";
 
 type Targets = Readonly<Record<string, object>>;
 
@@ -35,14 +37,15 @@ type Targets = Readonly<Record<string, object>>;
 let targets: Targets = {};
 
 /** Before the submission's modules are run. */
-export function openCallsTo(replica: string, callable: Targets): void {
+export function openCallsTo(replica: string, server: string | undefined, callable: Targets): void {
+  serverName = server ?? USUAL_SERVER;
   className = replica;
   targets = callable;
 }
 
 function checkMethod(method: unknown): void {
-  if (typeof method !== "string" || !isMethod(method, className)) {
-    throw misuse(`call needs a method that reads "${className}.x" or "KVServer.x", but got ${show(method)}`);
+  if (typeof method !== "string" || !isMethod(method, className, serverName)) {
+    throw misuse(`call needs a method that reads "${className}.x" or "${serverName}.x", but got ${show(method)}`);
   }
   const dot = indexOf(method, ".");
   const owner = slice(method, 0, dot);

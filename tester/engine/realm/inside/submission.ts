@@ -1,23 +1,27 @@
 /** The submission's own objects in this realm: how they come to be, and what the tester asks of them. */
-import type { ReplicaClass } from "../entries";
+import type { ReplicaClass, ServiceInterface } from "../entries";
 import type { Boot } from "../mailbox";
-import { create, defineProperty, deleteProperty, follow, isSafeInteger, own, parse, put, realm } from "./builtins";
-import { onApply } from "./apply";
 import {
-  CLERK,
-  requireClass,
-  requireMethods,
-  requiredClass,
-  isBreach,
-  KV_SERVER,
-  newBreach,
-  type RequiredClass,
-} from "./contract";
+  apply,
+  create,
+  defineProperty,
+  deleteProperty,
+  follow,
+  isSafeInteger,
+  keys,
+  own,
+  parse,
+  put,
+  realm,
+} from "./builtins";
+import { onApply } from "./apply";
+import { requireClass, requireMethods, requiredClass, isBreach, newBreach, type RequiredClass } from "./contract";
 import { markBoot } from "./clock";
 import { notePlaces } from "./console";
 import { seedDice } from "./dice";
 import { stepOver } from "./endless";
 import { inspect, lookAt, watchProxies } from "./inspection";
+import { toJson } from "./json";
 import { beginWatch, cutBack, seenFirst, emit, markEffects } from "./outbox";
 import { newPersister } from "./persister";
 import { openCallsTo, peersOf } from "./rpc";
@@ -35,18 +39,16 @@ interface ReplicaLike {
   /** Lab 2d: it may be missing. */
   snapshot(index: number, text: string): unknown;
 }
-interface ClerkLike {
-  get(key: string): unknown;
-  put(key: string, value: string): unknown;
-  append(key: string, value: string): unknown;
-}
+type ClerkLike = Record<string, (...args: unknown[]) => unknown>;
 
 let load: Load | undefined;
-/** What the protocol demands of the replica, and the field of class KVServer that holds that. */
+/** What the protocol demands of the replica, and the field of the service's server that holds it. */
 let demand: RequiredClass;
 let field: string;
+/** Undefined where the replica runs alone. */
+let service: ServiceInterface | undefined;
 let replica: ReplicaLike | undefined;
-/** What `kill` goes to: the replica of lab 2, the k/v server of lab 3. */
+/** What `kill` goes to: the service's server, or else the replica. */
 let server: { kill(): void } | undefined;
 let clerk: ClerkLike | undefined;
 let killed = false;
@@ -61,12 +63,18 @@ const ON_APPLY = Symbol.for("raftlab.onApply");
 
 /** Waits for the submission's script, which calls this once, at its only statement. */
 export function installLoader(): void {
-  const receive = (loaded: Load, demanded: ReplicaClass, setSteps: (steps: number) => void): void => {
+  const receive = (
+    loaded: Load,
+    demanded: ReplicaClass,
+    setSteps: (steps: number) => void,
+    served?: ServiceInterface,
+  ): void => {
+    service = served;
     load = loaded;
     takeSteps(setSteps);
     demand = requiredClass(demanded);
     field = demanded.field;
-    openCallsTo(demanded.className, targets);
+    openCallsTo(demanded.className, served?.server.className, targets);
     lookAt(demanded);
     deleteProperty(realm, LOAD);
   };
@@ -99,24 +107,28 @@ function watchApplyChannels(): void {
 }
 
 function newServer(exports: Exports, boot: Boot): void {
-  const ServerClass = requireClass(exports["server"]!, KV_SERVER);
+  const { file, className } = service!.server;
+  const required = { file, className, methods: ["kill"] };
+  const ServerClass = requireClass(exports["server"]!, required);
   const made = new ServerClass(peersOf(boot.servers), boot.me, persisterOf(boot), boot.maxRaftState);
-  requireMethods(made, KV_SERVER);
+  requireMethods(made, required);
   const inner = (made as Record<string, unknown>)[field];
   if (typeof inner !== "object" || inner === null) {
-    throw newBreach(`class KVServer has no field ${field} that is a ${demand.className}`);
+    throw newBreach(`class ${className} has no field ${field} that is a ${demand.className}`);
   }
   requireMethods(inner, demand);
   replica = inner as ReplicaLike;
   server = made as { kill(): void };
   put(targets, demand.className, replica);
-  put(targets, "KVServer", made);
+  put(targets, className, made);
 }
 
 function newClerk(exports: Exports, boot: Boot): void {
-  const ClerkClass = requireClass(exports["client"]!, CLERK);
+  const { file, className } = service!.clerk;
+  const required = { file, className, methods: keys(service!.operations) };
+  const ClerkClass = requireClass(exports["client"]!, required);
   const made = new ClerkClass(peersOf(boot.servers));
-  requireMethods(made, CLERK);
+  requireMethods(made, required);
   clerk = made as ClerkLike;
 }
 
@@ -131,11 +143,11 @@ export function boot(told: Boot): void {
   }
   const mark = markEffects();
   try {
-    if (told.role === "kv") watchApplyChannels();
+    if (told.role !== "raft" && told.role !== "clerk") watchApplyChannels();
     const exports = load!(stepOver);
     if (told.role === "raft") newReplica(exports, told);
-    else if (told.role === "kv") newServer(exports, told);
-    else newClerk(exports, told);
+    else if (told.role === "clerk") newClerk(exports, told);
+    else newServer(exports, told);
   } catch (error) {
     if (!isBreach(error)) throw error;
     cutBack(mark); // a submission that doesn't keep the contract has done nothing
@@ -252,23 +264,36 @@ export function inspectReplica(): string {
   return isInspected && replica !== undefined ? inspect(replica) : "";
 }
 
-export type Operation = "get" | "put" | "append";
-
-function resultOf(op: Operation, value: unknown): string | undefined {
-  if (op !== "get") return undefined;
-  if (typeof value === "string") return value;
-  throw newBreach(`Clerk.get must answer with a string, but answered with ${show(value)}`);
+/** The result of an operation as the effect `done` carries it. */
+function resultOf(op: string, value: unknown, isInJson: boolean): string | undefined {
+  const { returns } = service!.operations[op]!;
+  if (returns === "void") return undefined;
+  const method = `${service!.clerk.className}.${op}`;
+  const isPrimitive = returns === "string" || returns === "number" || returns === "boolean";
+  if (isPrimitive && typeof value !== returns) {
+    throw newBreach(`${method} must answer with a ${returns}, but answered with ${show(value)}`);
+  }
+  return isInJson ? toJson(value, `result of ${method}`, "result") : (value as string);
 }
 
-/** A clerk begins an operation; its end is the effect `done`. */
-export function operate(id: number, op: Operation, key: string, value: string | undefined): void {
-  if (clerk === undefined) return;
-  const result = op === "get" ? clerk.get(key) : clerk[op](key, value!);
+/** A clerk begins an operation on strings. */
+export function operate(id: number, op: string, key: string, value: string | undefined): void {
+  if (clerk !== undefined)
+    answerWhenDone(id, op, value === undefined ? clerk[op]!(key) : clerk[op]!(key, value), false);
+}
+
+/** A clerk begins any other operation. */
+export function ask(id: number, op: string, args: string): void {
+  if (clerk !== undefined) answerWhenDone(id, op, apply(clerk[op]!, clerk, parse(args) as unknown[]), true);
+}
+
+/** The end of an operation is the effect `done`. */
+function answerWhenDone(id: number, op: string, result: unknown, isInJson: boolean): void {
   void follow(
     result,
     (settled) => {
       try {
-        emit("done", id, resultOf(op, settled));
+        emit("done", id, resultOf(op, settled, isInJson));
       } catch (error) {
         if (isBreach(error)) breach(error.text);
         else tell("throw", error);

@@ -68,9 +68,9 @@ function suspected(rule: RuleName, { n, atUs, servers }: Violation, what: string
 
 function ofLaw(world: World, violation: Violation): RuleName | undefined {
   const { law, what } = violation;
-  if (law === "state-size") return world.run.role === "kv" ? "snapshot-when-asked-for" : "log-cut-at-the-snapshot";
+  if (law === "state-size") return world.run.role !== "raft" ? "snapshot-when-asked-for" : "log-cut-at-the-snapshot";
   if (law === "shows-its-point" && what === POINTS.compaction.what) {
-    return world.run.role === "kv" ? "snapshot-when-asked-for" : "log-cut-at-the-snapshot";
+    return world.run.role !== "raft" ? "snapshot-when-asked-for" : "log-cut-at-the-snapshot";
   }
   return law === "submission" && /start's index/.test(what) ? "start-keeps-its-word" : undefined;
 }

@@ -7,6 +7,7 @@ import { spansOf, type Span } from "../../../engine/trace/turns";
 import { messagesOf, type Message } from "../messages";
 import { StatesOverTime } from "../states";
 import type { Mark, TimelineData } from "../timeline-data";
+import { tellResult } from "../../../engine/trace/operations";
 
 /** A message, and the turns at which it begins and ends. */
 export interface Flight extends Message {
@@ -144,7 +145,7 @@ export class Run {
       } else if (event.kind === "ok") {
         const made = open.get(event.operation);
         if (made === undefined) return;
-        const read = event.value === undefined ? "" : ` = ${JSON.stringify(event.value)}`;
+        const read = tellResult(event) === undefined ? "" : ` = ${tellResult(event)}`;
         Object.assign(made, { toTurn: this.turnOf[place], isOpen: false, label: made.label + read });
       }
     });
@@ -152,7 +153,7 @@ export class Run {
   }
 }
 
-function operationOf({ server, op, key, value }: EventOf<"invoke">, fromTurn: number, toTurn: number): Operation {
-  const what = value === undefined ? key : `${key}, ${value}`;
+function operationOf({ server, op, key, value, args }: EventOf<"invoke">, fromTurn: number, toTurn: number): Operation {
+  const what = args?.slice(1, -1) ?? (value === undefined ? key : `${key}, ${value}`);
   return { node: server, fromTurn, toTurn, isOpen: true, label: `${op}(${what})` };
 }

@@ -1,0 +1,16 @@
+/** The key/value service of Labs 3A and 3B (docs/students/interface.md#clerks). */
+import { keyValueLaw, service } from "raftlab/kit";
+
+export default service({
+  name: "kv",
+  server: { file: "server.ts", className: "KVServer" },
+  clerk: { file: "client.ts", className: "Clerk" },
+  operations: {
+    get: { takes: { key: "string" }, returns: "string" },
+    put: { takes: { key: "string", value: "string" }, isWrite: true },
+    append: { takes: { key: "string", value: "string" }, isWrite: true },
+  },
+  model: keyValueLaw,
+  // All clerks use one key, so each read is a witness of all writes before it.
+  walk: { read: ["get", "x"], write: (unique) => ["append", "x", `(${unique})`] },
+});

@@ -1,0 +1,25 @@
+/** Finds what a role demands of a submission, among the services of the course's lab parts. */
+import { UsageError } from "../base/usage-error";
+import type { RoleInterface, ServiceInterface } from "../engine/realm/entries";
+import type { Role } from "../engine/trace/event";
+import { labNames, labPart } from "./registry";
+
+/** The services of the course, once for each lab part that has one. */
+export function services(): ServiceInterface[] {
+  return labNames().flatMap((lab) => labPart(lab).service?.interface ?? []);
+}
+
+/** @throws UsageError unless the course has exactly one service of this name */
+export function roleInterface(role: Role): RoleInterface {
+  if (role === "raft") return role;
+  const [found, ...others] = services().filter(({ name }) => name === role);
+  if (found === undefined) throw new UsageError(`No lab part of this course has the service "${role}".`);
+  if (others.some((other) => JSON.stringify(other) !== JSON.stringify(found)))
+    throw new UsageError(`Two different services of this course have the name "${role}": rename one.`);
+  return found;
+}
+
+/** The files from which the course's services are loaded. */
+export function serviceFiles(): string[] {
+  return services().flatMap(({ server, clerk }) => [server.file, clerk.file]);
+}

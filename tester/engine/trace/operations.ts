@@ -1,0 +1,40 @@
+/**
+ * Reads a clerk's operation from its events, in either of their two forms.
+ *
+ * A read from one string to a string, and a write of two strings without a result, stand in `key` and `value`. Any other
+ * operation has `args` and `reply`, which are JSON, and an empty `key`.
+ */
+import type { Json } from "../../api";
+import type { EventOf } from "./event";
+
+/** What a clerk is asked for. */
+export type ClerkRequest = Pick<EventOf<"invoke">, "op" | "key" | "value" | "args" | "isWrite">;
+
+/** What it answers. */
+export type ClerkAnswer = Pick<EventOf<"ok">, "value" | "reply">;
+
+/** Returns the arguments of an `invoke` event. */
+export function argumentsOf({ key, value, args }: ClerkRequest): Json[] {
+  if (args !== undefined) return JSON.parse(args) as Json[];
+  return value === undefined ? [key] : [key, value];
+}
+
+/** Returns the result of an `ok` event, or null if the operation has none. */
+export function resultOf({ value, reply }: ClerkAnswer): Json {
+  return reply === undefined ? (value ?? null) : (JSON.parse(reply) as Json);
+}
+
+export function isWrite(request: ClerkRequest): boolean {
+  return request.isWrite ?? request.value !== undefined;
+}
+
+/** `put("x", "1")`; `shorten` is applied to each argument. */
+export function tellCall(request: ClerkRequest, shorten = (text: string): string => text): string {
+  const args = argumentsOf(request).map((each) => shorten(JSON.stringify(each)));
+  return `${request.op}(${args.join(", ")})`;
+}
+
+/** The result as JSON, or undefined if the operation has none. */
+export function tellResult({ value, reply }: ClerkAnswer): string | undefined {
+  return reply ?? (value === undefined ? undefined : JSON.stringify(value));
+}

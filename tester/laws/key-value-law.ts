@@ -1,0 +1,39 @@
+/** Linearizability of a key/value store, with the model and the fast search that `raftlab check-history` uses too. */
+import type { Law } from "./law";
+import { anomalyOf } from "./linearizability/anomalies";
+import { keyValue, keyValueInsight, type KeyValueInput } from "./linearizability/key-value";
+import { linearizabilityLaw } from "./linearizable";
+
+/** The usual cause of each kind of anomaly. */
+const OFTEN = {
+  "lost write": "an operation is answered before it is committed, or before it is applied.",
+  "stale read": "a server answers a get from its own state, and no majority has confirmed that it still leads.",
+  "duplicated write":
+    "a server doesn't recognize a clerk's retry, perhaps because another server got the first request.",
+  "unwritten value": "",
+} as const;
+
+/**
+ * The model of a store of strings with `get(key)`, `put(key, value)` and `append(key, value)`, as a law. It is much faster
+ * than a model of one's own, and it names lost writes, stale reads and duplicated writes.
+ */
+export const keyValueLaw: Law = linearizabilityLaw({
+  model: keyValue,
+  insight: keyValueInsight,
+  // For one key of a run, about a second of search.
+  budget: { steps: 20_000_000, memoryBytes: 256 * 1024 * 1024 },
+  inputOf: ({ op, key, value = "" }) => ({ op: op as KeyValueInput["op"], key: JSON.stringify(key), value }),
+  outputOf: ({ value = "" }) => value,
+  anomalyOf(onKey, instantOf) {
+    const anomaly = anomalyOf(onKey, instantOf);
+    return anomaly && { ...anomaly, often: OFTEN[anomaly.kind], n: anomaly.get.returnedAt };
+  },
+  wordsOf({ part, smallest, stuck }, tell) {
+    const gets = smallest.filter(({ input }) => input.op === "get").length;
+    return {
+      what: `No order of the operations on ${part} explains what ${gets === 1 ? "a get" : `${gets} gets`} saw.`,
+      expected: "an order in which each operation takes effect between its call and its return",
+      got: `no order can continue with ${stuck.map(tell).join(" or ")}`,
+    };
+  },
+});

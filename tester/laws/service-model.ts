@@ -1,0 +1,87 @@
+/** Makes the law of linearizability from a lab's model of its service. */
+import type { Json } from "../api";
+import { canonical, canonicalOf } from "../engine/trace/canonical";
+import { argumentsOf, resultOf, tellCall } from "../engine/trace/operations";
+import type { Law } from "./law";
+import type { Budget } from "./linearizability/budget";
+import type { Model } from "./linearizability/model";
+import { linearizabilityLaw } from "./linearizable";
+
+/** What a service does when operations reach it one at a time. */
+export interface ServiceModel<State> {
+  /** The state before the first operation. Every state must be JSON. */
+  initial: State;
+  /** Returns the state after the operation and the result that the clerk must give. It may change `state` in place. */
+  step(state: State, op: string, args: readonly Json[]): { state: State; result?: Json | undefined };
+  /**
+   * Names the part of the service that an operation touches, such as its key. Each part has a state of its own and is judged
+   * alone, which is much faster.
+   */
+  partOf?(op: string, args: readonly Json[]): string;
+  /** Whether the result leaves it open if the operation took effect. It then counts as one that never returned. */
+  isUncertain?(result: Json, op: string): boolean;
+}
+
+/** One operation. The search tries it in the same states again and again, so it remembers the model's answers. */
+interface Input {
+  op: string;
+  args: readonly Json[];
+  text: string;
+  steps: Map<string, Step>;
+}
+
+/** Both are canonical JSON. */
+interface Step {
+  state: string;
+  result: string;
+}
+
+/** A step here may parse and write a state, so the search gets fewer of them than that of the key/value store. */
+const BUDGET: Budget = { steps: 500_000, memoryBytes: 64 * 1024 * 1024 };
+
+/** Most characters of states that one operation remembers. */
+const REMEMBERED_MAX = 20_000;
+
+function stepOf<State>(model: ServiceModel<State>, before: string, { op, args, steps }: Input): Step {
+  const known = steps.get(before);
+  if (known !== undefined) return known;
+  const { state, result = null } = model.step(JSON.parse(before) as State, op, args) ?? {};
+  if (state === undefined) throw new Error(`The model's step must return { state, result }, but for ${op} it doesn't.`);
+  const step = { state: canonicalOf(state), result: canonicalOf(result) };
+  if (steps.size * before.length < REMEMBERED_MAX) steps.set(before, step);
+  return step;
+}
+
+export function linearizableAs<State>(name: string, model: ServiceModel<State>): Law {
+  const initial = canonicalOf(model.initial);
+  const searched: Model<Input, string, string> = {
+    name,
+    initial,
+    partOf: ({ op, args }) => (model.partOf === undefined ? "the service" : JSON.stringify(model.partOf(op, args))),
+    step(before, input, output) {
+      const { state, result } = stepOf(model, before, input);
+      return output === undefined || output === result ? state : undefined;
+    },
+    tell: ({ text }, output) => (output === undefined || output === "null" ? text : `${text} → ${output}`),
+  };
+  return linearizabilityLaw({
+    model: searched,
+    budget: BUDGET,
+    inputOf: (invoke) => ({ op: invoke.op, args: argumentsOf(invoke), text: tellCall(invoke), steps: new Map() }),
+    outputOf(ok, { op }) {
+      const result = resultOf(ok);
+      return model.isUncertain?.(result, op) ? undefined : canonical(JSON.stringify(result));
+    },
+    wordsOf({ part, prefix, stuck }, tell) {
+      const state = prefix.reduce((before, { input }) => stepOf(model, before, input).state, initial);
+      const answered = stuck.filter(({ output }) => output !== undefined);
+      return {
+        what: `No order of the operations on ${part} explains their results.`,
+        expected: answered
+          .map((each) => tell({ ...each, output: stepOf(model, state, each.input).result }))
+          .join(" or "),
+        got: answered.map(tell).join(" and "),
+      };
+    },
+  });
+}
