@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { FAILED, resultWith, VIOLATION } from "../run/result.fixture";
 import { failureOf } from "./execute/failure";
 import { classFiles, FORMAT_NAMES, type FormatContext } from "./formats/formats";
-import { forStudents, isHidden } from "./hidden-run";
+import { forStudents, failedOnHiddenSeed } from "./hidden-run";
 import { studentPage } from "./pages/student-page";
 import type { Grade, TestGrade } from "./result";
 import { gradeWith, labWith, testWith } from "./grade.fixture";
@@ -90,9 +90,9 @@ test("the words are the kit's own, whatever a run's process says of a law", () =
 
 test("a run is hidden by its seed, before it is withheld and after", () => {
   const [open, hidden] = [failedOn(7), failedOn(SEED)];
-  expect([isHidden(open), isHidden(hidden)]).toEqual([false, true]);
+  expect([failedOnHiddenSeed(open), failedOnHiddenSeed(hidden)]).toEqual([false, true]);
   const [first, second] = forStudents(gradeOf(open, hidden)).labs[0].tests;
   expect(first).toEqual(open);
-  expect(isHidden(second)).toBe(true);
+  expect(failedOnHiddenSeed(second)).toBe(true);
   expect(forStudents(forStudents(gradeOf(hidden)))).toEqual(forStudents(gradeOf(hidden)));
 });

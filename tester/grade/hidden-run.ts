@@ -14,7 +14,7 @@ const WHY = "This run's seed is hidden, and so is everything that the program pr
  * Whether a failure's seed was drawn with the salt. The others of a test are 1, 2, 3 … up to the number planned, and
  * students run some of these themselves; a drawn one among them tells no more than they do.
  */
-export function isHidden({ failure, seedsPlanned }: Pick<TestGrade, "failure" | "seedsPlanned">): boolean {
+export function failedOnHiddenSeed({ failure, seedsPlanned }: Pick<TestGrade, "failure" | "seedsPlanned">): boolean {
   if (failure === undefined) return false;
   const seed = parseToken(failure.token)?.seed;
   return failure.token === HIDDEN_TOKEN || (seed !== undefined && seed > seedsPlanned);
@@ -27,7 +27,7 @@ export function isHidden({ failure, seedsPlanned }: Pick<TestGrade, "failure" | 
 export function forStudents(grade: Grade): Grade {
   // So could the number of situations that it gets into.
   const labs = grade.labs.map(({ thoroughness, ...lab }) => lab);
-  return withholdRuns({ ...grade, labs }, isHidden);
+  return withholdRuns({ ...grade, labs }, failedOnHiddenSeed);
 }
 
 /** The same with some failed runs in outline only. */

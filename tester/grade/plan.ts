@@ -9,6 +9,8 @@ export type Credit = "all" | "fraction";
 
 /** A test, and the seeds on which it is run, in their order. */
 export interface PlannedTest extends Planned {
+  /** Students get nothing of the test. That is another matter than hidden seeds, which any test may have. */
+  isHidden?: true;
   seeds: readonly number[];
 }
 
@@ -76,7 +78,7 @@ export function isHiddenSeed({ seeds }: PlannedTest, seed: number): boolean {
 }
 
 /** The labs of these scenarios, in their order. */
-export function planLabs(scenarios: readonly Planned[], seeds: SeedPlan, credit: Credit): LabPlan[] {
+export function planLabs(scenarios: readonly Omit<PlannedTest, "seeds">[], seeds: SeedPlan, credit: Credit): LabPlan[] {
   return [...new Set(scenarios.map(({ lab }) => lab))].map((lab) => {
     const own = scenarios.filter((scenario) => scenario.lab === lab);
     return { lab, tests: own.map((scenario) => plannedTest(scenario, seedsOfGrade(scenario, seeds))), credit };
@@ -89,13 +91,17 @@ export function planFor({ dialect }: { dialect?: string | undefined }, lab: LabP
 }
 
 /** Of a scenario its data alone: a plan can be sent elsewhere. */
-function plannedTest({ lab, name, title, points }: Planned, seeds: readonly number[]): PlannedTest {
-  return { lab, name, title, points, seeds };
+function plannedTest(
+  { lab, name, title, points, isHidden }: Omit<PlannedTest, "seeds">,
+  seeds: readonly number[],
+): PlannedTest {
+  return { lab, name, title, points, seeds, ...(isHidden && { isHidden }) };
 }
 
 /** SHA-256 of all that a lab's result depends on besides kit and submission, hex. Tells nobody the salt. */
 export function planHash({ credit, lab, tests, protocol }: LabPlan): string {
   const hash = createHash("sha256").update(`${credit}${protocol === undefined ? "" : ` ${protocol}`}\n`);
-  for (const { name, points, seeds } of tests) hash.update(`${lab}/${name} ${points} ${seeds.join(",")}\n`);
+  for (const { name, points, seeds, isHidden } of tests)
+    hash.update(`${lab}/${name} ${points} ${seeds.join(",")}${isHidden ? " hidden" : ""}\n`);
   return hash.digest("hex");
 }

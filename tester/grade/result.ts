@@ -3,6 +3,7 @@
  * Everything here but `cost` is the same on every machine.
  */
 import * as z from "zod";
+import { LAB_POINTS } from "../course/added";
 import { problemSchema, thoroughnessSchema, violationSchema } from "../report/results-schema";
 import { adjustedTotal, adjustmentInWords, adjustmentSchema } from "./adjustment";
 import { latenessInWords, latenessSchema } from "./roster/lateness";
@@ -26,6 +27,8 @@ const failureSchema = z.strictObject({
 const plainTestSchema = z.strictObject({
   scenario: z.string(),
   title: z.string(),
+  /** Its file lies in `hidden/`: students get only its verdict and its points. */
+  hidden: z.literal(true).optional(),
   points: count,
   earned: z.number().nonnegative(),
   /** `not-run`: what the lab needs failed. */
@@ -73,6 +76,8 @@ const plainLabSchema = z.strictObject({
   earned: z.number().nonnegative(),
   /** Why it isn't graded, in a sentence. */
   because: z.string().optional(),
+  /** A part with a fault has hidden tests, which `because` may quote. */
+  hasHiddenTests: z.literal(true).optional(),
   problems: z.array(problemSchema),
   tests: z.array(testSchema),
   /** Of a lab part in which all tests passed: how much their runs have seen. */
@@ -123,9 +128,6 @@ export const unitSchema = doneSchema.extend({
 export type TestGrade = z.infer<typeof testSchema>;
 export type LabGrade = z.infer<typeof labSchema>;
 export type Unit = z.infer<typeof unitSchema>;
-
-/** Points of all tests of a lab part. */
-export const LAB_POINTS = 100;
 
 /** One submission, all labs. */
 const gradeSchema = z.strictObject({

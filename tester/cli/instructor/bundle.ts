@@ -19,11 +19,13 @@ export interface BundleOptions extends PlanOptions, HiddenAsked {
 export function bundle(platform: string, zip: string, options: BundleOptions): number {
   if (platform !== "gradescope") throw new UsageError(`There is no bundle for "${platform}". Use gradescope.`);
   const salt = options.salt ?? process.env.RAFTLAB_SALT;
-  const labs = planFrom(options, printer).labs.map(({ lab }) => lab);
-  const args = argsFrom(options, salt);
+  const plan = planFrom(options, printer);
+  const labs = plan.labs.map(({ lab }) => lab);
+  const hasHiddenTests = plan.labs.some(({ tests }) => tests.some(({ isHidden }) => isHidden));
+  const args = argsFrom(options, salt, hasHiddenTests);
   const bytes = gradescopeBundle(kitRoot(), { args, salt });
   writeWhole(zip, bytes);
-  const hidden = salt === undefined ? "" : ", with hidden seeds";
+  const hidden = line`${salt === undefined ? "" : ", with hidden seeds"}${hasHiddenTests ? ", with hidden tests" : ""}`;
   const size = Math.round(bytes.length / 1_024);
   say(
     line`${shownLine(zip)}: ${size} kB, labs ${joined(labs.map(shown), ", ")}${hidden}, Node ${shown(BUNDLED_NODE)}.`,
@@ -32,7 +34,7 @@ export function bundle(platform: string, zip: string, options: BundleOptions): n
 }
 
 /** What the bundle's `raftlab grade-one` is told; what makes no sense is said here, and not on the platform. */
-function argsFrom(options: BundleOptions, salt: string | undefined): string[] {
+function argsFrom(options: BundleOptions, salt: string | undefined, hasHiddenTests: boolean): string[] {
   const { labs, seeds, credit, hiddenTests, showHiddenRuns, timeout } = options;
   const visibility = visibilityFrom(hiddenTests);
   const plan = [
@@ -43,11 +45,12 @@ function argsFrom(options: BundleOptions, salt: string | undefined): string[] {
   ];
   // Half a core is there, and 768 MB for parent and child together.
   const means = ["--jobs", "1", "--memory", "512", "--timeout", String(secondsFrom(timeout))];
-  if (salt === undefined) return [...plan, ...means];
-  // A lab that isn't run would tell how hidden seeds of another went.
+  if (salt === undefined && !hasHiddenTests) return [...plan, ...means];
+  // A lab that isn't run would tell how the hidden seeds or tests of another went.
   const hidden = [
     ...(visibility === "visible" ? [] : ["--run-all"]),
     ...(showHiddenRuns ? ["--show-hidden-runs"] : []),
   ];
-  return [...plan, ...means, "--salt-file", "-", "--hidden-tests", visibility, ...hidden];
+  const salted = salt === undefined ? [] : ["--salt-file", "-"];
+  return [...plan, ...means, ...salted, "--hidden-tests", visibility, ...hidden];
 }

@@ -56,7 +56,7 @@ The programs are nearly solutions of all of Lab 2: hand them out after its last 
 raftlab grade --hunt OUT/key.json. docs/instructors/dialects-and-hunts.md has more.`;
 
 const HIDDEN_TESTS =
-  "when Gradescope shows the results of hidden seeds: visible, hidden, after_due_date, after_published";
+  "when Gradescope shows the results of hidden seeds and hidden tests: visible, hidden, after_due_date, after_published";
 
 const LABS = "lab parts, separated by commas: 2a,2b (default: those in raftlab.config.ts)";
 
@@ -69,7 +69,8 @@ const GRADEBOOK = "a gradebook exported from Canvas or Moodle; writes it with th
 const TIMELINES =
   "draw failed runs: the first failed test of each lab part (first), all, or none (default: raftlab.config.ts)";
 
-const SHOW_HIDDEN_RUNS = "show students hidden runs in full: what the program printed and threw, and the seed";
+const SHOW_HIDDEN_RUNS =
+  "show students runs with hidden seeds in full: what the program printed and threw, and the seed";
 
 /** Options as typed: the course's settings say the rest. */
 type Typed<T> = Omit<T, keyof Defaults> & Partial<Defaults>;

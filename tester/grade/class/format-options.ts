@@ -56,7 +56,7 @@ export function contextFor(
 ): FormatContext {
   const visibility = visibilityFrom(asked.hiddenTests);
   return {
-    gradescope: hasHidden ? { hidden: { visibility } } : {},
+    gradescope: { hiddenTests: visibility, ...(hasHidden && { hidden: { visibility } }) },
     classroom50: classroom50From(env),
     folder: env.RAFTLAB_FOLDER ?? DEFAULT_IMPL,
     showsHiddenRuns: asked.showHiddenRuns ?? false,

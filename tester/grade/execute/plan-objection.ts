@@ -18,7 +18,12 @@ export function planObjection(result: LabGrade, plan: LabPlan): string | undefin
   return undefined;
 }
 
-function testObjection(test: TestGrade, { points, seeds }: PlannedTest, { credit }: LabPlan): string | undefined {
+function testObjection(
+  test: TestGrade,
+  { points, seeds, isHidden }: PlannedTest,
+  { credit }: LabPlan,
+): string | undefined {
+  if (test.hidden !== isHidden) return isHidden ? "open, and it is hidden" : "hidden, and it is open";
   if (test.points !== points) return `${test.points} points to be had, and there are ${points}`;
   if (test.seedsPlanned !== seeds.length) return `${test.seedsPlanned} seeds, and there are ${seeds.length}`;
   const share = test.verdict === "pass" ? 1 : credit === "fraction" ? test.seedsPassed / seeds.length : 0;

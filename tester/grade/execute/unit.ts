@@ -133,14 +133,18 @@ async function labGrade(suite: SuiteResult, plan: LabPlan, { otherwise }: Repeti
 /** A lab part of which these tests have ended: the others are unknown. */
 export function gradeSoFar(plan: LabPlan, ended: readonly TestGrade[]): LabGrade {
   const byName = new Map(ended.map((test) => [test.scenario, test]));
-  const tests = plan.tests.map((test) => byName.get(test.name) ?? outOfTime(test));
+  const tests = plan.tests.map((test) => ({
+    ...(byName.get(test.name) ?? outOfTime(test)),
+    ...(test.isHidden && { hidden: test.isHidden }),
+  }));
   const earned = rounded(tests.reduce((sum, test) => sum + test.earned, 0));
   return { lab: plan.lab, status: "graded", points: pointsIn(plan), earned, problems: [], tests };
 }
 
 /** The machine's or the kit's own: nobody's grade. */
 export function faultGrade(lab: LabPlan, fault: string): LabGrade {
-  return ungraded(lab, "fault", fault.split("\n", 1)[0]);
+  const grade = ungraded(lab, "fault", fault.split("\n", 1)[0]);
+  return lab.tests.some(({ isHidden }) => isHidden) ? { ...grade, hasHiddenTests: true } : grade;
 }
 
 /** A lab part that cost nothing, as the machine was at fault before anything was run. */

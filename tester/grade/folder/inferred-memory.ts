@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { isLab, scenariosOf } from "../../course/registry";
 import { parseToken } from "../../course/token";
 import { FORMAT_NAMES } from "../formats/formats";
-import { isHidden } from "../hidden-run";
+import { failedOnHiddenSeed } from "../hidden-run";
 import { failedNeeds, type Plan } from "../plan";
 import type { Provenance } from "../provenance";
 import { LAB_POINTS, type Grade, type GradesFile, type TestGrade } from "../result";
@@ -28,7 +28,7 @@ export function inferredMemory(file: GradesFile, folder: string, outputs: readon
   return {
     choices,
     fromSettings: [],
-    salt: provenance === undefined && tests.some(isHidden) ? SOME_SALT : provenance?.salt,
+    salt: provenance === undefined && tests.some(failedOnHiddenSeed) ? SOME_SALT : provenance?.salt,
     unnamed: isHunt ? ["hunt"] : hasRoster ? ["roster"] : [],
   };
 }
@@ -102,14 +102,16 @@ function outputChoices(folder: string, outputs: readonly string[]): Choices {
  */
 export function mayHaveHiddenSeeds({ grades, provenance }: GradesFile): boolean {
   const tests = testsIn(grades);
-  return provenance === undefined && tests.some(({ seedsPlanned }) => seedsPlanned > 1) && !tests.some(isHidden);
+  return (
+    provenance === undefined && tests.some(({ seedsPlanned }) => seedsPlanned > 1) && !tests.some(failedOnHiddenSeed)
+  );
 }
 
 /** Whether a plan has other hidden seeds than those on which old grades failed. Only a seed in the same place can tell. */
 export function hasOtherHiddenSeeds({ grades }: GradesFile, plan: Plan): boolean {
   const planned = plan.labs.flatMap(({ tests }) => tests);
   const matches = testsIn(grades)
-    .filter(isHidden)
+    .filter(failedOnHiddenSeed)
     .flatMap(({ failure, seedsRun }) => {
       const run = parseToken(failure!.token);
       const test = planned.find(({ lab, name }) => lab === run?.lab && name === run.scenario);

@@ -1,5 +1,6 @@
 import { folderName } from "../intake/folder-name";
 import { forStudents } from "../hidden-run";
+import { withoutHiddenTests } from "../hidden-test";
 import type { Grade } from "../result";
 import { autolab } from "./autolab";
 import { classroom50, type Classroom50Context } from "./classroom50";
@@ -65,7 +66,7 @@ export function formatted(name: FormatName, grade: Grade, context: FormatContext
 
 /** All formats are for students' eyes, or may come before them. */
 function seenBy(grade: Grade, { showsHiddenRuns }: FormatContext): Grade {
-  return showsHiddenRuns ? grade : forStudents(grade);
+  return withoutHiddenTests(showsHiddenRuns ? grade : forStudents(grade));
 }
 
 /** A file of a class, by its name within the format's folder. */

@@ -16,18 +16,28 @@ export interface GradescopeOptions {
   executionSeconds?: number;
   /** Where there are hidden seeds: when students may see what came of them. */
   hidden?: { visibility: Visibility };
+  /** When students may see the points of hidden tests, if there are any. The default is at once. */
+  hiddenTests?: Visibility;
 }
 
 /**
  * One test a scenario. Where hidden seeds are kept from students, it is two: one says at once, without points, how the
  * open seeds went, and one carries the points and is shown later. Then there is no score at the top either, as Gradescope
- * adds up the tests itself and shows the sum when it may.
+ * adds up the tests itself and shows the sum when it may. A hidden test is shown later as a whole.
  */
-export function gradescope(grade: Grade, { executionSeconds, hidden }: GradescopeOptions = {}): string {
-  const isSplit = hidden !== undefined && hidden.visibility !== "visible";
+export function gradescope(grade: Grade, { executionSeconds, hidden, hiddenTests }: GradescopeOptions = {}): string {
   const numbered = numberedItems(grade);
+  const hasHiddenTests = numbered.some(([, item]) => item.isHiddenTest);
+  const later = { visibility: hidden?.visibility ?? (hasHiddenTests ? hiddenTests : undefined) ?? "visible" };
+  const isSplit = later.visibility !== "visible";
+  const split = ([number, item]: [string, Item]): object[] => {
+    if (item.isHiddenTest) return [{ ...scored(number, item), ...later }];
+    return hidden === undefined && item.status !== "not-run"
+      ? [wholeTest(number, item)]
+      : splitTest(number, item, later);
+  };
   const tests = isSplit
-    ? [...numbered.flatMap(([number, item]) => splitTest(number, item, hidden)), ...correctionTest(grade, hidden)]
+    ? [...numbered.flatMap(split), ...correctionTest(grade, later)]
     : numbered.map(([number, item]) => wholeTest(number, item));
   const results = {
     ...(isSplit ? {} : { score: pointsOf(grade).earned }),
@@ -77,7 +87,7 @@ function splitTest(number: string, item: Item, hidden: Hidden) {
 function openTest(number: string, item: Item) {
   const { name, lab, message } = item;
   // With no run to show, nothing of what happened was a matter of seeds.
-  const isOpensFault = item.status !== "passed" && item.isHidden !== true;
+  const isOpensFault = item.status !== "passed" && item.failedOnHiddenSeed !== true;
   return {
     name: `${name} (open seeds)`,
     number: `${number}.1`,

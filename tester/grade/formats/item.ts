@@ -1,7 +1,8 @@
 import { problemLine } from "../../report/problems";
 import { displayed, type Displayed } from "../../base/text/displayed";
 import { line, paragraph, shown, type Shown } from "../../base/text/shown";
-import { HIDDEN_TOKEN, isHidden } from "../hidden-run";
+import { HIDDEN_TOKEN, failedOnHiddenSeed } from "../hidden-run";
+import { HIDDEN_TEST_WORDS } from "../hidden-test";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { oneLine } from "./plain";
 
@@ -25,7 +26,9 @@ export interface Item {
   /** Absent where the run is hidden. */
   token?: Shown;
   /** The run's seed was drawn with the salt. */
-  isHidden?: true;
+  failedOnHiddenSeed?: true;
+  /** The whole test is hidden. */
+  isHiddenTest?: true;
 }
 
 /** In the order of the labs, and in each of its tests. */
@@ -53,12 +56,13 @@ function testItem({ lab }: Displayed<LabGrade>, test: Displayed<TestGrade>): Ite
     earned: test.earned,
     points: test.points,
     message: test.note === undefined ? testMessage(test) : line`${test.note}\n\n${testMessage(test)}`,
+    ...(test.hidden && { isHiddenTest: true }),
     ...(test.failure && { law: oneLine(test.failure.violation.title), ...tokenOf(test, test.failure) }),
   };
 }
 
-function tokenOf(test: Displayed<TestGrade>, { token }: { token: Shown }): Pick<Item, "token" | "isHidden"> {
-  return { ...(token !== HIDDEN_TOKEN && { token }), ...(isHidden(test) && { isHidden: true }) };
+function tokenOf(test: Displayed<TestGrade>, { token }: { token: Shown }): Pick<Item, "token" | "failedOnHiddenSeed"> {
+  return { ...(token !== HIDDEN_TOKEN && { token }), ...(failedOnHiddenSeed(test) && { failedOnHiddenSeed: true }) };
 }
 
 const STATUS: Readonly<Record<TestGrade["verdict"], Status>> = {
@@ -71,6 +75,8 @@ const STATUS: Readonly<Record<TestGrade["verdict"], Status>> = {
 
 function testMessage(test: Displayed<TestGrade>): Shown {
   const { verdict, seedsPlanned, seedsPassed, seedsRun, earned, failure, reason } = test;
+  if (test.hidden && verdict !== "unknown")
+    return line`${verdict === "pass" ? line`Passed` : line`Not passed`}. ${shown(HIDDEN_TEST_WORDS)}`;
   switch (verdict) {
     case "pass":
       return line`Passed with ${seedsPlanned} seeds.`;

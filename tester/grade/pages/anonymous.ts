@@ -1,6 +1,7 @@
 /** A class without names: to show in a lecture, or to somebody who must not know the students. */
 import { createHash } from "node:crypto";
 import { withholdRuns } from "../hidden-run";
+import { labWithoutHiddenTests } from "../hidden-test";
 import type { Grade, LabGrade } from "../result";
 
 /** Nothing of it tells the order of names. */
@@ -16,7 +17,7 @@ export function withoutNames(grades: readonly Grade[]): Grade[] {
     submission: `student-${String(i + 1).padStart(digits, "0")}`,
     submissionHash: "",
     notes: [],
-    ...withholdRuns({ labs: labs.map(withoutReasons) }, () => true),
+    ...withholdRuns({ labs: labs.map(labWithoutHiddenTests).map(withoutReasons) }, () => true),
     lateness,
     worth,
     adjustments: adjustments?.map((each) => ({ ...each, reason: "" })),

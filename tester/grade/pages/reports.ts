@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { parseToken } from "../../course/token";
 import type { OutputName } from "../../base/outputs";
 import { builtFile } from "../../run/kit-identity";
+import { withoutHiddenTests } from "../hidden-test";
 import { folderName } from "../intake/folder-name";
 import type { Grade, TestGrade } from "../result";
 import type { Student } from "../roster/student";
@@ -48,7 +49,12 @@ export function reportFiles(
       const open = isInstructor ? `../../${pageFolder("students", grade.submission)}/` : "";
       const timelineOf = (test: TestGrade) => timelineIn(own, "", test) ?? timelineIn(own, open, test);
       const impl = isInstructor ? implOf(grade.submission) : undefined;
-      const page = studentPage(grade, { style, showHidden: showHidden || isInstructor, impl, timelineOf });
+      const page = studentPage(isInstructor ? grade : withoutHiddenTests(grade), {
+        style,
+        showHidden: showHidden || isInstructor,
+        impl,
+        timelineOf,
+      });
       pages.set(`${path}/index.html`, page);
     }
   }

@@ -16,4 +16,4 @@ export function pageLink(submission: string): string {
 }
 
 /** What every page says that is not for students. Its style is its own, as a timeline has another style sheet. */
-export const BANNER = `<p role="note" style="max-width:none;margin:0 0 .75rem;padding:.4rem .75rem;background:#8a1c13;color:#fff;font:600 14px/1.4 system-ui,sans-serif">For the instructor only: this page shows hidden seeds. The pages for students are in the folder “students”.</p>`;
+export const BANNER = `<p role="note" style="max-width:none;margin:0 0 .75rem;padding:.4rem .75rem;background:#8a1c13;color:#fff;font:600 14px/1.4 system-ui,sans-serif">For the instructor only: this page shows hidden seeds and tests. The pages for students are in the folder “students”.</p>`;

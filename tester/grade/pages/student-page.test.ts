@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { FAILED_TEST, FULL_GRADE, gradeWith, labWith, testWith } from "../grade.fixture";
-import { isHidden } from "../hidden-run";
+import { failedOnHiddenSeed } from "../hidden-run";
 import type { Grade, TestGrade } from "../result";
 import { ODD_NAMES, sampleGrades } from "./class-grades.fixture";
 import { studentPage } from "./student-page";
@@ -10,7 +10,9 @@ const CLASS = sampleGrades(60);
 const failedTests = ({ labs }: Grade): TestGrade[] =>
   labs.flatMap(({ tests }) => tests.filter(({ failure }) => failure !== undefined));
 /** One that failed on hidden seeds and on others. */
-const GRADE = CLASS.find((each) => failedTests(each).some(isHidden) && !failedTests(each).every(isHidden))!;
+const GRADE = CLASS.find(
+  (each) => failedTests(each).some(failedOnHiddenSeed) && !failedTests(each).every(failedOnHiddenSeed),
+)!;
 const OPTIONS = { style: "", showHidden: true, impl: "grades/submissions/x", timelineOf: () => undefined };
 const seedOf = ({ failure }: TestGrade) => failure!.token.split("/")[2];
 
@@ -25,10 +27,11 @@ test("an instructor's copy has each failure's token, command and message", () =>
 
 test("a student's copy has no hidden seed, and all of the others", () => {
   const page = studentPage(GRADE, { ...OPTIONS, showHidden: false, impl: undefined });
-  const hidden = failedTests(GRADE).filter(isHidden);
+  const hidden = failedTests(GRADE).filter(failedOnHiddenSeed);
   expect(hidden.length).toBeGreaterThan(0);
   for (const test of hidden) expect(page).not.toContain(seedOf(test));
-  for (const test of failedTests(GRADE).filter((each) => !isHidden(each))) expect(page).toContain(test.failure!.token);
+  for (const test of failedTests(GRADE).filter((each) => !failedOnHiddenSeed(each)))
+    expect(page).toContain(test.failure!.token);
   expect(page).toContain("This run’s seed is hidden");
 });
 

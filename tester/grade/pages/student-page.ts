@@ -3,7 +3,8 @@ import { isOnline } from "../../course/registry";
 import { count } from "../../history/report/words";
 import { documentOf, escape, escapeLines, isolated, table } from "../../report/markup";
 import { problemLine } from "../../report/problems";
-import { forStudents, isHidden } from "../hidden-run";
+import { forStudents, failedOnHiddenSeed } from "../hidden-run";
+import { HIDDEN_TEST_WORDS, hiddenTitle, isMasked } from "../hidden-test";
 import { isGraded, pointsOf, type Grade, type LabGrade, type TestGrade } from "../result";
 import { shortHash } from "../intake/submission";
 import { commandMarkup, replayMarkup } from "./command-markup";
@@ -110,7 +111,8 @@ function anchorOf({ lab }: LabGrade, { scenario }: TestGrade): string {
 
 function testsTable(lab: LabGrade): string {
   const rows = lab.tests.map((test) => {
-    const { title, scenario, verdict, earned, points } = test;
+    const { scenario, verdict, earned, points } = test;
+    const title = test.hidden && !isMasked(test) ? `${test.title} (${hiddenTitle(lab, test)})` : test.title;
     const mark = markOf(lab, scenario);
     const name = verdict === "pass" ? escape(title) : `<a href="#${escape(anchorOf(lab, test))}">${escape(title)}</a>`;
     return `<tr><td><span class="swatch mark-${mark}">${MARKS[mark].sign}</span>${MARKS[mark].word}</td><td>${name}</td><td class="number">${earned} <span class="faint">of ${points}</span></td><td>${escape(seedsWords(test))}</td></tr>`;
@@ -122,6 +124,11 @@ function testsTable(lab: LabGrade): string {
 function failedTest(lab: LabGrade, test: TestGrade, options: StudentPageOptions): string {
   const { title, scenario, failure, reason, note } = test;
   const { sign, word } = MARKS[markOf(lab, scenario)];
+  if (isMasked(test))
+    return `<article id="${escape(anchorOf(lab, test))}">
+<h3>${sign} ${escape(title)} <span class="faint">Lab ${lab.lab.toUpperCase()}, ${word}</span></h3>
+<p>${HIDDEN_TEST_WORDS}</p>
+</article>`;
   const why = [note, reason].flatMap((each) => (each === undefined ? [] : [`<p>${isolated(each)}</p>`]));
   const shown = failure === undefined ? [] : failureParts(lab, test, options);
   return `<article id="${escape(anchorOf(lab, test))}">
@@ -131,7 +138,9 @@ ${[`<p>Seeds: ${escape(seedsWords(test))}.</p>`, ...why, ...shown].join("\n")}
 }
 
 /** A test ends at the first seed that fails, unless each seed earns its share. */
-function seedsWords({ verdict, seedsRun, seedsPassed, seedsPlanned }: TestGrade): string {
+function seedsWords(test: TestGrade): string {
+  const { verdict, seedsRun, seedsPassed, seedsPlanned } = test;
+  if (isMasked(test)) return "not shown";
   if (verdict === "pass") return `all ${seedsPlanned} passed`;
   if (seedsPassed === seedsRun) return `${seedsRun} of ${seedsPlanned} run`;
   if (seedsPassed === seedsRun - 1) return `stopped at seed ${seedsRun} of ${seedsPlanned}`;
@@ -146,7 +155,7 @@ function withoutWayOn(message: string): string {
 
 function failureParts({ lab }: LabGrade, test: TestGrade, options: StudentPageOptions): string[] {
   const { token, message, outline = "" } = test.failure!;
-  if (isHidden(test) && !options.showHidden) {
+  if (failedOnHiddenSeed(test) && !options.showHidden) {
     const more = `npx raftlab test ${lab}/${test.scenario} --seeds 1000`;
     return [
       `<pre class="message">${escapeLines(outline)}</pre>`,
@@ -160,6 +169,8 @@ function failureParts({ lab }: LabGrade, test: TestGrade, options: StudentPageOp
     `<pre class="message">${escapeLines(withoutWayOn(message))}</pre>`,
     `<p>Token <code>${escape(token)}</code>.${link}</p>`,
     `<p>Replay: ${replayMarkup(token, options.impl ?? DEFAULT_IMPL)}</p>`,
-    ...(isOnline(lab) ? [`<p>Browser: ${commandMarkup(linkCommand(token, options.impl ?? DEFAULT_IMPL))}</p>`] : []),
+    ...(isOnline(lab) && !test.hidden
+      ? [`<p>Browser: ${commandMarkup(linkCommand(token, options.impl ?? DEFAULT_IMPL))}</p>`]
+      : []),
   ];
 }

@@ -18,7 +18,7 @@ import { TRACE_MAX } from "../execute/failure";
 import { removeIfEmpty } from "../folder/outputs";
 import { folderName } from "../intake/folder-name";
 import { readAt } from "../../submission/folder-tree";
-import { isHidden } from "../hidden-run";
+import { failedOnHiddenSeed } from "../hidden-run";
 import { TIMELINES, timelineFile } from "./reports";
 import { BANNER, PAGE_FOLDERS, pageFolder, type Reader } from "./student-folder";
 import type { Grade, TestGrade } from "../result";
@@ -59,7 +59,7 @@ export interface TimelineMeans {
 
 /**
  * The pictures of a class. Of a run that the watchdog ended there is none, as it has no trace. Those of hidden runs lie
- * where no student looks, unless `showHidden`.
+ * where no student looks, unless `showHidden`. Those of hidden tests always do.
  */
 export function wantedTimelines(
   grades: readonly Grade[],
@@ -70,7 +70,7 @@ export function wantedTimelines(
   return grades.flatMap((grade) =>
     grade.labs.flatMap(({ lab, tests }) => {
       const drawn = tests.filter(hasTrace);
-      const open = drawn.filter((test) => showHidden || !isHidden(test));
+      const open = drawn.filter((test) => !test.hidden && (showHidden || !failedOnHiddenSeed(test)));
       // The first one for its student, and the first one of all.
       const chosen = choice === "first" ? drawn.filter((test) => test === drawn[0] || test === open[0]) : drawn;
       return chosen.map((test) => wanted(grade, lab, test, kit, open.includes(test) ? "students" : "instructor"));
