@@ -1,5 +1,5 @@
 /** Is the tester in order on this machine? Quick, and all of the kit's own tests that a handout has. */
-import { labNames } from "./course/registry";
+import { labNames, labPart, scenariosOf } from "./course/registry";
 import { Folders, toyRaft } from "./run/toy.fixture";
 import { raftlab } from "./cli/command.fixture";
 
@@ -10,12 +10,22 @@ afterAll(() => folders.remove());
 test("the command starts, and knows the labs", async () => {
   const { stdout, code } = await raftlab(["list"]);
   expect(code).toBe(0);
-  for (const lab of labNames()) expect(stdout).toContain(`\n${lab}/`);
+  for (const each of labNames()) expect(stdout).toContain(`\n${each}/`);
 });
 
-test("a run is judged, and twice the same", async () => {
+// The toy speaks Raft, and a handout may have only the labs of another protocol.
+const [lab] = labNames().filter((each) => labPart(each).protocol === "raft" && labPart(each).role === "raft");
+
+(lab === undefined ? test.skip : test)("a run is judged, and twice the same", async () => {
   const replay = async () => {
-    const printed = await raftlab(["replay", "2a/initial-election/7", "--impl", impl, "--log", "--verbose"]);
+    const printed = await raftlab([
+      "replay",
+      `${lab}/${scenariosOf(lab)[0].name}/7`,
+      "--impl",
+      impl,
+      "--log",
+      "--verbose",
+    ]);
     return { ...printed, stdout: printed.stdout.replace(/ in \d+\.\d s/g, "") };
   };
   const first = await replay();

@@ -8,7 +8,7 @@ import { widthOf } from "../report/terminal/width";
 import { kitIdentity } from "../run/kit-identity";
 import { machineSentence, withFile } from "../base/machine-error";
 import type { SuiteResult } from "../run/result";
-import { isOnline, labsAbout, protocolOfLab } from "../course/registry";
+import { isOnline, labsAbout, pointsElsewhere, protocolOfLab } from "../course/registry";
 import { showSeeds, type SeedChoice } from "../course/tiers";
 import { exitCodeOf, verdictOf } from "../run/verdict";
 import { writeTyped } from "../base/typed-path";
@@ -29,6 +29,7 @@ export function terminalReport(impl: string, choice: ReportChoice): SuiteOutput 
     paint: paintOfOutput(),
     width: widthOf(process.stdout, process.env),
     after: nextLab,
+    hiddenPoints: pointsElsewhere,
     isOnline,
     progress: progressOn(process.stderr),
     failures: {

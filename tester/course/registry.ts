@@ -2,7 +2,7 @@
 import { familyOf } from "../protocols/family";
 import type { TestSettings } from "../settings";
 import { carriedFrom, type LabPart } from "./lab-part";
-import { withSharedPoints } from "./added";
+import { LAB_POINTS, withSharedPoints } from "./added";
 import { currentCourse, type Course } from "./course";
 import { explored } from "./explored";
 import type { Scenario } from "./scenario";
@@ -49,9 +49,10 @@ export function labsAbout(protocol: string): readonly Lab[] {
   return labNames().filter((lab) => labPart(lab).protocol === familyOf(protocol) || labPart(lab).role !== "raft");
 }
 
-/** The lab parts that a command takes if it is given none. */
+/** The lab parts that a command takes if it is given none. A handout may have only those of another protocol. */
 export function defaultLabs(): readonly Lab[] {
-  return labsAbout(defaultProtocol());
+  const own = labsAbout(defaultProtocol());
+  return own.length > 0 ? own : labsAbout(protocolOfLab(labNames()[0]));
 }
 
 /** Applies the course's settings to the tests of a lab part. */
@@ -73,6 +74,12 @@ export function scenariosOf(lab: string): readonly Scenario[] {
   const course = currentCourse();
   if (!known.has(course)) known.set(course, new Map(labNames().map((name) => [name, testsOf(name, labPart(name))])));
   return known.get(course)!.get(lab) ?? [];
+}
+
+/** The points that a handout's tests leave of a lab part's 100: they belong to hidden tests. */
+export function pointsElsewhere(lab: string): number {
+  const own = scenariosOf(lab).reduce((sum, { points }) => sum + points, 0);
+  return isLab(lab) ? Math.max(0, LAB_POINTS - own) : 0;
 }
 
 /** A scenario by its name; or the one that a search tells, which is in no list. */

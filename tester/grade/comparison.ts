@@ -1,7 +1,8 @@
 /** Whose total differs between two gradings, and why. */
 import { adjustmentInWords } from "./adjustment";
 import { latenessInWords } from "./roster/lateness";
-import { isGraded, LAB_POINTS, pointsOf, type Grade, type LabGrade, type TestGrade } from "./result";
+import { LAB_POINTS } from "../course/added";
+import { isGraded, pointsOf, type Grade, type LabGrade, type TestGrade } from "./result";
 
 /** A total that changed; `undefined` stands for no grade. */
 export interface Change {

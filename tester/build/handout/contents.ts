@@ -9,7 +9,7 @@ import type { Release } from "../course/release";
 import { withLabScripts } from "../lab-scripts";
 import { lockFor, type LockFile } from "../runtime-lock";
 import { closureOf, packagesIn } from "../sources";
-import { readmeOf, readingsOf } from "./readings";
+import { firstLab, readmeOf, readingsOf } from "./readings";
 import {
   DESCRIPTION,
   FIELDS_LEFT_OUT,
@@ -105,6 +105,14 @@ function makefileOf(root: string): string {
   return text.replace(KIT_TARGETS, OWN_TARGETS);
 }
 
+const TASKS = ".vscode/tasks.json";
+
+/** The editor's task offers the released lab parts. */
+function tasksOf(release: Release): string {
+  const tasks = JSON.parse(readFileSync(join(release.root, TASKS), "utf8")) as { inputs: object[] };
+  return jsonFile({ ...tasks, inputs: [{ ...tasks.inputs[0], options: release.labs, default: firstLab(release) }] });
+}
+
 /** Returns what both kinds of handout have. @throws UsageError if the starter holds a solution */
 export function commonFilesOf(release: Release): Map<string, Buffer> {
   const { root } = release;
@@ -113,6 +121,7 @@ export function commonFilesOf(release: Release): Map<string, Buffer> {
     ...taken.map((path): [string, Buffer] => [path, readFileSync(join(root, path))]),
     ...readingsOf(release),
   ]);
+  files.set(TASKS, Buffer.from(tasksOf(release)));
   return files.set("README.md", Buffer.from(readmeOf(release)));
 }
 

@@ -1,9 +1,10 @@
 /** `raftlab progress`: the points of all lab parts, as the latest run of each test left them. */
 import { EXIT } from "../../run/outcome";
 import { protocolOf } from "../../protocols/protocols";
-import { labPart, labNames, protocolOfLab, scenariosOf } from "../../course/registry";
+import { labPart, labNames, pointsElsewhere, protocolOfLab, scenariosOf } from "../../course/registry";
 import { fitted } from "../../report/terminal/fitted";
 import type { Paint } from "../../report/terminal/paint";
+import { hiddenLines } from "../../report/terminal/summary";
 import { labName, plural } from "../../report/terminal/test-lines";
 import { widthOf } from "../../report/terminal/width";
 import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
@@ -17,6 +18,8 @@ const BAR = 20;
 interface Row {
   lab: string;
   earned: number;
+  /** Of all tests but the hidden ones. */
+  points: number;
   failed: number;
   /** Tests that came to code which isn't written yet. */
   notStarted: number;
@@ -33,6 +36,7 @@ function rowOf(lab: string, latest: Readonly<Record<string, LatestResult>>, code
   return {
     lab,
     earned: passed.reduce((sum, { points }) => sum + points, 0),
+    points: results.reduce((sum, { points }) => sum + points, 0),
     failed: run.length - passed.length - notStarted,
     notStarted,
     isRun: run.length > 0,
@@ -40,9 +44,9 @@ function rowOf(lab: string, latest: Readonly<Record<string, LatestResult>>, code
   };
 }
 
-function rowLine({ lab, earned, failed, notStarted, isRun, isOld }: Row, paint: Paint): Shown {
+function rowLine({ lab, earned, points, failed, notStarted, isRun, isOld }: Row, paint: Paint): Shown {
   const { title } = labPart(lab);
-  const done = Math.floor((earned * BAR) / 100);
+  const done = points === 0 ? 0 : Math.floor((earned * BAR) / points);
   const bar = shown(`[${"=".repeat(done)}${" ".repeat(BAR - done)}]`);
   const states = [
     ...(isRun ? [] : [line`not run`]),
@@ -51,13 +55,13 @@ function rowLine({ lab, earned, failed, notStarted, isRun, isOld }: Row, paint: 
     ...(isOld ? [line`older code`] : []),
   ];
   const state = states.length === 0 ? "" : line`: ${joined(states, ", ")}`;
-  const painter = earned === 100 ? paint.good : paint.doubt;
+  const painter = earned === points ? paint.good : paint.doubt;
   return line`${padded(labName(lab), 5)}${painter(bar)} ${aligned(earned, 3)}  ${shownLine(title)}${state}`;
 }
 
 /** What to do next: the first lab part without all points. */
 function nextLine(rows: readonly Row[]): Shown {
-  const next = rows.find(({ earned }) => earned < 100);
+  const next = rows.find(({ earned, points }) => earned < points);
   if (next === undefined) return line`All labs are done.`;
   const name = shownLine(next.lab);
   return line`Next: make test-${name}. What to build: labs/${name}/README.md`;
@@ -74,6 +78,7 @@ export function progress({ impl }: { impl: string }): number {
     const own = rows.filter(({ lab }) => protocolOfLab(lab) === protocol).map((row) => rowLine(row, paint));
     return protocols.length === 1 ? own : [paint.strong(shownLine(protocolOf(protocol).title ?? protocol)), ...own];
   });
-  say(fitted(paragraph([...lines, line``, nextLine(rows)]), width));
+  const hidden = rows.flatMap(({ lab }) => hiddenLines(lab, pointsElsewhere(lab)));
+  say(fitted(paragraph([...lines, line``, ...hidden, nextLine(rows)]), width));
   return EXIT.pass;
 }

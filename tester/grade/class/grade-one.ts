@@ -1,6 +1,7 @@
 /** Grades one submission, and keeps the files that a platform reads up to date meanwhile. */
 import { rmSync, statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
+import { labWithoutHiddenTests } from "../hidden-test";
 import { Draft } from "../execute/draft";
 import { canSayNoGrade, formatted, type FormatContext, type FormatName } from "../formats/formats";
 import { gradeAll } from "../execute/grader";
@@ -129,7 +130,8 @@ class Session {
         execute: (candidate, lab) => local.execute(candidate, lab),
         counts: () => true,
         done: (unit) => {
-          this.listener.graded(unit, ++done, this.plan.labs.length);
+          // Some platforms show students this log.
+          this.listener.graded({ ...unit, result: labWithoutHiddenTests(unit.result) }, ++done, this.plan.labs.length);
           this.draft.addLab(unit.result);
           this.writeDraft();
         },

@@ -7,7 +7,8 @@ import { FORMAT_NAMES } from "../formats/formats";
 import { failedOnHiddenSeed } from "../hidden-run";
 import { failedNeeds, type Plan } from "../plan";
 import type { Provenance } from "../provenance";
-import { LAB_POINTS, type Grade, type GradesFile, type TestGrade } from "../result";
+import { LAB_POINTS } from "../../course/added";
+import { type Grade, type GradesFile, type TestGrade } from "../result";
 import { choicesIn, SOME_SALT, type Choices, type Memory } from "./choices";
 
 /** @param outputs the paths of the files that the grading left in the folder */

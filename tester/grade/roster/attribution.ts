@@ -2,7 +2,8 @@
 import { latenessOf } from "./deadline";
 import type { HandedIn } from "../intake/handed-in";
 import { latenessInWords, type Lateness, type LateRule } from "./lateness";
-import { LAB_POINTS, type Grade } from "../result";
+import { LAB_POINTS } from "../../course/added";
+import { type Grade } from "../result";
 import type { Enrolled, Roster } from "./roster";
 import type { Student } from "./student";
 

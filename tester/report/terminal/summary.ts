@@ -1,3 +1,4 @@
+import { LAB_POINTS } from "../../course/added";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { fixed, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { testCommand } from "../run-commands";
@@ -20,6 +21,8 @@ export interface SummaryOptions {
   first?: ScenarioResult | undefined;
   /** The lab part after one that has all points; `undefined` after the last. */
   after?: ((lab: string) => string | undefined) | undefined;
+  /** The points of a lab part's hidden tests, which a handout doesn't have. */
+  hiddenPoints?: ((lab: string) => number) | undefined;
 }
 
 /** In the order in which the labs come. */
@@ -32,18 +35,24 @@ export function labScores(scenarios: readonly ScenarioResult[]): LabScore[] {
   });
 }
 
-/** The points of all tests of a lab part. */
-const ALL_POINTS = 100;
+/** Says what a lab part's hidden tests are worth, if it has any. */
+export function hiddenLines(lab: string, points = 0): Shown[] {
+  return points === 0
+    ? []
+    : [line`Lab ${labName(lab)} also has hidden tests, worth ${plural(points, "point")} of its ${LAB_POINTS}.`];
+}
 
 /** What to do next: run the first failure's test alone, or build the next lab part. */
-function nextLines(suite: SuiteResult, scores: readonly LabScore[], { first, impl, after }: SummaryOptions): Shown[] {
+function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: SummaryOptions): Shown[] {
+  const { first, impl, after, hiddenPoints } = options;
   if (first !== undefined && suite.scenarios.length === 1) return [];
   if (first !== undefined) {
     const { token } = first.shown!;
     return [line`Fix ${shownLine(token)} first. This runs its test alone:`, line`  ${testCommand(token, impl)}`];
   }
   const last = scores.at(-1);
-  const isDone = scores.every(({ earned, points }) => earned === points) && last?.earned === ALL_POINTS;
+  const isWhole = last !== undefined && last.points + (hiddenPoints?.(last.lab) ?? 0) === LAB_POINTS;
+  const isDone = isWhole && scores.every(({ earned, points }) => earned === points);
   const next = isDone ? after?.(last.lab) : undefined;
   return next === undefined ? [] : [line`Next: Lab ${labName(next)}. Read labs/${shownLine(next)}/README.md.`];
 }
@@ -57,6 +66,7 @@ export function summaryText(suite: SuiteResult, options: SummaryOptions): Shown 
     const painter = earned === points ? paint.good : paint.bad;
     return painter(line`Lab ${labName(lab)}: ${earned} of ${points} points`);
   });
+  lines.push(...scores.flatMap(({ lab }) => hiddenLines(lab, options.hiddenPoints?.(lab))));
   const runs = scenarios.reduce((sum, each) => sum + each.runs.length, 0);
   const tests = plural(scenarios.length, "test");
   const ending = suite.isInterrupted ? ", stopped early" : "";

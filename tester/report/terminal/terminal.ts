@@ -16,7 +16,7 @@ import type { ExplainedResult } from "../../explain/explain";
 import type { Batch } from "./result-queue";
 
 /** Where and how a report is printed. */
-export interface TerminalOptions extends Pick<SummaryOptions, "after" | "impl" | "paint"> {
+export interface TerminalOptions extends Pick<SummaryOptions, "after" | "hiddenPoints" | "impl" | "paint"> {
   write: (text: Shown) => void;
   /** Columns; 80 if absent. */
   width?: number;
@@ -59,10 +59,11 @@ export class TerminalReport {
   }
 
   end(suite: SuiteResult): void {
-    const { after, impl, paint } = this.options;
+    const { after, hiddenPoints, impl, paint } = this.options;
     if (this.first !== undefined && this.doubts.length > 0)
       this.paragraph(paint.doubt(warningsText(this.doubts, impl, this.width)));
-    if (suite.scenarios.length > 0) this.paragraph(summaryText(suite, { after, impl, paint, first: this.first }));
+    if (suite.scenarios.length > 0)
+      this.paragraph(summaryText(suite, { after, hiddenPoints, impl, paint, first: this.first }));
     if (suite.fault !== undefined) this.fault(suite.fault);
     this.tabled = undefined;
     this.progressLine.clear();

@@ -1,0 +1,84 @@
+import { classFiles, FORMAT_NAMES, formatted } from "./formats/formats";
+import { contextFor } from "./class/format-options";
+import { faultGrade, gradeSoFar } from "./execute/unit";
+import { FAILED_TEST, gradeWith, testWith } from "./grade.fixture";
+import { withoutNames } from "./pages/anonymous";
+import { reportFiles } from "./pages/reports";
+import { wantedTimelines } from "./pages/timelines";
+import { planHash, planLabs } from "./plan";
+import { gradesFileSchema, pointsOf, type TestGrade } from "./result";
+
+const CANARY = /canary/i;
+const OPEN = testWith({ scenario: "open", title: "open", points: 90, earned: 90 });
+const { failure } = FAILED_TEST;
+const FAILED: TestGrade = {
+  ...FAILED_TEST,
+  scenario: "canary-a",
+  title: "Canary",
+  points: 5,
+  note: "canary",
+  failure: {
+    token: "2a/canary-a/7",
+    violation: { ...failure!.violation, title: "canary", what: "canary" },
+    message: "canary",
+    outline: "canary",
+    cause: "canary",
+  },
+};
+const PASSED = testWith({ scenario: "canary-b", title: "Canary", points: 5, earned: 5 });
+
+function planOf(tests: readonly TestGrade[], isHidden = (name: string) => CANARY.test(name)) {
+  const planned = tests.map(({ scenario: name, title, points }) => ({ lab: "2a", name, title, points }));
+  const marked = planned.map((test) => (isHidden(test.name) ? { ...test, isHidden: true as const } : test));
+  return planLabs(marked, { count: 100 }, "all")[0];
+}
+
+const tests = [OPEN, FAILED, PASSED];
+const grade = gradeWith([gradeSoFar(planOf(tests), tests)], { submission: "ada" });
+const grades = [
+  grade,
+  gradeWith([gradeSoFar(planOf(tests), [])], { submission: "late" }),
+  gradeWith([faultGrade(planOf(tests), "2a/canary-a/1 threw")], { submission: "faulty" }),
+];
+
+function context(hiddenTests: string, hasHidden = false) {
+  return contextFor({ hasHidden }, { hiddenTests, showHiddenRuns: true }, {});
+}
+
+test("a hidden test counts, and grades.json has all of it", () => {
+  expect(pointsOf(grade)).toEqual({ earned: 95, points: 100 });
+  const stored = gradesFileSchema.parse({ format: "raftlab/grades/1", grades });
+  expect(stored.grades[0].labs[0].tests[1]).toMatchObject({ hidden: true, failure: { token: "2a/canary-a/7" } });
+});
+
+test.each(FORMAT_NAMES)("%s has nothing of it, even with --show-hidden-runs", (name) => {
+  for (const each of [context("visible"), context("after_due_date"), context("after_due_date", true)])
+    expect(JSON.stringify(classFiles(name, grades, each))).not.toMatch(CANARY);
+});
+
+test("Gradescope shows its points when --hidden-tests says, and the open tests at once", () => {
+  const results = (when: string): unknown => JSON.parse(formatted("gradescope", grade, context(when)));
+  const hidden = { name: "2A: hidden test 1", score: 0, max_score: 5 };
+  expect(results("visible")).toMatchObject({ score: 95, tests: [{}, { ...hidden, visibility: "visible" }, {}] });
+  expect(results("after_due_date")).toMatchObject({
+    output: "",
+    tests: [{ name: "2A: open", score: 90, visibility: "visible" }, { ...hidden, visibility: "after_due_date" }, {}],
+  });
+  expect(results("after_due_date")).not.toHaveProperty("score");
+});
+
+test("only the instructor's pages and timelines have it", () => {
+  const pages = reportFiles(grades, "nowhere", { showHidden: true });
+  const telling = [...pages].filter(([, page]) => CANARY.test(page)).map(([path]) => path.split("/")[0]);
+  expect(new Set(telling)).toEqual(new Set(["report.html", "instructor"]));
+  expect(pages.get("students/ada/index.html")).toContain("hidden test 2");
+  expect(pages.get("instructor/ada/index.html")).toContain("Canary (hidden test 1)");
+  const anonymous = reportFiles(withoutNames(grades), "nowhere", { showHidden: false, isAnonymous: true });
+  expect([...anonymous.values()].join()).not.toMatch(CANARY);
+  const kit = { version: "", hash: "", nodeMajor: 22 };
+  expect(wantedTimelines([grade], kit, { choice: "all", showHidden: true })).toMatchObject([{ reader: "instructor" }]);
+});
+
+test("a test that becomes hidden is graded again, so that no stored result shows it", () => {
+  expect(planHash(planOf(tests))).not.toBe(planHash(planOf(tests, () => false)));
+});
