@@ -1,13 +1,14 @@
+/** Keys and values that a careless service confuses. */
 import type { Clerk, ScenarioContext } from "raftlab/kit";
 
 /** Texts that are easily taken for something else. */
 const KEYS = ["", " ", "x", "X", "é", "日本", "a\nb", '"', "0", "-1", "null", "constructor", "__proto__", "toString"];
 const VALUES = ["", " ", "0", "null", "undefined", '{"op":"put"}', "a\tb\nc", "ü", "🙂", "a=b", "x,y;z|:"];
 
-/** Each later message may carry it, and each later save: once is enough. */
+/** Every later message and save may carry this value, so it is written only once. */
 const LONG_VALUE = "x".repeat(2_000);
 
-/** Any text is a key and any text a value, the empty one too: all keys are written, some of them more than once. */
+/** Writes odd texts, the empty one too, as keys and as values. Some keys are written more than once. */
 export async function writeAnyText({ cluster, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
   // Some are read before they are written, the others are written at once.
   for (const key of cluster.dice.sample(KEYS, KEYS.length / 2)) await clients.get(clerk, key);

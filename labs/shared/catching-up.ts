@@ -5,8 +5,8 @@ import { smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "./compaction";
 export type Absence = "disconnect" | "crash";
 
 /**
- * The classic suite's story of snapshots: in each round a server, in every third round the leader, is away while the
- * others go on past a snapshot; back again it catches up, by the snapshot and by the entries after it.
+ * The classic test of snapshots. In each round one server is away while the others go on past a snapshot; in every
+ * third round it is the leader. Then it catches up by the snapshot and the entries after it.
  */
 export async function catchingUp(stage: ScenarioContext, absence: Absence, rounds: number): Promise<void> {
   const { cluster, demands } = stage;

@@ -1,9 +1,7 @@
+/** Last steps that show that a cluster can still change its leader, whatever the test was about. */
 import { reliable, type Clerk, type ScenarioContext } from "raftlab/kit";
 
-/**
- * The leader goes away, another is elected in its place, and the first comes back. Whatever a test has been about before:
- * who passes it can elect again.
- */
+/** The leader goes away, another is elected, and the first comes back. */
 export async function anotherLeads({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   cluster.disconnect(leader);
@@ -11,7 +9,7 @@ export async function anotherLeads({ cluster, demands }: ScenarioContext): Promi
   cluster.reconnect(leader);
 }
 
-/** The leader goes away; another has all that was agreed on, goes on after it, and the first hears of that (Raft §5.4.3). */
+/** The leader goes away. The next one must have all that was agreed on, and go on after it (Raft §5.4.3). */
 export async function anotherGoesOn({ cluster, demands }: ScenarioContext): Promise<void> {
   const command = cluster.command("handed on");
   const index = await demands.agree("handed on", { command });
@@ -23,14 +21,14 @@ export async function anotherGoesOn({ cluster, demands }: ScenarioContext): Prom
   cluster.reconnect(leader);
 }
 
-/** The leader goes away; another takes what a client writes, and knows what was written before (Raft §8). */
+/** The leader goes away. The next one must take a client's writes, and know the earlier ones (Raft §8). */
 export async function anotherServes({ cluster, demands, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
   // A new leader may back up over a long log one entry at a time (Raft §5.3). Under loss it would be deposed before it is done.
   if (cluster.isLossy) cluster.become(reliable);
   await clients.append(clerk, "handed on", "(by one leader)");
   const leader = await demands.leader();
   cluster.disconnect(leader);
-  // Before it has taken anything itself, too.
+  // Sometimes the read comes before the new leader's first write.
   if (cluster.dice.chance(500_000)) await clients.get(clerk, "handed on");
   await clients.append(clerk, "handed on", "(by another)");
   await clients.get(clerk, "handed on");

@@ -1,4 +1,4 @@
-/** Crashes, cuts and leaders' changes while clients start commands. */
+/** Crashes, cuts and changes of leader while clients start commands. */
 import { everyoneRestarts, reliable, type ScenarioContext } from "raftlab/kit";
 
 const CLIENTS = 3;
@@ -15,8 +15,8 @@ interface Committed {
 }
 
 /**
- * Clients start commands wherever they are taken, while servers crash, restart, leave and return at random. At the end
- * all are healthy, all restart, and each command that a client saw committed stands where it was.
+ * Clients start commands at any server that takes them, while servers crash, restart, leave and return at random. At
+ * the end all servers restart, and each command that a client saw committed must still be at its index.
  */
 export async function churn(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
@@ -44,7 +44,7 @@ export async function churn(stage: ScenarioContext): Promise<void> {
   for (const { index, command } of committed) demands.holds(index, command);
 }
 
-/** One command after the other, at whichever server takes it. */
+/** Starts one command after another, at whichever server takes it. Returns those that it saw committed. */
 async function client({ cluster, demands }: ScenarioContext, isOver: () => boolean): Promise<Committed[]> {
   const committed: Committed[] = [];
   while (!isOver()) {

@@ -1,3 +1,4 @@
+/** Steps and selectors for the tests of log compaction. */
 import {
   ENTRY_OVERHEAD_BYTES,
   SETTLE_MS,
@@ -11,7 +12,7 @@ import {
 /** Lab 2d: every so many entries each server is handed a snapshot, as in the classic suite. */
 export const SNAPSHOT_EVERY = 10;
 
-/** Every server has been handed the snapshot that is due after this, ms. */
+/** A server is handed a snapshot within this time after it falls due. */
 export const SNAPSHOT_TAKEN_MS = 6;
 
 /** A request of so many characters carries a snapshot or a piece of one, and not entries. */
@@ -23,21 +24,21 @@ const COMMAND_BYTES = 60;
 /** The label of the last command of a {@link burst}. */
 export const AFTER_A_BURST = "after a burst";
 
-/** Commands at one go: `count` are started and then one more is agreed on; its index. */
+/** Starts `count` commands at once, and agrees on one more. Returns the index of the last. */
 export async function burst({ cluster, demands }: ScenarioContext, count: number, sizeBytes?: number): Promise<number> {
   const leader = await demands.leader();
   for (let i = 0; i < count; i++) await demands.tryAt(leader, cluster.command("burst", sizeBytes));
   return demands.agree(AFTER_A_BURST, { sizeBytes });
 }
 
-/** Commands, each agreed on, until index `index` has been reached. */
+/** Agrees on one command after another until the log reaches `index`. Returns the last index. */
 export async function fill({ demands }: ScenarioContext, index: number): Promise<number> {
   let last = 0;
   while (last < index) last = await demands.agree("filling");
   return last;
 }
 
-/** So many commands that two snapshots fall due, and time for these: a log that keeps a tail for laggards is cut, too. */
+/** Commits enough commands for two snapshots, and waits for them. That also cuts a log that keeps a tail for laggards. */
 export async function twoSnapshots(stage: ScenarioContext): Promise<void> {
   let last = await burst(stage, SNAPSHOT_EVERY);
   const end = last + SNAPSHOT_EVERY;
@@ -46,8 +47,8 @@ export async function twoSnapshots(stage: ScenarioContext): Promise<void> {
 }
 
 /**
- * At a quiet moment a server keeps the entries since its snapshot, and perhaps as many before it for those who lag
- * behind: no more than this.
+ * Demands a short log at a quiet moment. A server may keep the entries since its snapshot, and as many before it for
+ * laggards.
  */
 export async function smallAtRest({ cluster, demands }: ScenarioContext, commandBytes = COMMAND_BYTES): Promise<void> {
   await cluster.sleep(SETTLE_MS);
@@ -56,27 +57,24 @@ export async function smallAtRest({ cluster, demands }: ScenarioContext, command
   demands.smallState(limit, `there is a snapshot every ${SNAPSHOT_EVERY} entries, and ${entries} entries may be left`);
 }
 
-/** Requests that complete a snapshot, whatever they are called: they carry all of it, or its last piece. */
+/** Selects requests that complete a snapshot, whatever they are called: they carry all of it, or its last piece. */
 export function snapshots({ cluster }: ScenarioContext, from?: NodeId, to?: NodeId): Selector {
-  const completes = (text: string, snapshot: string): boolean =>
-    text.includes(snapshot) || textsIn(text).some((piece) => snapshot.endsWith(piece));
-  return { from, to, part: "request", where: ({ text }) => saved(cluster).some((each) => completes(text, each)) };
+  return { from, to, part: "request", where: ({ text }) => carries(cluster, text, "endsWith") };
 }
 
-/** Requests that carry a snapshot or any piece of one. A long request counts, too: a program may encode its pieces. */
+/** Selects requests that carry a snapshot or any piece of one. A long request counts, too: a program may encode its pieces. */
 export function pieces({ cluster }: ScenarioContext, from?: NodeId, to?: NodeId): Selector {
-  const carries = (text: string, snapshot: string): boolean =>
-    text.includes(snapshot) || textsIn(text).some((piece) => snapshot.includes(piece));
-  const where: Selector["where"] = ({ text }) =>
-    text.length > PIECE_CHARS || saved(cluster).some((each) => carries(text, each));
+  const where: Selector["where"] = ({ text }) => text.length > PIECE_CHARS || carries(cluster, text, "includes");
   return { from, to, part: "request", where };
 }
 
-function saved(cluster: Cluster): string[] {
-  return cluster.servers.flatMap((id) => cluster.server(id).disk.snapshot ?? []);
+/** Whether a message has all of a saved snapshot, or a string that such a snapshot ends with or includes. */
+function carries(cluster: Cluster, json: string, has: "endsWith" | "includes"): boolean {
+  const saved = cluster.servers.flatMap((id) => cluster.server(id).disk.snapshot ?? []);
+  return saved.some((snapshot) => json.includes(snapshot) || textsIn(json).some((piece) => snapshot[has](piece)));
 }
 
-/** The strings in a message, but for those that may be names or ids. */
+/** Returns the strings in a message, except those that may be names or ids. */
 function textsIn(json: string): string[] {
   return json.split('"').filter((text, i) => i % 2 === 1 && text.length > 3 && /[^a-zA-Z]/.test(text));
 }

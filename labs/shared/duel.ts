@@ -14,24 +14,22 @@ import { latestOfEachLink } from "./messages";
 const STANDS_WITHIN_MS = 3_000;
 
 /**
- * Two candidates of one term in a cluster of three that stand still, their requests for votes caught on the way, and a
- * voter that has just restarted: the stage on which a server might vote twice in a term (Raft §5.2). Steering only.
+ * Steers three servers to where one might vote twice in a term (Raft §5.2). Two candidates of one term are paused,
+ * their requests for votes are held, and the voter has just restarted. It demands nothing.
  */
 export class Duel {
   /** The candidate that wins, and the other. */
   readonly first: NodeId;
   readonly second: NodeId;
-  /** What each of them asks. */
+  /** The held requests of each candidate. */
   private readonly holds: Map<NodeId, Hold>;
-  /** The same, with what they asked before they raised their term. */
+  /** All their requests, including those from before they raised their term. */
   private readonly asked: readonly Message[];
   private readonly stoodAtUs = new Map<NodeId, number>();
   /** Those that have asked for votes, in this order. */
   private readonly standing: NodeId[] = [];
-  /** From then on, candidates may answer. Some programs answer by requests. */
+  /** From this instant on, the candidates' answers pass. Some programs answer by requests. */
   private answersFromUs = Infinity;
-  /** Whether a candidate asked the others before it raised its term. */
-  private hasPreVotes = false;
 
   private constructor(
     private readonly cluster: Cluster,
@@ -56,7 +54,12 @@ export class Duel {
     return stoodAtUs.get(id) ?? Infinity;
   }
 
-  /** Waits until a further candidate has asked for votes, and lets it stand still; whether there was one. */
+  /** Whether a candidate asked the others before it raised its term. */
+  private get hasPreVotes(): boolean {
+    return this.asked.some(({ from, sentAtUs }) => this.standing.includes(from) && sentAtUs < this.standsSinceUs(from));
+  }
+
+  /** Waits until one more candidate has asked for votes, and pauses it. Returns whether there was one. */
   private async oneStands(): Promise<boolean> {
     const { cluster, first, second, standing } = this;
     // A program that saves in the background asks a little later than it raises its term.
@@ -66,18 +69,16 @@ export class Duel {
     if (!(await cluster.reach("a candidate of the duel asks for votes", () => next() !== undefined, STANDS_WITHIN_MS)))
       return false;
     const candidate = next()!;
-    const sinceUs = this.standsSinceUs(candidate);
-    this.hasPreVotes ||= this.asked.some(({ from, sentAtUs }) => from === candidate && sentAtUs < sinceUs);
     standing.push(candidate);
     cluster.pause(candidate);
     return true;
   }
 
   /**
-   * Sets the stage: the voter crashes, and the two others campaign without being heard. Whoever has raised its term stands
-   * still. A server that asks before that whether it could win (Ongaro's thesis §9.6) hears the other one; and the second
-   * to stand hears the voter, who is back for that alone.
-   * @param loser the candidate that shall come second; drawn if absent
+   * Begins a duel. The voter crashes, and the two others campaign unheard. Each is paused once it has raised its term.
+   * With pre-votes (Ongaro's thesis §9.6), the first candidate gets its pre-vote from the other one, and the second
+   * from the voter, which restarts just for that.
+   * @param loser the candidate that comes second; a random one by default
    */
   static async begin(cluster: Cluster, voter: NodeId, loser?: NodeId): Promise<Duel> {
     const before = cluster.server(voter).term;
@@ -111,8 +112,8 @@ export class Duel {
   }
 
   /**
-   * The same with a leader as the voter, which doesn't crash: it learns of the new term from what a candidate answers it, and
-   * has saved that before anybody asks for its vote.
+   * Begins a duel whose voter is a leader and doesn't crash. It learns of the new term from a candidate's answer, and
+   * has saved the term before anybody asks for its vote.
    */
   static async beginWithLeader(cluster: Cluster, voter: NodeId): Promise<Duel> {
     const unheard = cluster.hold({ from: voter, part: "request" });
@@ -128,7 +129,7 @@ export class Duel {
     return duel;
   }
 
-  /** What a candidate asked last reaches `to`; its answer waits for the candidate. */
+  /** Delivers a candidate's last request to `to`. The answer waits, because the candidate is paused. */
   async ask(candidate: NodeId, to: NodeId): Promise<void> {
     const { cluster } = this;
     const latest = (caught: Message[]): Message[] => latestOfEachLink(caught.filter((message) => message.to === to));
@@ -153,7 +154,7 @@ export class Duel {
     ]);
   }
 
-  /** The first candidate gets the voter's answer, and nobody hears of it; whether it leads now. */
+  /** Cuts the first candidate off, and lets it read the voter's answer. Returns whether it leads now. */
   async win(): Promise<boolean> {
     const { cluster, first } = this;
     cluster.disconnect(first);
@@ -169,7 +170,7 @@ export class Duel {
     await this.cluster.sleep(ARRIVAL_MS);
   }
 
-  /** Everything is let go. */
+  /** Releases all messages, heals the network, and lets all servers run. */
   async end(): Promise<void> {
     const { cluster, holds, first, second } = this;
     cluster.callOffCrashes();

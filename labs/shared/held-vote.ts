@@ -1,7 +1,7 @@
 /** Holds back what a candidate asks, while its voter still hears the leader of the term before. */
 import { LEADER_WITHIN_MS, type Cluster, type Message, type NodeId } from "raftlab/kit";
 
-/** Within so long a server that is reachable again hears its leader, ms: a heartbeat of 200 ms, and slack. */
+/** A server that is reachable again hears its leader within this time: a heartbeat of 200 ms, and slack. */
 const HEARD_WITHIN_MS = 250;
 
 /** A candidate whose requests for votes are on their way, and the one server that they may reach. */
@@ -14,7 +14,10 @@ export interface HeldVote {
   release: () => void;
 }
 
-/** Cuts the leader off, and waits for the instant at which another server raises its term. If none does, any other. */
+/**
+ * Cuts the leader off, waits until another server raises its term, and returns it. If none does, it returns a random
+ * one.
+ */
 export async function nextCandidate(cluster: Cluster, leader: NodeId): Promise<NodeId> {
   const others = cluster.except(leader);
   const before = Math.max(...cluster.servers.map((id) => cluster.server(id).term));
@@ -25,8 +28,8 @@ export async function nextCandidate(cluster: Cluster, leader: NodeId): Promise<N
 }
 
 /**
- * Nobody hears the leader until another of three servers asks for votes. Then only the voter hears the leader again, and
- * not yet the candidate. Steering only: some programs ask first whether they could win, which isn't held back.
+ * Cuts the leader off until another of three servers asks for votes. Then the voter hears the leader again, while the
+ * candidate's requests are held. Pre-votes aren't held. It demands nothing.
  */
 export async function holdVote(cluster: Cluster, leader: NodeId): Promise<HeldVote> {
   const candidate = await nextCandidate(cluster, leader);

@@ -1,10 +1,11 @@
+/** Steers snapshots, and the answers to them, to arrive late. */
 import { ARRIVAL_MS, committed, SAVED_MS, type Message, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { fill, pieces, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, twoSnapshots, untilInstalled } from "./compaction";
 
-/** From start to commit over healthy links, ms: two slow heartbeats, and slack. */
+/** A command is committed within this time over healthy links: two slow heartbeats, and slack. */
 const COMMIT_WITHIN_MS = 1_500;
 
-/** Within so long a leader has told what it has committed, ms: a slow heartbeat, and slack. */
+/** A leader announces a commit within this time: a slow heartbeat, and slack. */
 const TOLD_WITHIN_MS = 300;
 
 /** A leader that gathers commands has sent them by then, ms. */
@@ -14,9 +15,9 @@ const SENT_WITHIN_MS = 12;
 export type Knowledge = "stored" | "committed";
 
 /**
- * Steers a snapshot to a server that has, and has acknowledged, entries beyond it, which are committed with that
- * acknowledgement; then the sender is gone, and whoever leads must have them.
- * @param covered "committed": the receiver has just heard, too, that what the snapshot covers is committed
+ * Steers a snapshot to a server that has acknowledged later entries, which are committed with that acknowledgement.
+ * Then the sender goes away, and the next leader must have those entries.
+ * @param covered "committed" if the receiver has also just heard that the snapshot's entries are committed
  */
 export async function lateSnapshot(stage: ScenarioContext, covered: Knowledge): Promise<void> {
   // A log may keep some entries before its snapshot: then only the second one is sent.
@@ -75,8 +76,8 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
 }
 
 /**
- * Steers a snapshot to a server that has applied more than it covers, and whose own one covers less: there is nothing to
- * take from it (Raft §7). The server stands still meanwhile, and gets entries and snapshot in this order.
+ * Steers a snapshot to a server that has applied more than it covers, and whose own snapshot covers less. The server
+ * has nothing to take from it (Raft §7). It is paused meanwhile, and gets the entries before the snapshot.
  */
 export async function overtakenSnapshot(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
@@ -153,9 +154,9 @@ export async function snapshotBehindEntries(stage: ScenarioContext): Promise<voi
 }
 
 /**
- * A server comes back and gets a snapshot. Its leader hears of that only after it has made the next one. The answer confirms
- * the first snapshot alone.
- * @param waitMs so long the leader may take to begin sending the next one, in vain
+ * A server comes back and gets a snapshot. Its leader gets the answer only after it has made the next snapshot. The
+ * answer confirms only the first one.
+ * @param waitMs how long to wait for the leader to send the next snapshot, which doesn't arrive
  */
 export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent: NodeId, waitMs = 0): Promise<void> {
   const { cluster, demands } = stage;

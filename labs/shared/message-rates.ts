@@ -1,7 +1,7 @@
-/** How many messages servers send each other: counted on each link by itself, as the handouts count them. */
+/** Limits on the messages between servers. They count each link separately, as the handouts do. */
 import { QUIET_MESSAGES_A_SECOND, type Capture, type NodeId, type ScenarioContext } from "raftlab/kit";
 
-/** One direction between two servers; an answer may be a message of its own there. */
+/** One direction between two servers. It includes answers that are sent as requests. */
 interface Link {
   from: NodeId;
   to: NodeId;
@@ -9,7 +9,7 @@ interface Link {
   sent: Capture;
 }
 
-/** Counts from now on. */
+/** Starts to count the requests on each link. */
 export function countLinks({ cluster }: ScenarioContext): readonly Link[] {
   const { servers } = cluster;
   return servers.flatMap((from) =>
@@ -17,12 +17,15 @@ export function countLinks({ cluster }: ScenarioContext): readonly Link[] {
   );
 }
 
-/** Heartbeats in so many seconds, at most: one more may fall in than the pace says, as they don't begin together. */
+/**
+ * Returns the most heartbeats in so many seconds. It allows one extra, because counting may begin just before a
+ * heartbeat.
+ */
 export function heartbeatsIn(seconds: number): number {
   return Math.ceil(QUIET_MESSAGES_A_SECOND * seconds) + 1;
 }
 
-/** No server has sent another more than `limit`. */
+/** Demands that no server has sent another more than `limit` requests. */
 export function atMostOnEachLink(
   { cluster, demands }: ScenarioContext,
   links: readonly Link[],
@@ -35,7 +38,7 @@ export function atMostOnEachLink(
   }
 }
 
-/** Nothing happens for so many seconds, and nobody sends more than heartbeats. */
+/** Lets so many seconds pass, and demands that nobody sends more than heartbeats. */
 export async function quietSeconds(stage: ScenarioContext, seconds: number): Promise<void> {
   const links = countLinks(stage);
   await stage.cluster.sleep(seconds * 1_000);

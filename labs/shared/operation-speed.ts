@@ -1,4 +1,4 @@
-/** Operations one after the other come back quickly. */
+/** Demands that a client's operations come back quickly, one after another. */
 import type { ScenarioContext } from "raftlab/kit";
 import { anotherServes } from "./change-of-leader";
 

@@ -14,18 +14,18 @@ export interface Cast {
   absent: NodeId;
 }
 
-/** Which entries there are, and who must have saved them. */
+/** How many entries there are, and who must have saved them. */
 export interface Entries {
-  /** They come together. */
+  /** The number of commands, which are started together. */
   commands: number;
-  /** It comes back from its disk, and the other one is gone. */
+  /** This server restarts from its disk, and the other one is cut off. */
   comesBack: "holder" | "leader";
 }
 
 /**
- * As soon as the entries are committed, one of the two crashes and the other is gone. The one that comes back must have them
- * (Raft §5.3, Figure 2).
- * @param meanwhile what happens between their start and their commit
+ * Starts commands. As soon as they are committed, one of the two servers crashes and the other is cut off. The one that
+ * restarts must have them (Raft §5.3, Figure 2).
+ * @param meanwhile runs between the start of the commands and their commit
  */
 export async function savedByTwo(
   { cluster, demands }: ScenarioContext,

@@ -13,8 +13,8 @@ export interface SharedTail {
 const HEARTBEAT_MS = 250;
 
 /**
- * A leader and a companion share `count` entries that can't be committed, and the others elect. The companion restarts a few
- * times and still has the entries: that makes no further copies. Steering only.
+ * A leader and a companion share `count` entries that can't be committed, while the others elect a leader. The
+ * companion restarts a few times and still has the entries, which must not count as further copies. It demands nothing.
  */
 export async function shareTail({ cluster, demands }: ScenarioContext, count: number): Promise<SharedTail> {
   const former = await demands.leader();

@@ -1,22 +1,25 @@
+/** Steps for the tests of a service that makes its own snapshots. */
 import type { Clerk, NodeId, ScenarioContext } from "raftlab/kit";
 
 /** The `maxRaftState` of lab 3b's scenarios, bytes. */
 export const MAX_RAFT_STATE = 1_000;
 
-/** Raft's state may be so many times as large: the classic suite's slack for entries that come while one snapshots. */
+/**
+ * Raft's state may be so many times as large. The classic suite allows that for entries that arrive during a snapshot.
+ */
 const SLACK = 8;
 
-/** After so long without an operation every server has applied all, and has had its chance to make a snapshot. */
+/** After this long without an operation, every server has applied everything and has had time for a snapshot. */
 const QUIET_MS = 2_500;
 
-/** When nothing has been asked for a while, every server has snapshotted: its log is short. */
+/** Lets a quiet while pass, and demands that every server's log is short. */
 export async function smallStateAtRest({ cluster, demands }: ScenarioContext): Promise<void> {
   await cluster.sleep(QUIET_MS);
   const why = `${SLACK} times maxRaftState, after ${QUIET_MS} ms without requests`;
   demands.smallState(SLACK * MAX_RAFT_STATE, why);
 }
 
-/** So many appends make every service save a snapshot; fewer do, where that shows earlier. */
+/** So many appends make every service save a snapshot. */
 export const APPENDS_AT_MOST = 24;
 
 /** A client appends to `x` and `y` until each of these servers has saved a new snapshot. It waits `apartMs` after each. */

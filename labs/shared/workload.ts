@@ -4,13 +4,13 @@ import { anotherServes } from "./change-of-leader";
 /** What clients do: a fixed number of operations, so that a run's cost is known. */
 export interface Workload {
   clerks: number;
-  /** Of each clerk. */
+  /** The number of operations of each clerk. */
   operations: number;
-  /** A key of its own each, or so many that they share. */
+  /** `"own"` gives each clerk its own key. A number gives them so many keys to share. */
   keys: "own" | number;
-  /** Pause before each operation, ms, drawn up to this; 10 by default. */
+  /** The longest pause before an operation; 10 by default. */
   thinkMs?: number;
-  /** Of the operations, in ppm; gets 450,000 and puts 50,000 by default, the rest are appends. */
+  /** The shares of gets and puts; 450,000 and 50,000 by default. The other operations are appends. */
   getPpm?: number;
   putPpm?: number;
 }
@@ -20,9 +20,8 @@ const GET_PPM = 450_000;
 const PUT_PPM = 50_000;
 
 /**
- * Clients at work while `meanwhile` does what it likes to the cluster. Once it has ended all must be healthy: every
- * operation that is still to come is owed an answer. At the end another leader takes over, and what was written is read
- * once more.
+ * Clients work while `meanwhile` causes faults. It must leave all servers healthy, because every remaining operation
+ * must then be answered. At the end another leader takes over, and all keys are read once more.
  */
 export async function workload(
   stage: ScenarioContext,
@@ -30,23 +29,23 @@ export async function workload(
   meanwhile?: (clerks: readonly Clerk[]) => Promise<void>,
 ): Promise<void> {
   const clerks = await stage.clients.several(work.clerks);
-  const labours = clerks.map((clerk, i) => new Labour(stage, work, clerk, i));
-  const ended = Promise.all(labours.map((labour) => labour.toil()));
+  const workers = clerks.map((clerk, i) => new ClientWork(stage, work, clerk, i));
+  const ended = Promise.all(workers.map((worker) => worker.run()));
   await meanwhile?.(clerks);
-  for (const labour of labours) await labour.owed();
+  for (const worker of workers) await worker.demandAnswers();
   await ended;
   await anotherServes(stage, clerks[0]);
-  await readBack(stage, clerks, labours);
+  await readBack(stage, clerks, workers);
 }
 
 /** Every key is read once, each by the first client that has used it. */
 async function readBack(
   { clients }: ScenarioContext,
   clerks: readonly Clerk[],
-  labours: readonly Labour[],
+  workers: readonly ClientWork[],
 ): Promise<void> {
   const read = new Set<string>();
-  for (const [i, { keys }] of labours.entries()) {
+  for (const [i, { keys }] of workers.entries()) {
     for (const key of keys.filter((key) => !read.has(key))) {
       read.add(key);
       await clients.get(clerks[i], key);
@@ -61,8 +60,8 @@ interface Step {
   key: string;
 }
 
-/** One client's share, drawn beforehand: what becomes of one client moves nothing that another does. */
-class Labour {
+/** One client's operations. They are drawn in advance, so that one client's fate changes no other client's draws. */
+class ClientWork {
   readonly keys: readonly string[];
   private readonly steps: readonly Step[];
   private done = 0;
@@ -79,8 +78,8 @@ class Labour {
     this.steps = Array.from({ length: operations }, () => this.draw());
   }
 
-  /** One operation after the other, as fast as the service answers. */
-  async toil(): Promise<void> {
+  /** Runs one operation after another, as fast as the service answers. */
+  async run(): Promise<void> {
     for (const step of this.steps) {
       await this.stage.cluster.sleep(step.thinkMs);
       await this.operate(step);
@@ -88,8 +87,8 @@ class Labour {
     }
   }
 
-  /** Each operation that is open or still to come is answered in time. */
-  async owed(): Promise<void> {
+  /** Demands that each open or remaining operation is answered in time. */
+  async demandAnswers(): Promise<void> {
     const { cluster, clients } = this.stage;
     while (this.done < this.steps.length) {
       const before = this.done;

@@ -1,3 +1,4 @@
+/** Checks that a server or a clerk has only effects that the interface allows it. */
 import type { Calls } from "../net/calls";
 import type { Effect, EventIn } from "../realm/mailbox";
 import type { NodeId } from "../trace/event";
@@ -6,7 +7,7 @@ import type { Process } from "./process";
 /** What a clerk may do: it stores nothing, applies nothing and leads nothing. */
 const CLERK: ReadonlySet<Effect[0]> = new Set(["send", "arm", "disarm", "log", "throw", "done"]);
 
-/** What the host knows of the one whose effects it holds against its rights. */
+/** What the host knows about the node whose effects it checks. */
 export interface Position {
   process: Process;
   isServer: boolean;
@@ -20,9 +21,9 @@ export interface Position {
 }
 
 /**
- * What is wrong with an effect, or `undefined`: a server does everything for itself alone. Code that goes through the
- * interface can't break this, so a realm that does has been tampered with from inside.
- * @param effects all effects of the event; it is the one at `at`
+ * Returns what is wrong with an effect, or undefined. A node may act only for itself. Code that uses the interface
+ * can't break this rule, so a realm that does has been tampered with from inside.
+ * @param effects all effects of the event, of which the one at `at` is checked
  */
 export function breachOf(effects: readonly Effect[], at: number, position: Position): string | undefined {
   const { process, isServer, servers, calls, event } = position;

@@ -1,37 +1,37 @@
 /**
- * How long every correct Raft may take (docs/internals/determinism.md#verdicts), each with its reason. Counted from the demand,
- * which a scenario may only make once a majority is healthy. Those that handouts name are a course's to set, in
- * raftlab.config.ts. The measured misses of right programs stand in docs/internals/bounds.md.
+ * How long a correct Raft may take (docs/internals/determinism.md#verdicts). Each bound counts from the demand, which a
+ * scenario may make only once a majority is healthy. A course can set those that the handouts name, in
+ * raftlab.config.ts.
  */
 import { bounds } from "../../../raftlab.config";
 
-/** A leader on links that lose nothing. */
+/** A healthy majority elects a leader within this time, if no messages are lost. */
 export const LEADER_WITHIN_MS = bounds.leaderWithinMs.is;
 
-/** A leader under loss, with one server more than the bare majority up. */
+/** The same when messages are lost, and one server more than a bare majority is up. */
 export const LEADER_UNDER_LOSS_WITHIN_MS = bounds.leaderUnderLossWithinMs.is;
 
-/** Agreement once there is a leader, without loss. */
+/** A leader gets a command applied within this time, if no messages are lost. */
 export const AGREE_WITHIN_MS = bounds.agreeWithinMs.is;
 
-/** Agreement once there is a leader, under loss. */
+/** The same when messages are lost. */
 export const AGREE_UNDER_LOSS_WITHIN_MS = bounds.agreeUnderLossWithinMs.is;
 
 /**
- * More time for each entry that a log may have to be backed up over: one step back a heartbeat is slow and right
+ * Extra time for each entry over which a leader may have to back up. One step for each heartbeat is slow but correct
  * (Figure 2 decrements nextIndex by one), and a heartbeat may take a quarter of a second.
  */
 export const BACKUP_PER_ENTRY_MS = 250;
 
-/** After this a needless election has shown itself: twice the longest election timeout of a slow right program. */
+/** A needless election shows within this time: twice the longest election timeout of a slow correct program. */
 export const ELECTION_GRACE_MS = 2_000;
 
-/** From a leader's election to the instant at which everybody healthy has its term: one heartbeat, and slack. */
+/** Every healthy server learns a new leader's term within this time: one heartbeat, and slack. */
 export const SETTLE_MS = 1_000;
 
 /**
- * Real processes have so many times as long for what they owe: their machine may be busy, and a save takes as long as the
- * disk does. A run that passes doesn't wait for it.
+ * Bounds are so many times longer for real processes, whose machine may be busy and whose disk may be slow. A run that
+ * passes doesn't take longer for it.
  */
 export const REAL_PATIENCE = 3;
 
@@ -39,13 +39,14 @@ export const REAL_PATIENCE = 3;
 export const REAL_BOOT_MS = 10_000;
 
 /**
- * What a leader may send each peer while nothing happens, messages a second: labs/2a/README.md says so. Who answers by a
- * message of its own sends as many back, so this holds from every server to every other.
+ * A leader may send each peer so many messages a second while nothing happens (labs/2a/README.md). A follower may
+ * answer with requests of its own, so the limit holds for each direction of each link.
  */
 export const QUIET_MESSAGES_A_SECOND = bounds.quietMessagesASecond.is;
 
 /**
- * After `kill()` a server sends, saves and applies nothing more (docs/students/interface.md#crash-restart-pause-kill).
+ * This long after `kill()`, a server must have stopped sending, saving and applying
+ * (docs/students/interface.md#crash-restart-pause-kill).
  */
 export const KILL_GRACE_MS = 1_000;
 
@@ -56,9 +57,8 @@ export const KILL_GRACE_MS = 1_000;
  */
 export const CLERK_STUCK_MS = 7_000;
 
-/**
- * What a server keeps after a snapshot, at a quiet moment: each entry that no snapshot covers yet may take this many
- * bytes beyond its command, as JSON with long names does, and the rest of the state as many as a few entries.
- */
+/** A saved entry may be so many bytes larger than its command, which allows for JSON with long names. */
 export const ENTRY_OVERHEAD_BYTES = 200;
+
+/** The rest of the saved state may take so many bytes: as many as a few entries. */
 export const STATE_OVERHEAD_BYTES = 600;

@@ -2,7 +2,7 @@ import { EFFECT_COUNT_MAX } from "../realm/wire";
 import type { NodeId } from "../trace/event";
 import type { Recorder } from "../trace/trace";
 
-/** What a server may do, and of what it is a runaway to do more. */
+/** A limit on what one server may do. */
 interface Allowance {
   limit: number;
   /** What is counted, and over which span. */
@@ -11,8 +11,9 @@ interface Allowance {
 }
 
 /**
- * Deterministic budgets (docs/students/limits.md): a runaway ends at the same event on every machine. Each limit is
- * some twenty times what the busiest right program was seen to need, a 1 ms ticker and a call an entry included.
+ * Deterministic budgets (docs/internals/determinism.md#budgets): a runaway program ends at the same event on every
+ * machine. Each limit is about twenty times what the busiest correct program needed, one with a 1 ms ticker and a call
+ * for each entry.
  */
 export const BUDGETS = {
   timers: {
@@ -45,7 +46,7 @@ export const BUDGETS = {
     unit: "characters printed within one second of virtual time",
     hint: "the code prints its whole log or state at every event",
   },
-  // What is cheap and never ends would else be stopped by the watchdog, at another event on each machine.
+  // Without this limit the watchdog would stop an endless row of cheap events, at another event on each machine.
   events: {
     limit: 200_000,
     unit: "events in one run",
@@ -54,9 +55,9 @@ export const BUDGETS = {
 } as const satisfies { [name: string]: Allowance };
 
 /**
- * Timers and calls of one server in a second in which nobody gives a command. A Raft has heartbeats and elections to see to
- * then, and comes to some 140. A program may do more, and slowly pass its tests. If it fails one, this is told, and the
- * tests that follow are left out: no verdict hangs on it.
+ * A server counts as busy if it sets so many timers and sends so many calls in a second without a command. Heartbeats
+ * and elections need about 140. A busy program may still pass, slowly. If it fails a test, the report says that it was
+ * busy, and the following tests are skipped. No verdict depends on this number.
  */
 export const STORM_PER_SECOND = 500;
 
@@ -101,7 +102,7 @@ export class Budget {
     return [...this.busyBefore, ...this.busyNow()];
   }
 
-  /** The present second, if it is one of them. */
+  /** The present second, if it is a busy one. */
   private busyNow(): BusySecond[] {
     const { timers, calls } = this.spent;
     return timers + calls >= STORM_PER_SECOND ? [{ second: this.second, timers, calls }] : [];

@@ -7,14 +7,14 @@ export interface Storm extends BusySecond {
   server: NodeId;
 }
 
-/** When commands were given, in seconds of virtual time. What follows from one takes less than a second. */
+/** The seconds of virtual time in which commands were given. The work for a command takes less than a second. */
 export type Commanded = ReadonlySet<number>;
 
 function isQuiet(second: number, commanded: Commanded): boolean {
   return !commanded.has(second) && !commanded.has(second - 1);
 }
 
-/** The busiest such server; the first of equals. `busy` has the busy seconds of each. */
+/** Returns the busiest such server, or the first of several. `busy` has the busy seconds of each server. */
 export function stormIn(busy: readonly (readonly BusySecond[])[], commanded: Commanded): Storm | undefined {
   const found = busy.flatMap((seconds, server): Storm[] => {
     const last = seconds.filter(({ second }) => isQuiet(second, commanded)).at(-1);

@@ -17,17 +17,17 @@ import { Host, type Hosting, type HostOptions, type Started } from "./host";
 import { Marks } from "./marks";
 import type { CrashPlan } from "./process";
 import type { Server } from "./server";
-import { Snapshotter, type Below } from "./snapshotter";
+import { Snapshotter, type SnapshotterHost } from "./snapshotter";
 import type { Storm } from "./busy-server";
 import type { Capture, Cluster, Hold, Redelivery } from "./verbs";
 import { Waiting } from "./waiting";
 import type { ServiceInterface } from "../realm/entries";
 import type { ClerkRequest } from "../trace/operations";
 
-/** Servers boot up to this far apart, drawn (docs/students/interface.md#time). */
+/** Servers boot at random instants, up to this far apart (docs/students/interface.md#time). */
 const BOOT_WITHIN_MS = 100;
 
-/** A server that has lost its memory has time for its recovery before a story goes on, ms: a change of leader, and slack. */
+/** A scenario waits this long for a server that has lost its memory to recover: a change of leader, and slack. */
 const RECOVERY_WITHIN_MS = 2_000;
 
 /** What a scenario says about its cluster. */
@@ -35,13 +35,13 @@ export interface ClusterSetting {
   /** Size of the cluster. */
   servers: number;
   network: NetworkProfile;
-  /** Servers boot up to this far apart, where that is to be less than the 100 ms of the interface. */
+  /** Servers boot up to this far apart; 100 ms by default. */
   bootWithinMs?: number | undefined;
-  /** Timers fire on time, where they may otherwise be up to 1 ms late. */
+  /** Timers fire on time. By default they are up to 1 ms late. */
   isPunctual?: true | undefined;
   /** The tester is the service above Raft, and hands each server a snapshot after so many entries. */
   snapshotEvery?: number | undefined;
-  /** At least so long are these snapshots, for programs that send them in pieces. */
+  /** The least size of these snapshots, for programs that send them in pieces. */
   snapshotBytes?: number | undefined;
   /** The `maxRaftState` of a key/value service's servers, bytes; none by default. */
   maxRaftState?: number | undefined;
@@ -61,15 +61,15 @@ export interface ClusterOptions extends ClusterSetting {
   /** What clerks can be asked, if the role is a service. */
   service?: ServiceInterface | undefined;
   unreachableMaxMs: number;
-  /** Where the protocol isn't held to what Raft owes. */
+  /** The ways in which less is demanded of the protocol than of Raft. */
   differences?: Differences | undefined;
-  /** What this run does without, or otherwise. */
+  /** The changes that a search or shrinking has made to this run's schedule. */
   edits: Edits;
   record: Recorder;
   /** A fresh realm of the submission. */
   realm: () => Mailbox;
   watch?: { server: number; atUs: number } | undefined;
-  /** Told which of its Raft's fields a server has changed in an event. */
+  /** Receives the fields of its Raft that a server has changed in an event. */
   inspected?: HostOptions["inspected"];
   real?: RealWorld | undefined;
 }
@@ -92,7 +92,7 @@ export class ClusterEngine implements Cluster {
   private readonly waiting: Waiting;
   private readonly snapshotter: Snapshotter | undefined;
   private commandNumber = 0;
-  /** Of servers that have had all that a recovery takes, the incarnation. */
+  /** The incarnation in which each server was last given enough time to recover. */
   private readonly recovered = new Map<NodeId, number>();
 
   constructor(private readonly options: ClusterOptions) {
@@ -135,7 +135,7 @@ export class ClusterEngine implements Cluster {
   private newSnapshotter(): Snapshotter | undefined {
     const { snapshotEvery, snapshotBytes } = this.options;
     if (snapshotEvery === undefined) return undefined;
-    const below: Below = {
+    const host: SnapshotterHost = {
       randomness: this.randomness,
       later: ({ id, incarnation }, delayUs, action) => {
         this.sim.after(delayUs, () => {
@@ -145,7 +145,7 @@ export class ClusterEngine implements Cluster {
       },
       snapshot: (id, index, text) => this.host.snapshot(id, index, text),
     };
-    return new Snapshotter(snapshotEvery, below, snapshotBytes);
+    return new Snapshotter(snapshotEvery, host, snapshotBytes);
   }
 
   // ---- the run ----
@@ -164,7 +164,7 @@ export class ClusterEngine implements Cluster {
     return this.options.real === undefined ? 0 : REAL_BOOT_MS;
   }
 
-  /** Limits on what the servers owe are so many times longer. */
+  /** The factor by which the time limits of demands are stretched. */
   get patience(): number {
     return this.options.real === undefined ? 1 : REAL_PATIENCE;
   }
@@ -174,7 +174,7 @@ export class ClusterEngine implements Cluster {
     this.host.stop();
   }
 
-  /** As {@link Host.storm}, with the lines that made it. */
+  /** Returns {@link Host.storm}, with the source lines that kept the server busy. */
   get storm(): (Storm & { frames: string[] }) | undefined {
     const storm = this.host.storm();
     return storm && { ...storm, frames: this.busyFrames(storm.server) };
@@ -204,12 +204,12 @@ export class ClusterEngine implements Cluster {
 
   // ---- time and words ----
 
-  /** Lets `ms` of virtual time pass, or what the run's edits leave of this wait. */
+  /** The run's edits may shorten this wait or leave it out. */
   async sleep(ms: number): Promise<void> {
     await this.waiting.sleep(Math.round(this.edits.nextWaitMs(ms) * 1_000));
   }
 
-  /** How long the story has slept so far, ms. It has waited for the servers the rest of the time. */
+  /** How long the scenario has slept so far. It has spent the rest of the time waiting for the servers. */
   get sleptMs(): number {
     return this.waiting.sleptUs / 1_000;
   }
@@ -249,7 +249,7 @@ export class ClusterEngine implements Cluster {
     this.options.record({ kind: "step", text });
   }
 
-  /** A demand that isn't met: the run fails here. The words of each demand live in checks/. */
+  /** Records that a demand isn't met, which fails the run. laws/demands.ts has the words for each demand. */
   unmet(demand: DemandName, servers: readonly NodeId[], expected: string, got: string): void {
     this.options.record({ kind: "unmet", demand, servers: [...servers], expected, got });
   }
@@ -286,12 +286,12 @@ export class ClusterEngine implements Cluster {
     return this.options.edits;
   }
 
-  /** Whether a server may still crash, or messages are held back, for which the story has plans. */
+  /** Whether a planned crash or a hold is still pending. */
   get hasPlans(): boolean {
     return this.network.isHolding || this.host.servers.some(({ crashPlan }) => crashPlan !== undefined);
   }
 
-  /** Whether this node reaches a majority of the servers in both directions: itself counts, where it is one that runs. */
+  /** Whether this node reaches a majority of the servers in both directions. A running server counts itself. */
   reachesMajority(node: NodeId): boolean {
     const { links } = this.network;
     const reached = this.servers.filter(
@@ -305,7 +305,7 @@ export class ClusterEngine implements Cluster {
     return canDecide(members, this.size, this.differences);
   }
 
-  /** The servers that owe progress now; see health.ts. */
+  /** Returns the servers that must make progress now: see healthy-majority.ts. */
   healthy(): NodeId[] | undefined {
     return healthyMajority(this.host.servers, this.network.links, this.differences);
   }
@@ -328,21 +328,18 @@ export class ClusterEngine implements Cluster {
     return this.servers.filter((id) => this.server(id).applied >= index);
   }
 
-  /** The command, as JSON, that a server's state has from an index: applied by itself, or covered by its snapshot. */
+  /** Returns the command at an index, as JSON, if the server has applied it or has a snapshot that covers it. */
   commandAt(id: NodeId, index: number): string | undefined {
     const { commands, restored } = this.server(id);
     return commands.get(index) ?? (index <= restored ? this.snapshotter?.commandAt(index) : undefined);
   }
 
-  /** Where the protocol isn't held to what Raft owes. */
+  /** The ways in which less is demanded of the protocol than of Raft. */
   get differences(): Differences {
     return this.options.differences ?? {};
   }
 
-  /**
-   * Whether a server has what it knew before its last crash: always, where it is on the disk. Elsewhere it shows once the
-   * server applies entries again, up to where it had been.
-   */
+  /** Without a disk, a server shows its recovery by applying entries again, up to where it had been. */
   remembers(id: NodeId): boolean {
     const { isUp, incarnation, commands, applied, appliedBefore } = this.server(id);
     if (this.differences.forgets === undefined || incarnation === 0) return true;
@@ -363,7 +360,7 @@ export class ClusterEngine implements Cluster {
 
   // ---- commands ----
 
-  /** Commands that leaders have taken so far: no log is longer, so none has to be backed up over further. */
+  /** The number of commands that leaders have taken. No log is longer, so no leader has to back up further. */
   accepted = 0;
 
   command(label: string, sizeBytes = 0): string {
@@ -378,7 +375,7 @@ export class ClusterEngine implements Cluster {
     return this.edits.next("command") === undefined ? Promise.resolve(undefined) : this.startAgain(id, command);
   }
 
-  /** Calls `start` once more, for a command that is being tried: it counts once. */
+  /** Calls `start` again for the same command. Edits count the command only once. */
   startAgain(id: NodeId, command: unknown): Promise<Started | undefined> {
     if (!this.server(id).isRunning) return Promise.resolve(undefined);
     return this.asEvent(async () => {
@@ -413,7 +410,7 @@ export class ClusterEngine implements Cluster {
     });
   }
 
-  /** An operation that the run's edits leave out is answered as if it had been there, by nothing. */
+  /** An operation that the run's edits leave out returns at once, with an empty answer. */
   private operate(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): void {
     if (this.edits.next("command", clerk) === undefined) return answered("");
     this.sim.after(0, () => this.host.operate(clerk, request, (value) => this.waiting.resume(() => answered(value))));
@@ -431,7 +428,7 @@ export class ClusterEngine implements Cluster {
     if (draw !== undefined) this.dice.restart(number, draw);
   }
 
-  /** Does an injury under the next number, unless the run's edits leave it out. */
+  /** Causes a fault under the next number, unless the run's edits leave it out. */
   private injure(act: (fault: number) => void): void {
     const fault = this.edits.next("fault");
     if (fault !== undefined) act(fault);
@@ -563,8 +560,8 @@ export class ClusterEngine implements Cluster {
     const isWhole = (): boolean => this.healthy()?.length === this.size;
     const withinMs = isWhole() ? 2 * RECOVERY_WITHIN_MS : RECOVERY_WITHIN_MS;
     if (await this.until(() => servers.every((id) => this.remembers(id)), withinMs)) return;
-    // One that has nothing to apply doesn't show it: among healthy servers it has recovered all the same, unless its
-    // messages were held back.
+    // A server with nothing to apply can't show its recovery. Among healthy servers it has recovered anyway, unless its
+    // messages were held.
     if (isWhole() && !this.network.isHolding)
       for (const id of servers) this.recovered.set(id, this.server(id).incarnation);
   }

@@ -23,7 +23,7 @@ type Quorum =
   /** more than half of the cluster */
   | "majority";
 
-/** What `agree` may be told beside its label. */
+/** The options of `demands.agree`. */
 export interface AgreeOptions {
   by?: Quorum;
   /** Pads the command to this size. */
@@ -32,25 +32,31 @@ export interface AgreeOptions {
   command?: unknown;
 }
 
-/** An answer of `start` that took the command. */
+/** Returns the answer of `start` if the server took the command. */
 function ifTaken(started: Started | undefined): Started | undefined {
   return started?.isLeader === true ? started : undefined;
 }
 
-/** What a scenario demands of a cluster: liveness, in bounds that every correct Raft keeps (bounds.ts). */
+/**
+ * What a scenario can demand of a cluster: progress, within bounds that every correct program keeps. A demand that
+ * isn't met fails the run. Demand progress only while a majority is healthy.
+ */
 export class Demands {
   constructor(private readonly cluster: ClusterEngine) {}
 
-  /** Whether the run's edits have left something out so far on which a demand of this kind rests: it isn't made then. */
+  /** Whether shrinking has left out a part of this kind. A demand that depends on such parts is then skipped. */
   isWaived(...parts: readonly ScenarioPart[]): boolean {
     const { edits } = this.cluster;
     return edits.hasTaken(...parts) || (edits.changesNodes && parts.includes("fault"));
   }
 
-  /** The healthy majority. A scenario that demands progress without one is wrong, whatever the submission does. */
+  /**
+   * Returns the healthy majority, which must make progress now.
+   * @throws Error if there is none: then the scenario is wrong, whatever the submission does
+   */
   owing(): NodeId[] {
     const { cluster } = this;
-    // A story that edits have bent may demand it too soon: while something is held back that it means to let go.
+    // A scenario with edits may demand progress while it still holds something that it would have released.
     if (cluster.edits.bendsStory && cluster.hasPlans) throw new Error("this story demands progress too soon");
     const members = cluster.healthy();
     if (members === undefined) throw new Error("this scenario demands progress while no majority is healthy");
@@ -80,7 +86,9 @@ export class Demands {
     return cluster.claimant(members)!;
   }
 
-  /** A leader whose term every healthy server has, and keeps: no needless election during `forMs` (Raft §5.2). */
+  /**
+   * Demands a leader whose term all healthy servers have, and no election for `forMs` (Raft §5.2). Returns the leader.
+   */
   async calm(forMs: number): Promise<NodeId> {
     const { cluster } = this;
     await this.leader();
@@ -98,7 +106,7 @@ export class Demands {
     return leader;
   }
 
-  /** A leader stays leader of its term for `forMs`: nobody has a reason to hold an election. */
+  /** Demands that a leader keeps its term for `forMs`, because nobody has a reason to start an election. */
   async keeps(leader: NodeId, forMs: number): Promise<void> {
     const { cluster } = this;
     const { term } = cluster.server(leader);
@@ -113,13 +121,16 @@ export class Demands {
     }
   }
 
-  /** Half of an even cluster, where it can decide something on its own: it owes what a majority owes. */
+  /** Returns half of an even cluster if the protocol lets it decide alone. It must then make progress like a majority. */
   private owingHalf(): NodeId[] {
     const members = this.cluster.healthy() ?? [];
     return members.length < this.cluster.majority ? members : [];
   }
 
-  /** None of these servers becomes leader for `forMs`: there is no majority to elect them. Who leads now may go on. */
+  /**
+   * Demands that none of these servers becomes leader for `forMs`, because no majority can elect them. A leader may
+   * stay.
+   */
   async noLeader(among: readonly NodeId[], forMs: number): Promise<void> {
     const { cluster } = this;
     if (this.owingHalf().some((id) => among.includes(id))) return void (await this.leader());
@@ -134,7 +145,7 @@ export class Demands {
     }
   }
 
-  /** Submits a new command until it is agreed on; the index at which it was. */
+  /** Submits a new command until the healthy servers have applied it, and returns its index. */
   async agree(label: string, options: AgreeOptions = {}): Promise<number> {
     const { cluster } = this;
     const members = this.owing();
@@ -164,7 +175,7 @@ export class Demands {
     return this.disagreed(members, command, needed, attempts, limitMs);
   }
 
-  /** Every healthy server applies everything up to `index`, unless `isExcused` comes true first. */
+  /** Demands that every healthy server applies all entries up to `index`, unless `isExcused` holds first. */
   async applied(index: number, isExcused = (): boolean => false): Promise<void> {
     const { cluster } = this;
     const members = this.owing();
@@ -177,8 +188,8 @@ export class Demands {
   }
 
   /**
-   * Every healthy server applies what a leader took, without a further command. An election ends this demand: the next leader
-   * commits older entries only with one of its own (Raft §5.4.2).
+   * Demands that every healthy server applies what a leader took, without a further command. An election ends this
+   * demand, because the next leader commits older entries only with one of its own (Raft §5.4.2).
    */
   async appliedWhileLeading(leader: NodeId, taken: Started | undefined): Promise<void> {
     if (taken === undefined) return;
@@ -186,7 +197,7 @@ export class Demands {
     await this.applied(taken.index, () => !server.isLeader || server.term !== taken.term);
   }
 
-  /** Nothing at or above `index` may be applied by anyone for `forMs`: no majority can hold it. */
+  /** Demands that nobody applies `index` or a later entry for `forMs`, because no majority can have it. */
   async notCommitted(index: number, forMs: number): Promise<void> {
     const { cluster } = this;
     if (this.owingHalf().length > 0) return void (await this.agree(`by ${HALF}`));
@@ -199,14 +210,14 @@ export class Demands {
     }
   }
 
-  /** The index of a command is the one where it must stand. */
+  /** Demands that a command got the expected index. */
   at(expected: number, got: number): void {
     const isOwed = this.cluster.differences.noOps === undefined;
     if (got !== expected && isOwed && !this.isWaived("fault", "command", "wait"))
       this.cluster.unmet("index-of-start", [], `index ${expected}`, `index ${got}`);
   }
 
-  /** Every healthy server has applied this command at this index. */
+  /** Demands that every healthy server has applied this command at this index. */
   holds(index: number, command: unknown): void {
     const { cluster } = this;
     const wanted = canonicalOf(command);
@@ -221,24 +232,24 @@ export class Demands {
     );
   }
 
-  /** At most `limit` of what `count` counts. */
+  /** Demands that `count` is at most `limit`. The message says `what` was counted, and `why` the limit holds. */
   atMost(limit: number, count: number, what: string, why: string): void {
     if (count <= limit || this.isWaived("fault", "command", "wait")) return;
     this.cluster.unmet("traffic", [], `at most ${limit} ${what}: ${why}`, `${count} ${what}`);
   }
 
-  /** At least `limit` of what `count` counts. */
+  /** Demands that `count` is at least `limit`. The message says `what` was counted, and `why` the limit holds. */
   atLeast(limit: number, count: number, what: string, why: string): void {
     if (count >= limit || this.isWaived("fault", "command", "wait")) return;
     this.cluster.unmet("traffic", [], `at least ${limit} ${what}: ${why}`, `${count} ${what}`);
   }
 
-  /** What every healthy server has saved beside its snapshot is small: at a quiet moment, when it has had its chance. */
+  /** Demands that each healthy server's saved state is small, apart from its snapshot. Call it at a quiet moment. */
   smallState(limitBytes: number, why: string): void {
     this.small("state-size", ({ state }) => state, limitBytes, `at most ${limitBytes} bytes of Raft state: ${why}`);
   }
 
-  /** Every healthy server's snapshot is small: it is the service's state, and not how it came about. */
+  /** Demands that each healthy server's snapshot is small: it holds the service's state, and not its history. */
   smallSnapshot(limitBytes: number, why: string): void {
     const expected = `a snapshot of at most ${limitBytes} bytes: ${why}`;
     this.small("snapshot-size", ({ snapshot }) => snapshot, limitBytes, expected);
@@ -257,7 +268,7 @@ export class Demands {
       this.cluster.unmet(demand, large, expected, got);
   }
 
-  /** Nobody has saved a snapshot: nobody was asked to. */
+  /** Demands that no server has saved a snapshot. */
   noSnapshot(): void {
     const { cluster } = this;
     const eager = cluster.servers.filter((id) => cluster.server(id).disk.snapshot !== undefined);
@@ -265,7 +276,7 @@ export class Demands {
       cluster.unmet("no-snapshot", eager, "no snapshot, because maxRaftState is -1", "a saved snapshot");
   }
 
-  /** Calls `start`; `undefined` where the server didn't take the command. */
+  /** Calls `start` at a server, and demands nothing. Returns its answer, or undefined if it didn't take the command. */
   async tryAt(id: NodeId, command: unknown): Promise<Started | undefined> {
     return ifTaken(await this.cluster.start(id, command));
   }
@@ -280,14 +291,16 @@ export class Demands {
     return this.leaderWithinMs() + patience * (commitMs + accepted * BACKUP_PER_ENTRY_MS);
   }
 
-  /** Where leaders take turns, as many times longer as servers may be away, and once. */
+  /** If leaders take turns, each server that may be away costs one more attempt. */
   private leaderWithinMs(): number {
     const { isLossy, differences, size, majority, patience } = this.cluster;
     const attempts = differences.takesTurns === undefined ? 1 : size - majority + 1;
     return patience * attempts * (isLossy ? LEADER_UNDER_LOSS_WITHIN_MS : LEADER_WITHIN_MS);
   }
 
-  /** An attempt is lost when its leader no longer leads that term; without one, when a leader shows up. */
+  /**
+   * Whether `agree` must try again: the leader has lost its term, or a leader has appeared where none took the command.
+   */
   private isLost(
     members: readonly NodeId[],
     leader: NodeId | undefined,
@@ -303,7 +316,7 @@ export class Demands {
     return !isLeader || term !== attempt.term || claimant !== leader;
   }
 
-  /** Those that have applied the command at this index. @param wanted it as canonical JSON */
+  /** Returns the members that have applied a command at this index. @param wanted the command as canonical JSON */
   private holders(members: readonly NodeId[], index: number, wanted: JsonText): NodeId[] {
     return members.filter((id) => {
       const applied = this.cluster.commandAt(id, index);
@@ -337,7 +350,7 @@ export class Demands {
     return servers.map(one).join(", ");
   }
 
-  /** Who leads, and how far everybody has come: what a liveness demand that isn't met shows. */
+  /** Says who leads and how far each server has applied, for the message about an unmet demand. */
   standing(servers: readonly NodeId[]): string {
     return `${this.terms(servers)}; ${this.progress(servers)}`;
   }

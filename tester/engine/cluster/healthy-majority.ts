@@ -15,9 +15,9 @@ export function canDecide(members: readonly NodeId[], size: number, { tieBreaker
 }
 
 /**
- * The servers that owe progress now, or `undefined` when nobody does (docs/internals/determinism.md#verdicts): a majority with
- * both directions of every link among its members open, while every other server is down, paused, or cut off from all
- * of them in both directions. A server that is fully healed belongs to the majority.
+ * Returns the servers that must make progress now, or undefined if there are none
+ * (docs/internals/determinism.md#verdicts). They are a majority whose links are all open in both directions. Every
+ * other server must be down, paused, or cut off from all of them in both directions.
  */
 export function healthyMajority(
   servers: readonly Server[],

@@ -17,16 +17,16 @@ import { breachOf, type Position } from "./allowed-effects";
 import { Server } from "./server";
 import { stormIn, type Storm } from "./busy-server";
 
-/** Timers fire up to this late, drawn (docs/students/interface.md#time). */
+/** Timers fire late by a random time, up to this (docs/students/interface.md#time). */
 const TIMER_LATENESS_MAX_US = 1_000;
 
 /** No timer is shorter. */
 const TIMER_MIN_US = 1_000;
 
-/** How long a server is down that an edit lets crash, µs. */
+/** A server that an edit crashes is down for this long. */
 const EDITED_DOWN_US = 50_000;
 
-/** What the host needs to know of the run that it carries. */
+/** What the host needs to know about the run. */
 export interface HostOptions {
   sim: RunClock;
   record: Recorder;
@@ -36,7 +36,7 @@ export interface HostOptions {
   /** How long the caller of a dead or cut-off server may wait for the news: 6,999 ms in lab 2, 99 in lab 3. */
   unreachableMaxMs: number;
   edits: Edits;
-  /** Whether an edit of the run may crash a server now: not where too few others would know what it knows. */
+  /** Whether an edit may crash this server now. It may not if too few others would remember the log. */
   mayCrash: (server: NodeId) => boolean;
   /** Timers fire on time. */
   isPunctual?: true | undefined;
@@ -46,13 +46,13 @@ export interface HostOptions {
   role: Role;
   /** The servers' `maxRaftState` in lab 3; −1: no bound. */
   maxRaftState: number;
-  /** What stands above Raft where that is the tester's own: lab 2d. */
+  /** The service above Raft, if the tester provides it, as in lab 2d. */
   stateMachine?: StateMachine | undefined;
   /** Called when all that an event caused has been done. */
   afterEvent: () => void | Promise<void>;
-  /** Told before each event which server is about to run: what a watchdog names when it never comes back. */
+  /** Names the server that is about to run, so that a watchdog can tell which one never came back. */
   watch?: { server: number; atUs: number } | undefined;
-  /** Told after each event of a server which of its Raft's fields have changed, as JSON (engine/realm/mailbox.ts). */
+  /** Receives the fields of its Raft that a server has changed in an event, as JSON (engine/realm/mailbox.ts). */
   inspected?: ((server: NodeId, fields: JsonText, printedAt?: string[]) => void) | undefined;
 }
 
@@ -80,14 +80,17 @@ interface Operation {
 /** What a cluster asks of whatever runs its servers: realms in this process, or processes of their own. */
 export type Hosting = Omit<Host, "incarnation" | "request" | "settle" | "held">;
 
-/** How the sentence begins about an effect that no code can make through the interface. */
+/** The beginning of the message about an effect that no code can cause through the interface. */
 const UNEARNED = "this server handed the tester an effect that the interface doesn't allow";
 
-/** Runs the servers and the clerks: hands events to their realms, and does to network, disk and clock what comes back. */
+/**
+ * Runs the servers and the clerks. It hands events to their realms, and applies their effects to network, disk and
+ * clock.
+ */
 export class Host implements Nodes {
   readonly servers: readonly Server[];
   readonly calls: Calls;
-  /** Their nodes follow those of the servers. */
+  /** The clerks' ids follow the servers' ids. */
   private readonly clerks: Process[] = [];
   private readonly budgets: Budget[];
   /** Operations under way, by number. */
@@ -113,7 +116,10 @@ export class Host implements Nodes {
     this.options.sim.stop();
   }
 
-  /** A server that was busy without a command. A k/v server gets its commands from clerks at any time, so it is none. */
+  /**
+   * Returns a server that was busy without a command. A k/v server never counts, because clerks may call it at any
+   * time.
+   */
   storm(): Storm | undefined {
     if (this.options.role !== "raft") return undefined;
     const busy = this.servers.map(({ id }) => this.budgets[id].busy);
@@ -137,7 +143,7 @@ export class Host implements Nodes {
     await this.bootProcess(server, { role, me: id, maxRaftState, state, snapshot });
   }
 
-  /** A new clerk, up at once unless the run's edits leave it out; its node. */
+  /** Creates a clerk and returns its id. It is up at once, unless the run's edits leave it out. */
   async bootClerk(): Promise<NodeId> {
     const clerk = new Process(this.servers.length + this.clerks.length);
     this.clerks.push(clerk);
@@ -177,7 +183,7 @@ export class Host implements Nodes {
   }
 
   /**
-   * Messages first, in order of arrival, then overdue timers by due time
+   * Delivers the waiting messages in order of arrival, and then the overdue timers by due time
    * (docs/students/interface.md#crash-restart-pause-kill).
    */
   resume(id: NodeId): void {
@@ -263,7 +269,7 @@ export class Host implements Nodes {
     await this.turn(server, ["fire", timer]);
   }
 
-  /** One event of one server: in, run, out, effects. */
+  /** Hands one event to a server, runs it, and applies its effects. */
   private async turn(server: Process, event: EventIn): Promise<void> {
     const { realm } = server;
     if (realm === undefined || this.stopped) return;
@@ -305,7 +311,7 @@ export class Host implements Nodes {
     if (keep !== undefined && !this.stopped) this.crash(server.id, count, effects.length - count);
   }
 
-  /** Where the run's edits let a server crash among these effects; it comes back by itself. Clerks never crash. */
+  /** Returns the effect before which an edit crashes the server, if any. It restarts by itself. Clerks never crash. */
   private editedCrash(server: Process, effects: readonly Effect[]): number | undefined {
     const { edits, sim } = this.options;
     if (!edits.hasCrashes || this.servers[server.id] === undefined) return undefined;
@@ -327,7 +333,7 @@ export class Host implements Nodes {
   private readonly isOperating = (clerk: NodeId, operation: number): boolean =>
     this.operations.get(operation)?.clerk === clerk;
 
-  /** Does one effect, which is within its server's rights. */
+  /** Applies one effect that the server is allowed to have. */
   private effect(process: Process, effect: Effect): void {
     const { id } = process;
     const server = this.servers[id];

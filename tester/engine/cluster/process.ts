@@ -12,7 +12,7 @@ export class Process {
   /** The realm that is up; `undefined` while the process is down. */
   realm: Mailbox | undefined;
   paused = false;
-  /** In the whole run: timers set, and what others or the disk could see of it (sent, saved, answered, applied). */
+  /** Counts over the whole run: the timers that it set, and its visible effects (sends, saves, answers and applies). */
   timersSet = 0;
   deeds = 0;
 
@@ -27,7 +27,7 @@ export class Process {
   lastTimer = 0;
   lastCall = 0;
 
-  /** Decides at each event whether it crashes there: how many of its effects happen, or `undefined`. */
+  /** Decides at each event whether the process crashes in it. */
   crashPlan: CrashPlan | undefined;
 
   constructor(readonly id: NodeId) {}
@@ -56,7 +56,7 @@ export class Process {
 }
 
 /**
- * Asked at each event of a server, with the event's effects (engine/realm/mailbox.ts): how many
- * of them happen before the server crashes, or `undefined` to let the event pass.
+ * Chooses where a server crashes. It gets the effects of each event in order, and returns how many of them happen
+ * before the crash, or undefined if the server survives the event.
  */
 export type CrashPlan = (effects: readonly Effect[]) => number | undefined;

@@ -1,9 +1,12 @@
-/** How a demand of {@link Differences.tieBreaker}'s half names it, so that a law can tell it from other demands. */
+/**
+ * The words by which a demand names the half of {@link Differences.tieBreaker}, so that a law can recognize that
+ * demand.
+ */
 export const HALF = "half of the cluster";
 
 /**
- * Where a protocol isn't held to what Raft owes. Each field holds the reason, a sentence that names its source; where it is
- * absent, scenarios and bounds expect what they expect of Raft.
+ * The ways in which less is demanded of a protocol than of Raft. Each field holds the reason, as a sentence with its
+ * source. Without it, scenarios and bounds expect what they expect of Raft.
  */
 export interface Differences {
   /**

@@ -2,7 +2,7 @@ import { Disk } from "./disk";
 import type { NodeId } from "../trace/event";
 import { Process } from "./process";
 
-/** The host's side of one server: what it is, apart from what happens inside its realm. */
+/** What the host knows about one server from outside its realm. */
 export class Server extends Process {
   killed = false;
 

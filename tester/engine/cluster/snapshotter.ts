@@ -5,46 +5,46 @@ import type { JsonText, NodeId } from "../trace/event";
 import type { StateMachine } from "./host";
 import type { Server } from "./server";
 
-/** A snapshot is handed down up to this long after the entry that is due for it was applied, drawn, µs. */
+/** A snapshot is handed down a random time after its last entry was applied, up to this. */
 const SNAPSHOT_WITHIN_US = 5_000;
 
 /** What the snapshotter may do. */
-export interface Below {
+export interface SnapshotterHost {
   randomness: Randomness;
-  /** Does something after a while, unless that very incarnation has ended or stands still by then. */
+  /** Runs an action after a delay, unless that incarnation has crashed or is paused by then. */
   later(server: Server, delayUs: number, action: () => Promise<void>): void;
   /** Hands a snapshot down to a server's Raft. */
   snapshot(id: NodeId, index: number, text: string): Promise<void>;
 }
 
 /**
- * The service of lab 2d. Its state is what has been applied so far, its snapshot a text that says so: of one index
- * there is one text, as all servers apply the same there (Raft §7).
+ * The service of lab 2d. Its state is what has been applied so far, and its snapshot is a text that stands for that.
+ * Each index has one text, because all servers apply the same commands (Raft §7).
  */
 export class Snapshotter implements StateMachine {
-  /** What was applied at each index, by whoever was first. */
+  /** The command that was applied first at each index. */
   private readonly log: JsonText[] = [];
-  /** Of every text that has been made, the last entry that it covers. */
+  /** The last index that each snapshot covers, by its text. */
   private readonly indices = new Map<string, number>();
-  /** Of each prefix of the log a number that depends on all of it. */
+  /** A digest of each prefix of the log. */
   private readonly digests: string[] = [""];
 
   constructor(
     /** A server is handed a snapshot at each multiple of this. */
     private readonly every: number,
-    private readonly below: Below,
-    /** Length of each text; 0 for no more than it has to say. */
+    private readonly host: SnapshotterHost,
+    /** The length of each snapshot; 0 for the shortest possible. */
     private readonly bytes = 0,
   ) {}
 
-  /** @throws Error for a text that no snapshot has: the disk holds only what a law has let pass */
+  /** @throws Error for a text that is no snapshot. The laws keep such a text from the disk. */
   indexOf(snapshot: string): number {
     const index = this.indices.get(snapshot);
     if (index === undefined) throw new Error(`no snapshot reads ${JSON.stringify(snapshot)}`);
     return index;
   }
 
-  /** What was applied at an index that has been applied by someone, as JSON. */
+  /** Returns the command that some server has applied at an index, as JSON. */
   commandAt(index: number): JsonText | undefined {
     return this.log[index - 1];
   }
@@ -52,19 +52,19 @@ export class Snapshotter implements StateMachine {
   applied(server: Server, index: number, command: JsonText): void {
     if (this.log.length === index - 1) this.log.push(command);
     if (index % this.every !== 0) return;
-    const { below } = this;
-    const delayUs = below.randomness
+    const { host } = this;
+    const delayUs = host.randomness
       .stream("snapshot", server.id, server.incarnation, index)
       .int(0, SNAPSHOT_WITHIN_US - 1);
-    below.later(server, delayUs, async () => {
-      // One that has come from the leader meanwhile covers it.
-      if (server.restored < index) await below.snapshot(server.id, index, this.textOf(index));
+    host.later(server, delayUs, async () => {
+      // A snapshot from the leader has covered this index meanwhile.
+      if (server.restored < index) await host.snapshot(server.id, index, this.textOf(index));
     });
   }
 
   /** Hands a snapshot of what a server has applied up to an index down to its Raft, due or not. */
   async handDown({ id, applied, restored }: Readonly<Server>, index = applied): Promise<void> {
-    if (index > restored && index <= applied) await this.below.snapshot(id, index, this.textOf(index));
+    if (index > restored && index <= applied) await this.host.snapshot(id, index, this.textOf(index));
   }
 
   private textOf(index: number): string {

@@ -13,7 +13,7 @@ export class Waiting {
   private waiters: Waiter[] = [];
   /** Whether the scenario has something to do before the next event. */
   private woken = false;
-  /** Time that the scenario has let pass for its own sake, µs. The rest is what it waited for the servers. */
+  /** How long the scenario has slept. It has spent the rest of the time waiting for the servers. */
   sleptUs = 0;
 
   constructor(private readonly sim: Clock) {}
@@ -55,7 +55,7 @@ export class Waiting {
     resolve();
   }
 
-  /** Looks at the conditions; called after every event. A scenario that has waited for one goes on before the next. */
+  /** Checks the conditions after an event. A scenario whose condition holds goes on before the next event. */
   look(): void | Promise<void> {
     if (this.waiters.length > 0) for (const waiter of [...this.waiters]) if (waiter.condition()) this.end(waiter, true);
     return this.wake();

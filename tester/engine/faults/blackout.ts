@@ -1,10 +1,10 @@
 import type { Cluster } from "../cluster/verbs";
 
-/** Everybody is up for up to this long before the lights go out, and then down for up to {@link DOWN_MS}. */
+/** The servers are up for a random time in this range, and then down for up to {@link DOWN_MS}. */
 const UP_MS = [400, 1_200] as const;
 const DOWN_MS = 800;
 
-/** Every server crashes at once, and comes back from what it has saved: all of it, so many times. */
+/** Crashes all servers at once and restarts them, `rounds` times, at random instants. */
 export async function blackouts(cluster: Cluster, rounds: number): Promise<void> {
   for (let round = 0; round < rounds; round++) {
     await cluster.sleep(cluster.dice.int(...UP_MS));

@@ -1,48 +1,47 @@
+/**
+ * Plans for a crash in the middle of an event. The effects of an event are ordered, and a crash keeps a prefix of them
+ * (docs/internals/determinism.md#crashes).
+ */
 import type { CrashPlan, Effect } from "../cluster/process";
 import type { ScenarioDice } from "../cluster/verbs";
 
-/**
- * Where in an event a crash falls: its effects are ordered, and a crash keeps a prefix of them
- * (docs/internals/determinism.md#crashes).
- */
-
-/** In the next event that saves, before it has: nothing of the event was ever on the disk. */
+/** Crashes in the next event that saves, just before the save. */
 export const beforeSave: CrashPlan = (effects) => {
   const save = effects.findIndex(isSave);
   return save < 0 ? undefined : save;
 };
 
-/** In the next event that saves and then speaks: what was to be said is saved, and nobody hears it. */
+/** Crashes in the next event that saves and then sends or answers, between the two. */
 export const betweenSaveAndWord: CrashPlan = (effects) => {
   const save = effects.findIndex((effect, i) => isSave(effect) && effects.slice(i + 1).some(isWord));
   return save < 0 ? undefined : save + 1;
 };
 
-/** In the next event that speaks and then saves: what was said isn't kept. */
+/** Crashes in the next event that sends or answers and then saves, between the two. */
 export const betweenWordAndSave: CrashPlan = (effects) => {
   const word = effects.findIndex((effect, i) => isWord(effect) && effects.slice(i + 1).some(isSave));
   return word < 0 ? undefined : word + 1;
 };
 
-/** In the next event that saves more than once, after the first time: half of it is on the disk. */
+/** Crashes in the next event that saves more than once, after the first save. */
 export const betweenSaves: CrashPlan = (effects) => {
   const saves = effects.flatMap((effect, i) => (isSave(effect) ? [i] : []));
   return saves.length < 2 ? undefined : saves[0] + 1;
 };
 
-/** In the next event that saves, right after everything that it did. */
+/** Crashes at the end of the next event that saves. */
 export const afterSave: CrashPlan = (effects) => (effects.some(isSave) ? effects.length : undefined);
 
-/** In the next event that answers, right after everything that it did: all that isn't saved by then is lost. */
+/** Crashes at the end of the next event that answers. Whatever the server would have saved later is lost. */
 export const afterAnswer: CrashPlan = (effects) => (effects.some(isAnswer) ? effects.length : undefined);
 
-/** In the next event that answers before it has saved anything, right after everything that it did. */
+/** Crashes at the end of the next event that answers before it has saved anything. */
 export const answeredUnsaved: CrashPlan = (effects) => {
   const answer = effects.findIndex(isAnswer);
   return answer < 0 || effects.slice(0, answer).some(isSave) ? undefined : effects.length;
 };
 
-/** As the first of these plans says that has something to say of an event. */
+/** Combines plans. In each event, the first plan that wants a crash decides. */
 export function firstOf(...plans: readonly CrashPlan[]): CrashPlan {
   return (effects) => {
     for (const plan of plans) {
@@ -53,13 +52,13 @@ export function firstOf(...plans: readonly CrashPlan[]): CrashPlan {
   };
 }
 
-/** In the next event that sends to several servers: some get the message, the others don't. */
+/** Crashes in the next event that sends several messages, after the first one. */
 export const betweenSends: CrashPlan = (effects) => {
   const sends = effects.flatMap((effect, i) => (isSend(effect) ? [i] : []));
   return sends.length < 2 ? undefined : sends[0] + 1;
 };
 
-/** Right after the first save of another snapshot than `before`. */
+/** Crashes right after the server saves a snapshot that differs from `before`. */
 export function afterSnapshot(before: string | undefined): CrashPlan {
   return (effects) => {
     const save = effects.findIndex((effect) => effect[0] === "save" && (effect[2] ?? before) !== before);
@@ -68,8 +67,8 @@ export function afterSnapshot(before: string | undefined): CrashPlan {
 }
 
 /**
- * A crash between an entry's commit and the answer to who asked for it: in the event in which the server next answers
- * anybody, once it has applied something. A service that answers in an event of its own is caught there too.
+ * Crashes between a commit and its answer: just before the server's first answer after it has applied something. That
+ * answer may be in a later event.
  */
 export function beforeAnswer(): CrashPlan {
   let hasApplied = false;
@@ -82,7 +81,7 @@ export function beforeAnswer(): CrashPlan {
   };
 }
 
-/** After so many more effects, wherever that falls. */
+/** Crashes after so many more effects, wherever that falls. */
 export function afterEffects(count: number): CrashPlan {
   let left = count;
   return (effects) => {
@@ -92,7 +91,7 @@ export function afterEffects(count: number): CrashPlan {
   };
 }
 
-/** One of these at random: mostly around a save, where what is promised and what is kept may part. */
+/** Returns a random plan. Most crash around a save, where a server may have promised more than it has saved. */
 export function drawCrash(dice: ScenarioDice): CrashPlan {
   const plans = [
     beforeSave,
@@ -119,7 +118,7 @@ function isAnswer([kind]: Effect): boolean {
   return kind === "answer";
 }
 
-/** What another server hears. */
+/** Whether another node can notice the effect. */
 function isWord(effect: Effect): boolean {
   return isSend(effect) || isAnswer(effect);
 }

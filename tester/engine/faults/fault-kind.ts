@@ -1,12 +1,12 @@
 import { reliable } from "../net/profile";
 import { NETWORK_FAULTS, type NodeId, type TraceEvent } from "../trace/event";
 
-/** What can go wrong in a run, as its trace shows it: a scenario promises some of these. */
+/** The kinds of fault that a trace can show. A scenario promises some of them. */
 export const FAULT_KINDS = [
   ...NETWORK_FAULTS,
-  /** Messages are caught; a hold that catches none is none. */
+  /** A hold catches a message. */
   "hold",
-  /** The network's dice. */
+  /** The network loses a message at random. */
   "lose",
   "duplicate",
   /** A message takes longer than any does on a healthy network, and nobody held it. */
@@ -18,7 +18,7 @@ export const FAULT_KINDS = [
   "crash within",
   /** A server boots over what it had saved. */
   "restart",
-  /** Raft hands a snapshot up: its log had been left behind, or was cut before a crash. */
+  /** Raft hands a snapshot up, because it was far behind or has restarted with one. */
   "snapshot",
 ] as const;
 export type FaultKind = (typeof FAULT_KINDS)[number];
@@ -64,7 +64,7 @@ class Delays {
   private readonly held = new Set<string>();
   private readonly resumedAtUs = new Map<NodeId, number>();
 
-  /** Whether a message arrives late by the network's doing. */
+  /** Whether the network has delayed this message. */
   isLate(event: TraceEvent): boolean {
     const { atUs } = event;
     if (event.kind === "send") this.sentAtUs.set(`request ${event.call}`, atUs);
@@ -75,7 +75,7 @@ class Delays {
     return event.kind === "return" && this.isOverdue(`reply ${event.call}`, event);
   }
 
-  /** What waited for a paused server isn't late. */
+  /** A message that waited for a paused server isn't late. */
   private isOverdue(message: string, { server, atUs }: { server: NodeId; atUs: number }): boolean {
     const sentAtUs = this.sentAtUs.get(message);
     if (sentAtUs === undefined || this.held.has(message)) return false;

@@ -1,16 +1,16 @@
 import type { Cluster } from "../cluster/verbs";
 import type { NodeId } from "../trace/event";
 
-/** What the partitioner is told. */
+/** The options of `repartition`. */
 export interface Partitions {
   rounds: number;
-  /** How long each partition lasts, ms, drawn from this to that. */
+  /** The least and the greatest duration of a partition. */
   lastMs: readonly [number, number];
   /** Clerks that are split with the servers; others reach both sides. */
   clerks?: readonly NodeId[];
 }
 
-/** One random split in two after the other; healed at the end. */
+/** Splits the cluster in two at random, again and again, and heals it at the end. */
 export async function repartition(cluster: Cluster, { rounds, lastMs, clerks = [] }: Partitions): Promise<void> {
   const [least, most] = lastMs;
   for (let round = 0; round < rounds; round++) {

@@ -5,13 +5,13 @@ import type { Message } from "../net/message";
 import { reliable, type NetworkProfile } from "../net/profile";
 import { drawCrash } from "./crash-plans";
 
-/** What a random schedule is told. */
+/** The options of `swarm`. */
 export interface SwarmOptions {
-  /** Faults drawn before the cluster is healed. */
+  /** How many faults are drawn. */
   steps: number;
   /** Whether commands are started between them. */
   commands: boolean;
-  /** Whether servers crash, too; those that are down come back, each after a while of its own. */
+  /** Whether servers crash, too. Each restarts after a random time. */
   crashes?: boolean | undefined;
 }
 
@@ -20,7 +20,7 @@ const KINDS = ["leader away", "server away", "partition", "one way", "pause", "c
 const CRASHES = ["crash", "crash within", "crash after commit", "all crash"] as const;
 type Kind = (typeof KINDS)[number] | (typeof CRASHES)[number];
 
-/** The faults of the trace that come of it, and those of crashes: what a scenario promises. */
+/** The faults that `swarm` causes without crashes, for a scenario's `promises`. */
 export const SWARM_FAULTS = [
   "disconnect",
   "partition",
@@ -32,6 +32,8 @@ export const SWARM_FAULTS = [
   "delay",
   "pause",
 ] as const;
+
+/** The faults that `swarm` adds with `crashes`. */
 export const SWARM_CRASHES = ["crash", "crash within", "restart"] as const;
 
 /** A server that is down comes back at a step of the schedule with this chance. */
@@ -40,7 +42,7 @@ const RESTART_PPM = 300_000;
 /** So many requests of earlier times arrive once more, at most. */
 const OLD_REQUESTS = 12;
 
-/** Within so long a healthy cluster commits a command, ms; else the crash comes without. */
+/** A healthy cluster commits a command within this time. After it, the crash comes without a commit. */
 const COMMIT_WITHIN_MS = 100;
 
 /** Between two faults, ms: often shorter than an election, sometimes longer. */
@@ -51,8 +53,9 @@ const GAPS_MS = [
 ] as const;
 
 /**
- * A random schedule of faults (swarm testing: each run omits some kinds, so that the others come in longer rows). Ends
- * with a drawn majority healed on a reliable network and every other server cut off, so that progress is owed.
+ * Runs a random schedule of faults. Each run omits some kinds, so that the others come in longer rows (swarm testing).
+ * At the end a random majority is healthy on a reliable network and all other servers are cut off, so a scenario can
+ * demand progress.
  */
 export async function swarm(target: Cluster, options: SwarmOptions): Promise<void> {
   const cluster = engineOf(target);
@@ -101,7 +104,7 @@ export function drawProfile({ dice }: ClusterEngine): NetworkProfile {
 async function startSome(cluster: ClusterEngine): Promise<void> {
   const { dice } = cluster;
   for (const id of cluster.servers) {
-    // Those who don't lead are asked too, now and then: they must not say that they do.
+    // Followers are asked too, now and then. They must not say that they lead.
     if (dice.chance(cluster.server(id).isLeader ? 700_000 : 100_000)) {
       for (let i = dice.int(1, 3); i > 0; i--) await cluster.start(id, cluster.command("random"));
     }
@@ -113,11 +116,11 @@ async function restartSome(cluster: ClusterEngine): Promise<void> {
   if (back.length > 0) await cluster.restart(...back);
 }
 
-/** Nobody is down any more, and nobody is going to be. */
+/** Restarts all servers, and cancels the planned crashes. */
 export async function endCrashes(cluster: ClusterEngine): Promise<void> {
   cluster.callOffCrashes();
   if (cluster.differences.forgets !== undefined) {
-    // Who has lost its log needs the others to get it back.
+    // A server that has lost its log needs the others to recover.
     cluster.become(reliable);
     cluster.heal();
   }
@@ -183,7 +186,7 @@ export async function repeatSome(cluster: ClusterEngine, requests: readonly Mess
   await cluster.deliverAgain(again, { thenWaitMs: 1 });
 }
 
-/** What the leader has just committed must be on enough disks: it crashes at once, perhaps with another server. */
+/** Crashes the leader right after a commit, perhaps with another server. The entry must be on enough disks by then. */
 async function crashAfterCommit(cluster: ClusterEngine, { commands }: SwarmOptions): Promise<void> {
   const leader = cluster.claimant();
   if (leader === undefined) return;
@@ -197,7 +200,7 @@ async function crashAfterCommit(cluster: ClusterEngine, { commands }: SwarmOptio
   for (const id of [leader, ...cluster.dice.sample(cluster.except(leader), cluster.dice.int(0, 1))]) cluster.crash(id);
 }
 
-/** The leader more often than others. */
+/** Picks a server to crash, and the leader more often than others. */
 function victim({ dice, servers }: ClusterEngine, leader: NodeId | undefined): NodeId {
   return leader !== undefined && dice.chance(400_000) ? leader : dice.pick(servers);
 }
@@ -207,7 +210,7 @@ function away(cluster: ClusterEngine, id: NodeId): void {
   else cluster.reconnect(id);
 }
 
-/** A drawn majority whole and reliable, everyone else cut off. */
+/** Heals a random majority on a reliable network, and cuts off all other servers. */
 export function healMajority(cluster: ClusterEngine): void {
   const count = cluster.dice.int(cluster.majority, cluster.size);
   const members = cluster.dice.sample(cluster.servers, count);

@@ -13,13 +13,13 @@ interface Stage {
   follower: NodeId;
   /** Gives the cluster something to do. */
   work: () => void | Promise<void>;
-  /** One drawn move, now. */
+  /** Makes one random move at once. */
   strike: (target: NodeId) => Promise<void>;
-  /** So many times: waits for something to happen, and perhaps strikes there. */
+  /** Waits for something to happen and perhaps strikes there, `steps` times. */
   wander: (steps: number) => Promise<void>;
 }
 
-/** By what the trace says when they begin. */
+/** The episodes, by the text that the trace shows when they begin. */
 export const EPISODES: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
   "faults in a row": ({ wander }) => wander(12),
   "a candidate is heard late": lateCandidate,
@@ -37,7 +37,7 @@ async function busy({ cluster, work }: Stage, rounds: number): Promise<void> {
   }
 }
 
-/** The instant at which a server leads a later term than any leader does now. */
+/** Waits until a server leads a later term than any leader does now. */
 async function nextLeader(cluster: ClusterEngine): Promise<void> {
   const ledTerm = (id: NodeId): number => (cluster.server(id).isLeader ? cluster.server(id).term : -1);
   const before = Math.max(...cluster.servers.map(ledTerm));

@@ -21,7 +21,7 @@ export const MOVES = [
 export const CRASHES = ["bounce", "bounce several", "crash within"] as const;
 export type Move = (typeof MOVES)[number] | (typeof CRASHES)[number];
 
-/** A walk waits so long for an election, and so long for anything under a leader, ms. Nothing is demanded by then. */
+/** A walk waits this long for an election, or for something to happen under a leader. It demands nothing by then. */
 export const ELECTION_MS = 1_200;
 export const HEARTBEAT_MS = 150;
 
@@ -103,7 +103,7 @@ export class Walker {
     this.holds.add(this.cluster.hold(selector));
   }
 
-  /** What was held arrives in order, in reverse, or only in part. */
+  /** Releases the messages in order, in reverse, or only in part. */
   private release(...holds: readonly Hold[]): void {
     const { cluster } = this;
     const { dice } = cluster;

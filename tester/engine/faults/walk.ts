@@ -23,7 +23,7 @@ export interface WalkOptions {
   demand: () => Promise<unknown>;
 }
 
-/** How often a move is in the urn of one episode: some lack it, and others are mostly about it. */
+/** The weights that a move may get in one episode. Some episodes lack the move, and others consist mostly of it. */
 const WEIGHTS = [0, 0, 1, 1, 4];
 
 /** What a walk can wait for: that one of these changes at some server. */
@@ -68,7 +68,7 @@ function drawUrn({ dice }: ClusterEngine, mayCrash: boolean): Move[] {
   return ["isolate", "isolate leader", ...allowed.flatMap((move) => Array<Move>(dice.pick(WEIGHTS)).fill(move))];
 }
 
-/** A drawn majority goes on, often without the leader. Then all do. */
+/** Demands progress of a random majority, often without the leader, and then of all servers. */
 async function settle(cluster: ClusterEngine, demand: WalkOptions["demand"]): Promise<void> {
   const leader = cluster.claimant();
   if (leader !== undefined && cluster.dice.chance(330_000)) {

@@ -84,7 +84,7 @@ export class Calls implements Receiver {
     return this.handling.get(request)?.call.to === node;
   }
 
-  /** The handler's answer to a request that its node works on. */
+  /** Sends a handler's answer to a request that its node works on. */
   answer(request: number, reply: JsonText): void {
     const handling = this.handling.get(request)!;
     this.handling.delete(request);
@@ -94,7 +94,7 @@ export class Calls implements Receiver {
     this.network.send("reply", to, from, number, method, reply);
   }
 
-  /** The node is down: what it was working on will not be answered, and its callers learn of it as of a dead server. */
+  /** Forgets the requests that a crashed node was working on. Their callers learn of it as they do of any dead server. */
   forget(node: NodeId): void {
     for (const [request, { call, number }] of this.handling) {
       if (call.to !== node) continue;
@@ -113,7 +113,8 @@ export class Calls implements Receiver {
     this.record({ kind: "lose", call: message.call, part, from, to, why });
     const call = this.calls.get(message.call);
     if (call === undefined || copy > 0) return;
-    // What the dice lost is known at the drawn instant; what met a dead or cut-off server, only after a longer draw.
+    // The caller learns of a random loss after the message's delay, and of a dead or cut-off server after a longer
+    // time.
     this.settleLater(call, why === "lost" ? 0 : Math.max(0, message.unreachableAtUs - this.sim.nowUs));
   }
 

@@ -1,21 +1,21 @@
 import type { Stream } from "../sim/random";
 import type { NetworkProfile } from "./profile";
 
-/** What the network's dice say of one message. */
+/** The random draws for one message. */
 export interface Fate {
   lost: boolean;
   /** From sending to arrival, µs; for a lost message, to the instant at which it is known to be lost. */
   delayUs: number;
   /** From sending to the arrival of a second copy; `undefined` for none. */
   copyDelayUs: number | undefined;
-  /** When the caller of an unreachable server learns of it: a draw in [0, `unreachableMaxUs`] from sending, µs. */
+  /** From sending until the caller learns that the server is unreachable: a draw in [0, `unreachableMaxUs`]. */
   unreachableUs: number;
 }
 
 /**
- * The fate of a message: a function of the seed, the link and the message's number on that link, and of nothing else.
- * Every draw is made whether it is used or not, so that a change of profile, or an edit that pardons one message,
- * leaves all the others as they were (docs/internals/determinism.md#randomness).
+ * Draws the fate of a message. It depends only on the seed, the link, and the message's number on that link. Every draw
+ * is made even if it isn't used, so that a change of profile or an edit of one message leaves all others as they were
+ * (docs/internals/determinism.md#randomness).
  */
 export function fateOf(profile: NetworkProfile, unreachableMaxUs: number, dice: Stream): Fate {
   const ordinaryUs = dice.int(profile.minUs, profile.maxUs);

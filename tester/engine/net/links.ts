@@ -1,8 +1,8 @@
 import type { NodeId } from "../trace/event";
 
 /**
- * Which one-way links are open. Three kinds of cut lie over each other and heal apart: servers disconnected whole, a
- * partition into groups, and single one-way cuts. A server always reaches itself.
+ * Knows which one-way links are open. Disconnections, a partition and one-way cuts add up, and each is undone
+ * separately. A server always reaches itself.
  */
 export class Links {
   private readonly disconnected = new Set<NodeId>();

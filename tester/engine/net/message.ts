@@ -7,21 +7,24 @@ export interface Message {
   readonly to: NodeId;
   /** The call's number, unique in the run. */
   readonly call: number;
-  /** Its number on its link, from 0: its fate depends on that. A duplicate has that of its original. */
+  /** Its number on its link, from 0, which decides its random fate. A duplicate has the number of its original. */
   readonly number: number;
   /** The called method, for the reply too. */
   readonly method: string;
   readonly text: JsonText;
-  /** A reply, or a request that was sent as something came from its receiver: so programs answer that use no replies. */
+  /**
+   * It is a reply, or a request sent at the instant at which a message came from its receiver. Some programs answer
+   * that way.
+   */
   readonly isAnswer: boolean;
   /** 0 for the message itself, from 1 on for the duplicates of a request. */
   readonly copy: number;
   readonly sentAtUs: number;
-  /** When its caller learns that the receiver can't be reached: an instant drawn at sending, µs. */
+  /** The instant at which its caller learns that the receiver is unreachable, if it is. */
   readonly unreachableAtUs: number;
 }
 
-/** Which messages a hold or a capture means; what isn't said matches all. */
+/** Selects messages for a hold or a capture. A field that is left out matches every message. */
 export interface Selector {
   from?: NodeId | readonly NodeId[] | undefined;
   to?: NodeId | readonly NodeId[] | undefined;
@@ -32,7 +35,7 @@ export interface Selector {
   where?: (message: Message) => boolean;
 }
 
-/** Whether a selector means a message. */
+/** Whether a selector matches a message. */
 export function matches(selector: Selector, message: Message): boolean {
   return (
     isBetween(selector, message.from, message.to) &&
@@ -46,7 +49,7 @@ function isOfPart({ part }: Selector, message: Message): boolean {
   return part === "answer" ? message.isAnswer : part === undefined || part === message.part;
 }
 
-/** Whether a selector means any message from one node to another. */
+/** Whether a selector can match messages from one node to another. */
 export function isBetween(selector: Selector, from: NodeId, to: NodeId): boolean {
   return covers(selector.from, from) && covers(selector.to, to);
 }

@@ -15,7 +15,7 @@ export interface Receiver {
   arrive(message: Message): void;
   /** A message will never arrive. */
   lose(message: Message, why: LossReason): void;
-  /** A message was caught by a hold: who waits for that may go on. */
+  /** A hold has caught a message. A scenario that waits for that may go on. */
   held(): void | Promise<void>;
 }
 
@@ -23,7 +23,7 @@ export interface Receiver {
 export interface HeldMessages {
   readonly selector: Selector;
   readonly caught: Message[];
-  /** Since it was closed: it catches only what was sent until then, µs. */
+  /** When it was closed. It catches only messages that were sent until then. */
   closedAtUs?: number;
 }
 
@@ -41,15 +41,15 @@ export interface SeenMessages {
   readonly seen: Message[];
 }
 
-/** How late a message is that an edit holds up, or its second copy: several heartbeats, and often an election. */
+/** An edit delays a message, or its second copy, by this much: several heartbeats, and often an election. */
 const EDITED_DELAY_US = 400_000;
 
-/** Pause between two messages of a burst, µs: they arrive in order, and none takes no time at all. */
+/** The gap between two messages of a burst, which keeps them in order. */
 const BURST_GAP_US = 1;
 
 /**
- * Carries messages between nodes. Each has a fate drawn from (seed, link, number on that link); links are judged at the
- * instant of delivery, requests and replies apart (docs/students/interface.md#rpc).
+ * Carries messages between nodes. Each message's fate is drawn from the seed, the link and its number on that link. A
+ * link must be open at the instant of delivery, for a request and again for its reply (docs/students/interface.md#rpc).
  */
 export class Network {
   readonly links = new Links();
@@ -76,7 +76,7 @@ export class Network {
     this.priorities = edits.priorities && new Priorities(edits.priorities);
   }
 
-  /** Sends a message; whatever becomes of it, the receiver hears. */
+  /** Sends a message. The {@link Receiver} learns whether it arrives or is lost. */
   send(part: Part, from: NodeId, to: NodeId, call: number, method: string, text: JsonText): void {
     const number = this.numberOn(from, to);
     const fate = this.draw(from, to, number);
@@ -120,7 +120,7 @@ export class Network {
     hold.closedAtUs ??= this.sim.nowUs;
   }
 
-  /** Whether messages between these nodes are caught, whatever is in them: nobody owes progress then. */
+  /** Whether a hold catches messages between these nodes whatever they say. Then no progress can be demanded. */
   isClogged(nodes: readonly NodeId[]): boolean {
     return this.holds.some(
       ({ selector, closedAtUs }) =>
@@ -166,8 +166,8 @@ export class Network {
   }
 
   /**
-   * How long the caller takes to learn that the server went down which was working on its request, µs: a draw of the
-   * request's own, so that one crash more or less moves no other.
+   * Returns how long a caller takes to learn that the server which was working on its request has crashed. Each request
+   * has its own draw, so that one crash more or less changes no other draw.
    */
   newsUs(from: NodeId, to: NodeId, number: number): number {
     return this.randomness.stream("news", from, to, number).int(0, this.unreachableMaxUs);

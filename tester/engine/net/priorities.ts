@@ -2,11 +2,11 @@ import { Randomness } from "../sim/random";
 import type { PriorityEdit } from "../trace/edits";
 import type { NodeId } from "../trace/event";
 
-/** What a link's messages take, drawn once for each link, µs: longer than a healthy link, shorter than any timer. */
+/** The range of a link's delay, which is drawn once: longer than a healthy link's, and shorter than any timer. */
 const FASTEST_US = 2_000;
 const SLOWEST_US = 30_000;
 
-/** How much later the messages of a link come that has fallen back, µs: past several heartbeats. */
+/** The extra delay of a link that has fallen back: several heartbeats. */
 const FALLEN_US = 400_000;
 
 /**
@@ -28,7 +28,7 @@ export class Priorities {
     this.changes = new Set(Array.from({ length: depth - 1 }, (_, i) => changeAt(i)));
   }
 
-  /** How long the next message takes that is sent from one node to another, µs. */
+  /** Returns the delay of the next message from one node to another. */
   delayUs(from: NodeId, to: NodeId): number {
     const link = `${from}>${to}`;
     if (this.changes.has(this.sent++)) this.fallen.set(link, this.fallen.size + 1);

@@ -15,7 +15,7 @@ export interface NetworkProfile {
   /** Messages that take up to `longUs` more: later ones overtake them. */
   longPpm: number;
   longUs: number;
-  /** Links on which it is otherwise, one direction each: `0>1`. */
+  /** Other profiles for single links, by direction: `0>1`. */
   links?: Readonly<Record<string, NetworkProfile>>;
 }
 

@@ -40,7 +40,7 @@ export class DueQueue<T extends Due> {
     return first;
   }
 
-  /** Puts `item` at the root and lets it down to its place. */
+  /** Puts `item` at the root, and moves it down to its place. */
   private sink(item: T): void {
     const { heap } = this;
     let hole = 0;

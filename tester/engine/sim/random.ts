@@ -5,14 +5,14 @@ import { BLOCK_WORDS, drawBlock, KEY_WORDS, type Key } from "./chacha";
 /** One million: rates are integers in parts per million, so that no draw needs a fraction. */
 export const ALL_PPM = 1_000_000;
 
-/** Separates these keys from any other use of the seed; counts up when the way of drawing changes. */
+/** Separates these keys from any other use of the seed. Its number goes up when the way of drawing changes. */
 const CONTEXT = "raftlab 2: the streams of a run";
 
 const WORD = 0x1_0000_0000;
 
 /**
- * Every stream that is drawn from a seed, and the numbers that tell one stream of that name from another. A draw depends
- * on its stream alone: when one fault is taken away, all draws of the others stay.
+ * The names of all random streams, and the numbers that tell streams of one name apart. A draw depends only on its
+ * stream, so removing one fault leaves the draws of all others as they were.
  */
 export interface Streams {
   /** The instants at which servers boot. */
@@ -40,8 +40,8 @@ export interface Streams {
 export type StreamName = keyof Streams;
 
 /**
- * A source of choices that tells nobody its key. Two streams of different names or numbers are independent, so a draw
- * more in one place never moves a draw in another: that is what makes edits and shrinking work.
+ * A stream of random choices that doesn't reveal its key. Streams with different names or numbers are independent, so
+ * an extra draw in one never changes a draw in another. Edits and shrinking depend on that.
  */
 export class Stream {
   private readonly block = new Int32Array(BLOCK_WORDS);
@@ -125,9 +125,8 @@ export interface Dice {
 }
 
 /**
- * All that is drawn from one seed. The seed enters through BLAKE3 alone, and each name has a key of its own. So a
- * submission that learned a whole key from what it sees of the draws would have to invert BLAKE3, or to try all seeds,
- * before it knew the seed or any other stream.
+ * All random streams of one seed. The seed enters only through BLAKE3, and each name has its own key. Even a submission
+ * that learned a whole key would have to invert BLAKE3, or try all seeds, to learn the seed or another stream.
  */
 export class Randomness {
   private readonly root: Uint8Array;
@@ -159,7 +158,7 @@ export class Randomness {
   }
 }
 
-/** Blocks of a server's dice that are drawn for it: more than most runs need. */
+/** The host draws so many blocks of a server's dice in advance, which is more than most runs need. */
 const DRAWN_BLOCKS = 16;
 
 const drawn = new Int32Array(BLOCK_WORDS);

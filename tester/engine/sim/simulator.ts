@@ -11,10 +11,10 @@ export interface Scheduled {
   action: Action | undefined;
 }
 
-/** What calls and messages need of time: a simulator has it, and so has a clock on the wall. */
+/** The clock that calls and messages use. A simulator implements it, and so does a real clock. */
 export type Clock = Pick<Simulator, "nowUs" | "at" | "after" | "cancel">;
 
-/** What a whole run needs of time. */
+/** The clock of a whole run. */
 export type RunClock = Clock & Pick<Simulator, "run" | "stop">;
 
 /**
@@ -42,7 +42,7 @@ export class Simulator {
     return this.at(this.nowUs + delayUs, action);
   }
 
-  /** Takes an action back. One already done stays done. */
+  /** Cancels an action, unless it has run already. */
   cancel(scheduled: Scheduled): void {
     scheduled.action = undefined;
   }

@@ -1,7 +1,7 @@
-/** Schemas of what strangers send: bounded, so that nobody can fill a reader's memory or a report. */
+/** Schemas for untrusted data. They have limits, so that nobody can fill a reader's memory or a report. */
 import * as z from "zod";
 
-/** Far above what is worth reading: characters of a text, and texts of a list. What is beyond is cut. */
+/** The most characters of a text, and the most texts of a list. The rest is cut. */
 const TEXT_MAX = 100_000;
 const LIST_MAX = 1_000;
 
@@ -14,8 +14,8 @@ export function text(max = TEXT_MAX): z.ZodString {
 }
 
 /**
- * A list that is cut after `max` items. Its first wrong item ends the reading: z.array() would go on, and keep a complaint
- * about each of a hundred million.
+ * A list that is cut after `max` items. Reading stops at the first wrong item. z.array() would go on, and keep an error
+ * for each of a hundred million items.
  */
 export function list<T>(item: z.ZodType<T>, max = Infinity): z.ZodType<T[]> {
   const read = (value: unknown[], context: z.RefinementCtx<unknown[]>): T[] => {

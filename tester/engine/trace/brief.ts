@@ -1,4 +1,4 @@
-/** A text cut short for a sentence: one of more than `most` characters ends in an ellipsis. */
+/** Cuts a text to `most` characters, with an ellipsis at the end. */
 export function brief(text: string, most = 60): string {
   return text.length > most ? `${text.slice(0, most - 3)}…` : text;
 }

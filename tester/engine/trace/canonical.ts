@@ -1,6 +1,6 @@
 import type { JsonText } from "./event";
 
-/** The latest text with an object in it, and its keys in order: several laws ask for the same command in a row. */
+/** Caches the latest result, because several laws ask for the same command in a row. */
 let latest = { json: "{}", text: "{}" };
 
 /** JSON with the keys of every object in order: two values are deeply equal exactly when these texts are. */
@@ -10,7 +10,7 @@ export function canonical(json: JsonText): string {
   return latest.text;
 }
 
-/** The same for a value that isn't written yet. */
+/** The same for a value that isn't JSON text yet. */
 export function canonicalOf(value: unknown): JsonText {
   return canonical(JSON.stringify(value));
 }

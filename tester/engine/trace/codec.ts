@@ -19,7 +19,7 @@ export function encode(event: TraceEvent): string {
   return line + "}";
 }
 
-/** A line made by {@link encode}, as the event that it was. */
+/** Returns the event of a line that {@link encode} made. */
 export function decode(line: string): TraceEvent {
   const event = JSON.parse(line) as Record<string, unknown>;
   for (const name of RAW_FIELDS) {

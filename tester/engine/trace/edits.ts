@@ -11,7 +11,7 @@ const EDITS_FORM =
   "at once; p7.3.60 delivers by the priorities of draw 7, three deep in 60 messages; r5.7 draws the random faults anew from " +
   "the fifth on, by draw 7; no number is above 1000000000, and no depth above 9";
 
-/** Far more than there is of anything in a run; a drawn place must be below 2³². */
+/** The largest number in an edit. No run has that many of anything, and a drawn position must be below 2³². */
 const NUMBER_MAX = 1_000_000_000;
 
 /** A schedule that is deeper finds nothing in reasonable time. */
@@ -21,7 +21,7 @@ const DEPTH_MAX = 9;
 const MESSAGE_EDITS = { m: "pardoned", l: "lost", h: "heldUp", d: "doubled" } as const;
 type MessageEdit = (typeof MESSAGE_EDITS)[keyof typeof MESSAGE_EDITS];
 
-/** What of a scenario's story may be left out; the letters of {@link EDITS_FORM}. */
+/** The parts of a scenario that an edit may leave out, by the letters of {@link EDITS_FORM}. */
 const SCENARIO_EDITS = { f: "fault", c: "command", w: "wait" } as const;
 export type ScenarioPart = (typeof SCENARIO_EDITS)[keyof typeof SCENARIO_EDITS];
 const LETTER_OF = { fault: "f", command: "c", wait: "w" } as const;
@@ -37,21 +37,19 @@ export interface PriorityEdit {
 }
 
 /**
- * Changes of a run's schedule: what a shrunk run does without, and what a searched one does otherwise. A fault, a command
- * and a wait are named by their number in the run, a message by its link and its number on that link, a crash and a
- * timer by their number at their server; all the rest of the schedule stays as it was (docs/internals/determinism.md#randomness).
+ * Changes to a run's schedule: what shrinking leaves out, and what a search alters. Faults, commands and waits are
+ * named by their number in the run, messages by their link and their number on it, and crashes and timers by their
+ * number at their server. The rest of the schedule stays as it was (docs/internals/determinism.md#randomness).
  */
 export class Edits {
   private readonly left = { fault: new Ranges(), command: new Ranges(), wait: new Ranges() };
   private readonly counts = { fault: 0, command: 0, wait: 0 };
-  /**
-   * By number: after how long a wait ends early, ms; by which draw the random faults are drawn anew from one on.
-   */
+  /** `w`: the shortened length of a wait, in ms. `r`: the draw that replaces a random fault and those after it. */
   private readonly placed = { w: new Map<number, number>(), r: new Map<number, number>() };
   private readonly taken = new Set<ScenarioPart>();
   private readonly messages = new Map<string, MessageEdit>();
   private readonly pardons = new Map<string, Ranges>();
-  /** How often, by place: a crash that has come is taken out. */
+  /** How many crashes are still to come at each place. */
   private readonly crashes = new Map<string, number>();
   private readonly early = new Set<string>();
   private pardonsAll = false;
@@ -60,11 +58,11 @@ export class Edits {
   /** The cluster's size, in place of the scenario's. */
   servers: number | undefined;
   private readonly absent = new Ranges();
-  /** When each random fault began, µs: where the run could have gone on otherwise. */
+  /** When each random fault began. A search can branch off at these instants. */
   readonly faultsAtUs: number[] = [];
-  /** What the run has come to so far and could do without, as edits, in order. */
+  /** The edits that would leave out a part of the run so far, in order. */
   readonly dispensable: string[] = [];
-  /** The waits that it has come to so far and could do with half of, as edits, in order. */
+  /** The edits that would halve a wait of the run so far, in order. */
   readonly halvable: string[] = [];
 
   /** @throws Error when `text` is not of the form {@link EDITS_FORM}; `""` changes nothing */
@@ -100,7 +98,7 @@ export class Edits {
     this.pardons.set(link, ranges);
   }
 
-  /** The number of the next fault, command or wait of the run, from 1; `undefined` where it, or who does it, is left out. */
+  /** Returns the number of the next fault, command or wait, from 1, or undefined if it or its node is left out. */
   next(part: ScenarioPart, by?: NodeId): number | undefined {
     const number = ++this.counts[part];
     if (this.left[part].has(number) || (by !== undefined && this.isAbsent(by))) {
@@ -111,7 +109,7 @@ export class Edits {
     return number;
   }
 
-  /** How much of the next wait of the run is left, of `ms`. */
+  /** Returns how much the edits leave of the next wait of `ms`. */
   nextWaitMs(ms: number): number {
     const number = this.next("wait");
     if (number === undefined) return 0;
@@ -131,32 +129,29 @@ export class Edits {
     return this.absent.has(node);
   }
 
-  /** A clerk is made; whether it boots. */
+  /** Notes a new clerk, and returns whether it boots. */
   bootsClerk(clerk: NodeId): boolean {
     if (this.isAbsent(clerk)) return false;
     this.dispensable.push(`k${clerk}`);
     return true;
   }
 
-  /** Whether the cluster, or who asks it, isn't what the scenario was written for. */
+  /** Whether the servers or the clerks differ from those that the scenario was written for. */
   get changesNodes(): boolean {
     return this.servers !== undefined || !this.absent.isEmpty;
   }
 
-  /** Whether the story is told otherwise than it was written: its own sense can't be relied on then. */
+  /** Whether the scenario runs differently from how it was written, so that its assumptions may not hold. */
   get bendsStory(): boolean {
     return this.changesNodes || this.placed.w.size > 0 || Object.values(this.left).some((ranges) => !ranges.isEmpty);
   }
 
-  /** A message met with something: it is lost, late or doubled, and could be pardoned. */
+  /** Notes that a message is lost, late or duplicated. An edit could undo that. */
   suffered(from: NodeId, to: NodeId, number: number): void {
     this.dispensable.push(`m${from}-${to}.${number}`);
   }
 
-  /**
-   * What is edited of a message, numbered from 0 on its link. A pardoned one meets with nothing: it isn't lost, doubled
-   * or late.
-   */
+  /** Returns the edit of a message, by its number on its link. A pardoned message isn't lost, duplicated or late. */
   messageEdit(from: NodeId, to: NodeId, number: number): MessageEdit | undefined {
     const link = `${from}-${to}`;
     const own = this.messages.size === 0 ? undefined : this.messages.get(`${link}.${number}`);
@@ -164,7 +159,10 @@ export class Edits {
     return own ?? (isPardoned ? "pardoned" : undefined);
   }
 
-  /** The next random fault of the run begins. @returns its number, from 1, and the draw if it and those after it are drawn anew */
+  /**
+   * Begins the next random fault. Returns its number, from 1, and the new draw if an edit redraws it and those after
+   * it.
+   */
   nextRandomFault(atUs: number): { number: number; draw: number | undefined } {
     const number = this.faultsAtUs.push(atUs);
     return { number, draw: this.placed.r.get(number) };
@@ -175,8 +173,8 @@ export class Edits {
   }
 
   /**
-   * Whether a server crashes before the effect of that number, from 1: of what it sends, saves, answers or applies. The
-   * effect doesn't happen, so its number is free again: said twice, the server crashes twice before it.
+   * Whether a server crashes before its effect of that number. Sends, saves, answers and applies count, from 1. The
+   * effect doesn't happen, so its number is used again: the same edit twice crashes the server twice before it.
    */
   takeCrash(server: NodeId, effect: number): boolean {
     const place = `${server}.${effect}`;

@@ -34,13 +34,13 @@ export type Part = "request" | "reply";
 
 /** Why a message didn't arrive. */
 export type LossReason =
-  /** the network's dice */
+  /** The network lost it at random. */
   | "lost"
-  /** the link was cut at the instant of delivery */
+  /** The link was cut at the instant of delivery. */
   | "cut"
-  /** the receiver was down, or another incarnation */
+  /** The receiver was down, or had restarted. */
   | "down"
-  /** the call had already been settled: a second reply, or one after the deadline */
+  /** The call had been settled already: this is a second reply, or one after the deadline. */
   | "late";
 
 /** A submission's own error: a throw, an unhandled rejection, a misuse of the interface, an unwritten stub. */
@@ -55,7 +55,7 @@ export interface Thrown {
   todo?: { lab: string; what: string };
 }
 
-/** The place of the innermost of a student's frames: `raft.ts:12:3`. */
+/** Returns the position of the innermost frame in the student's code: `raft.ts:12:3`. */
 export function placeIn(frames: readonly string[]): string | undefined {
   return /([\w./-]+\.ts:\d+:\d+)\)?$/.exec(frames[0] ?? "")?.[1];
 }
@@ -65,9 +65,9 @@ export function isEndless({ how }: Thrown): boolean {
   return how === "endless" || how === "busy-wait";
 }
 
-/** Faults of the network that harm it at once, as a scenario calls them. */
+/** The network faults that take effect at once. */
 export const NETWORK_FAULTS = ["disconnect", "partition", "cut", "echo"] as const;
-/** These, their cures, and what only prepares a fault. */
+/** These faults, the verbs that undo them, and those that only prepare a fault. */
 export const FAULT_VERBS = [...NETWORK_FAULTS, "reconnect", "heal", "mend", "hold", "release", "network"] as const;
 export type FaultVerb = (typeof FAULT_VERBS)[number];
 
@@ -95,8 +95,8 @@ export type DemandName = (typeof DEMAND_NAMES)[number];
 /** What an event says, apart from its number and instant. */
 export type Happening =
   /**
-   * First event of every trace: what the run is a function of, apart from the submission. `shows`: what it has to have
-   * shown by its end; laws/points.ts has the words.
+   * The first event of every trace. It names all that the run depends on, apart from the submission. `shows` lists what
+   * the run must have shown by its end (laws/points.ts).
    */
   | {
       kind: "run";
@@ -120,7 +120,9 @@ export type Happening =
   | { kind: "pause"; server: NodeId }
   | { kind: "resume"; server: NodeId }
   | { kind: "kill"; server: NodeId }
-  /** A change of the network. `fault` numbers the injuries of a run from 1, pauses and crashes included; 0 for a cure. */
+  /**
+   * A change of the network. `fault` numbers a run's faults from 1, pauses and crashes included. It is 0 for a repair.
+   */
   | { kind: "fault"; verb: FaultVerb; fault: number; text: string }
   /** A call leaves its caller. */
   | { kind: "send"; server: NodeId; to: NodeId; call: number; method: string; args: JsonText }
@@ -174,7 +176,7 @@ export type Happening =
   | { kind: "ok"; server: NodeId; operation: number; value?: string | undefined; reply?: JsonText | undefined }
   /** A deterministic budget ran out. */
   | { kind: "overrun"; server: NodeId; budget: string; limit: number; unit: string; hint: string }
-  /** A demand of the scenario was not met. The law's words live in checks/. */
+  /** A demand of the scenario was not met. laws/demands.ts has the words for it. */
   | { kind: "unmet"; demand: DemandName; servers: NodeId[]; expected: string; got: string }
   /** Last event: the scenario has ended by itself. */
   | { kind: "end" };

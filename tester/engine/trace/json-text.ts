@@ -1,12 +1,12 @@
 /**
- * JSON that came out of a submission: nobody may take for granted that it is any.
+ * Checks texts from a submission, which may not be JSON at all.
  *
  * {@link isJson} is a scan that builds no values, three times as fast as `JSON.parse` and without its garbage.
  *
  * RFC 8259's grammar, as ECMAScript's `JSON.parse` reads it; a property test holds the two against each other.
  */
 
-/** Nesting that JSON may have. Far above any honest message, far below what a recursion can't take. */
+/** The deepest nesting that is accepted. It is far above any honest message, and far below a stack overflow. */
 export const JSON_DEPTH_MAX = 100;
 
 const [TAB, NEWLINE, RETURN, SPACE] = [9, 10, 13, 32];
@@ -33,7 +33,7 @@ function skipSpace(): void {
   }
 }
 
-/** After the first digit's place; false if there is no digit. */
+/** Reads one or more digits. Returns false if there is none. */
 function digits(): boolean {
   const begin = at;
   while (isDigit(text.charCodeAt(at))) at++;
@@ -59,7 +59,7 @@ function isHex(unit: number): boolean {
   return isDigit(unit) || (unit >= 65 && unit <= 70) || (unit >= 97 && unit <= 102);
 }
 
-/** After a backslash. */
+/** Reads what follows a backslash. */
 function escape(): boolean {
   const unit = text.charCodeAt(at++);
   if (unit !== LOWER_U) return ESCAPES.includes(String.fromCharCode(unit));
@@ -126,7 +126,7 @@ export function isJson(source: string): boolean {
   return at === source.length;
 }
 
-/** What a text says; `undefined` where it isn't JSON, or is nested deeper than any honest one. */
+/** Parses a text. Returns undefined if it isn't JSON, or is nested too deeply. */
 export function parseJson(source: string): unknown {
   return isJson(source) ? (JSON.parse(source) as unknown) : undefined;
 }

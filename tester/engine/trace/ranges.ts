@@ -1,4 +1,4 @@
-/** Whole numbers, kept as the stretches that an edit names: `3` or `3-9`, both ends included. */
+/** A set of integers, kept as the ranges that an edit names: `3` or `3-9`, both ends included. */
 export class Ranges {
   private readonly stretches: (readonly [number, number])[] = [];
 
@@ -17,7 +17,7 @@ export class Ranges {
   }
 }
 
-/** The numbers in as few stretches as there are, ascending: `3-5` and `9` for 4, 3, 9, 5. */
+/** Returns the numbers as the fewest ranges, ascending: `3-5` and `9` for 4, 3, 9, 5. */
 export function stretchesOf(numbers: readonly number[]): string[] {
   const stretches: [number, number][] = [];
   for (const number of [...new Set(numbers)].sort((a, b) => a - b)) {

@@ -1,4 +1,4 @@
-/** The shape of an event: what a trace's reader may rely on, whoever wrote it. */
+/** Checks the shape of an event, so that a trace's reader can rely on it, whoever wrote the trace. */
 import { DEMAND_NAMES, FAULT_VERBS, TRACE_FORMAT, type Happening } from "./event";
 
 type Fits = (value: unknown) => boolean;
@@ -44,7 +44,7 @@ const thrown: Fits = (value) =>
   });
 const verb = oneOf(...FAULT_VERBS);
 
-/** The fields of each kind; a field more than these is nobody's affair. */
+/** The fields of each kind. Further fields are ignored. */
 const FIELDS: { readonly [K in Happening["kind"]]: Readonly<Record<string, Fits>> } = {
   run: {
     format: oneOf(TRACE_FORMAT),
@@ -104,7 +104,7 @@ export const EVENT_KINDS = Object.keys(FIELDS) as readonly Happening["kind"][];
 
 const STAMP = { n: count, atUs: count };
 
-/** What is wrong with the `run` event of a newer version's trace, after "line 1 …"; `undefined` for any other. */
+/** Returns the complaint about a trace from a newer version, to follow "line 1 …", or undefined for any other trace. */
 export function objectionToFormat({ format }: { format?: unknown }): string | undefined {
   if (typeof format !== "number" || format <= TRACE_FORMAT) return undefined;
   return `begins a trace of format ${format}, and this version of raftlab reads formats up to ${TRACE_FORMAT}: use a newer one`;

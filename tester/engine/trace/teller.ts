@@ -1,20 +1,23 @@
-/** Tells events in words, each at three lengths. Reports choose which events they tell, and never word them themselves. */
+/** Describes events in words, at three lengths. Reports choose which events to show, and take the words from here. */
 import { brief } from "./brief";
 import { isEndless, methodName, nameOf, type EventOf, type Happening, type NodeId, type TraceEvent } from "./event";
 import { OF_THE_INTERFACE, type Numbers } from "./numbers";
 import { argumentsOf, tellCall, tellResult } from "./operations";
 
-/** Says of a message what its protocol makes of it; `undefined` where that is nothing. `who` sends it to `whom`. */
+/**
+ * A protocol's descriptions of its messages, which `who` sends to `whom`. Each returns undefined for an unknown
+ * message.
+ */
 export interface MessageWords {
-  /** What the numbers of the interface are called; as there where absent. */
+  /** The protocol's names for term and index, if they differ. */
   numbers?: Numbers;
   request(send: EventOf<"send">, who: string, whom: string): string | undefined;
   reply(answer: EventOf<"answer">, request: EventOf<"send"> | undefined, who: string, whom: string): string | undefined;
-  /** What it is to lead a term, and to be in one; `S0 is leader of term 1` where absent. */
+  /** Describes a server's state. The default is `S0 is leader of term 1`. */
   state?(state: EventOf<"state">, who: string): string;
 }
 
-/** The words for one kind of event. A length that is missing says that such events aren't told there. */
+/** The words for one kind of event. If a length is missing, such events aren't shown there. */
 interface Words<Event> {
   /** Beside a node's lane in a picture, where there is little room: `= index 4`. */
   label?: (event: Event, teller: Teller) => string;
@@ -184,7 +187,7 @@ export class Teller {
   /** The requests of all calls, by number. */
   readonly sent = new Map<number, EventOf<"send">>();
 
-  /** @param words what the run's protocol makes of its messages */
+  /** @param words the protocol's descriptions of its messages */
   constructor(
     events: readonly TraceEvent[],
     private readonly servers: number,

@@ -7,7 +7,7 @@ import { isEvent, objectionToFormat } from "./shape";
 /** Appends what happens now to the trace of the run under way. */
 export type Recorder = (happening: Happening) => void;
 
-/** Characters. V8 puts a text of many pieces together quickly while it fits the processor's cache, and slowly beyond. */
+/** So many characters are hashed at once. V8 joins a text quickly only while it fits the processor's cache. */
 const HASHED_AT_ONCE = 16_384;
 
 /** The record of one run: all that verdicts, messages, timelines and statistics are computed from. */
@@ -47,8 +47,8 @@ export class Trace {
   }
 
   /**
-   * Reads what {@link jsonl} wrote, or what somebody else did: each event has the shape of one, and instants never go back.
-   * A trace of an older format is brought up to date.
+   * Reads a trace, which may be untrusted. It checks that each event has a valid shape and that time never goes back. A
+   * trace of an older format is brought up to date.
    * @throws Error that names the line which isn't an event
    */
   static parse(jsonl: string): Trace {

@@ -46,15 +46,17 @@ type KindsWith<Part> = { [K in keyof typeof PARTS]: (typeof PARTS)[K] extends Pa
 /** What begins a turn of a server. */
 export type Trigger = EventOf<KindsWith<"trigger">>;
 
-/** One event that a server was handed, with all that it did on it: the server's state changes in between, unseen. */
+/**
+ * One event that a server was handed, with all its effects. The trace doesn't show how its state changed between them.
+ */
 export interface Turn {
   server: NodeId;
   trigger: Trigger;
   /** In the order in which they were done. */
   effects: TraceEvent[];
-  /** Of a `resume`: what had arrived in the pause. Which effect belongs to which of them doesn't show. */
+  /** For a `resume`: what arrived during the pause. The trace doesn't show which effect belongs to which of these. */
   waited: Trigger[];
-  /** A crash fell into it, or the run was ended in it by what it did: what came after `effects` is not known. */
+  /** A crash or the end of the run interrupted the turn, so later effects are unknown. */
   isCut: boolean;
 }
 
@@ -99,12 +101,12 @@ function isInterruption(event: TraceEvent): boolean {
   return event.kind === "throw" || (event.kind === "crash" && event.cut > 0);
 }
 
-/** Whether the run ended with an effect of this turn: a state would be told last of all. */
+/** Whether the run ended at an effect of this turn. A complete turn reports its state last. */
 function isEndedBy({ effects }: Turn, last: TraceEvent | undefined): boolean {
   return effects.length > 0 && effects.at(-1) === last && last?.kind !== "state";
 }
 
-/** The turn that `trigger` begins; none where its server is paused: then it waits for the `resume`. */
+/** Returns the turn that `trigger` begins. At a paused server there is none, and the trigger waits for the `resume`. */
 function begin(trigger: Trigger, paused: Map<NodeId, Trigger[]>): Turn | undefined {
   const { server, kind } = trigger;
   const waited = paused.get(server);
