@@ -27,10 +27,6 @@ const withoutNode: Plugin = {
       if (!isBuiltin(path) && !ABSENT.includes(path)) return undefined;
       return { path: path.replace("node:", ""), namespace: NODES };
     });
-    // Processes become workers.
-    build.onResolve({ filter: /^\.\/pool$/ }, ({ importer }) =>
-      /[\\/]run[\\/]suite\.ts$/.test(importer) ? { path: join(PLAYGROUND, "pool.ts") } : undefined,
-    );
     // As a module of the old kind, it may lack what is imported but never used.
     build.onLoad({ filter: /.*/, namespace: NODES }, ({ path }) => {
       const isThere = existsSync(join(PLAYGROUND, "node", `${path}.ts`));

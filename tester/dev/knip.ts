@@ -6,7 +6,7 @@ export default {
     ...Object.values(OUTPUTS).map(({ entry }) => entry),
     "tester/build/{build,lab-scripts,serve-site}.ts",
     // What without-node.ts puts in the place of other files.
-    "tester/playground/{pool,node/*}.ts",
+    "tester/playground/node/*.ts",
     "{labs,tester,solutions-private}/**/*.test.ts",
   ],
   // Submissions are read as text, and so are files that test the realm's types.

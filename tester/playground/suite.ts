@@ -15,7 +15,7 @@ import { MemoryTree } from "../submission/memory-tree";
 import { Sources } from "../submission/sources";
 import { takeAssets } from "./assets";
 import type { Asked, Assets, FromSuite, Ran, RunHash, ToSuite } from "./messages";
-import { startRunners } from "./pool";
+import { startRunners, WorkerPool } from "./worker-pool";
 import { withAccount, type ExplainedResult } from "../explain/explain";
 import { ResultQueue, type Batch } from "../report/terminal/result-queue";
 
@@ -81,11 +81,13 @@ async function test({ files, lab, test: name, seeds, edits }: Asked): Promise<Ra
   const queue = new ResultQueue();
   const print = (batches: readonly Batch[]): void => batches.forEach((batch) => report.results(batch));
   let hasFailed = false;
+  const runner = new WorkerPool(compiled.program, JOBS);
   const suite = await runSuite(
     {
       impl: DEFAULT_IMPL,
       protocol,
       gated: compiled.program,
+      runner,
       base: 1,
       keepGoing: false,
       scenarios,
@@ -113,6 +115,7 @@ async function test({ files, lab, test: name, seeds, edits }: Asked): Promise<Ra
       },
     },
   );
+  runner.close();
   print(queue.release());
   report.end(suite);
   const passed = suite.scenarios.filter(({ verdict }) => verdict === "pass").length;

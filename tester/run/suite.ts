@@ -15,6 +15,7 @@ import { checkSeal } from "./gate/seal";
 import { seedsFor, type SeedChoice, type SeedCounts } from "../course/tiers";
 import { Typecheck } from "./gate/typecheck";
 import { worstVerdict } from "./verdict";
+import type { Runner } from "./runner";
 
 /** What the suite needs to know of a scenario: its children know the rest. */
 export interface Planned extends SeedCounts {
@@ -25,12 +26,12 @@ export interface Planned extends SeedCounts {
 }
 
 /**
- * Chooses one of a lab part's failures, and adds other runs to it that explain it. It makes them in `pool`, which it may
+ * Chooses one of a lab part's failures, and adds other runs to it that explain it. It makes them with `runner`, which it may
  * close. `undefined` where it adds nothing.
  */
 export type Comparer = (
   failed: readonly ScenarioResult[],
-  pool: Pool,
+  runner: Runner,
   program: Program,
 ) => Promise<ScenarioResult | undefined>;
 
@@ -60,8 +61,8 @@ export interface SuiteOptions {
   notesSituations?: boolean;
   /** What {@link gate} let through, of the one role that the scenarios have: nothing is compiled or checked again. */
   gated?: Program;
-  /** Children of {@link gated} that are there already, and stay for others: closed only where runs are given up. */
-  pool?: Pool;
+  /** Does the runs of {@link gated}, in place of a new pool of children. It is closed only if runs are given up. */
+  runner?: Runner;
   /** Asked once for each lab part with failures, after its last scenario. */
   compare?: Comparer | undefined;
   /** Run what is shown once more, to see what the servers' Rafts remember: where it failed, or whatever came of it. */
@@ -191,10 +192,10 @@ class Tally {
   }
 }
 
-/** One submission in one role: compiled and type-checked once, and run in one pool. */
+/** One submission in one role: compiled and type-checked once, and run by one runner. */
 class RoleSuite {
   private readonly tallies: Tally[];
-  private pool: Pool | undefined;
+  private runner: Runner | undefined;
   private program: Program | undefined;
   private done = 0;
   readonly results: ScenarioResult[] = [];
@@ -216,7 +217,7 @@ class RoleSuite {
       gated === undefined ? new Typecheck(impl, this.role, confinement.sandbox, { protocol }) : undefined;
     const stop = () => {
       typecheck?.stop();
-      this.pool?.close();
+      this.runner?.close();
     };
     this.options.signal?.addEventListener("abort", stop);
     let isDone = false;
@@ -228,7 +229,7 @@ class RoleSuite {
       if (error instanceof KitFault && this.options.signal?.aborted) return [];
       throw error;
     } finally {
-      if (!isDone || this.options.pool === undefined) stop();
+      if (!isDone || this.options.runner === undefined) stop();
       this.options.signal?.removeEventListener("abort", stop);
     }
   }
@@ -243,7 +244,7 @@ class RoleSuite {
     this.program = compiled.program;
     this.hash = compiled.program.hash;
     if (this.options.signal?.aborted) return [];
-    this.pool = this.options.pool ?? new Pool(compiled.program, this.options.jobs, confinement);
+    this.runner = this.options.runner ?? new Pool(compiled.program, this.options.jobs, confinement);
     const work = this.work();
     // It may fail before anybody waits for it below.
     work.catch(() => undefined);
@@ -263,7 +264,7 @@ class RoleSuite {
       this.results.push(result);
       this.listener.scenario?.(result, this.program!);
       const isLast = this.options.endsAfter?.(result) ?? false;
-      if (isLast) this.pool!.close();
+      if (isLast) this.runner!.close();
       if (isLast || this.tallies[i + 1]?.scenario.lab !== result.lab) await this.compare(result.lab);
       if (isLast) return;
     }
@@ -274,11 +275,11 @@ class RoleSuite {
     const { compare, signal } = this.options;
     const failed = this.results.filter((each) => each.lab === lab && each.verdict === "fail");
     if (failed.length === 0 || compare === undefined || signal?.aborted) return;
-    const pool = this.pool!.beside();
-    const stop = (): void => pool.close();
+    const runner = this.runner!.beside();
+    const stop = (): void => runner.close();
     signal?.addEventListener("abort", stop);
     try {
-      const compared = await compare(failed, pool, this.program!);
+      const compared = await compare(failed, runner, this.program!);
       if (compared === undefined) return;
       this.results[this.results.findIndex(({ shown }) => shown?.token === compared.shown?.token)] = compared;
       this.listener.compared?.(compared, this.program!);
@@ -296,7 +297,7 @@ class RoleSuite {
     if (!isWanted || trace === undefined || shown === undefined) return result;
     const { seed, edits, traceHash } = shown;
     try {
-      const again = await this.pool!.run({ lab, scenario: name, seed, edits, trace: "never", inspects: true });
+      const again = await this.runner!.run({ lab, scenario: name, seed, edits, trace: "never", inspects: true });
       return again.outcome.traceHash === traceHash ? { ...result, states: again.states } : result;
     } catch {
       // Given up, or the machine's fault: the verdict stands, and the picture does without.
@@ -332,7 +333,7 @@ class RoleSuite {
       tally.begin();
     };
     try {
-      return await this.pool!.run(
+      return await this.runner!.run(
         { lab, scenario, seed, edits, trace, ...(notesSituations && { situations: true }) },
         begins,
       );

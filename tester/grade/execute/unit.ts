@@ -52,7 +52,7 @@ export async function runUnit(
   const beganAtMs = performance.now();
   let cpuMs = 0;
   for (let attempts = 1; ; attempts++) {
-    const suite = await pools.use(gated, (pool) => runOnce({ impl, gated, pool }, lab, conditions));
+    const suite = await pools.use(gated, (runner) => runOnce({ impl, gated, runner }, lab, conditions));
     const repetition = await repetitionOf(suite, gated, lab, conditions);
     if (conditions.signal.aborted) return undefined;
     cpuMs += cpuOf(suite) + repetition.cpuMs;
@@ -64,7 +64,7 @@ export async function runUnit(
 }
 
 async function runOnce(
-  submission: Required<Pick<SuiteOptions, "impl" | "gated" | "pool">>,
+  submission: Required<Pick<SuiteOptions, "impl" | "gated" | "runner">>,
   lab: LabPlan,
   conditions: UnitConditions,
 ): Promise<SuiteResult> {

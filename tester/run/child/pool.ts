@@ -1,3 +1,4 @@
+/** The runner for Node: it keeps child processes, and decides what a run that took too much or had no answer comes to. */
 import pLimit from "p-limit";
 import type { Program } from "../../engine/realm/program";
 import { kitRoot } from "../../base/kit-root";
@@ -8,6 +9,7 @@ import type { Mode, RunReply, RunRequest } from "./child-messages";
 import { brokenDownOutcome, runawayOutcome, unknownOutcome, unloadableOutcome } from "./runaway";
 import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
 import { ChildRunner, type Ending } from "./child-runner";
+import type { Runner } from "../runner";
 
 /** A run took too much, and its child is gone. */
 type Excessive = Extract<Ending, { kind: "cpu" | "memory" }>;
@@ -24,7 +26,7 @@ function isExcessive(ending: Ending): ending is Excessive {
 }
 
 /** Runs one submission in up to `jobs` children, which live from run to run. */
-export class Pool {
+export class Pool implements Runner {
   private readonly limit: pLimit.Limit;
   private readonly positions: Positions;
   private readonly idle: ChildRunner[] = [];
@@ -45,16 +47,10 @@ export class Pool {
     this.positions = new Positions(program.map);
   }
 
-  /** A further pool for the same program that takes turns with this one, and can be closed by itself. */
   beside(): Pool {
     return new Pool(this.program, this.limit, this.confinement, this.kit);
   }
 
-  /**
-   * Does one run, as soon as its turn comes: first come, first served. `begins` is called when it comes.
-   * @throws GivenUp when the pool was closed meanwhile
-   * @throws KitFault when there can be no verdict
-   */
   run(request: RunRequest, begins?: () => void): Promise<RunReply> {
     return this.limit(async () => {
       if (this.hasClosed) throw new GivenUp();

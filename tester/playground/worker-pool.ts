@@ -1,4 +1,4 @@
-/** The pool of run/child/pool.ts, with workers in the place of processes: the build of the playground puts it there. */
+/** The runner of the playground: it has workers in place of processes. */
 import pLimit from "p-limit";
 import type { Program } from "../engine/realm/program";
 import { GivenUp, KitFault } from "../base/fault";
@@ -6,6 +6,7 @@ import type { RunReply, RunRequest } from "../run/child/child-messages";
 import { assets } from "./assets";
 import type { FromRunner, ToRunner } from "./messages";
 import { startWorker } from "./start-worker";
+import type { Runner } from "../run/runner";
 
 /** Workers that have nothing to do. A new one would have to learn again which functions matter: half of the first suite's time. */
 const spare: Worker[] = [];
@@ -16,7 +17,7 @@ export function startRunners(count: number): void {
 }
 
 /** Runs one submission in up to `jobs` workers, which live from run to run, and then serve the next submission. */
-export class Pool {
+export class WorkerPool implements Runner {
   private readonly limit: pLimit.Limit;
   private readonly idle: Worker[] = [];
   private isClosed = false;
@@ -28,15 +29,10 @@ export class Pool {
     this.limit = typeof jobs === "number" ? pLimit(jobs) : jobs;
   }
 
-  /** A further pool for the same program that takes turns with this one, and can be closed by itself. */
-  beside(): Pool {
-    return new Pool(this.program, this.limit);
+  beside(): Runner {
+    return new WorkerPool(this.program, this.limit);
   }
 
-  /**
-   * Does one run, as soon as its turn comes. `begins` is called when it comes.
-   * @throws GivenUp when the pool was closed meanwhile
-   */
   run(request: RunRequest, begins?: () => void): Promise<RunReply> {
     return this.limit(async () => {
       if (this.isClosed) throw new GivenUp();
