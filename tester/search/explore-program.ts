@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { BUILT } from "../base/outputs";
 import { Explorer, type Bounds, type Coverage } from "./explorer";
-import { Journal } from "./journal";
+import { searchJournal } from "./journal";
 import { projectRoot } from "../base/kit-root";
 import { GivenUp } from "../base/fault";
 import { kitIdentity } from "../run/kit-identity";
@@ -27,7 +27,7 @@ export async function exploreProgram(
 ): Promise<{ coverage: Coverage; isComplete: boolean; wallMs: number }> {
   const name = `${bounds.lab}-${bounds.servers}-${bounds.deviations}-${bounds.within}-${bounds.seed}-${program.hash.slice(0, 12)}`;
   const file = join(projectRoot(), BUILT, "explore", `${name}.jsonl`);
-  const journal = new Journal(file, { ...bounds, kit: kitIdentity().hash, submission: program.hash }, plan.isFresh);
+  const journal = searchJournal(file, { ...bounds, kit: kitIdentity().hash, submission: program.hash }, plan.isFresh);
   if (journal.size > 0) plan.resumes(journal.size);
   const pool = new Pool(program, plan.jobs);
   plan.signal.addEventListener("abort", () => pool.close());
@@ -35,8 +35,8 @@ export async function exploreProgram(
   let coverage: Coverage = { runs: 0, alike: 0, found: [], unknown: 0 };
   const explorer = new Explorer(bounds, {
     run: (request) => pool.run(request),
-    isDone: (edits) => journal.isDone(edits),
-    done: (edits) => journal.done(edits),
+    isDone: (edits) => journal.get(edits) !== undefined,
+    done: (edits) => journal.add({ edits }),
     progress: (now, total) => {
       coverage = now;
       plan.progress(now.runs, total);

@@ -1,9 +1,7 @@
 /** Runs a guided search on a program for a given time, and keeps what it has learned for the next time. */
-import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../base/outputs";
 import { GuidedSearch, walksOf, type Knowledge, type Story } from "./guided-search";
-import { writeWholeFile } from "../base/whole-file";
 import { projectRoot } from "../base/kit-root";
 import { GivenUp } from "../base/fault";
 import { kitIdentity } from "../run/kit-identity";
@@ -15,6 +13,7 @@ import type { RunName } from "../course/token";
 import { Randomness } from "../engine/sim/random";
 import type { Scenario } from "../course/choose-tests";
 import type { Program } from "../engine/realm/program";
+import { Checkpoint } from "../base/checkpoint";
 
 /** Runs that are drawn at a time. The search learns only between batches, so the number of jobs doesn't change it. */
 const BATCH = 16;
@@ -44,7 +43,8 @@ export async function searchProgram(
   const { forMs } = plan;
   const pool = new Pool(program, plan.jobs);
   plan.signal.addEventListener("abort", () => pool.close());
-  const kept = new KeptSearch(`${program.hash.slice(0, 12)}-${plan.name.replace(/\W/g, "-")}`);
+  const file = `${program.hash.slice(0, 12)}-${plan.name.replace(/\W/g, "-")}.json`;
+  const kept = new Checkpoint<Knowledge>(join(projectRoot(), BUILT, "search", file), kitIdentity().hash);
   const known = plan.isFresh ? undefined : kept.read();
   const endsAtMs = performance.now() + forMs;
   const run = (name: RunName): Promise<RunReply> => pool.run({ ...name, trace: "unless passed", situations: true });
@@ -82,28 +82,4 @@ function groupsOf(chosen: readonly Scenario[]): Story[][] {
   const walks = labs.filter((lab) => scenariosOf(lab).every((test) => chosen.includes(test))).flatMap(walksOf);
   const tests = chosen.map(({ lab, name: scenario }) => ({ lab, scenario }));
   return walks.length === 0 ? [tests] : [tests, walks];
-}
-
-/** What a search of a submission has learned, in a file, for the next time. */
-class KeptSearch {
-  private readonly file: string;
-  private readonly kit = kitIdentity().hash;
-
-  constructor(name: string) {
-    this.file = join(projectRoot(), BUILT, "search", `${name}.json`);
-  }
-
-  read(): Knowledge | undefined {
-    if (!existsSync(this.file)) return undefined;
-    try {
-      const { kit, ...knowledge } = JSON.parse(readFileSync(this.file, "utf8")) as Knowledge & { kit: string };
-      return kit === this.kit ? knowledge : undefined;
-    } catch {
-      return undefined;
-    }
-  }
-
-  write(knowledge: Knowledge): void {
-    writeWholeFile(this.file, JSON.stringify({ kit: this.kit, ...knowledge }));
-  }
 }

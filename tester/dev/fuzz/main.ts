@@ -4,12 +4,10 @@
  */
 import "../../load-course";
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
 import { Socket } from "node:net";
 import { join } from "node:path";
 import { interruptSignal } from "../../cli/interrupt";
 import { say, sayAside } from "../../cli/say";
-import { writeWholeFile } from "../../base/whole-file";
 import { kitRoot } from "../../base/kit-root";
 import { progressOn } from "../../report/terminal/progress";
 import { builtFile } from "../../run/kit-identity";
@@ -20,6 +18,7 @@ import { Draws, type Drawn } from "./boundaries";
 import { judge } from "./boundary";
 import { CASES_FD, CaseProcess, type Answer } from "./case-process";
 import { keep } from "./corpus";
+import { Checkpoint } from "../../base/checkpoint";
 
 /** CPU time of a case, both times together. Honest ones take less than one second. */
 const LIMIT_MS = 20_000;
@@ -30,8 +29,6 @@ const TOLD_MAX = 2_000;
 
 /** How far a seed's cases have come. */
 interface CaseProgress {
-  /** Hash of the built kit: for another one all begins anew. */
-  kit: string;
   done: number;
   findings: number;
   /** Of all that was told so far, hex: two runs were the same exactly when these are. */
@@ -44,19 +41,12 @@ function hashOf(...texts: readonly (string | Buffer)[]): string {
   return hash.digest("hex");
 }
 
-/** Where it goes on; at the beginning with FRESH. */
-function stageIn(file: string): CaseProgress {
-  const kit = hashOf(...(["fuzz.js", "cli.js", "child.js", "inside.js"] as const).map((name) => builtFile(name)));
-  const fresh = { kit, done: 0, findings: 0, digest: "" };
-  if (process.env.FRESH || !existsSync(file)) return fresh;
-  const before = JSON.parse(readFileSync(file, "utf8")) as CaseProgress;
-  return before.kit === kit ? before : fresh;
-}
-
 async function campaign(seed: number, total: number, only: string): Promise<number> {
   const file = join(kitRoot(), ".raftlab", "fuzz", `${seed}${only}.json`);
-  const stage = stageIn(file);
-  const note = (): void => writeWholeFile(file, `${JSON.stringify(stage)}\n`);
+  // The cases reach far more code than the kit's hash covers.
+  const kit = hashOf(...(["fuzz.js", "cli.js", "child.js", "inside.js"] as const).map((name) => builtFile(name)));
+  const checkpoint = new Checkpoint<CaseProgress>(file, kit);
+  const stage = (process.env.FRESH ? undefined : checkpoint.read()) ?? { done: 0, findings: 0, digest: "" };
   if (stage.done > 0) say(line`Going on after ${stage.done} cases (FRESH=1 begins anew).`);
   const draws = new Draws(seed, only);
   const judging = new CaseProcess([__filename, "judge", String(seed), only], LIMIT_MS);
@@ -72,12 +62,12 @@ async function campaign(seed: number, total: number, only: string): Promise<numb
       tell(stage.done, draws.case(stage.done), answer);
     }
     stage.digest = hashOf(stage.digest, answer.hash);
-    if (++stage.done % NOTED_EVERY === 0) note();
+    if (++stage.done % NOTED_EVERY === 0) checkpoint.write(stage);
     progress.update(stage.done, total);
   }
   judging.end();
   progress.clear();
-  note();
+  checkpoint.write(stage);
   const { done, findings, digest } = stage;
   say(
     line`${done} cases of seed ${seed}, ${findings} findings. Hash of all that was told: ${shownLine(digest.slice(0, 16))}`,

@@ -1,0 +1,25 @@
+/** The checkpoint with which long work resumes: one state in a file of JSON, replaced as a whole. */
+import { existsSync, readFileSync } from "node:fs";
+import { withFile } from "./machine-error";
+import { parsedJson } from "./text/json";
+import { writeWholeFile } from "./whole-file";
+
+export class Checkpoint<State extends object> {
+  /** @param kit a hash of the code that the state depends on */
+  constructor(
+    private readonly file: string,
+    private readonly kit: string,
+  ) {}
+
+  /** Returns the saved state. Returns undefined, so that the work starts over, if it is missing, damaged or another kit's. */
+  read(): State | undefined {
+    if (!existsSync(this.file)) return undefined;
+    const stored = parsedJson(withFile(this.file, () => readFileSync(this.file, "utf8")));
+    const { kit, ...state } = (stored ?? {}) as { kit?: unknown };
+    return kit === this.kit ? (state as State) : undefined;
+  }
+
+  write(state: State): void {
+    writeWholeFile(this.file, `${JSON.stringify({ kit: this.kit, ...state })}\n`);
+  }
+}
