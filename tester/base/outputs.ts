@@ -18,7 +18,8 @@ export type Place = "kit" | "handout" | "package" | "gradescope";
 /** One built file. One that no place ships is built by its name when a command needs it. */
 export interface Output {
   entry: string;
-  runner: Runner;
+  /** `"build"` for data that the build works out with the entry. */
+  runner: Runner | "build";
   shippedIn: readonly Place[];
 }
 
@@ -40,6 +41,7 @@ const TABLE = {
   "compile-child.js": { entry: "tester/submission/compiler/compile-child.ts", runner: "node", shippedIn: EVERYWHERE },
   "live-child.js": { entry: "tester/live/node/child.ts", runner: "node", shippedIn: FOR_STUDENTS },
   "inside.js": { entry: "tester/engine/realm/inside/main.ts", runner: "realm", shippedIn: EVERYWHERE },
+  "hashes.json": { entry: "tester/build/kit-hashes.ts", runner: "build", shippedIn: EVERYWHERE },
   // The labs' jest suites.
   "lab.js": { entry: "tester/cli/jest/lab.ts", runner: "node", shippedIn: FOR_JEST },
   "environment.js": { entry: "tester/cli/jest/environment.ts", runner: "node", shippedIn: FOR_JEST },

@@ -2,9 +2,11 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type BuildOptions, type OutputFile } from "esbuild";
-import { BUILT, EXTERNALS, OUTPUTS, type OutputName, type Runner } from "../base/outputs";
-import { findLabs } from "./course/lab-files";
+import { BUILT, builtPath, EXTERNALS, OUTPUTS, type OutputName, type Runner } from "../base/outputs";
+import { findLabs, type LabFiles } from "./course/lab-files";
 import { withLabs } from "./course/lab-list";
+import { hashKit } from "./kit-hashes";
+import { jsonFile } from "../base/text/json";
 
 /** How a file is bundled for what runs it. */
 const BUNDLING = {
@@ -31,6 +33,7 @@ function replace({ path, contents }: OutputFile): void {
 /**
  * Returns these files as they are built, and writes nothing. esbuild prints what is wrong with a source.
  * @param more options that only these files need; its plugins come before the one that finds the labs
+ * @param parts the lab parts that the built kit has
  * @throws Error if one can't be built
  * @throws UsageError if a file in labs/ can't be added to its lab part
  */
@@ -38,8 +41,9 @@ export async function bundled(
   kit: string,
   names: readonly OutputName[],
   more: BuildOptions = {},
+  parts: readonly LabFiles[] = findLabs(kit),
 ): Promise<OutputFile[]> {
-  const plugins = [...(more.plugins ?? []), withLabs(kit, findLabs(kit))];
+  const plugins = [...(more.plugins ?? []), withLabs(kit, parts)];
   const built = (Object.keys(BUNDLING) as Runner[]).map(async (runner) => {
     const own = names.filter((name) => OUTPUTS[name].runner === runner);
     const entryPoints = own.map((name) => ({ in: OUTPUTS[name].entry, out: name.replace(/\.\w+$/, "") }));
@@ -47,7 +51,21 @@ export async function bundled(
     const options = { ...BUNDLING[runner], ...places, logLevel: "warning", ...more, plugins } as const;
     return (await build({ ...options, write: false })).outputFiles;
   });
-  return (await Promise.all(built)).flat();
+  const hashes = hashesFile(kit, names, parts);
+  // A broken source fails both, and the bundler's error is the one that was printed.
+  hashes.catch(() => undefined);
+  return [...(await Promise.all(built)).flat(), ...(await hashes)];
+}
+
+/** Returns the file with the kit's hashes, if it is asked for. */
+async function hashesFile(
+  kit: string,
+  names: readonly OutputName[],
+  parts: readonly LabFiles[],
+): Promise<OutputFile[]> {
+  if (!names.includes("hashes.json")) return [];
+  const text = jsonFile(await hashKit(kit, parts));
+  return [{ path: join(kit, builtPath("hashes.json")), contents: Buffer.from(text), text, hash: "" }];
 }
 
 /** Builds these files into the kit's folder of built files. It throws as {@link bundled} does. */

@@ -5,7 +5,7 @@ import { projectRoot } from "../base/kit-root";
 import { progressOn } from "../report/terminal/progress";
 import { resultsOf } from "../report/results";
 import { widthOf } from "../report/terminal/width";
-import { kitIdentity } from "../run/kit-identity";
+import { kitIdentity, labHashes } from "../run/kit-identity";
 import { machineSentence, withFile } from "../base/machine-error";
 import type { SuiteResult } from "../run/result";
 import { isOnline, labsAbout, pointsElsewhere, protocolOfLab } from "../course/registry";
@@ -62,7 +62,7 @@ export function writeAsked(file: string, text: string): void {
 /** Writes the results as docs/reference/json.md says. */
 export function writeResults(file: string, suite: SuiteResult, seeds: SeedChoice, base: number): void {
   const results = resultsOf(withAccounts(suite), {
-    kit: kitIdentity(),
+    kit: { ...kitIdentity(), labs: labHashes("open") },
     seeds: { choice: showSeeds(seeds), base },
     verdict: verdictOf(suite),
     exitCode: exitCodeOf(suite),

@@ -1,11 +1,11 @@
 /** Where a set of grades comes from: all that two sets must have in common to be one class's. */
 import { createHash } from "node:crypto";
 import * as z from "zod";
-import type { KitIdentity } from "../run/result";
 import type { Candidate } from "./intake/candidate";
 import type { LateRule } from "./roster/lateness";
 import { planHash, type LabPlan, type Plan } from "./plan";
 import { DATE_ORDERS } from "./roster/time/day";
+import type { GraderKit } from "./execute/grader-kit";
 
 const count = z.number().int().nonnegative();
 
@@ -24,7 +24,14 @@ const labSchema = z.strictObject({
 });
 
 export const provenanceSchema = z.strictObject({
-  kit: z.strictObject({ version: z.string(), hash: z.string(), nodeMajor: count }),
+  kit: z.strictObject({
+    version: z.string(),
+    hash: z.string(),
+    nodeMajor: count,
+    /** The kit's hash for each lab part that was graded; absent in grades of an older kit, like the next field. */
+    labs: z.record(z.string(), z.string()).optional(),
+    explanations: z.string().optional(),
+  }),
   /** Fingerprint of the salt; absent where no seed is hidden. */
   salt: z.string().optional(),
   runsAll: z.boolean(),
@@ -57,11 +64,12 @@ interface Circumstances {
 export function provenanceOf(
   all: readonly Pick<Candidate, "name" | "hash" | "dialect">[],
   { labs, runsAll, salt }: Plan,
-  { version, hash, nodeMajor }: KitIdentity,
+  kit: GraderKit,
   { late, shard, settings, hunt }: Circumstances = {},
 ): Provenance {
+  const hashes = kit.labs && Object.fromEntries(labs.map(({ lab }) => [lab, kit.labs![lab]]));
   return {
-    kit: { version, hash, nodeMajor },
+    kit: { ...kit, labs: hashes },
     salt,
     runsAll,
     labs: labs.map(labOf),
@@ -101,9 +109,20 @@ export function waysChanged(before: Provenance, now: Provenance): string[] {
   return differences(before, now).map(([what, was, is]) => `${what}: ${is}, instead of ${was}`);
 }
 
+type Aspect = [what: string, of: (each: Provenance) => unknown];
+
+/** Within one version, a lab part that isn't graded may differ. */
+function kitAspect(one: GraderKit, other: GraderKit): Aspect {
+  if (one.version !== other.version || one.labs === undefined || other.labs === undefined)
+    return ["another version of raftlab", ({ kit }) => `${kit.version} (${kit.hash.slice(0, 12)})`];
+  const changed = Object.keys(one.labs).filter((lab) => (other.labs![lab] ?? one.labs![lab]) !== one.labs![lab]);
+  const hashesOf = ({ kit }: Provenance) => changed.map((lab) => `${lab}: ${kit.labs![lab].slice(0, 12)}`).join(", ");
+  return ["other code or bounds for its tests", hashesOf];
+}
+
 function differences(one: Provenance, other: Provenance): [what: string, first: unknown, second: unknown][] {
-  const aspects: [what: string, of: (each: Provenance) => unknown][] = [
-    ["another version of raftlab", ({ kit }) => `${kit.version} (${kit.hash.slice(0, 12)})`],
+  const aspects: Aspect[] = [
+    kitAspect(one.kit, other.kit),
     ["another Node major", ({ kit }) => kit.nodeMajor],
     ["other labs", ({ labs }) => labs.map(({ lab }) => lab).join(", ")],
     ["another --run-all", ({ runsAll }) => (runsAll ? "yes" : "no")],

@@ -123,6 +123,8 @@ export const unitSchema = doneSchema.extend({
   submissionHash: z.string(),
   /** Of kit, Node major and plan. */
   groundHash: z.string(),
+  /** The hash of the code that worded its failures; absent in lines of an older kit. */
+  explanations: z.string().optional(),
 });
 
 export type TestGrade = z.infer<typeof testSchema>;

@@ -12,7 +12,7 @@ import { LATEST_FILE, latestResults } from "../cli/latest-results";
 import { mergeFolders } from "../grade/class/merge-folders";
 import { saltFrom } from "../grade/class/salt-option";
 import { takeHint } from "../cli/student/failure/taken-hints";
-import { Journal } from "../grade/execute/journal";
+import { GradeJournal } from "../grade/execute/journal";
 import { seedsOfGrade } from "../grade/plan";
 import { judgeRecord } from "../live/record/judged-record";
 import { historySchema } from "../history/report/json";
@@ -98,6 +98,8 @@ test("fields of a later version are skipped", () => {
     writeFileSync(at(`later/${name}`), withMore(`0.2/shard-1/${name}`));
   writeFileSync(at("later/key.json"), withMore("0.2/hunt-key.json"));
   expect(gradesFileIn(at("later"))).toEqual(gradesFileIn(at("0.2/shard-1")));
-  expect(new Journal(at("later/journal.jsonl")).all()).toEqual(new Journal(at("0.2/shard-1/journal.jsonl")).all());
+  expect(new GradeJournal(at("later/journal.jsonl")).all()).toEqual(
+    new GradeJournal(at("0.2/shard-1/journal.jsonl")).all(),
+  );
   expect(huntKeyIn(at("later/key.json"))).toEqual(huntKeyIn(at("0.2/hunt-key.json")));
 });

@@ -67,7 +67,12 @@ const scenarioSchema = z.strictObject({
 
 export const resultsSchema = z.strictObject({
   format: z.literal("raftlab/results/1"),
-  kit: z.strictObject({ version: z.string(), hash: z.string(), nodeMajor: count }),
+  kit: z.strictObject({
+    version: z.string(),
+    hash: z.string(),
+    nodeMajor: count,
+    labs: z.record(z.string(), z.string()).optional(),
+  }),
   submission: z.strictObject({ impl: z.string(), hash: z.string().optional() }),
   seeds: z.strictObject({ choice: z.string(), base: count }),
   verdict: verdictSchema,

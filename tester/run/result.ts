@@ -9,9 +9,11 @@ export type { Violation } from "../laws/violation";
 /** What, apart from the submission, a run's trace depends on. */
 export interface KitIdentity {
   version: string;
-  /** SHA-256 of the built code that runs a submission, hex. */
+  /** SHA-256 of all that decides a verdict, hex. */
   hash: string;
   nodeMajor: number;
+  /** The same hash for each lab part alone, by its name. */
+  labs?: Record<string, string> | undefined;
 }
 
 /** What a list or a report shows of a scenario. */

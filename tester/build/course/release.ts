@@ -18,6 +18,8 @@ export interface Release {
   root: string;
   /** The released lab parts, in order. */
   labs: readonly string[];
+  /** Their files, without the hidden ones. */
+  parts: readonly LabFiles[];
   /** The settings that concern these. */
   settings: Settings;
   /** The students' versions of the kit's files that name lab parts and tests, by path. */
@@ -86,10 +88,11 @@ export function releaseOf(root: string, released: readonly string[] = labNames()
   const settings = settingsFor(parts, courseSettings());
   const seeds = JSON.parse(readFileSync(join(root, GRADE_SEEDS), "utf8")) as Record<string, number>;
   const keys = openTests(parts).map(({ key }) => key);
+  const open = parts.map((part) => ({ ...part, hidden: [] }));
   const texts = new Map([
-    [LAB_LIST, labList(parts.map((part) => ({ ...part, hidden: [] })))],
+    [LAB_LIST, labList(open)],
     ["raftlab.config.ts", settingsText(settings)],
     [GRADE_SEEDS, jsonFile(only(seeds, keys))],
   ]);
-  return { root, labs: parts.map(({ lab }) => lab), settings, texts, plugin: withTexts(root, texts) };
+  return { root, labs: parts.map(({ lab }) => lab), parts: open, settings, texts, plugin: withTexts(root, texts) };
 }

@@ -6,14 +6,7 @@ import { kitVersion } from "../../run/kit-identity";
 import { BUNDLED_NODE, withNode } from "./node";
 import { runtimeManifests, type LockFile } from "../runtime-lock";
 import { jsonFile } from "../../base/text/json";
-
-/** The declarations that submissions are checked against. */
-export const DECLARATIONS = [
-  "tester/api.ts",
-  "tester/submission/type-check/required-classes.ts",
-  "tester/realm/globals.d.ts",
-  "tester/submission/type-check/lib.ts",
-];
+import { DECLARATIONS } from "../../submission/type-check/declarations";
 
 /** Of the kit, what grading a submission needs. */
 const KIT_FILES = [...outputsOf("gradescope").map(builtPath), ...DECLARATIONS];

@@ -8,7 +8,7 @@ import { BUILT, builtPath, outputsOf, packagesFor } from "../../base/outputs";
 import { bundled } from "../bundling";
 import type { Release } from "../course/release";
 import { withWholeLabs } from "../lab-scripts";
-import { DECLARATIONS } from "../gradescope/bundle";
+import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { runtimeManifests, type LockFile, type RuntimeManifests } from "../runtime-lock";
 import { jsonFile } from "../../base/text/json";
 import type { Contents } from "../../base/written-folder";
@@ -57,7 +57,7 @@ async function tarballOf(release: Release, kit: Kit, dependencies: object): Prom
   const exports = { ".": kit.manifest.exports["."], "./package.json": "./package.json" };
   const manifest = { name: "raftlab", version, description: DESCRIPTION, license, engines, bin, exports, dependencies };
   // The kit's own built files have all lab parts and the hidden tests.
-  const built = await bundled(release.root, outputsOf("package"), { plugins: [release.plugin] });
+  const built = await bundled(release.root, outputsOf("package"), { plugins: [release.plugin] }, release.parts);
   const files = [
     { name: "package/package.json", data: jsonFile(manifest) },
     ...["LICENSE", ...DECLARATIONS].map((path) => ({ name: `package/${path}`, data: kit.bytes(path) })),

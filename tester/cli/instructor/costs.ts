@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { Journal } from "../../grade/execute/journal";
+import { GradeJournal } from "../../grade/execute/journal";
 import type { Unit } from "../../grade/result";
 import { EXIT } from "../../run/outcome";
 import { labNames } from "../../course/registry";
@@ -33,7 +33,7 @@ export function costsOf(units: readonly Unit[]): Cost[] {
 export function costs(folder: string): number {
   const file = join(folder, "journal.jsonl");
   if (!existsSync(file)) throw new UsageError(`There is no ${file}. Name a folder that raftlab grade has written.`);
-  const found = costsOf(new Journal(file).all());
+  const found = costsOf(new GradeJournal(file).all());
   if (found.length === 0)
     throw new UsageError(`Nobody in ${folder} has all points of a lab part, so nothing tells what one costs.`);
   const rows: [string, (cost: Cost) => string][] = [

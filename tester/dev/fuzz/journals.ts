@@ -3,8 +3,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { say } from "../../cli/say";
-import { Journal as SearchJournal, type Searched } from "../../search/journal";
-import { Journal, type Ground } from "../../grade/execute/journal";
+import { searchJournal, type Searched } from "../../search/journal";
+import { GradeJournal, type Ground } from "../../grade/execute/journal";
 import { planLabs } from "../../grade/plan";
 import type { Unit } from "../../grade/result";
 import { FAILED_TEST, labWith, REJECTED_LAB, testWith } from "../../grade/grade.fixture";
@@ -49,15 +49,15 @@ const LINES = {
 /** What is written now must be there the next time, whatever stood there before. */
 function goOn(whose: Case["whose"], file: string): void {
   if (whose === "grade") {
-    const journal = new Journal(file, GROUND);
+    const journal = new GradeJournal(file, GROUND);
     journal.add(UNITS[0]);
-    const { size } = new Journal(file, GROUND);
+    const { size } = new GradeJournal(file, GROUND);
     if (size !== journal.size) throw new Error(`${size} units are read of ${journal.size}`);
     return say(line`${size}`);
   }
-  new SearchJournal(file, SEARCHED).done("x0.7");
-  const journal = new SearchJournal(file, SEARCHED);
-  if (!journal.isDone("x0.7")) throw new Error("what was searched isn't known any more");
+  searchJournal(file, SEARCHED).add({ edits: "x0.7" });
+  const journal = searchJournal(file, SEARCHED);
+  if (journal.get("x0.7") === undefined) throw new Error("what was searched isn't known any more");
   say(line`${journal.size}`);
 }
 

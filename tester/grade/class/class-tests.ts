@@ -5,7 +5,7 @@ import { JOURNAL_FILE } from "../folder/unlisted-outputs";
 import { doneBefore, gradeAll, groundHashOf, type Means } from "../execute/grader";
 import { type Candidate } from "../intake/candidate";
 import { graderKit } from "../execute/grader-kit";
-import { Journal } from "../execute/journal";
+import { GradeJournal } from "../execute/journal";
 import { planFor, type Plan } from "../plan";
 import { isGraded, type Grade, type LabGrade } from "../result";
 import { sampleOf, verify } from "../execute/verification";
@@ -60,7 +60,7 @@ function meansFrom(
   const plans = new Map(planned.map((lab) => [groundHashOf(kit, lab), lab]));
   return {
     kit,
-    journal: new Journal(join(options.out, JOURNAL_FILE), { plans, labs: labNames() }),
+    journal: new GradeJournal(join(options.out, JOURNAL_FILE), { plans, labs: labNames() }),
     counts: (name, lab) => !isWantedAgain(name, lab, again),
   };
 }

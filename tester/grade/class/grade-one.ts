@@ -6,7 +6,7 @@ import { Draft } from "../execute/draft";
 import { canSayNoGrade, formatted, type FormatContext, type FormatName } from "../formats/formats";
 import { gradeAll } from "../execute/grader";
 import { type Candidate } from "../intake/candidate";
-import { Journal } from "../execute/journal";
+import { GradeJournal } from "../execute/journal";
 import { LocalExecutor } from "../execute/local";
 import type { Plan } from "../plan";
 import { isGraded, type Grade } from "../result";
@@ -124,7 +124,7 @@ class Session {
     try {
       const [grade = this.draft.grade()] = await gradeAll([this.candidate], this.plan, {
         kit: graderKit(),
-        journal: new Journal(join(this.scratch, "journal.jsonl")),
+        journal: new GradeJournal(join(this.scratch, "journal.jsonl")),
         atOnce: 1,
         signal,
         execute: (candidate, lab) => local.execute(candidate, lab),

@@ -1,13 +1,18 @@
-import { createHash } from "node:crypto";
-import { builtFile, kitIdentity } from "../../run/kit-identity";
+/** The kit as a grading knows it: what decides each lab part, and apart from that what explains a failure. */
+import { kitHashes, kitIdentity, labHashes } from "../../run/kit-identity";
 import type { KitIdentity } from "../../run/result";
 
-/** What words a grade, and diagnoses a failure: beside what runs a submission. */
-const GRADER_FILE = "instructors.js";
+/** The hashes of its lab parts cover their hidden tests. Grades of an older kit have neither these nor `explanations`. */
+export interface GraderKit extends KitIdentity {
+  /** SHA-256 of all that words and draws a failure, hex. */
+  explanations?: string | undefined;
+}
 
-/** The kit of a grade: a grader of another build may come to other messages, though every run is the same. */
-export function graderKit(): KitIdentity {
-  const kit = kitIdentity();
-  const hash = createHash("sha256").update(`${kit.hash}\n`).update(builtFile(GRADER_FILE)).digest("hex");
-  return { ...kit, hash };
+export function graderKit(): GraderKit {
+  return { ...kitIdentity(), labs: labHashes("graded"), explanations: kitHashes().explanations };
+}
+
+/** Returns what the verdicts of one lab part depend on in the kit. The version stands for the code that adds up points. */
+export function groundOf({ version, hash, nodeMajor, labs }: GraderKit, lab: string): string {
+  return `${version}\n${labs?.[lab] ?? hash}\n${nodeMajor}`;
 }

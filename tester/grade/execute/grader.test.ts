@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gradeAll, type Means } from "./grader";
 import { type Candidate } from "../intake/candidate";
-import { Journal } from "./journal";
+import { GradeJournal } from "./journal";
 import { planLabs, type Plan } from "../plan";
 import { isGraded } from "../result";
-import { labWith, LOST_TEST, testWith } from "../grade.fixture";
+import { FAILED_TEST, labWith, LOST_TEST, testWith } from "../grade.fixture";
 
 let folder: string;
 beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "grader-"))));
@@ -22,7 +22,7 @@ function means(changes: Partial<Means> = {}): Means & { asked: string[] } {
   const asked: string[] = [];
   return {
     kit: KIT,
-    journal: new Journal(join(folder, "journal.jsonl")),
+    journal: new GradeJournal(join(folder, "journal.jsonl")),
     atOnce: 2,
     counts: () => true,
     signal: new AbortController().signal,
@@ -129,8 +129,42 @@ test("what can't be read by the machine's fault is journaled as that, whatever w
   const [grade] = await gradeAll([{ ...nothing, fault: "Its disk reports an error." }], PLAN, sick);
   expect(sick.asked).toEqual([]);
   expect(grade!.labs[0]).toMatchObject({ status: "fault", because: "Its disk reports an error." });
-  expect(new Journal(join(folder, "journal.jsonl")).all()[0].result.status).toBe("fault");
+  expect(new GradeJournal(join(folder, "journal.jsonl")).all()[0].result.status).toBe("fault");
   const well = means({ counts: (_, lab) => isGraded({ labs: [lab] }) });
   await gradeAll([nothing], PLAN, well);
   expect(well.asked).toEqual(["ada 2a", "ada 2b"]);
+});
+
+test("a kit in which one lab part has changed grades only that part again", async () => {
+  await gradeAll([candidate("ada")], PLAN, means({ kit: { ...KIT, labs: { "2a": "a1", "2b": "b1" } } }));
+  const changed = means({ kit: { ...KIT, hash: "k2", labs: { "2a": "a1", "2b": "b2" } } });
+  await gradeAll([candidate("ada")], PLAN, changed);
+  expect(changed.asked).toEqual(["ada 2b"]);
+});
+
+test("a kit with other hints repeats only the failing runs, once, and changes only their messages", async () => {
+  const tests = ["one", "two"].map((name) => ({ ...scenario("2a"), name }));
+  const plan: Plan = { labs: planLabs(tests, {}, "all"), runsAll: false };
+  const failed = (message: string) => {
+    const violation = { ...FAILED_TEST.failure!.violation, n: 9 };
+    return {
+      ...FAILED_TEST,
+      scenario: "two",
+      failure: { ...FAILED_TEST.failure!, token: "2a/two/7", violation, message },
+    };
+  };
+  const asked: string[] = [];
+  const gradeWith = (words: string) => {
+    const execute: Means["execute"] = async (_, { tests }) => {
+      asked.push(tests.map(({ name, seeds }) => `${name} ${seeds.length === 1 ? seeds[0] : "all"}`).join());
+      const results = tests.map(({ name }) => (name === "two" ? failed(words) : testWith({ scenario: name })));
+      return { result: labWith(results, { lab: "2a" }), cost: { cpuMs: 1, wallMs: 1, attempts: 1 } };
+    };
+    return gradeAll([candidate("ada")], plan, means({ kit: { ...KIT, explanations: words }, execute }));
+  };
+  const before = await gradeWith("old words");
+  const after = await gradeWith("new words");
+  expect(await gradeWith("new words")).toEqual(after);
+  expect(asked).toEqual(["one all,two all", "two 7"]);
+  expect(JSON.stringify(after)).toBe(JSON.stringify(before).replace("old words", "new words"));
 });

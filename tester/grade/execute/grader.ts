@@ -1,11 +1,13 @@
+/** Takes each submission through its lab parts, and asks the journal before anything is run. */
 import { createHash } from "node:crypto";
 import pLimit from "p-limit";
-import type { KitIdentity } from "../../run/result";
-import type { Journal } from "./journal";
+import type { GradeJournal } from "./journal";
 import { failedNeeds, planFor, planHash, type LabPlan, type Plan } from "../plan";
-import type { Grade, LabGrade, Unit } from "../result";
+import { isGraded, type Grade, type LabGrade, type Unit } from "../result";
 import { faultGrade, ungraded, withoutGrade } from "./unit";
 import type { Candidate } from "../intake/candidate";
+import { groundOf, type GraderKit } from "./grader-kit";
+import { failingRuns, withMessages } from "./new-messages";
 
 /** `2A and 2B` */
 function inTitles(labs: readonly string[]): string {
@@ -20,8 +22,8 @@ export const ANEW = "";
 
 /** How a class is graded: nothing of this changes a grade. */
 export interface Means {
-  kit: KitIdentity;
-  journal: Journal;
+  kit: GraderKit;
+  journal: GradeJournal;
   /** Submissions at a time. */
   atOnce: number;
   /** Whether what the journal has of this submission counts. */
@@ -102,22 +104,38 @@ class Grading {
     // The hash of files that couldn't be read is that of no files, and tests never ran on those.
     const isOfTheseFiles = fault === undefined || known?.result.status === "graded";
     if (known !== undefined && isOfTheseFiles && counts(submission, known.result)) {
-      done(known, true);
-      return known.result;
+      const unit = await this.explained(known, lab);
+      if (unit !== undefined) done(unit, true);
+      return unit?.result;
     }
     if (signal.aborted) return undefined;
     const key = `${submission}\n${submissionHash}\n${groundHash}`;
     const graded = fault === undefined ? await this.means.execute(this.candidate, lab, key) : withoutGrade(lab, fault);
     if (graded === undefined) return undefined;
-    const unit = journal.add({ submission, submissionHash, groundHash, ...graded });
+    const unit = journal.add({ submission, submissionHash, groundHash, explanations: kit.explanations, ...graded });
     done(unit, false);
     return unit.result;
+  }
+
+  /** Returns a kept unit with the messages of this kit, or undefined if that was given up. Its points stay. */
+  private async explained(known: Unit, lab: LabPlan): Promise<Unit | undefined> {
+    const { journal, kit, signal } = this.means;
+    const failing = failingRuns(known.result, lab);
+    const isCurrent = known.explanations === kit.explanations || failing.tests.length === 0;
+    if (isCurrent || this.candidate.fault !== undefined) return known;
+    if (signal.aborted) return undefined;
+    const key = `${known.submission}\n${known.submissionHash}\n${groundHashOf(kit, failing)}`;
+    const again = await this.means.execute(this.candidate, failing, key);
+    if (again === undefined) return undefined;
+    // The next command tries once more.
+    if (!isGraded({ labs: [again.result] })) return known;
+    return journal.add({ ...known, explanations: kit.explanations, result: withMessages(known.result, again.result) });
   }
 }
 
 /** SHA-256 of all that a lab's result depends on besides the submission, hex. */
-export function groundHashOf({ version, hash, nodeMajor }: KitIdentity, lab: LabPlan): string {
+export function groundHashOf(kit: GraderKit, lab: LabPlan): string {
   return createHash("sha256")
-    .update(`${version}\n${hash}\n${nodeMajor}\n${planHash(lab)}`)
+    .update(`${groundOf(kit, lab.lab)}\n${planHash(lab)}`)
     .digest("hex");
 }

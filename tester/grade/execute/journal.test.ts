@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Journal, type Ground } from "./journal";
+import { GradeJournal, type Ground } from "./journal";
 import { planLabs } from "../plan";
 import type { Unit } from "../result";
 import { FAULT_LAB, labWith, LOST_TEST, REJECTED_LAB, testWith, UNKNOWN_TEST } from "../grade.fixture";
@@ -21,8 +21,8 @@ const UNIT: Unit = {
 const KEY = { submission: "ada", submissionHash: "s1", groundHash: "g1", lab: "2a" };
 
 test("gives back what was written, for the same submission, files, ground and lab alone", () => {
-  new Journal(file()).add(UNIT);
-  const journal = new Journal(file());
+  new GradeJournal(file()).add(UNIT);
+  const journal = new GradeJournal(file());
   expect(journal.get(KEY)).toEqual(UNIT);
   expect(journal.get({ ...KEY, submissionHash: "s2" })).toBeUndefined();
   expect(journal.get({ ...KEY, groundHash: "g2" })).toBeUndefined();
@@ -30,25 +30,25 @@ test("gives back what was written, for the same submission, files, ground and la
 });
 
 test("a line that was cut off in the middle counts as not written, at every byte", () => {
-  new Journal(file()).add(UNIT);
+  new GradeJournal(file()).add(UNIT);
   const whole = readFileSync(file());
   const second = JSON.stringify({ ...UNIT, submission: "bob" }) + "\n";
   for (let kept = 0; kept < second.length; kept += 7) {
     writeFileSync(file(), whole);
     appendFileSync(file(), second.slice(0, kept));
-    const journal = new Journal(file());
+    const journal = new GradeJournal(file());
     expect(journal.size).toBe(1);
     journal.add({ ...UNIT, submission: "eve" });
-    expect(new Journal(file()).size).toBe(2);
+    expect(new GradeJournal(file()).size).toBe(2);
   }
 });
 
 test("of two lines of one part the later counts", () => {
-  const journal = new Journal(file());
+  const journal = new GradeJournal(file());
   journal.add(UNIT);
   journal.add({ ...UNIT, result: labWith([testWith({ earned: 0, verdict: "fail" })]) });
-  expect(new Journal(file()).get(KEY)?.result.earned).toBe(0);
-  expect(new Journal(file()).size).toBe(1);
+  expect(new GradeJournal(file()).get(KEY)?.result.earned).toBe(0);
+  expect(new GradeJournal(file()).size).toBe(1);
 });
 
 /** A line as somebody might have changed it: the text of {@link UNIT} with other values of some fields. */
@@ -99,19 +99,19 @@ test.each([
   ],
   ["a verdict that is none", { [`${TEST}.verdict`]: "full marks" }, "result.tests.0.verdict: "],
 ])("%s: refused in a sentence that names the line", (_what, changes, objection) => {
-  new Journal(file()).add(UNIT);
+  new GradeJournal(file()).add(UNIT);
   appendFileSync(file(), tampered(changes));
   const place = `${file()}, line 2 is no graded unit (`;
-  expect(() => new Journal(file())).toThrow(objection);
-  expect(() => new Journal(file())).toThrow(place);
-  expect(() => new Journal(file())).toThrow("): mend or remove that line, or grade into another folder.");
+  expect(() => new GradeJournal(file())).toThrow(objection);
+  expect(() => new GradeJournal(file())).toThrow(place);
+  expect(() => new GradeJournal(file())).toThrow("): mend or remove that line, or grade into another folder.");
 });
 
 test.each([labWith([LOST_TEST]), labWith([UNKNOWN_TEST]), REJECTED_LAB, FAULT_LAB])(
   "what we write ourselves is read",
   (result) => {
-    new Journal(file()).add({ ...UNIT, result });
-    expect(new Journal(file()).size).toBe(1);
+    new GradeJournal(file()).add({ ...UNIT, result });
+    expect(new GradeJournal(file()).size).toBe(1);
   },
 );
 
@@ -123,7 +123,7 @@ describe("with the plan of this grading", () => {
   };
   const read = (line: string, ground = groundWith("all")) => {
     writeFileSync(file(), line);
-    return new Journal(file(), ground);
+    return new GradeJournal(file(), ground);
   };
 
   test("a line of this plan is read, and one of another kit too", () => {
@@ -175,7 +175,7 @@ describe("with the plan of this grading", () => {
 });
 
 test("what a full disk takes of a line is cut off, and nothing more is written", () => {
-  const journal = new Journal(file());
+  const journal = new GradeJournal(file());
   journal.add(UNIT);
   const whole = readFileSync(file(), "utf8");
   rmSync(file());
@@ -189,6 +189,6 @@ test("what a full disk takes of a line is cut off, and nothing more is written",
 
 test("a whole line that is none of ours is said, with its place, and nothing is lost", () => {
   writeFileSync(file(), `{"submission":"ada"}\n`);
-  expect(() => new Journal(file())).toThrow(/journal\.jsonl, line 1 is no graded unit/);
+  expect(() => new GradeJournal(file())).toThrow(/journal\.jsonl, line 1 is no graded unit/);
   expect(readFileSync(file(), "utf8")).toBe(`{"submission":"ada"}\n`);
 });

@@ -2,6 +2,7 @@
 import { few } from "../../base/text/few";
 import { waysChanged, type Provenance } from "../provenance";
 import type { GradesFile } from "../result";
+import { groundOf } from "../execute/grader-kit";
 
 /** What a command asks to have graded again. */
 export interface Again {
@@ -32,9 +33,9 @@ export function reasonsToRegrade(before: GradesFile, now: Provenance, again: Aga
 }
 
 function hasSameGround(one: Provenance, other: Provenance): boolean {
-  const groundOf = ({ kit, labs }: Provenance): string =>
-    [kit.version, kit.hash, kit.nodeMajor, ...labs.map(({ hash }) => hash)].join(" ");
-  return groundOf(one) === groundOf(other);
+  const groundsOf = ({ kit, labs }: Provenance): string =>
+    labs.map(({ lab, hash }) => `${groundOf(kit, lab)} ${hash}`).join(" ");
+  return groundsOf(one) === groundsOf(other);
 }
 
 function changesOfClass({ grades, provenance }: GradesFile, now: Provenance): string[] {

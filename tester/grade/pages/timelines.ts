@@ -9,7 +9,6 @@ import { pageOfRun } from "../../report/timeline/run-page";
 import { compileIn } from "../../run/gate/compile-in-child";
 import { KitFault } from "../../base/fault";
 import { machineSentence } from "../../base/machine-error";
-import type { KitIdentity } from "../../run/result";
 import { labPart, protocolOfLab } from "../../course/registry";
 import type { Confinement } from "../../run/sandbox/sandbox";
 import { runSuite, type Planned } from "../../run/suite";
@@ -24,6 +23,7 @@ import { BANNER, PAGE_FOLDERS, pageFolder, type Reader } from "./student-folder"
 import type { Grade, TestGrade } from "../result";
 import { writeWholeFile } from "../../base/whole-file";
 import { withAccount } from "../../explain/explain";
+import { groundOf, type GraderKit } from "../execute/grader-kit";
 
 /** Of which failed tests: the first of each lab part, all, or none. */
 export const TIMELINE_CHOICES = ["first", "all", "none"] as const;
@@ -63,7 +63,7 @@ export interface TimelineMeans {
  */
 export function wantedTimelines(
   grades: readonly Grade[],
-  kit: KitIdentity,
+  kit: GraderKit,
   { choice, showHidden }: { choice: TimelineChoice; showHidden: boolean },
 ): WantedTimeline[] {
   if (choice === "none") return [];
@@ -87,11 +87,11 @@ function wanted(
   { submission, submissionHash }: Grade,
   lab: string,
   test: TestGrade,
-  kit: KitIdentity,
+  kit: GraderKit,
   reader: Reader,
 ): WantedTimeline {
   const { token } = test.failure!;
-  const ground = [kit.version, kit.hash, kit.nodeMajor, submissionHash, token].join("\n");
+  const ground = [groundOf(kit, lab), submissionHash, token, kit.explanations ?? []].flat().join("\n");
   const key = createHash("sha256").update(ground).digest("hex");
   const file = `${pageFolder(reader, submission)}/${timelineFile(token)}`;
   return { submission, hash: submissionHash, lab, test, token, reader, file, key };

@@ -7,18 +7,12 @@ import { Sources } from "../sources";
 import { entriesOf, type ReplicaClass, type RoleInterface } from "../../engine/realm/entries";
 import { kitRoot, projectRoot } from "../../base/kit-root";
 import type { TypeErrors } from "./type-errors";
+import { DECLARATIONS } from "./declarations";
 
 export type { TypeErrors } from "./type-errors";
 
 /** Counts up when the way of checking changes, so that what was kept before counts no more. */
 const FORMAT = 7;
-/** The kit's files on which an answer depends. */
-const DECLARATIONS = [
-  "tester/api.ts",
-  "tester/realm/globals.d.ts",
-  "tester/submission/type-check/required-classes.ts",
-  "tester/submission/type-check/lib.ts",
-];
 
 function keyOf({ files, notes, problem }: Sources, role: RoleInterface, replica: ReplicaClass, kit: string): string {
   const compiler = require.resolve("typescript/package.json");

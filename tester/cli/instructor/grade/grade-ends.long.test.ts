@@ -8,7 +8,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { builtPath } from "../../../base/outputs";
-import { Journal } from "../../../grade/execute/journal";
+import { GradeJournal } from "../../../grade/execute/journal";
 import { isGraded, type LabGrade } from "../../../grade/result";
 import { kitRoot } from "../../../base/kit-root";
 import { Randomness, type Stream } from "../../../engine/sim/random";
@@ -54,7 +54,7 @@ afterAll(() => {
 
 /** What is graded so far, by submission and lab part. */
 function gradesIn(out: string): Map<string, LabGrade> {
-  const units = new Journal(join(out, "journal.jsonl")).all().filter(({ result }) => isGraded({ labs: [result] }));
+  const units = new GradeJournal(join(out, "journal.jsonl")).all().filter(({ result }) => isGraded({ labs: [result] }));
   return new Map(units.map(({ submission, result }) => [`${submission} ${result.lab}`, result]));
 }
 

@@ -6,6 +6,7 @@ import { UsageError } from "../../../base/usage-error";
 
 /** What a replay is to be the same as. */
 export interface Identity {
+  /** The hash of the whole kit, or that of the run's lab part, which is equal in every handout. */
   kit: string;
   submission: string;
   trace: string;
@@ -36,25 +37,31 @@ function readOne(text: string, token: string): Partial<Identity> {
 
 function readSaved(file: string, token: string): Partial<Identity> {
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- slow to load, and needed here alone
-  const { resultsSchema } = require("../../../report/results-schema") as typeof import("../../../report/results-schema");
+  const { resultsSchema } =
+    require("../../../report/results-schema") as typeof import("../../../report/results-schema");
   const read = parseStored(resultsSchema, parsedJson(typedText(file, SAVED_BYTES_MOST)));
   if (!read.success) throw new UsageError(`${file} is not a file that --json wrote ("format": "raftlab/results/1").`);
   const { kit, submission, scenarios } = read.data;
   const run = scenarios.flatMap(({ runs }) => runs).find((each) => each.token === token);
   if (run === undefined) throw new UsageError(`${file} has no run ${token}.`);
   const checked = submission.hash === undefined ? {} : { submission: submission.hash };
-  return { kit: kit.hash, ...checked, trace: run.traceHash, node: String(kit.nodeMajor) };
+  const { lab } = scenarios.find(({ runs }) => runs.includes(run))!;
+  return { kit: kit.labs?.[lab] ?? kit.hash, ...checked, trace: run.traceHash, node: String(kit.nodeMajor) };
 }
 
 function isSame(field: keyof Identity, expected: string, actual: string): boolean {
   return field === "node" ? actual === expected : actual.startsWith(expected);
 }
 
-/** A sentence for each part that isn't as expected. */
-export function differences(expected: Partial<Identity>, actual: Identity): string[] {
+/**
+ * Returns a sentence for each part that isn't as expected.
+ * @param labHash the hash of the run's lab part, which may be expected in place of the kit's
+ */
+export function differences(expected: Partial<Identity>, actual: Identity, labHash: string): string[] {
   return FIELDS.flatMap((field) => {
     const wanted = expected[field];
     if (wanted === undefined || isSame(field, wanted, actual[field])) return [];
+    if (field === "kit" && labHash.startsWith(wanted)) return [];
     return [`The ${NAMES[field]} differs: it was ${wanted}, and now it is ${actual[field]}.`];
   });
 }

@@ -3,7 +3,7 @@ import { logText } from "../../../report/log";
 import { pageOfRun } from "../../../report/timeline/run-page";
 import { widthOf } from "../../../report/terminal/width";
 import type { ChooseHandedEvent } from "../../../run/debugger/in-process";
-import { kitIdentity } from "../../../run/kit-identity";
+import { kitIdentity, labHashes } from "../../../run/kit-identity";
 import type { SuiteResult } from "../../../run/result";
 import { exitCodeOf } from "../../../run/verdict";
 import { line, paragraph, shown, shownLine } from "../../../base/text/shown";
@@ -104,15 +104,18 @@ function tellIdentity(
   const run = scenarios[0]?.shown;
   if (run === undefined || submissionHash === undefined) return;
   const { hash, version, nodeMajor } = kitIdentity();
+  const { lab } = scenarios[0];
+  const labHash = labHashes("open")[lab];
   const identity = { kit: hash, submission: submissionHash, trace: run.traceHash, node: String(nodeMajor) };
   const paint = paintOfOutput();
   const lines = [
     line`kit         ${shownLine(hash)} (raftlab ${shownLine(version)})`,
+    line`lab part    ${shownLine(labHash)} (${shownLine(lab)})`,
     line`submission  ${shownLine(submissionHash)}`,
     line`trace       ${run.traceHash === "" ? "none: the run didn't end" : shownLine(run.traceHash)}`,
     line`node        ${nodeMajor}`,
   ];
-  const differing = differences(expected, identity).map((each) => paint.doubt(shown(each)));
+  const differing = differences(expected, identity, labHash).map((each) => paint.doubt(shown(each)));
   const hashes = isVerbose || Object.keys(expected).length > 0 ? lines.map((each) => paint.faint(each)) : [];
   if (hashes.length > 0) say(paragraph([line``, ...hashes, ...differing]));
 }

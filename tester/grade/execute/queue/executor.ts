@@ -5,7 +5,6 @@
 import { createHash } from "node:crypto";
 import type { Job, JobsOptions, JobType, Queue } from "bullmq";
 import type { Redis } from "ioredis";
-import type { KitIdentity } from "../../../run/result";
 import { faultText } from "../../../run/suite";
 import { stagedFiles } from "../../intake/candidates";
 import type { Done } from "../grader";
@@ -17,6 +16,7 @@ import { faultGrade, withoutGrade } from "../unit";
 import type { QueueAddress } from "./address";
 import { queueName, type GradingJob } from "./job";
 import { briefly, connect, packages, refusalTeller, type Tell } from "./redis";
+import type { GraderKit } from "../grader-kit";
 
 /** How often the grader compares its list with the queue, ms. */
 const LOOK_EVERY_MS = 250;
@@ -69,7 +69,7 @@ export class QueueExecutor {
   }
 
   /** @throws QueueError when there is no Redis at the address */
-  static async open(address: QueueAddress, kit: KitIdentity, signal: AbortSignal, tell: Tell): Promise<QueueExecutor> {
+  static async open(address: QueueAddress, kit: GraderKit, signal: AbortSignal, tell: Tell): Promise<QueueExecutor> {
     const redis = await connect(address, tell);
     const queue = new (packages().bull.Queue)<GradingJob, Done>(queueName(kit), { connection: redis });
     const executor = new QueueExecutor(queue, redis, address, signal, tell);

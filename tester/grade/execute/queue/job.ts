@@ -1,6 +1,6 @@
 /** What the grader and the workers of a queue agree on: its name, and what a job holds. */
-import type { KitIdentity } from "../../../run/result";
 import type { LabPlan } from "../../plan";
+import type { GraderKit } from "../grader-kit";
 
 /** What a worker needs to grade a lab part. */
 export interface GradingJob {
@@ -11,7 +11,7 @@ export interface GradingJob {
   lab: LabPlan;
 }
 
-/** Workers of another kit or another Node would come to other traces: they never see these jobs. */
-export function queueName({ hash, nodeMajor }: KitIdentity): string {
-  return `raftlab-${hash.slice(0, 16)}-node${nodeMajor}`;
+/** Workers of another kit or another Node would come to other traces or messages: they never see these jobs. */
+export function queueName({ hash, explanations = "", nodeMajor }: GraderKit): string {
+  return `raftlab-${hash.slice(0, 16)}${explanations.slice(0, 8)}-node${nodeMajor}`;
 }

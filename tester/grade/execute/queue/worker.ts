@@ -2,13 +2,13 @@
 import type { Job } from "bullmq";
 import { inScratchFolder } from "../../../base/platform/scratch-folder";
 import { machineSentence } from "../../../base/machine-error";
-import type { KitIdentity } from "../../../run/result";
 import type { Done } from "../grader";
 import type { LocalExecutor } from "../local";
 import { stage } from "../../intake/staging";
 import type { QueueAddress } from "./address";
 import { queueName, type GradingJob } from "./job";
 import { briefly, connect, packages, refusalTeller, type Tell } from "./redis";
+import type { GraderKit } from "../grader-kit";
 
 /** A worker that says nothing for so long is taken for dead, and its job is given to another, ms. */
 const LOCK_MS = 30_000;
@@ -18,7 +18,7 @@ const STALLED_MAX = 20;
 type Executor = Pick<LocalExecutor, "check" | "execute" | "close">;
 
 export interface WorkerMeans {
-  kit: KitIdentity;
+  kit: GraderKit;
   /** Lab parts at a time. */
   atOnce: number;
   /** Makes what grades on this machine. It gives up at the signal that it gets. */

@@ -1,0 +1,100 @@
+/** Hashes code by what it does. Comments, layout, line ends, types and the paths of files don't count. */
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { createRequire, isBuiltin } from "node:module";
+import { dirname, extname, resolve } from "node:path";
+import { tokenizer } from "acorn";
+import { transform, type Loader } from "esbuild";
+
+/** One file, without all that doesn't count. */
+interface Module {
+  /** SHA-256 of its code without the paths of its imports, hex. */
+  hash: string;
+  /** The files that it imports, in their order. */
+  imports: string[];
+  /** The texts that were taken out of the code, because they only advise. */
+  hints: string[];
+}
+
+/** An import, as esbuild writes it without white space. */
+const IMPORT = /\b(from|import|import\(|require\()"([^"]+)"/g;
+
+/** The sentence of a law that says what often breaks it. */
+const HINT = /(?<=\boften[:=])(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`(?:[^`\\$]|\\.)*`)/g;
+
+const LOADERS: Readonly<Record<string, Loader>> = { ".css": "css", ".json": "json" };
+
+/** SHA-256 of plain data, hex. */
+export function hashOf(...parts: readonly unknown[]): string {
+  return createHash("sha256").update(JSON.stringify(parts)).digest("hex");
+}
+
+/** Returns the tokens of a file whose types count. */
+export function tokensOf(file: string): string[] {
+  const text = readFileSync(file, "utf8").replaceAll("\r\n", "\n");
+  return [...tokenizer(text, { ecmaVersion: "latest" })].map(({ start, end }) => text.slice(start, end));
+}
+
+/** Reads each file once. All paths are absolute. */
+export class CodeHasher {
+  private readonly modules = new Map<string, Promise<Module>>();
+
+  /** @param aliases the files that names such as `raftlab/kit` mean */
+  constructor(private readonly aliases: ReadonlyMap<string, string>) {}
+
+  /**
+   * Hashes `roots` and all that they import, directly or not. A package counts by its version.
+   * @param counts whether an imported file counts; what it imports is skipped with it
+   */
+  async hash(roots: readonly string[], counts: (file: string) => boolean): Promise<{ code: string; hints: string[] }> {
+    const reached = new Map<string, Module>();
+    for (let next = roots; next.length > 0;) {
+      const modules = await Promise.all(next.map((file) => this.module(file)));
+      next.forEach((file, i) => reached.set(file, modules[i]));
+      next = [...new Set(modules.flatMap(({ imports }) => imports))].filter(
+        (file) => counts(file) && !reached.has(file),
+      );
+    }
+    // An import counts by the code that it finds.
+    const hashesOf = (files: readonly string[]) => files.flatMap((file) => reached.get(file)?.hash ?? []);
+    const linked = [...reached.values()].map(({ hash, imports }) => hashOf(hash, hashesOf(imports)));
+    const hints = [...reached.values()].flatMap(({ hints }) => (hints.length === 0 ? [] : [hashOf(hints)]));
+    return { code: hashOf(hashesOf(roots), linked.sort()), hints };
+  }
+
+  private module(file: string): Promise<Module> {
+    if (!this.modules.has(file)) this.modules.set(file, this.read(file));
+    return this.modules.get(file)!;
+  }
+
+  private async read(file: string): Promise<Module> {
+    const loader = LOADERS[extname(file)] ?? "ts";
+    const options = { loader, sourcefile: file, minifyWhitespace: true, legalComments: "none" } as const;
+    const { code } = await transform(readFileSync(file, "utf8").replaceAll("\r\n", "\n"), options);
+    const imports: string[] = [];
+    const withoutPaths = code.replace(IMPORT, (whole, keyword: string, name: string) => {
+      const imported = this.aliases.get(name) ?? fileNamed(name, file);
+      if (imported !== undefined) imports.push(imported);
+      return name.startsWith(".") ? keyword : `${whole}${imported === undefined ? versionOf(name, file) : ""}`;
+    });
+    return { hash: hashOf(withoutPaths.replace(HINT, "")), imports, hints: withoutPaths.match(HINT) ?? [] };
+  }
+}
+
+function fileNamed(name: string, importer: string): string | undefined {
+  if (!name.startsWith(".")) return undefined;
+  const path = resolve(dirname(importer), name);
+  const candidates = [`${path}.ts`, path, path.replace(/\.js$/, ".ts"), `${path}.js`, `${path}.json`];
+  return [...candidates, resolve(path, "index.ts"), resolve(path, "index.js")].find(
+    (each) => existsSync(each) && statSync(each).isFile(),
+  );
+}
+
+/** Returns the installed version of the package that an import names, or "" if it names none. */
+function versionOf(name: string, importer: string): string {
+  const own = /^(@[\w.-]+\/)?\w[\w.-]*(?=\/|$)/.exec(name)?.[0];
+  if (own === undefined || isBuiltin(name)) return "";
+  const folders = createRequire(importer).resolve.paths(own) ?? [];
+  const manifest = folders.map((folder) => resolve(folder, own, "package.json")).find((each) => existsSync(each));
+  return manifest === undefined ? "" : (JSON.parse(readFileSync(manifest, "utf8")) as { version: string }).version;
+}

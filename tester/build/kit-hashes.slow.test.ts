@@ -1,0 +1,96 @@
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { kitRoot } from "../base/kit-root";
+import { builtFile, kitHashes, type KitHashes } from "../run/kit-identity";
+import { hashKit } from "./kit-hashes";
+
+// A copy of the kit in another place, with two of its lab parts.
+const kit = mkdtempSync(join(tmpdir(), "kit-hashes-"));
+const LABS = ["2a", "2b"];
+const isNeeded = (path: string) => !/\.(test|fixture)\.ts$|[\\/]tester[\\/](dev|released|playground|live)$/.test(path);
+for (const path of ["tester", "raftlab.config.ts", "labs/shared", ...LABS.map((lab) => `labs/${lab}`)])
+  cpSync(join(kitRoot(), path), join(kit, path), { recursive: true, filter: isNeeded });
+symlinkSync(join(kitRoot(), "node_modules"), join(kit, "node_modules"), "junction");
+afterAll(() => rmSync(kit, { recursive: true }));
+
+let before: KitHashes;
+beforeAll(async () => void (before = await hashKit(kit)));
+
+function write(path: string, text: string): void {
+  mkdirSync(dirname(join(kit, path)), { recursive: true });
+  writeFileSync(join(kit, path), text);
+}
+
+function edit(path: string, from: string | RegExp, to: string): void {
+  const text = readFileSync(join(kit, path), "utf8");
+  if (text.replace(from, to) === text) throw new Error(`${path} has no ${from}`);
+  write(path, text.replace(from, to));
+}
+
+/** Names the hashes that have changed since the last call. */
+async function changed(): Promise<string[]> {
+  const named = ({ kit, explanations, labs }: KitHashes): [string, unknown][] => [
+    ["kit", kit],
+    ["explanations", explanations],
+    ...LABS.flatMap((lab) =>
+      Object.entries(labs[lab]).map(([which, hash]): [string, string] => [`${lab} ${which}`, hash]),
+    ),
+  ];
+  const old = new Map(named(before));
+  before = await hashKit(kit);
+  return named(before).flatMap(([name, hash]) => (old.get(name) === hash ? [] : [name]));
+}
+
+const VERDICTS = ["kit", "2a open", "2a graded", "2b open", "2b graded"];
+const LAW = "tester/laws/one-leader-a-term.ts";
+
+test("a lab part has the same hashes in another folder, and in a kit with fewer lab parts", () => {
+  for (const lab of LABS) expect(before.labs[lab]).toEqual(kitHashes().labs[lab]);
+});
+
+test("comments, layout, line ends, moved files and a deadline change nothing", async () => {
+  edit(LAW, /^/, "// Another comment.\n\n");
+  edit("tester/api.ts", /\/\*\*/, "/** More words.");
+  for (const path of [LAW, "tester/api.ts", "tester/run/control/program.ts"]) edit(path, /\r?\n/g, "\r\n");
+  renameSync(join(kit, "tester/engine/sim/queue.ts"), join(kit, "tester/base/heap.ts"));
+  edit("tester/engine/sim/simulator.ts", '"./queue"', '"../../base/heap"');
+  edit("raftlab.config.ts", /percentADay: \d+/, "percentADay: 17");
+  expect(await changed()).toEqual([]);
+});
+
+test("the words of a hint change only the hash of the explanations", async () => {
+  edit("tester/explain/raft/rule.ts", "commitIndex never goes back", "commitIndex only grows");
+  expect(await changed()).toEqual(["explanations"]);
+  edit(LAW, /often:\s*"/, 'often: "perhaps ');
+  expect(await changed()).toEqual(["explanations"]);
+});
+
+test.each([
+  ["a law", LAW, /===/, "!=="],
+  ["a type of the interface", "tester/api.ts", /: number;/, ": string;"],
+  ["a bound", "raftlab.config.ts", /\bis: /, "is: 1 + "],
+])("%s changes the hashes of all lab parts", async (_, path, from, to) => {
+  edit(path, from, to);
+  expect(await changed()).toEqual(expect.arrayContaining(VERDICTS));
+});
+
+test("a scenario changes the hashes of its lab part, and a hidden test only the one that grades depend on", async () => {
+  edit("labs/2b/scenarios/disconnected-follower.ts", /servers: 3/, "servers: 5");
+  expect(await changed()).toEqual(["kit", "2b open", "2b graded"]);
+  write("labs/2a/hidden/secret.ts", "export default 1;");
+  expect(await changed()).toEqual(["kit", "2a graded"]);
+  edit("labs/2a/hidden/secret.ts", "1", "2");
+  expect(await changed()).toEqual(["kit", "2a graded"]);
+});
+
+test("child.js has no file of explain/, nor of another room that decides no verdict", () => {
+  const rooms = [
+    ...builtFile("child.js")
+      .toString()
+      .matchAll(/^\/\/ tester\/([\w-]+)\//gm),
+  ].map(([, room]) => room);
+  expect(rooms).toContain("laws");
+  const judging = ["base", "engine", "submission", "laws", "protocols", "course", "run"];
+  expect(rooms.filter((room) => !judging.includes(room))).toEqual([]);
+});

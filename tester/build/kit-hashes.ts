@@ -1,0 +1,138 @@
+/** Works out the kit's hashes, once in each build. docs/internals/architecture.md says what they cover. */
+import { existsSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join, relative, sep } from "node:path";
+import { compileFunction } from "node:vm";
+import { build } from "esbuild";
+import { OUTPUTS } from "../base/outputs";
+import type { KitHashes } from "../run/kit-identity";
+import type { Bounds, TestSettings } from "../settings";
+import { DECLARATIONS } from "../submission/type-check/declarations";
+import { CodeHasher, hashOf, tokensOf } from "./code-hash";
+import { findLabs, type LabFiles } from "./course/lab-files";
+
+/** The rooms that decide a verdict. */
+const JUDGING = /^tester\/((api|kit)\.ts$|(base|engine|submission|laws|protocols|course|run)\/)/;
+
+const GRADE_SEEDS = "tester/course/grade-seeds.json";
+
+/** The first two only say where files lie. A handout has only a part of the last, so it counts test by test. */
+const LEFT_OUT = ["tester/base/outputs.ts", "tester/base/kit-root.ts", GRADE_SEEDS];
+
+const RUN_PROGRAMS = ["child.js", "watcher.js", "inside.js", "compile-child.js", "typecheck-child.js"] as const;
+
+/** Where judging starts. A handout has all of these. */
+const JUDGES = [
+  ...RUN_PROGRAMS.map((name) => OUTPUTS[name].entry),
+  "tester/run/suite.ts",
+  "tester/course/added.ts",
+  "tester/kit.ts",
+];
+
+/** Where the messages and timelines of a grading start. A handout has no grader. */
+const EXPLAINERS = [
+  "tester/grade/execute/failure.ts",
+  "tester/grade/pages/timelines.ts",
+  OUTPUTS["timeline-page.js"].entry,
+  OUTPUTS["timeline-page.css"].entry,
+];
+
+/** The settings that a verdict depends on. They aren't checked yet. */
+interface Judged {
+  bounds?: Partial<Bounds>;
+  raft?: unknown;
+  tests?: Record<string, TestSettings | undefined>;
+}
+
+async function settingsOf(kit: string): Promise<Judged> {
+  const file = join(kit, OUTPUTS["settings.js"].entry);
+  const options = { bundle: true, platform: "node", write: false, logLevel: "silent" } as const;
+  const { outputFiles } = await build({ ...options, entryPoints: [file] });
+  const module = { exports: {} };
+  compileFunction(outputFiles[0].text, ["module", "require"]).call(undefined, module, createRequire(file));
+  return module.exports;
+}
+
+/** Hashes the files of one kit. */
+class KitHasher {
+  /** The hints of all that was hashed so far. */
+  private readonly hints = new Set<string>();
+  private readonly hasher: CodeHasher;
+
+  constructor(private readonly kit: string) {
+    const aliases = { raftlab: "tester/api.ts", "raftlab/kit": "tester/kit.ts" };
+    this.hasher = new CodeHasher(new Map(Object.entries(aliases).map(([name, path]) => [name, join(kit, path)])));
+  }
+
+  /** The judging rooms, and the declarations that the type check holds a submission to. */
+  async engine(): Promise<string> {
+    const roots = JUDGES.map((path) => join(this.kit, path));
+    const code = await this.hash(roots, (path) => JUDGING.test(path) && !LEFT_OUT.includes(path));
+    return hashOf(
+      code,
+      DECLARATIONS.map((path) => tokensOf(join(this.kit, path))),
+    );
+  }
+
+  /** A lab part as students get it, and its hidden tests. */
+  async lab({ lab, scenarios, laws, hidden }: LabFiles): Promise<[open: string, hidden: string]> {
+    // The name of an added file is the name of its test or law, so these paths count.
+    const hashed = async (paths: readonly string[]): Promise<string> => {
+      const roots = paths.map((path) => join(this.kit, "labs", lab, `${path}.ts`));
+      return hashOf(paths, await this.hash(roots, (path) => !path.startsWith("tester/")));
+    };
+    const open = ["lab", ...scenarios.map((name) => `scenarios/${name}`), ...laws.map((name) => `laws/${name}`)];
+    return Promise.all([hashed(open), hashed(hidden.map((name) => `hidden/${name}`))]);
+  }
+
+  /** To be called last: it includes the hints of the engine and the labs. */
+  async explanations(): Promise<string | undefined> {
+    const roots = EXPLAINERS.map((path) => join(this.kit, path));
+    if (!roots.every((file) => existsSync(file))) return undefined;
+    const code = await this.hash(roots, (path) => path.startsWith("tester/") && !LEFT_OUT.includes(path));
+    return hashOf(code, [...this.hints].sort());
+  }
+
+  private async hash(roots: readonly string[], counts: (path: string) => boolean): Promise<string> {
+    const { code, hints } = await this.hasher.hash(roots, (file) =>
+      counts(relative(this.kit, file).replaceAll(sep, "/")),
+    );
+    for (const hint of hints) this.hints.add(hint);
+    return code;
+  }
+}
+
+/** Lists the numbers of seeds of the open tests. A grading has those of all its tests in its plan. */
+function seedsOf(kit: string, parts: readonly LabFiles[], tests: Judged["tests"] = {}): string[] {
+  const measured = JSON.parse(readFileSync(join(kit, GRADE_SEEDS), "utf8")) as Record<string, number>;
+  const hidden = findLabs(kit).flatMap(({ lab, hidden }) => hidden.map((name) => `${lab}/${name}`));
+  const counts = [
+    ...Object.entries(measured),
+    ...Object.entries(tests).map(([test, set]) => [test, [set?.quick, set?.grade].join()] as const),
+  ];
+  return counts
+    .filter(
+      ([test, count]) => count !== "," && !hidden.includes(test) && parts.some(({ lab }) => test.startsWith(`${lab}/`)),
+    )
+    .map((each) => each.join(" "))
+    .sort();
+}
+
+/** @throws Error if a source can't be read */
+export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs(kit)): Promise<KitHashes> {
+  const hasher = new KitHasher(kit);
+  const [code, { bounds = {}, raft, tests }, ofParts] = await Promise.all([
+    hasher.engine(),
+    settingsOf(kit),
+    Promise.all(parts.map((part) => hasher.lab(part))),
+  ]);
+  const limits = Object.entries(bounds).map(([name, bound]) => `${name} ${bound?.is}`);
+  const engine = hashOf(code, limits.sort(), raft);
+  const labs = Object.fromEntries(
+    parts.map(({ lab }, i) => [
+      lab,
+      { open: hashOf(engine, lab, ofParts[i][0]), graded: hashOf(engine, lab, ...ofParts[i]) },
+    ]),
+  );
+  return { kit: hashOf(engine, labs, seedsOf(kit, parts, tests)), labs, explanations: await hasher.explanations() };
+}

@@ -1,0 +1,29 @@
+/** Gives kept grades the messages of a kit that explains failures in other words. Only the failing runs are repeated. */
+import { parseToken } from "../../course/token";
+import type { LabPlan } from "../plan";
+import type { LabGrade, TestGrade } from "../result";
+
+/** A run that the watchdog ended has no trace to explain, and one that depends on the machine may not fail again. */
+function hasDiagnosis({ failure, note }: TestGrade): boolean {
+  return failure !== undefined && failure.violation.n > 0 && note === undefined;
+}
+
+/** Returns the plan that has only the runs which the result's messages are about. */
+export function failingRuns(result: LabGrade, plan: LabPlan): LabPlan {
+  const tests = plan.tests.flatMap((test) => {
+    const failed = result.tests.find((each) => each.scenario === test.name && hasDiagnosis(each));
+    const run = failed && parseToken(failed.failure!.token);
+    return run === undefined ? [] : [{ ...test, seeds: [run.seed] }];
+  });
+  return { ...plan, tests };
+}
+
+/** Returns `kept` with the message of each run that broke the same law in `again`. */
+export function withMessages(kept: LabGrade, again: LabGrade): LabGrade {
+  const tests = kept.tests.map((test) => {
+    const failure = again.tests.find((each) => each.scenario === test.scenario && hasDiagnosis(each))?.failure;
+    const isSame = failure?.token === test.failure?.token && failure?.violation.law === test.failure?.violation.law;
+    return failure !== undefined && isSame ? { ...test, failure } : test;
+  });
+  return { ...kept, tests };
+}
