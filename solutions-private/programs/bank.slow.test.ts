@@ -1,6 +1,7 @@
 import { allMutants, allVariants, sourcesOf } from "./bank";
 import { buildProgram } from "./build";
 import { applyChanges, type Sources } from "./change";
+import { sampleOf } from "../../tester/dev/sample.fixture";
 
 const all = [...allMutants, ...allVariants];
 
@@ -36,7 +37,10 @@ describe("the bank of wrong and right Rafts", () => {
     expect(applyChanges(sources("a $&"), dollars)["raft.ts"]).toBe("$& $&");
   });
 
-  test.each(all.map((changed) => [changed.name, changed] as const))("%s applies and compiles", async (_, changed) => {
-    expect((await buildProgram(changed, "kv")).files).toEqual(["client.ts", "raft.ts", "server.ts"]);
-  });
+  test.each(sampleOf(all, 10).map((changed) => [changed.name, changed] as const))(
+    "%s applies and compiles",
+    async (_, changed) => {
+      expect((await buildProgram(changed, "kv")).files).toEqual(["client.ts", "raft.ts", "server.ts"]);
+    },
+  );
 });

@@ -1,6 +1,16 @@
 /** For tests: CI runs a fixed share of what is alike. `make test-long` sets WHOLE, and runs all of it. */
 
+const IS_WHOLE = process.env.WHOLE !== undefined;
+
 /** Every `oneIn`th of them, from the first; all of them where everything is run. */
 export function sampleOf<T>(all: readonly T[], oneIn: number): T[] {
-  return process.env.WHOLE === undefined ? all.filter((_, i) => i % oneIn === 0) : [...all];
+  return IS_WHOLE ? [...all] : all.filter((_, i) => i % oneIn === 0);
 }
+
+/** A number of cases: `all` where everything is run, and else one in `oneIn` of them. */
+export function shareOf(all: number, oneIn: number): number {
+  return IS_WHOLE ? all : Math.ceil(all / oneIn);
+}
+
+/** A dear test that only `make test-long` runs. A cheaper test in CI covers the same code. */
+export const longTest = IS_WHOLE ? test : test.skip;

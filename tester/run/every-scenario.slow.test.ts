@@ -19,7 +19,7 @@ function referenceFor(lab: string): string {
 jest.setTimeout(300_000);
 
 /** What could make two runs differ lies in the engine, which all scenarios share. `make test-long` repeats them all. */
-const ONE_IN = 4;
+const ONE_IN = 12;
 
 if (!existsSync(join(kitRoot(), REFERENCE))) {
   test.skip("skipped: no solutions-private/reference here to run", () => undefined);

@@ -19,7 +19,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 test(`a message has at most ${WORDS_MAX} words beside its events`, async () => {
   const file = join(folder, "diagnosis.json");
-  const names = [...LONGEST, ...sampleOf(allMutants.filter(isOwed), 30).map(({ name }) => name)];
+  const names = [...LONGEST, ...sampleOf(allMutants.filter(isOwed), 150).map(({ name }) => name)];
   await raftlab(["mutants", ...names, "--diagnose", "all", "--listen", "0", "--tier", "grade", "--json", file]);
   const { rows, frozen } = JSON.parse(readFileSync(file, "utf8")) as DiagnosisTable;
   const long = [...rows, ...frozen].filter(({ words = 0 }) => words > WORDS_MAX);

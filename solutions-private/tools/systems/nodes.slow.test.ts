@@ -9,6 +9,7 @@ import type { GradesFile } from "../../../tester/grade/result";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { otherNode } from "../../../tester/run/rerun.fixture";
 import { findStrict } from "../../../tester/run/sandbox/self-test";
+import { sampleOf } from "../../../tester/dev/sample.fixture";
 
 const folder = mkdtempSync(join(tmpdir(), "nodes-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -40,7 +41,9 @@ const hasStrict = "sandbox" in findStrict();
 for (const major of [20, 22, 24, 26]) {
   const isThis = process.versions.node.startsWith(`${major}.`);
   const node = isThis ? process.execPath : otherNode(major);
-  for (const sandbox of isThis ? ["process", "strict"] : ["none", "process", "strict"]) {
+  for (const sandbox of isThis
+    ? ["process", "strict"]
+    : sampleOf([...(hasStrict ? ["strict"] : []), "process", "none"], 3)) {
     const canRun = existsSync(node) && (sandbox !== "strict" || hasStrict);
     (canRun ? test : test.skip)(`Node ${major}, sandbox ${sandbox}`, async () => {
       expect(testsIn(await gradesWith(node, sandbox))).toEqual(expected);

@@ -5,6 +5,9 @@ import { keyValueInsight, keyValueStoreInsight } from "./key-value";
 import { registerInsight } from "./register";
 import { keyValueWorkload, mixedWorkload, registerWorkload, simulate, type Workload } from "./simulated";
 import { isLinearizable, isRightOrder } from "./twin.fixture";
+import { shareOf } from "../../dev/sample.fixture";
+
+const ONE_IN = 5;
 
 /** How many of these histories are right; each is judged by the checker, with and without insight, and by its twin. */
 function agreement<Input, Output>(
@@ -14,7 +17,7 @@ function agreement<Input, Output>(
 ): { linearizable: number; not: number; open: number } {
   const counts = { linearizable: 0, not: 0, open: 0 };
   const { model } = workload;
-  for (let seed = 1; seed <= seeds; seed++) {
+  for (let seed = 1; seed <= shareOf(seeds, ONE_IN); seed++) {
     const shape = { clients: 2 + (seed % 3), operations: 4 + (seed % 4), openPpm: (seed % 2) * 80_000 };
     const history = simulate(workload, { seed, ...shape, flawPpm: (seed % 5) * 250_000 });
     const verdict = check(model, history, BUDGET, insight);
@@ -43,23 +46,23 @@ function agreement<Input, Output>(
 }
 
 describe("agrees with its slow, obvious twin, and shows its work", () => {
-  test("key/value stores, 6,000 histories", () => {
+  test("key/value stores", () => {
     const twoKeys = agreement(keyValueWorkload(2), keyValueInsight, 1_500);
     const oneKey = agreement(keyValueWorkload(1), keyValueInsight, 1_500);
     const appends = agreement(keyValueWorkload(1, { puts: true }), keyValueInsight, 1_500);
     const likeValues = agreement(keyValueWorkload(1, { uniqueValues: true }), keyValueInsight, 1_500);
     for (const counts of [twoKeys, oneKey, appends, likeValues])
-      expect(Math.min(...Object.values(counts))).toBeGreaterThan(150);
+      expect(Math.min(...Object.values(counts))).toBeGreaterThan(shareOf(150, ONE_IN));
   });
 
-  test("keys that hold texts and other values, 2,000 histories", () => {
+  test("keys that hold texts and other values", () => {
     const counts = agreement(mixedWorkload(), keyValueStoreInsight('"', false), 2_000);
-    expect(Math.min(...Object.values(counts))).toBeGreaterThan(150);
+    expect(Math.min(...Object.values(counts))).toBeGreaterThan(shareOf(150, ONE_IN));
   });
 
-  test("registers, 4,000 histories", () => {
+  test("registers", () => {
     const few = agreement(registerWorkload(2), registerInsight, 2_000);
     const more = agreement(registerWorkload(4), registerInsight, 2_000);
-    for (const counts of [few, more]) expect(Math.min(...Object.values(counts))).toBeGreaterThan(100);
+    for (const counts of [few, more]) expect(Math.min(...Object.values(counts))).toBeGreaterThan(shareOf(100, ONE_IN));
   });
 });
