@@ -31,22 +31,32 @@ function firsts(messages: readonly Message[]): Message[] {
   });
 }
 
+/** Whether the run has two leaders, of terms 1 and 2, and three commands. */
+function isOneChange(leaders: readonly EventOf<"state">[], starts: readonly EventOf<"started">[]): boolean {
+  return leaders.length === 2 && leaders[1].term === 2 && starts.length === 3;
+}
+
+/** Whether only one candidate asks for votes, and nobody refuses it. */
+function isUnopposed(votes: readonly Message[], candidate: number): boolean {
+  return votes.every(
+    ({ from, to, part, reply }) => [from, to].includes(candidate) && (part !== "reply" || reply!.voteGranted),
+  );
+}
+
 function shown(events: readonly TraceEvent[]): Story | undefined {
   const states = events.filter((event): event is EventOf<"state"> => event.kind === "state");
   const leaders = states.filter(({ isLeader }) => isLeader);
-  if (leaders.length !== 2 || leaders[1].term !== 2) return undefined;
   const [first, second] = leaders.map(({ server }) => server);
   const starts = events.filter((event): event is EventOf<"started"> => event.kind === "started" && event.isLeader);
   const cut = events.find((event) => event.kind === "fault" && event.verb === "partition");
   const healed = events.find((event) => event.kind === "fault" && event.verb === "heal")?.atUs;
-  if (starts.length !== 3 || cut === undefined || healed === undefined) return undefined;
+  if (!isOneChange(leaders, starts) || cut === undefined || healed === undefined) return undefined;
   const all = messagesOf(events).filter(({ sentUs }) => sentUs >= cut.atUs);
   const b = firsts(all.filter((each) => commandsIn(each).includes("b") && each.args.term === 1));
   const votes = all.filter(({ method, args }) => method === "Raft.requestVote" && args.term === 2);
   const c = all.filter((each) => each.sentUs < healed && commandsIn(each).includes("c"));
   const companion = b.find(({ part }) => part === "reply")?.from;
-  if (companion === undefined || votes.some(({ part, reply }) => part === "reply" && !reply!.voteGranted))
-    return undefined;
+  if (companion === undefined) return undefined;
   const others = [0, 1, 2, 3, 4].filter((node) => ![first, second, companion].includes(node));
   const reunion = all.filter((each) => each.sentUs >= healed && [each.from, each.to].includes(first));
   const takesUp = reunion.find((each) => each.part === "request" && commandsIn(each).includes("c"));
@@ -54,8 +64,7 @@ function shown(events: readonly TraceEvent[]): Story | undefined {
   const again = reunion.filter((each) => each.args.term === 2 && each.endUs <= (takesUp?.endUs ?? 0));
   const commitsC = events.find((event) => event.kind === "apply" && event.server === second && event.command === '"c"');
   const timeout = votes[0]?.sentUs;
-  const isSimple =
-    again.length === 3 && again[0].endUs === yields && votes.every(({ from, to }) => from === second || to === second);
+  const isSimple = again.length === 3 && again[0].endUs === yields && isUnopposed(votes, second);
   if (!isSimple || takesUp === undefined || commitsC === undefined || others.length !== 2) return undefined;
   return {
     lanes: [first, companion, second, others[0], others[1]],

@@ -1,6 +1,6 @@
 import type { Violation } from "../../laws/violation";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
-import { DETECTORS } from "./detectors";
+import { detectorsFor } from "./detectors/detectors";
 import type { Broken, Explanation } from "../diagnosis";
 import { brokenFrom } from "../finding";
 import { Findings, type Finding } from "./findings";
@@ -105,7 +105,7 @@ function isMissed(events: readonly TraceEvent[], server: NodeId, n: number): boo
 function look(events: readonly TraceEvent[]): { world: World; findings: Findings } {
   const world = new World(events);
   const findings = new Findings(world.servers);
-  world.show(DETECTORS.map((detector) => detector(findings, world.servers)));
+  world.show(detectorsFor(findings));
   return { world, findings };
 }
 

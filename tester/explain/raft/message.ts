@@ -30,6 +30,10 @@ export type RaftRequest =
   | { kind: "heartbeat"; term: number; isLoaded: boolean; leaderCommit?: number | null | undefined }
   | { kind: "install"; term: number; lastIncludedIndex: number; lastIncludedTerm: number; texts: string[] };
 
+export type VoteRequest = Extract<RaftRequest, { kind: "vote" }>;
+export type AppendRequest = Extract<RaftRequest, { kind: "append" }>;
+export type InstallRequest = Extract<RaftRequest, { kind: "install" }>;
+
 /** A reply's term and yes or no, where it has them. */
 export interface RaftReply {
   term?: number | undefined;

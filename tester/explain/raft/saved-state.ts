@@ -20,6 +20,11 @@ export function lastIndex({ base, entries }: Saved): number {
   return base + entries.length;
 }
 
+/** Returns the entry at an index, or undefined if the log ends before it or the snapshot covers it. */
+export function entryAt({ base, entries }: Saved, index: number): SeenEntry | undefined {
+  return entries[index - base - 1];
+}
+
 /** The term of an entry; `undefined` where the log hasn't got it, or the snapshot covers it. */
 export function termOfEntry({ base, baseTerm, entries }: Saved, index: number): number | undefined {
   return index === base ? baseTerm : entries[index - base - 1]?.term;

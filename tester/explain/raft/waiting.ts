@@ -3,7 +3,8 @@ import { brief } from "../../engine/trace/brief";
 import { nameOf, type EventOf, type NodeId } from "../../engine/trace/event";
 import type { Waiting } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
-import type { Seen, World } from "./world";
+import type { Seen } from "./seen";
+import type { World } from "./world";
 
 /**
  * What each server was waiting for at the end of a run in which progress was owed, and since when. What stands after the

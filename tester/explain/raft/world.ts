@@ -1,3 +1,4 @@
+/** Replays a trace turn by turn, keeps what it shows of servers and calls, and shows each turn to the detectors. */
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { endOf, mayCarryMore, type RaftReply, type RaftRequest } from "./message";
 import type { Misplaced } from "./reading/log-offset";
@@ -5,125 +6,25 @@ import { readingsOf, type Readings } from "./reading/readings";
 import { lastIndex, NOTHING, type Saved } from "./saved-state";
 import { ToldLog } from "./reported-log";
 import { isTurn, type Trigger, type Turn } from "../../engine/trace/turns";
+import { isOfTurn, isSettled, type Seen, type SeenCall, type Standing } from "./seen";
 
-/** What a server was at one instant. */
-export interface Standing {
-  /** As getState showed it. */
-  term: number;
-  isLeader: boolean;
-  /** What lies on its disk; `undefined` where that can't be read. */
-  disk: Saved | undefined;
-}
-
-/** A call, and what became of it. */
-export interface SeenCall {
-  send: EventOf<"send">;
-  request: RaftRequest | undefined;
-  /** It asks what would be, in a term that its sender hasn't entered. */
-  isProbe: boolean;
-  /** Whether its sender led: then it is a sign of life, whatever it says. */
-  isByLeader: boolean;
-  /** The sender's life that sent it, and the last entry that its snapshot covered then. */
-  incarnation: number;
-  base: number;
-  answer?: EventOf<"answer">;
-  /** What its sender was told. Nothing can be read of it where copies of the request were answered differently. */
-  reply?: RaftReply;
-  isSettled?: true;
-  /** Whether its answer reached its sender. */
-  isReturned?: true;
-  /** When it reached its handler, and what the server was then; `isMerged`: it came in a pause, with others maybe. */
-  delivery?: Delivery;
-}
-
-interface Delivery {
-  at: EventOf<"deliver">;
-  incarnation: number;
-  before: Standing;
-  isMerged: boolean;
-  /** Whether the server's disk showed its log then. */
-  isSettled: boolean;
-  /** How many requests the server had been handed in this life, this one included. */
-  number: number;
-}
-
-/** One server or clerk, as the trace has shown it so far. */
-export interface Seen extends Standing {
-  id: NodeId;
-  incarnation: number;
-  isUp: boolean;
-  /** The disk at the last boot, and whether anything was saved since. */
-  booted: Saved | undefined;
-  hasSaved: boolean;
-  /** Highest index applied in this life. */
-  applied: number;
-  /** Requests that it was handed in this life. */
-  heard: number;
-  /** What may have changed its log, and isn't on its disk for all that shows: calls to be answered yet. */
-  pending: Set<number>;
-  /** The last command that it has taken and that no save has shown, and how often it has saved since. */
-  taken: { index: number; saves: number } | undefined;
-  /** Lowest prevLogIndex of the entries that it was sent in this life: from there on its log may have been cut. */
-  cutAfter: number;
-  /** Last save, and the snapshot on disk. */
-  save?: EventOf<"save">;
-  snapshot?: string;
-  /** Nobody saves anything in this run, as in many programs before lab 2C: what a log holds is unknown. */
-  savesNothing: boolean;
-  /** The tester has called `kill`. */
-  isKilled: boolean;
-  /** It was sent something in this life that can't be read, or not whole: what it knows of commits is unknown. */
-  hasUnread: boolean;
-  /** The last term in which it led and was sent such a message, which may have acknowledged something. */
-  unreadReign: number;
-  /** The last term in which it didn't lead and was sent such a message, which may have been a vote. */
-  unreadCandidacy: number;
-  /** Its log by its own words. */
-  told: ToldLog;
-  /** Terms in which it stood for election in this life. */
-  stood: Set<number>;
-  /** Terms that it has led in this life. */
-  led: Set<number>;
-}
-
-/** Whether its disk shows its log: nothing else is under way that it may have in memory alone. */
-export function isSettled({ pending, taken, savesNothing }: Seen, but?: number): boolean {
-  return (
-    !savesNothing &&
-    taken === undefined &&
-    (pending.size === 0 || (pending.size === 1 && but !== undefined && pending.has(but)))
-  );
-}
-
-/** Whether an answer was given in the turn in which its request came. */
-export function isOfTurn({ trigger, waited }: Turn, { call }: EventOf<"answer">): boolean {
-  return [trigger, ...waited].some((each) => each.kind === "deliver" && each.call === call);
-}
-
-/** Whether a call was answered before the server was handed another request: what its disk showed is what it judged by. */
-export function isAnsweredAlone({ delivery }: SeenCall, { heard, incarnation }: Seen): boolean {
-  return delivery !== undefined && delivery.incarnation === incarnation && delivery.number === heard;
-}
-
-/** A turn in its world: what detectors look at. */
+/** One turn of one server, as a detector sees it. */
 export interface Scene {
   world: World;
   turn: Turn;
   /** The server, up to the effect that is looked at. */
   now: Seen;
   before: Standing;
-  /** Of a `deliver`, a `return` or a `noreply`. */
+  /** The call that began the turn with a `deliver`, a `return` or a `noreply`. */
   call: SeenCall | undefined;
 }
 
-/** Looks for breaches of a rule or a family of rules. */
-export interface Detector {
-  /** Something that is no turn: a crash, a fault. */
-  event?(event: TraceEvent, world: World): void;
+/** Is shown a run, turn by turn. */
+export interface Observer {
   begin?(scene: Scene): void;
   /** Before the effect counts in `scene.now`. */
   effect?(effect: TraceEvent, scene: Scene): void;
-  /** All that the turn did counts. */
+  /** Every effect of the turn counts in `scene.now`. */
   end?(scene: Scene): void;
   /** The trace has ended. */
   close?(world: World): void;
@@ -203,7 +104,7 @@ export class World {
     return Math.floor(this.servers / 2) + 1;
   }
 
-  /** How far a server and the best of the others are a majority, if these are the others' indices; 0 for nowhere. */
+  /** Given the indices of the other servers, returns the highest that a majority has, with the server itself; or 0. */
   reachedWith(others: readonly number[]): number {
     return [...others].sort((a, b) => b - a)[this.majority - 2] ?? 0;
   }
@@ -240,21 +141,18 @@ export class World {
   }
 
   /** Shows the whole trace to the detectors, once. */
-  show(detectors: readonly Detector[]): void {
+  show(detectors: readonly Observer[]): void {
     for (const item of this.items) {
       if (isTurn(item)) this.play(item, detectors);
-      else {
-        for (const each of detectors) each.event?.(item, this);
-        if (item.kind === "crash") this.server(item.server).isUp = false;
-      }
+      else if (item.kind === "crash") this.server(item.server).isUp = false;
     }
     for (const each of detectors) each.close?.(this);
   }
 
-  private play(turn: Turn, all: readonly Detector[]): void {
+  private play(turn: Turn, all: readonly Observer[]): void {
     const now = this.server(turn.server);
     const { trigger } = turn;
-    // What a killed server does breaks a law of its own, and no rule of Raft.
+    // A killed server that acts breaks a law of the tester, not a rule of Raft.
     now.isKilled ||= trigger.kind === "kill";
     const detectors = now.isKilled ? [] : all;
     if (trigger.kind === "boot") this.boot(now, trigger);
@@ -269,7 +167,7 @@ export class World {
       this.take(effect, now, turn);
     }
     this.doubtEntries(turn, now);
-    this.tellProbes(turn, now);
+    this.markProbes(turn, now);
     for (const each of detectors) each.end?.(scene);
   }
 
@@ -280,8 +178,8 @@ export class World {
     return call;
   }
 
-  /** Something that came in a pause. */
-  private takeUp(trigger: Trigger, scene: Scene, detectors: readonly Detector[]): void {
+  /** Shows a trigger that waited while the server was paused. */
+  private takeUp(trigger: Trigger, scene: Scene, detectors: readonly Observer[]): void {
     const call = this.callOf(trigger);
     const { now, before, turn } = scene;
     this.takeRequest(trigger, call, now, before, true);
@@ -304,19 +202,21 @@ export class World {
       isSettled: isSettled(now),
       number: ++now.heard,
     };
-    const { request, send } = call;
-    // What a message of the submission's own shape may do is unknown. It may be an answer that travels alone.
+    this.noteUnknowns(call, now);
+  }
+
+  /** Notes what a request may change in a server without the trace showing it. */
+  private noteUnknowns({ request, send }: SeenCall, now: Seen): void {
+    // A message of the submission's own shape may do anything. It may even be an answer that travels alone.
     const isUnknown = mayCarryMore(request) && send.server < this.servers;
     if (isUnknown) now[now.isLeader ? "unreadReign" : "unreadCandidacy"] = now.term;
     const isUnread = isUnknown && this.readings.messages.isOfLeaders(send.call);
-    if (isUnread) now.cutAfter = -1;
-    if (isUnread || request?.kind === "install") now.told.forget();
-    const isOfLeader = request?.kind === "append" || request?.kind === "heartbeat";
-    now.hasUnread ||= isUnread || (isOfLeader && request.leaderCommit === undefined);
-    if (request?.kind === "append" && request.entries.length > 0) {
-      now.cutAfter = Math.min(now.cutAfter, request.prevLogIndex);
+    if (isUnread) [now.cutAfter, now.hasUnread] = [-1, true];
+    if (isUnread || request?.kind === "install") {
+      now.told.forget();
+      now.pending.add(send.call);
     }
-    if (isUnread || request?.kind === "append" || request?.kind === "install") now.pending.add(trigger.call);
+    if (request?.kind === "append" || request?.kind === "heartbeat") noteLeadersMessage(request, send.call, now);
   }
 
   private boot(now: Seen, { incarnation }: EventOf<"boot">): void {
@@ -329,45 +229,16 @@ export class World {
   private take(effect: TraceEvent, now: Seen, turn: Turn): void {
     const { trigger } = turn;
     switch (effect.kind) {
-      case "send": {
-        const request = this.readings.messages.requestOf(effect.call);
-        if (request !== undefined) this.requests++;
-        if (request?.kind === "append") now.told.send(request);
-        this.calls.set(effect.call, {
-          send: effect,
-          request,
-          isProbe: false,
-          isByLeader: this.readings.evidence.ledAt(effect.n),
-          incarnation: now.incarnation,
-          base: now.disk?.base ?? 0,
-        });
-        return;
-      }
-      case "answer": {
-        const call = this.calls.get(effect.call);
-        if (call !== undefined && (call.isSettled !== true || this.isOneWay)) {
-          const isAlone = call.answer === undefined || call.answer.reply === effect.reply;
-          call.reply = isAlone ? this.replyOf(effect) : {};
-          call.answer = effect;
-        }
-        if (call?.request?.kind === "append") this.hearConfirmed(call, effect, now, isOfTurn(turn, effect));
-        this.settle(effect, now);
-        return;
-      }
+      case "send":
+        return this.takeSend(effect, now);
+      case "answer":
+        return this.takeAnswer(effect, now, turn);
       case "started":
         if (effect.isLeader) now.told.start(effect.index, effect.term);
         if (effect.isLeader && (now.save?.n ?? 0) < trigger.n) now.taken = { index: effect.index, saves: 0 };
         return;
       case "save":
-        now.disk = this.read(effect.state);
-        now.save = effect;
-        now.hasSaved = true;
-        // The first save may have been under way already.
-        if (now.taken !== undefined && (++now.taken.saves > 1 || lastIndex(now.disk ?? NOTHING) >= now.taken.index))
-          now.taken = undefined;
-        this.saves[now.disk === undefined ? "unread" : "read"]++;
-        if (effect.snapshot !== undefined) now.snapshot = effect.snapshot;
-        return;
+        return this.takeSave(effect, now);
       case "state":
         now.term = effect.term;
         now.isLeader = effect.isLeader;
@@ -382,7 +253,43 @@ export class World {
     }
   }
 
-  /** An answer confirms what came before it, too: not every message must have one. */
+  private takeSend(effect: EventOf<"send">, now: Seen): void {
+    const request = this.readings.messages.requestOf(effect.call);
+    if (request !== undefined) this.requests++;
+    if (request?.kind === "append") now.told.send(request);
+    this.calls.set(effect.call, {
+      send: effect,
+      request,
+      isProbe: false,
+      isByLeader: this.readings.evidence.ledAt(effect.n),
+      incarnation: now.incarnation,
+      base: now.disk?.base ?? 0,
+    });
+  }
+
+  private takeAnswer(effect: EventOf<"answer">, now: Seen, turn: Turn): void {
+    const call = this.calls.get(effect.call);
+    if (call !== undefined && (call.isSettled !== true || this.isOneWay)) {
+      const isAlone = call.answer === undefined || call.answer.reply === effect.reply;
+      call.reply = isAlone ? this.replyOf(effect) : {};
+      call.answer = effect;
+    }
+    if (call?.request?.kind === "append") this.hearConfirmed(call, effect, now, isOfTurn(turn, effect));
+    this.settle(effect, now);
+  }
+
+  private takeSave(effect: EventOf<"save">, now: Seen): void {
+    now.disk = this.read(effect.state);
+    now.save = effect;
+    now.hasSaved = true;
+    // The first save may have been under way already.
+    if (now.taken !== undefined && (++now.taken.saves > 1 || lastIndex(now.disk ?? NOTHING) >= now.taken.index))
+      now.taken = undefined;
+    this.saves[now.disk === undefined ? "unread" : "read"]++;
+    if (effect.snapshot !== undefined) now.snapshot = effect.snapshot;
+  }
+
+  /** A success also settles the earlier calls that it covers, because not every message needs an answer. */
   private settle(answer: EventOf<"answer">, { pending }: Seen): void {
     pending.delete(answer.call);
     const end = endOf(this.requestOf(answer));
@@ -395,7 +302,7 @@ export class World {
     }
   }
 
-  /** What a follower holds after its answer; one that comes later than the turn of the request says nothing for certain. */
+  /** Updates the reported log. An answer that comes after the turn of its request proves nothing about the log. */
   private hearConfirmed(
     { request, delivery }: SeenCall,
     answer: EventOf<"answer">,
@@ -418,8 +325,8 @@ export class World {
     if (isOpen) told.forget();
   }
 
-  /** A request in a term that its sender hasn't entered by the end of its turn is a question beforehand. */
-  private tellProbes({ effects, isCut }: Turn, now: Seen): void {
+  /** Marks a request as a probe, such as a pre-vote, if its sender hasn't entered its term by the end of the turn. */
+  private markProbes({ effects, isCut }: Turn, now: Seen): void {
     for (const effect of effects) {
       if (effect.kind !== "send") continue;
       const call = this.calls.get(effect.call)!;
@@ -445,4 +352,11 @@ export class World {
     this.hasGaps = this.readings.messages.hasGaps;
     this.hasSuccesses = read.append.no <= read.append.yes && !this.hasGaps;
   }
+}
+
+function noteLeadersMessage(request: RaftRequest & { kind: "append" | "heartbeat" }, call: number, now: Seen): void {
+  now.hasUnread ||= request.leaderCommit === undefined;
+  if (request.kind !== "append") return;
+  if (request.entries.length > 0) now.cutAfter = Math.min(now.cutAfter, request.prevLogIndex);
+  now.pending.add(call);
 }

@@ -1,3 +1,4 @@
+/** Pairs the events of a run into messages, for the arrows of the timeline. */
 import type { EventOf, JsonText, LossReason, NodeId, Part, TraceEvent } from "../../engine/trace/event";
 
 /** One message, from its sender to where it ended. */
@@ -30,73 +31,60 @@ interface Call {
   replies: Message[];
 }
 
-/** Finds the messages of a run, in the order in which they were sent. A run whose beginning is left out has some less. */
+/** Finds the messages of a run, in the order in which they were sent. It leaves out calls that began before `events`. */
 export function messagesOf(events: readonly TraceEvent[]): Message[] {
-  const found: Message[] = [];
-  const calls = new Map<number, Call>();
+  const tracker = new MessageTracker();
+  for (const event of events) tracker.see(event);
+  return tracker.found.sort((a, b) => a.sent - b.sent);
+}
 
-  const request = (call: Call, copy: number | undefined): Message => {
+class MessageTracker {
+  readonly found: Message[] = [];
+  private readonly calls = new Map<number, Call>();
+
+  see(event: TraceEvent): void {
+    if (event.kind === "send") return this.send(event);
+    const call = "call" in event ? this.calls.get(event.call) : undefined;
+    if (call === undefined) return;
+    if (event.kind === "answer") this.answer(call, event);
+    else if (event.kind === "deliver") this.end(call, "request", { end: event.n }, event.copy);
+    else if (event.kind === "return") this.end(call, "reply", { end: event.n });
+    else if (event.kind === "lose") this.end(call, event.part, { end: event.n, lost: event.why });
+    else if (event.kind === "held") {
+      const message = event.part === "reply" ? call.replies[0] : call.request;
+      if (message !== undefined) message.held ??= event.n;
+    }
+  }
+
+  private send({ n, server, to, call, method, args }: EventOf<"send">): void {
+    const sent: Message = { call, part: "request", copy: 0, from: server, to, method, json: args, args, sent: n };
+    this.found.push(sent);
+    this.calls.set(call, { request: sent, hasEnded: false, replies: [] });
+  }
+
+  private answer({ request, replies }: Call, { n, server, to, call, reply }: EventOf<"answer">): void {
+    const { method, args } = request;
+    const sent: Message = { call, part: "reply", copy: 0, from: server, to, method, json: reply, args, sent: n };
+    this.found.push(sent);
+    replies.push(sent);
+  }
+
+  private end(call: Call, part: Part, ending: Pick<Message, "end" | "lost">, copy?: number): void {
+    const message = part === "reply" ? call.replies.shift() : this.nextCopy(call, copy);
+    if (message !== undefined) Object.assign(message, ending);
+  }
+
+  /** Returns the request the first time, and a new duplicate after that. */
+  private nextCopy(call: Call, copy: number | undefined): Message {
     if (!call.hasEnded) {
       call.hasEnded = true;
       call.request.copy = copy ?? 0;
       return call.request;
     }
     const { held: _, end: __, lost: ___, ...same } = call.request;
-    // Of a duplicate that was lost the trace doesn't say which one it was.
+    // The trace doesn't say which duplicate was lost.
     const repeated = { ...same, copy: copy ?? 1 };
-    found.push(repeated);
+    this.found.push(repeated);
     return repeated;
-  };
-  const ending = (part: Part, number: number, copy?: number): Message | undefined => {
-    const call = calls.get(number);
-    return part === "reply" ? call?.replies.shift() : call && request(call, copy);
-  };
-  const send = ({ n, server, to, call, method, args }: EventOf<"send">): void => {
-    const sent: Message = { call, part: "request", copy: 0, from: server, to, method, json: args, args, sent: n };
-    found.push(sent);
-    calls.set(call, { request: sent, hasEnded: false, replies: [] });
-  };
-  const answer = ({ n, server, to, call, reply }: EventOf<"answer">): void => {
-    const asked = calls.get(call);
-    if (asked === undefined) return;
-    const { method, args } = asked.request;
-    const sent: Message = { call, part: "reply", copy: 0, from: server, to, method, json: reply, args, sent: n };
-    found.push(sent);
-    asked.replies.push(sent);
-  };
-
-  for (const event of events) {
-    switch (event.kind) {
-      case "send":
-        send(event);
-        break;
-      case "answer":
-        answer(event);
-        break;
-      case "deliver": {
-        const message = ending("request", event.call, event.copy);
-        if (message !== undefined) message.end = event.n;
-        break;
-      }
-      case "return": {
-        const message = ending("reply", event.call);
-        if (message !== undefined) message.end = event.n;
-        break;
-      }
-      case "lose": {
-        const message = ending(event.part, event.call);
-        if (message !== undefined) Object.assign(message, { end: event.n, lost: event.why });
-        break;
-      }
-      case "held": {
-        const call = calls.get(event.call);
-        const message = event.part === "reply" ? call?.replies[0] : call?.request;
-        if (message !== undefined) message.held ??= event.n;
-        break;
-      }
-      default:
-        break;
-    }
   }
-  return found.sort((a, b) => a.sent - b.sent);
 }

@@ -1,3 +1,4 @@
+/** The notes beside a turn in the timeline. */
 import type { ServerState } from "../../explain/server-state";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Teller } from "../../engine/trace/teller";
@@ -58,10 +59,6 @@ export function notesOf(
   after?: ServerState,
 ): Note[] {
   const notes: Note[] = [];
-  const applies = events.flatMap((event) => (event.kind === "apply" ? [event.index] : []));
-  const commit = after?.commitIndex.value;
-  const hasCommitted = commit !== undefined && commit > 0 && commit !== before?.commitIndex.value;
-  const ends = new Set(events.map(({ kind }) => kind));
   const isNewRole = after?.role.value === "candidate" && before?.role.value !== "candidate";
   const term = after?.term.value ?? "?";
   if (isNewRole) notes.push({ kind: "role", text: `◇ candidate t${term}`, short: `◇ t${term}` });
@@ -72,7 +69,16 @@ export function notesOf(
     const note = noteOf(event, teller);
     if (note !== undefined) notes.push(note);
   }
-  if (hasCommitted && !ends.has("boot"))
+  return [...notes, ...progressNotes(events, before, after)];
+}
+
+/** Notes what a turn commits and applies. */
+function progressNotes(events: readonly TraceEvent[], before?: ServerState, after?: ServerState): Note[] {
+  const notes: Note[] = [];
+  const applies = events.flatMap((event) => (event.kind === "apply" ? [event.index] : []));
+  const commit = after?.commitIndex.value;
+  const hasCommitted = commit !== undefined && commit > 0 && commit !== before?.commitIndex.value;
+  if (hasCommitted && events.every(({ kind }) => kind !== "boot"))
     notes.push({ kind: "commit", text: `○ commits ${commit}`, short: `○ ${commit}` });
   if (applies.length > 0) {
     notes.push({ kind: "apply", text: `● applies ${range(applies)}`, short: `● ${applies[applies.length - 1]}` });

@@ -1,6 +1,7 @@
 /** What the clerks of a run asked for and were told, and the entries of the log that carry it. */
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
-import type { SeenCall, World } from "../world";
+import type { SeenCall } from "../seen";
+import type { World } from "../world";
 
 /** An operation as its clerk saw it, with the entries of the log that carry its value. */
 export interface Asked {

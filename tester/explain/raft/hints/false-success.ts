@@ -3,7 +3,8 @@ import { nameOf, type EventOf, type TraceEvent } from "../../../engine/trace/eve
 import { isTurn, type Turn } from "../../../engine/trace/turns";
 import type { Asked, Clients } from "./clerk-operations";
 import type { RuleName } from "../rule";
-import { isOfTurn, type SeenCall, type World } from "../world";
+import { isOfTurn, type SeenCall } from "../seen";
+import type { World } from "../world";
 
 /** What a server did when it said so. */
 export interface ToldDone {

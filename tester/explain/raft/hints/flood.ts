@@ -5,7 +5,8 @@ import type { Finding, Findings } from "../findings";
 import type { RaftRequest } from "../message";
 import type { RuleName } from "../rule";
 import { termOfEntry } from "../saved-state";
-import type { SeenCall, World } from "../world";
+import type { SeenCall } from "../seen";
+import type { World } from "../world";
 
 type Append = Extract<RaftRequest, { kind: "append" }>;
 

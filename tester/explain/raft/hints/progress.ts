@@ -5,7 +5,9 @@ import type { Finding, Findings } from "../findings";
 import { isAboutProgress } from "../../ranking";
 import type { RuleName } from "../rule";
 import { lastIndex, termOfEntry, type Saved } from "../saved-state";
-import type { Seen, SeenCall, World } from "../world";
+import type { Seen, SeenCall } from "../seen";
+import type { World } from "../world";
+import type { AppendRequest } from "../message";
 
 /** What is looked at of a run in which nothing moves: its last seconds, µs. */
 const TAIL_US = 2_000_000;
@@ -253,8 +255,8 @@ class ProgressHints {
   replication(): void {
     const leader = this.up.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term)[0];
     if (leader === undefined) return;
-    /** What the leader was told that followers have. */
-    const heard = new Map<NodeId, number>();
+    /** The index that each follower has confirmed to the leader. */
+    const heard: number[] = [];
     let told = 0;
     for (const follower of this.up) {
       if (follower === leader) continue;
@@ -263,22 +265,9 @@ class ProgressHints {
       });
       this.refusals(leader, follower, sent);
       this.missingSnapshot(leader, follower, sent);
-      let matched = 0;
-      /** What has reached the follower of what it was told. */
-      let known = 0;
-      for (const { request, reply, delivery, isReturned } of sent) {
-        const isOfThisLife = delivery?.incarnation === follower.incarnation;
-        told = Math.max(told, commitIn(request));
-        if (isOfThisLife) known = Math.max(known, commitIn(request));
-        if (request?.kind !== "append") continue;
-        const end = request.prevLogIndex + request.entries.length;
-        const isRefused = isOfThisLife && reply?.yes === false && reply.term === request.term;
-        // It may have had that entry, and has lost it since.
-        if (isRefused) matched = Math.min(matched, request.prevLogIndex - 1);
-        if (reply?.yes !== true || !isOfThisLife) continue;
-        matched = Math.max(matched, end);
-        if (isReturned) heard.set(follower.id, Math.max(heard.get(follower.id) ?? 0, end));
-      }
+      const { matched, known, returned } = replicationOf(follower, sent);
+      heard.push(returned);
+      told = sent.reduce((most, { request }) => Math.max(most, commitIn(request)), told);
       this.starving(leader, follower, sent, matched);
       const isStored = follower.savesNothing || follower.disk === undefined || lastIndex(follower.disk) >= matched;
       if (Math.min(known, matched) > follower.applied && isStored && !this.world.hasGaps) {
@@ -289,7 +278,11 @@ class ProgressHints {
         this.add("commit-told-to-followers", this.violation, [leader.id, follower.id], what);
       }
     }
-    const stored = this.world.reachedWith([...heard.values()]);
+    this.uncommitted(leader, this.world.reachedWith(heard), told);
+  }
+
+  /** A majority has confirmed the index `stored`, and the leader hasn't applied it. `told` is its highest leaderCommit. */
+  private uncommitted(leader: Seen, stored: number, told: number): void {
     // Copies of an earlier term's entries commit nothing by themselves (Raft §5.4.2).
     const isOwn = leader.disk !== undefined && termOfEntry(leader.disk, stored) === leader.term;
     if (stored > leader.applied && isOwn) {
@@ -339,23 +332,13 @@ class ProgressHints {
     const last = indices.at(-1);
     if (last === undefined || indices.filter((index) => index === last).length < AGAIN) return;
     const first = refused.find(({ request }) => (request as { prevLogIndex: number }).prevLogIndex === last)!;
-    const { id, disk, booted } = follower;
+    const { id, disk } = follower;
     const [to, from] = [this.name(id), this.name(leader.id)];
-    const { prevLogTerm } = first.request as { prevLogTerm: number };
-    const fits = (log: Saved | undefined): boolean => log !== undefined && termOfEntry(log, last) === prevLogTerm;
-    if (last === 0 || fits(disk)) {
-      // The leader does right: what comes before its entries is there.
-      const isLost = last > 0 && follower.incarnation > 1 && fits(booted);
-      const isCovered = last > 0 && last === disk?.base;
-      const has = isCovered
-        ? "the last one that its snapshot covers"
-        : last === 0
-          ? "before which there is none"
-          : `which ${isLost ? "it had saved before its restart" : "is on its disk"}`;
-      const what = `${to} refuses again and again what ${from} sends after index ${last}, ${has}`;
-      const rule = isCovered ? "positions-count-the-snapshot" : isLost ? "restored-as-saved" : "previous-entry-checked";
-      this.add(rule, first.send, [id, leader.id], what);
-      return;
+    const request = first.request as AppendRequest;
+    if (last === 0 || hasPrevious(disk, request)) {
+      const [rule, entry] = wrongRefusal(follower, request);
+      const what = `${to} refuses again and again what ${from} sends after index ${last}, ${entry}`;
+      return this.add(rule, first.send, [id, leader.id], what);
     }
     const claim = claimOf(this.world, { leader: leader.id, term: leader.term, follower: id, index: last });
     if (claim !== undefined && isBelieved(this.world, claim) !== false) {
@@ -385,7 +368,44 @@ class ProgressHints {
   }
 }
 
-/** What a leader's message says of commits. NaN is neither more nor less than anything: then nothing is said of what was told. */
+/**
+ * Sums up the calls of a leader to a follower in its current life: the index that the follower has `matched`, the leaderCommit
+ * that is `known` to it, and the highest index whose success has `returned` to the leader.
+ */
+function replicationOf(
+  follower: Seen,
+  sent: readonly SeenCall[],
+): { matched: number; known: number; returned: number } {
+  let [matched, known, returned] = [0, 0, 0];
+  for (const { request, reply, delivery, isReturned } of sent) {
+    if (delivery?.incarnation !== follower.incarnation) continue;
+    known = Math.max(known, commitIn(request));
+    if (request?.kind !== "append") continue;
+    // The follower may have had that entry, and lost it since.
+    if (reply?.yes === false && reply.term === request.term) matched = Math.min(matched, request.prevLogIndex - 1);
+    if (reply?.yes !== true) continue;
+    const end = request.prevLogIndex + request.entries.length;
+    matched = Math.max(matched, end);
+    if (isReturned) returned = Math.max(returned, end);
+  }
+  return { matched, known, returned };
+}
+
+function hasPrevious(log: Saved | undefined, { prevLogIndex, prevLogTerm }: AppendRequest): boolean {
+  return log !== undefined && termOfEntry(log, prevLogIndex) === prevLogTerm;
+}
+
+/** A follower refuses entries although it has the previous one. Returns the likely rule, and words for that entry. */
+function wrongRefusal({ disk, booted, incarnation }: Seen, request: AppendRequest): [RuleName, string] {
+  const { prevLogIndex: prev } = request;
+  if (prev === 0) return ["previous-entry-checked", "before which there is none"];
+  if (prev === disk?.base) return ["positions-count-the-snapshot", "the last one that its snapshot covers"];
+  if (incarnation > 1 && hasPrevious(booted, request))
+    return ["restored-as-saved", "which it had saved before its restart"];
+  return ["previous-entry-checked", "which is on its disk"];
+}
+
+/** Returns a message's leaderCommit. It is NaN if it can't be read: every comparison then fails, and no hint mentions it. */
 function commitIn(request: SeenCall["request"]): number {
   if (request?.kind === "append") return request.leaderCommit === undefined ? NaN : (request.leaderCommit ?? 0);
   return request?.kind === "heartbeat" ? (request.leaderCommit ?? 0) : 0;

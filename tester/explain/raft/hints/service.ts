@@ -7,7 +7,8 @@ import { overlookedBy, type Overlooked } from "./get-against-log";
 import { madeBeforeTheLog } from "./executed-early";
 import type { RuleName } from "../rule";
 import { appliedBefore, leadsAfter, misreadBy, toldDone, turnOf } from "./false-success";
-import { isOfTurn, type SeenCall, type World } from "../world";
+import { isOfTurn, type SeenCall } from "../seen";
+import type { World } from "../world";
 
 /** `3, 5 and 8` */
 const INDICES = new Intl.ListFormat("en-GB");

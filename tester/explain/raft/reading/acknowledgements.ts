@@ -4,7 +4,7 @@ import { parseJson } from "../../../engine/trace/json-text";
 import { isTurn, turnsOf } from "../../../engine/trace/turns";
 import type { Evidence } from "./evidence";
 import { isInteger, scalarsIn } from "./json";
-import { endOf } from "../message";
+import { endOf, type RaftRequest } from "../message";
 import type { Messages } from "./messages";
 import { answeredBy, NOTHING } from "./one-way";
 
@@ -62,25 +62,38 @@ function candidatesIn(
   const replied = new Set(
     events.flatMap((event) => (event.kind === "answer" && event.reply !== NOTHING ? [event.call] : [])),
   );
-  /** What each follower has got in the newest term, and hasn't replied to: `leader follower` → end → call. */
-  const sent = new Map<string, { term: number; ends: Map<number, number> }>();
+  /** By `leader follower`. */
+  const sent = new Map<string, Unanswered>();
   const candidates = new Map<number, Candidate>();
   for (const event of events) {
-    const request = event.kind === "deliver" ? messages.requestOf(event.call) : undefined;
-    const end = endOf(request);
-    if (event.kind === "deliver" && request !== undefined && end !== undefined) {
-      const link = `${event.from} ${event.server}`;
-      const known = sent.get(link);
-      const own = known !== undefined && known.term >= request.term ? known : { term: request.term, ends: new Map() };
-      sent.set(link, own);
-      if (own.term === request.term && !replied.has(event.call)) own.ends.set(end, event.call);
-    }
+    if (event.kind === "deliver") noteDelivery(sent, event, messages.requestOf(event.call), replied.has(event.call));
     if (event.kind !== "send" || event.server >= servers || messages.requestOf(event.call) !== undefined) continue;
     const own = sent.get(`${event.to} ${event.server}`);
     if (own === undefined || own.ends.size === 0 || own.term !== evidence.termOfEvent(event.n)) continue;
     candidates.set(event.call, candidateOf(event, messages.formOf(event.call)!, own.ends));
   }
   return candidates;
+}
+
+/** The messages that a follower has got in its leader's newest term, and hasn't replied to: last index → call. */
+interface Unanswered {
+  term: number;
+  ends: Map<number, number>;
+}
+
+function noteDelivery(
+  sent: Map<string, Unanswered>,
+  { from, server, call }: EventOf<"deliver">,
+  request: RaftRequest | undefined,
+  isReplied: boolean,
+): void {
+  const end = endOf(request);
+  if (request === undefined || end === undefined) return;
+  const known = sent.get(`${from} ${server}`);
+  const own: Unanswered =
+    known !== undefined && known.term >= request.term ? known : { term: request.term, ends: new Map() };
+  sent.set(`${from} ${server}`, own);
+  if (own.term === request.term && !isReplied) own.ends.set(end, call);
 }
 
 function candidateOf({ args }: EventOf<"send">, form: string, ends: ReadonlyMap<number, number>): Candidate {

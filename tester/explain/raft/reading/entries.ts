@@ -41,6 +41,16 @@ export function entryShapeOf(lists: readonly List[], evidence: Evidence): EntryS
     [...names].find((name) => COMMAND.test(name)) ??
     startedIn(items, names, evidence);
   if (command === undefined) return undefined;
+  const others = [...names].filter((name) => name !== command);
+  const term = termFieldOf(others, proven, evidence);
+  if (term === undefined) return undefined;
+  const isRead =
+    plain.length > 0 || !evidence.knowsCommands || startedIn(items, new Set([command]), evidence) !== undefined;
+  return { command, term, code: isRead ? undefined : proven.length > 0 ? "text" : "unknown" };
+}
+
+/** Chooses the field that holds an entry's term, from those that don't hold its command. */
+function termFieldOf(others: readonly string[], proven: readonly Proven[], evidence: Evidence): string | undefined {
   const isTerm = (name: string): boolean => {
     const told = proven.flatMap(({ item, command: value, index }) => {
       const term = index === undefined ? undefined : evidence.termOf(value, index);
@@ -48,15 +58,10 @@ export function entryShapeOf(lists: readonly List[], evidence: Evidence): EntryS
     });
     return told.length === 0 ? TERM.test(name) : told.filter(Boolean).length >= MOST * told.length;
   };
-  const others = [...names].filter((name) => name !== command);
   const sole = others.length === 1 && proven.length === 0 ? others[0] : undefined;
-  // A field of that very name is the term even where a program gets it wrong.
+  // A field called `term` is the term even if the program puts wrong values into it.
   const named = others.find((name) => TERM.test(name) && isTerm(name)) ?? others.find((name) => /^term$/i.test(name));
-  const term = named ?? others.find(isTerm) ?? sole;
-  if (term === undefined) return undefined;
-  const isRead =
-    plain.length > 0 || !evidence.knowsCommands || startedIn(items, new Set([command]), evidence) !== undefined;
-  return { command, term, code: isRead ? undefined : proven.length > 0 ? "text" : "unknown" };
+  return named ?? others.find(isTerm) ?? sole;
 }
 
 interface Proven {

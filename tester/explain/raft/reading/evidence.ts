@@ -39,19 +39,13 @@ export class Evidence {
     const first = events.find(({ kind }) => kind === "start" || kind === "apply" || kind === "invoke");
     this.firstCommandAt = first?.n ?? Infinity;
     for (const event of events) {
-      const hasSnapshot = "snapshot" in event && event.snapshot !== "" && event.snapshot !== undefined;
-      if (hasSnapshot && !this.snapshotAt.has(event.server)) this.snapshotAt.set(event.server, event.n);
       if (event.kind === "start") {
         commands.set(event.server, event.command);
         this.started.add(canonical(event.command));
       }
       if (event.kind === "started" && event.isLeader) this.learn(commands.get(event.server), event);
       else if (event.kind === "apply") this.learn(event.command, event);
-      else if (event.kind === "snapshot" || event.kind === "applySnapshot") {
-        if (event.kind === "snapshot") this.snapshotEnds.set(event.snapshot, event.index);
-        this.snapshots.add(event.index);
-        this.snapshotTexts.add(event.snapshot);
-      } else if (event.kind === "save" && event.snapshot !== undefined) this.snapshotTexts.add(event.snapshot);
+      else if ("snapshot" in event && event.snapshot !== undefined) this.learnSnapshot(event, event.snapshot);
     }
     this.learnTurns(turns);
   }
@@ -59,6 +53,13 @@ export class Evidence {
   /** Whether anybody was asked to take a command. */
   get hasCommands(): boolean {
     return this.firstCommandAt < Infinity;
+  }
+
+  private learnSnapshot(event: EventOf<"snapshot" | "applySnapshot" | "save">, text: string): void {
+    if (text !== "" && !this.snapshotAt.has(event.server)) this.snapshotAt.set(event.server, event.n);
+    if (event.kind === "snapshot") this.snapshotEnds.set(text, event.index);
+    if (event.kind !== "save") this.snapshots.add(event.index);
+    this.snapshotTexts.add(text);
   }
 
   private learn(command: JsonText | undefined, { index, term }: { index: number; term?: number }): void {

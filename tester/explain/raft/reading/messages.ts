@@ -113,21 +113,10 @@ export class Messages {
     const shape = this.shapes.get(this.forms.get(call)!);
     const term = shape && valueAt(root, shape.term);
     if (shape === undefined || !isInteger(term)) return undefined;
-    const at = (path: string | undefined): number | undefined => {
-      const value = path === undefined ? undefined : valueAt(root, path);
-      return isInteger(value) ? value : undefined;
-    };
-    const commitIn = ({ commit, commitShift }: Shape): number | null | undefined => {
-      // Some other message must tell it.
-      if (commit === null) return this.tellsCommits ? null : undefined;
-      const told = at(commit);
-      return told === undefined ? undefined : Math.max(0, told + commitShift);
-    };
-    const index = at(shape.index);
-    const indexTerm = at(shape.indexTerm);
+    const [index, indexTerm] = [integerAt(root, shape.index), integerAt(root, shape.indexTerm)];
     switch (shape.kind) {
       case "heartbeat":
-        return { kind: "heartbeat", term, isLoaded: this.isLoaded(root), leaderCommit: commitIn(shape) };
+        return { kind: "heartbeat", term, isLoaded: this.isLoaded(root), leaderCommit: this.commitIn(root, shape) };
       case "vote": {
         const asked = shape.candidate === undefined ? server : this.ids.nodeOf(valueAt(root, shape.candidate));
         const log = index === undefined || indexTerm === undefined ? undefined : lastOf(index + shape.shift, indexTerm);
@@ -138,24 +127,35 @@ export class Messages {
         const texts = [...scalarsIn(root).values()].filter((value) => typeof value === "string");
         return { kind: "install", term, lastIncludedIndex: index + shape.shift, lastIncludedTerm: indexTerm, texts };
       }
-      case "append": {
-        const { entries: path, entry } = shape;
-        const isBare = path === undefined || lacksList(root, path);
-        const entries = isBare ? [] : rowOf(root, path)?.items.map(([, item]) => entryOf(item, entry!));
-        if (index === undefined || indexTerm === undefined || entries === undefined || entries.includes(undefined)) {
-          this.hasGaps = true;
-          return { kind: "heartbeat", term, isLoaded: this.isLoaded(root) };
-        }
-        return {
-          kind: "append",
-          term,
-          prevLogIndex: index + shape.shift,
-          prevLogTerm: Math.max(0, indexTerm),
-          entries: entries as SeenEntry[],
-          leaderCommit: commitIn(shape),
-        };
-      }
+      case "append":
+        return this.readAppend(root, shape, term);
     }
+  }
+
+  private readAppend(root: unknown, shape: Shape, term: number): RaftRequest {
+    const [index, indexTerm] = [integerAt(root, shape.index), integerAt(root, shape.indexTerm)];
+    const { entries: path, entry } = shape;
+    const isBare = path === undefined || lacksList(root, path);
+    const entries = isBare ? [] : rowOf(root, path)?.items.map(([, item]) => entryOf(item, entry!));
+    if (index === undefined || indexTerm === undefined || entries === undefined || entries.includes(undefined)) {
+      this.hasGaps = true;
+      return { kind: "heartbeat", term, isLoaded: this.isLoaded(root) };
+    }
+    return {
+      kind: "append",
+      term,
+      prevLogIndex: index + shape.shift,
+      prevLogTerm: Math.max(0, indexTerm),
+      entries: entries as SeenEntry[],
+      leaderCommit: this.commitIn(root, shape),
+    };
+  }
+
+  private commitIn(root: unknown, { commit, commitShift }: Shape): number | null | undefined {
+    // Another kind of message must carry the commit index.
+    if (commit === null) return this.tellsCommits ? null : undefined;
+    const told = integerAt(root, commit);
+    return told === undefined ? undefined : Math.max(0, told + commitShift);
   }
 }
 
@@ -199,4 +199,9 @@ const nothing = (): undefined => undefined;
 function once<T>(work: () => T): () => T {
   let done: { value: T } | undefined;
   return () => (done ??= { value: work() }).value;
+}
+
+function integerAt(root: unknown, path: string | undefined): number | undefined {
+  const value = path === undefined ? undefined : valueAt(root, path);
+  return isInteger(value) ? value : undefined;
 }

@@ -1,11 +1,11 @@
 /** Reads what servers answer each other: a yes or a no, and a term, whatever these are called. */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
-import { isTrigger } from "../../../engine/trace/turns";
 import { endOf, type RaftReply, type RaftRequest } from "../message";
 import type { Evidence } from "./evidence";
 import { commonest, isInteger, scalarsIn } from "./json";
 import { IS_NO, MOST, NAMES, pathBy } from "./request-reader";
+import { provenAnswersIn } from "./proven-answers";
 
 /** Words that are a no wherever another word has proven to be a yes. */
 const NO_WORD =
@@ -70,7 +70,7 @@ export class Replies {
     private readonly requests: Requests,
     evidence: Evidence,
   ) {
-    const verdicts = verdictsIn(events, requests, evidence);
+    const verdicts = provenAnswersIn(events, (call) => requests.requestOf(call), evidence);
     const byForm = new Map<string, ReadReply[]>();
     for (const event of events) {
       const form = event.kind === "answer" ? requests.formOf(event.call) : undefined;
@@ -229,49 +229,6 @@ function verdictOf(scalars: ReadonlyMap<string, unknown>, { verdict, numbers }: 
   return booleans.length === 1 ? scalars.get(booleans[0]) === false : undefined;
 }
 
-/** The calls whose answers were certainly a yes, or certainly a no, as far as a right program goes. */
-function verdictsIn(
-  events: readonly TraceEvent[],
-  requests: Requests,
-  evidence: Evidence,
-): ReadonlyMap<number, boolean> {
-  const requestOf = (call: number): RaftRequest | undefined => requests.requestOf(call);
-  const verdicts = new Map<number, boolean>();
-  /** Copies of one request may be answered differently: then nobody knows which answer had these consequences. */
-  const replies = new Map<number, JsonText>();
-  const doubtful = new Set<number>();
-  const open = new Map<NodeId, TraceEvent>();
-  /** The newest answer of a follower to a leader's entries, until it is sent something again. */
-  const returned = new Map<string, number>();
-  for (const event of events) {
-    if (!("server" in event)) continue;
-    if (isTrigger(event)) open.set(event.server, event);
-    const trigger = open.get(event.server);
-    const call = trigger?.kind === "return" ? trigger.call : undefined;
-    const request = call === undefined ? undefined : requestOf(call);
-    if (event.kind === "return" && request?.kind === "append")
-      returned.set(`${event.server} ${event.from}`, event.call);
-    const wins = event.kind === "state" && event.isLeader && request?.kind === "vote" && request.term === event.term;
-    if (wins || (event.kind === "apply" && request?.kind === "append")) verdicts.set(call!, true);
-    if (event.kind === "answer") {
-      if ((replies.get(event.call) ?? event.reply) !== event.reply) doubtful.add(event.call);
-      replies.set(event.call, event.reply);
-      const asked = requestOf(event.call);
-      if (asked?.kind === "vote" && (evidence.termOfEvent(event.n) ?? 0) > asked.term) verdicts.set(event.call, false);
-    }
-    if (event.kind === "send") {
-      const link = `${event.server} ${event.to}`;
-      const before = returned.get(link);
-      const [last, next] = [before === undefined ? undefined : requestOf(before), requestOf(event.call)];
-      const isSameReign = last?.kind === "append" && next?.kind === "append" && next.term === last.term;
-      if (isSameReign && next.prevLogIndex < last.prevLogIndex) verdicts.set(before!, false);
-      returned.delete(link);
-    }
-  }
-  for (const call of doubtful) verdicts.delete(call);
-  return verdicts;
-}
-
 /** Whether a verdict that other answers have shown is one in all these, too. */
 function fits({ verdict }: Shape, all: readonly ReadReply[]): boolean {
   return (
@@ -316,17 +273,10 @@ function isNameOfServer(path: string, all: readonly ReadReply[]): boolean {
 
 type Verdict = NonNullable<Shape["verdict"]> & { explained: number; yesses: number };
 
-/** What the values at a path mean; `undefined` where they don't tell a yes from a no. */
+/** Learns what the values at a path mean. Returns undefined if they don't tell a yes from a no. */
 function verdictAt(path: string, all: readonly ReadReply[]): Verdict | undefined {
-  const counts = new Map<string, Count>();
-  for (const { scalars, isYes } of all) {
-    const value = JSON.stringify(scalars.get(path)) ?? "";
-    const count = counts.get(value) ?? { yes: 0, no: 0, all: 0 };
-    counts.set(value, count);
-    count.all++;
-    if (isYes !== undefined) count[isYes ? "yes" : "no"]++;
-    if (counts.size > VALUES_MAX) return undefined;
-  }
+  const counts = countsAt(path, all);
+  if (counts === undefined) return undefined;
   const values = new Map<string, boolean>();
   for (const [value, { yes, no }] of counts) {
     if (Math.max(yes, no) < MOST * (yes + no)) return undefined;
@@ -338,13 +288,34 @@ function verdictAt(path: string, all: readonly ReadReply[]): Verdict | undefined
   if (!isOfFlags && [...counts.keys()].some((value) => /^-?\d/.test(value))) return undefined;
   // A follower with an empty log may say 0, too.
   const mayBeIndex = counts.has("0") && all.every(({ scalars, end }) => scalars.get(path) !== 0 || end === 0);
-  // Of two flags, one is a yes and the other a no. Of two words, a third may be missing.
-  if (counts.size === 2 && isOfFlags && !mayBeIndex)
-    for (const value of counts.keys()) if (!values.has(value)) values.set(value, false);
-  for (const value of counts.keys()) if (!values.has(value) && NO_WORD.test(value)) values.set(value, false);
+  // If a field has two flags, one is a yes and the other a no. If it has two words, a third may be missing.
+  const isBinary = counts.size === 2 && isOfFlags && !mayBeIndex;
+  addNoes(
+    values,
+    [...counts.keys()].filter((value) => isBinary || NO_WORD.test(value)),
+  );
   const isProven = [...values.values()].includes(false);
   if (!isProven && ![...counts.keys()].every((value) => value.startsWith('"') || value === "true")) return undefined;
   const sum = (of: (count: Count) => number): number => [...counts.values()].reduce((all, count) => all + of(count), 0);
   const yesses = [...counts].reduce((all, [value, count]) => all + (values.get(value) === true ? count.all : 0), 0);
   return { path, values, explained: sum(({ yes, no }) => Math.max(yes, no)), yesses };
+}
+
+/** Counts how often each value at a path was a yes or a no. Returns undefined if there are too many values. */
+function countsAt(path: string, all: readonly ReadReply[]): Map<string, Count> | undefined {
+  const counts = new Map<string, Count>();
+  for (const { scalars, isYes } of all) {
+    const value = JSON.stringify(scalars.get(path)) ?? "";
+    const count = counts.get(value) ?? { yes: 0, no: 0, all: 0 };
+    counts.set(value, count);
+    count.all++;
+    if (isYes !== undefined) count[isYes ? "yes" : "no"]++;
+    if (counts.size > VALUES_MAX) return undefined;
+  }
+  return counts;
+}
+
+/** Takes each of these values for a no, unless its meaning is known. */
+function addNoes(meanings: Map<string, boolean>, values: readonly string[]): void {
+  for (const value of values) if (!meanings.has(value)) meanings.set(value, false);
 }

@@ -1,13 +1,13 @@
 /** Whether it is certain that an entry was committed too early. */
-import type { NodeId } from "../../../engine/trace/event";
-import type { Finding } from "../findings";
-import { mayCarryMore } from "../message";
-import { lastIndex, termOfEntry } from "../saved-state";
-import type { World } from "../world";
+import type { NodeId } from "../../../../engine/trace/event";
+import type { Finding } from "../../findings";
+import { mayCarryMore } from "../../message";
+import { lastIndex, termOfEntry } from "../../saved-state";
+import type { World } from "../../world";
 
 /**
- * If a majority may store the entry, its leader may have been told so in a way that can't be read. Then only the law proves
- * that nobody can have told it.
+ * If a majority may store the entry, the leader may have learned that from a message that can't be read. The finding is then
+ * certain only if the same event breaks the law.
  */
 export function proofOf(world: World, leader: NodeId, index: number): Pick<Finding, "provenBy"> {
   const others = Array.from({ length: world.servers }, (_, id) => id).filter((id) => id !== leader);

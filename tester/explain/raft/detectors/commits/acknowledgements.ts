@@ -1,0 +1,72 @@
+/** How far followers have acknowledged each leader's log: the most that matchIndex may be (Raft Figure 2). */
+import type { NodeId } from "../../../../engine/trace/event";
+import { NOTHING, lastIndex } from "../../saved-state";
+import type { Seen, SeenCall } from "../../seen";
+import type { World } from "../../world";
+
+/** The highest index that each follower has acknowledged, by leader and term. */
+class Tally {
+  private readonly leaders = new Map<NodeId, Map<number, Map<NodeId, number>>>();
+
+  note(leader: NodeId, term: number, follower: NodeId, index: number): void {
+    const terms = this.leaders.get(leader) ?? new Map<number, Map<NodeId, number>>();
+    const indices = terms.get(term) ?? new Map<NodeId, number>();
+    indices.set(follower, Math.max(indices.get(follower) ?? 0, index));
+    this.leaders.set(leader, terms.set(term, indices));
+  }
+
+  /** A leader that calls itself, too, is among these servers. */
+  of(leader: NodeId, term: number): [server: NodeId, index: number][] {
+    return [...(this.leaders.get(leader)?.get(term) ?? [])];
+  }
+
+  /** Returns the indices of the other servers, the highest first. */
+  indices(leader: NodeId, term: number): number[] {
+    const others = this.of(leader, term).filter(([server]) => server !== leader);
+    return others.map(([, index]) => index).sort((a, b) => b - a);
+  }
+
+  /** Returns the servers that have acknowledged an index. */
+  holders(leader: NodeId, term: number, index: number): NodeId[] {
+    return this.of(leader, term).flatMap(([server, upTo]) => (upTo >= index ? server : []));
+  }
+
+  /** Returns the servers that acknowledged an index when the same server led an earlier term. */
+  earlierHolders(leader: NodeId, term: number, index: number): NodeId[] {
+    const terms = [...(this.leaders.get(leader)?.keys() ?? [])];
+    return terms.flatMap((earlier) => (earlier < term ? this.holders(leader, earlier, index) : []));
+  }
+}
+
+export class Acknowledgements {
+  /** The entries that followers were sent and have accepted. */
+  readonly confirmed = new Tally();
+  /** The same, and entries that followers say they have although nobody sent them. */
+  readonly claimed = new Tally();
+  /** Successes for messages of an earlier term, under the term in which they reached the leader. */
+  readonly stale = new Tally();
+
+  /** Takes in a call whose answer has reached its sender. */
+  hear(call: SeenCall, now: Seen, world: World): void {
+    const { request, reply } = call;
+    const follower = call.send.to;
+    if (request?.kind === "heartbeat") this.confirmed.note(now.id, request.term, follower, confirmedBy(call, world));
+    if (request === undefined || reply === undefined) return;
+    const isInTerm = (reply.term ?? 0) <= request.term;
+    if (request.kind === "install" && isInTerm) {
+      this.confirmed.note(now.id, request.term, follower, request.lastIncludedIndex);
+    }
+    // An answer that can't be read may be a success, unless its server has left the term.
+    if (request.kind !== "append" || !(reply.yes ?? isInTerm)) return;
+    const index = request.prevLogIndex + request.entries.length;
+    if (now.isLeader && request.term < now.term) this.stale.note(now.id, now.term, follower, index);
+    this.confirmed.note(now.id, request.term, follower, index);
+    this.claimed.note(now.id, request.term, follower, Math.max(index, reply.upTo ?? 0));
+  }
+}
+
+/** Returns the index that the answer to a heartbeat confirms. If its copies got different answers, that may be the whole log. */
+function confirmedBy({ send, reply }: SeenCall, world: World): number {
+  if (reply === undefined || reply.upTo !== undefined || reply.term !== undefined) return reply?.upTo ?? 0;
+  return lastIndex(world.server(send.to).disk ?? NOTHING);
+}

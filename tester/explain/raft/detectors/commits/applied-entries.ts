@@ -1,0 +1,96 @@
+/** A server applies each entry once and in order, and only when it may know that the entry is committed (Raft §5.3). */
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
+import type { Findings } from "../../findings";
+import { isOfTurn, type Seen } from "../../seen";
+import type { Scene } from "../../world";
+import { Detector } from "../detector";
+import { CommitKnowledge } from "./commit-knowledge";
+import type { LeaderCommits } from "./leader-commits";
+
+export class AppliedEntries extends Detector {
+  private readonly knowledge = new Map<NodeId, CommitKnowledge>();
+
+  constructor(
+    findings: Findings,
+    private readonly leaders: LeaderCommits,
+  ) {
+    super(findings);
+  }
+
+  override begin({ now, turn, call, world }: Scene): void {
+    const known = this.knowledgeOf(now);
+    if (turn.trigger.kind === "boot") this.knowledge.set(now.id, known.restarted(now.booted?.base ?? 0));
+    if (call === undefined) return;
+    if (turn.trigger.kind === "deliver") known.hear(call, now, turn.waited.length > 0);
+    if (turn.trigger.kind !== "return") return;
+    this.leaders.acknowledgements.hear(call, now, world);
+    // A leader may apply later, even as a follower, all that it may commit now.
+    known.raise(this.leaders.committable(now, world));
+  }
+
+  protected override onApplySnapshot({ index }: EventOf<"applySnapshot">, { now }: Scene): void {
+    this.knowledgeOf(now).raise(index);
+  }
+
+  protected override onApply(apply: EventOf<"apply">, scene: Scene): void {
+    const { now, world } = scene;
+    const known = this.knowledgeOf(now);
+    this.checkOrder(apply, now, known);
+    if (apply.index <= known.commit) return;
+    if (isLeading(scene)) this.leaders.check(apply, scene);
+    else if (world.sees.append && !now.hasUnread) this.checkFollower(apply, scene, known);
+    known.raise(apply.index);
+  }
+
+  private knowledgeOf({ id, booted }: Seen): CommitKnowledge {
+    if (!this.knowledge.has(id)) this.knowledge.set(id, new CommitKnowledge(booted?.base ?? 0));
+    return this.knowledge.get(id)!;
+  }
+
+  private checkOrder(apply: EventOf<"apply">, { id, applied }: Seen, known: CommitKnowledge): void {
+    const { index } = apply;
+    if (applied === 0 || index === applied + 1) return;
+    const again = `${this.name(id)}, which has applied up to index ${applied}, applies index ${index} again`;
+    if (index > applied) {
+      const what = `${this.name(id)} applies index ${index} right after index ${applied}`;
+      this.report("applied-once-in-order", apply, [id], what, { index });
+    } else if (known.lateCommits.has(index - 1)) {
+      const what = `${again} after a late message that says leaderCommit ${index - 1}`;
+      this.report("commit-index-only-grows", apply, [id], what, { index });
+    } else this.report("applied-once-in-order", apply, [id], again, { index });
+  }
+
+  private checkFollower(apply: EventOf<"apply">, scene: Scene, known: CommitKnowledge): void {
+    const { now, turn, call, world } = scene;
+    const { index } = apply;
+    const more = { index, term: now.term };
+    // A program may save its commit index, too.
+    if (now.incarnation > 1 && now.save !== undefined && world.mayTellCommit(now.save.state, index)) return;
+    if (!known.isTold && now.incarnation > 1) {
+      const what = `${this.name(now.id)}, restarted, applies index ${index} before anybody has told it what is committed`;
+      return this.report("restored-as-saved", apply, [now.id], what, more);
+    }
+    if (turn.trigger.kind === "deliver" && call?.request?.kind === "append" && call.request.term < now.term) return;
+    if (known.lacking !== undefined) return this.reportMismatch(apply, known.lacking, scene);
+    const told = `of leaderCommit up to ${known.told}, and of entries up to index ${known.matched}`;
+    const what = `${this.name(now.id)} applies index ${index}, and has been told ${told} in term ${known.term}`;
+    this.report("commit-to-the-last-new-entry", apply, [now.id], what, more);
+  }
+
+  /** The server may apply in a later turn than that of the request. Then the turn has no answer. */
+  private reportMismatch(apply: EventOf<"apply">, lacking: { index: number; from: NodeId }, scene: Scene): void {
+    const { now, turn, world } = scene;
+    const from = this.name(lacking.from);
+    const answer = turn.effects.find((each) => each.kind === "answer" && isOfTurn(turn, each));
+    const isRefused = answer?.kind === "answer" && world.replyOf(answer).yes === false;
+    const what = `${this.name(now.id)} ${isRefused ? "refuses" : "gets"} what ${from} sends after index ${lacking.index}, where its own log differs from ${from}'s, and applies index ${apply.index} all the same`;
+    const rule = isRefused ? "refusal-changes-nothing" : "previous-entry-checked";
+    this.report(rule, apply, [now.id, lacking.from], what, { index: apply.index, term: now.term });
+  }
+}
+
+/** Whether the server acts as a leader in this turn. getState shows a won or lost leadership only at the turn's end. */
+function isLeading({ turn, call, before, now }: Scene): boolean {
+  if (turn.trigger.kind === "deliver" && call?.request !== undefined && call.request.term > before.term) return false;
+  return before.isLeader || now.isLeader || turn.effects.some((each) => each.kind === "state" && each.isLeader);
+}

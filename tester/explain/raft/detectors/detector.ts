@@ -1,0 +1,47 @@
+/** The base class of Raft's detectors. docs/internals/diagnosis.md shows how to add one. */
+import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
+import type { Turn } from "../../../engine/trace/turns";
+import type { Findings } from "../findings";
+import type { Observer, Scene, World } from "../world";
+
+/**
+ * Watches a run for breaches of one rule, or of a few that need the same memory. A detector overrides the hooks that it
+ * needs. The `on…` hooks come before their effect counts in `scene.now`.
+ */
+export abstract class Detector implements Observer {
+  constructor(protected readonly findings: Findings) {}
+
+  begin?(scene: Scene): void;
+  end?(scene: Scene): void;
+  close?(world: World): void;
+  protected onSend?(send: EventOf<"send">, scene: Scene): void;
+  protected onAnswer?(answer: EventOf<"answer">, scene: Scene): void;
+  protected onSave?(save: EventOf<"save">, scene: Scene): void;
+  protected onState?(state: EventOf<"state">, scene: Scene): void;
+  protected onApply?(apply: EventOf<"apply">, scene: Scene): void;
+  protected onApplySnapshot?(apply: EventOf<"applySnapshot">, scene: Scene): void;
+
+  effect(effect: TraceEvent, scene: Scene): void {
+    if (effect.kind === "send") this.onSend?.(effect, scene);
+    else if (effect.kind === "answer") this.onAnswer?.(effect, scene);
+    else if (effect.kind === "save") this.onSave?.(effect, scene);
+    else if (effect.kind === "state") this.onState?.(effect, scene);
+    else if (effect.kind === "apply") this.onApply?.(effect, scene);
+    else if (effect.kind === "applySnapshot") this.onApplySnapshot?.(effect, scene);
+  }
+
+  /** S0, S1, …, C0. */
+  protected name(node: NodeId): string {
+    return this.findings.name(node);
+  }
+
+  /** Records a broken rule. The server that broke it comes first among the servers. */
+  protected report(...finding: Parameters<Findings["add"]>): void {
+    this.findings.add(...finding);
+  }
+}
+
+/** Returns the first effect of a kind in a turn. */
+export function firstIn<Kind extends TraceEvent["kind"]>({ effects }: Turn, kind: Kind): EventOf<Kind> | undefined {
+  return effects.find((each): each is EventOf<Kind> => each.kind === kind);
+}

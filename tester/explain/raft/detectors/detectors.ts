@@ -1,0 +1,76 @@
+/** The list of Raft's detectors. */
+import type { Findings } from "../findings";
+import { AppliedEntries } from "./commits/applied-entries";
+import { LeaderCommits } from "./commits/leader-commits";
+import type { Detector } from "./detector";
+import { CandidateLog } from "./elections/candidate-log";
+import { CandidateYields } from "./elections/candidate-yields";
+import { OneVote } from "./elections/one-vote";
+import { RepeatedCandidacy } from "./elections/repeated-candidacy";
+import { SilentHandlers } from "./elections/silent-handlers";
+import { TimerResets } from "./elections/timer-resets";
+import { VoteByLog } from "./elections/vote-by-log";
+import { VoteCount } from "./elections/vote-count";
+import { AppendSuccess } from "./log/append-success";
+import { AppliedAsSent } from "./log/applied-as-sent";
+import { LateCuts } from "./log/late-cuts";
+import { LogAfterAppend } from "./log/log-after-append";
+import { ReportedLogs } from "./log/reported-logs";
+import { SavedCommands } from "./log/saved-commands";
+import { SentEntries } from "./log/sent-entries";
+import { StartPromises } from "./log/start-promises";
+import { ForgottenEntries } from "./persistence/forgotten-entries";
+import { RestoredState } from "./persistence/restored-state";
+import { SavedBeforeAnswered } from "./persistence/saved-before-answered";
+import { AppliedSnapshots } from "./snapshots/applied-snapshots";
+import { InstalledSnapshots } from "./snapshots/installed-snapshots";
+import { KnownSnapshots } from "./snapshots/known-snapshots";
+import { SavedSnapshots } from "./snapshots/saved-snapshots";
+import { SentSnapshots } from "./snapshots/sent-snapshots";
+import { UnsavedSnapshots } from "./snapshots/unsaved-snapshots";
+import { HigherTerm } from "./terms/higher-term";
+import { Leadership } from "./terms/leadership";
+import { LowerTerm } from "./terms/lower-term";
+import { TermsGrow } from "./terms/terms-grow";
+
+/** Makes fresh detectors for one run. If two report the same event, the one that comes first here is named first. */
+export function detectorsFor(findings: Findings): Detector[] {
+  const oneVote = new OneVote(findings);
+  const appendSuccess = new AppendSuccess(findings);
+  const leaderCommits = new LeaderCommits(findings);
+  const startPromises = new StartPromises(findings);
+  const snapshots = new KnownSnapshots(findings);
+  return [
+    oneVote,
+    new VoteByLog(findings, oneVote),
+    new TermsGrow(findings),
+    new HigherTerm(findings),
+    new LowerTerm(findings),
+    new TimerResets(findings),
+    new Leadership(findings),
+    new VoteCount(findings),
+    new RepeatedCandidacy(findings),
+    new CandidateLog(findings),
+    new CandidateYields(findings),
+    new AppliedAsSent(findings),
+    appendSuccess,
+    new LogAfterAppend(findings, appendSuccess),
+    new AppliedEntries(findings, leaderCommits),
+    leaderCommits,
+    new LateCuts(findings),
+    startPromises,
+    new SavedCommands(findings, startPromises),
+    new SentEntries(findings),
+    new ForgottenEntries(findings),
+    new SavedBeforeAnswered(findings),
+    new RestoredState(findings),
+    snapshots,
+    new UnsavedSnapshots(findings, snapshots),
+    new SavedSnapshots(findings, snapshots),
+    new InstalledSnapshots(findings, snapshots),
+    new AppliedSnapshots(findings, snapshots),
+    new SentSnapshots(findings, snapshots),
+    new SilentHandlers(findings),
+    new ReportedLogs(findings),
+  ];
+}

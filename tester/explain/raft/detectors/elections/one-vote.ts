@@ -1,0 +1,94 @@
+/** A server votes for one candidate in a term, and keeps that vote until the term ends, across a crash too (Raft §5.2). */
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
+import type { VoteRequest } from "../../message";
+import type { Seen } from "../../seen";
+import type { Scene } from "../../world";
+import { Detector } from "../detector";
+import { candidacyIn, voteCallOf } from "./vote-calls";
+
+interface Vote {
+  candidate: NodeId;
+  /** Whether the server saved anything between the request and its answer. */
+  isSaved: boolean;
+  incarnation: number;
+  n: number;
+}
+
+export class OneVote extends Detector {
+  /** The first vote, by `server term`. */
+  private readonly votes = new Map<string, Vote>();
+  /** `server term` where a save showed that the vote was gone. */
+  private readonly cleared = new Set<string>();
+
+  hasVoted(server: NodeId, term: number): boolean {
+    return this.votes.has(`${server} ${term}`);
+  }
+
+  protected override onSave(save: EventOf<"save">, { now, world, turn }: Scene): void {
+    const { disk } = now;
+    const next = world.read(save.state);
+    if (disk === undefined || next === undefined || disk.term === 0) return;
+    const { term, votedFor } = disk;
+    if (next.term !== term || next.votedFor === votedFor || typeof votedFor !== "number") return;
+    if (next.votedFor === null || turn.trigger.kind === "boot") this.cleared.add(`${now.id} ${term}`);
+    if (next.votedFor !== null) return;
+    const vote = `the vote for ${this.name(votedFor)} in term ${term}`;
+    if (!now.hasSaved && now.incarnation > 1) {
+      const what = `${this.name(now.id)}, restarted, saves its state without ${vote}, which it had saved before the crash`;
+      this.report("vote-survives-a-crash", save, [now.id], what, { term });
+    } else {
+      const what = `${this.name(now.id)} saves its state without ${vote}, and is still in that term`;
+      this.report("vote-kept-in-its-term", save, [now.id], what, { term });
+    }
+  }
+
+  protected override onAnswer(answer: EventOf<"answer">, scene: Scene): void {
+    const { now, world } = scene;
+    const call = voteCallOf(answer, scene);
+    if (call === undefined || world.replyOf(answer).yes !== true) return;
+    const { term, candidate } = call.request;
+    if (call.delivery.before.term > term) return;
+    const first = this.votes.get(`${now.id} ${term}`);
+    if (first === undefined) {
+      const isSaved = (now.save?.n ?? -1) > call.delivery.at.n;
+      this.votes.set(`${now.id} ${term}`, { candidate, isSaved, incarnation: now.incarnation, n: answer.n });
+    } else if (first.candidate !== candidate) this.reportSecondVote(answer, call.request, first, now);
+  }
+
+  /** A candidate votes for itself. If it also sends the request to itself, it votes when it answers that. */
+  override end(scene: Scene): void {
+    const { now, turn } = scene;
+    const call = candidacyIn(scene);
+    if (call === undefined || this.hasVoted(now.id, call.request.term)) return;
+    if (turn.effects.some((each) => each.kind === "send" && each.to === now.id)) return;
+    const vote = { candidate: now.id, isSaved: true, incarnation: now.incarnation, n: call.send.n };
+    this.votes.set(`${now.id} ${call.request.term}`, vote);
+  }
+
+  private reportSecondVote(answer: EventOf<"answer">, { term, candidate }: VoteRequest, first: Vote, now: Seen): void {
+    const { id, booted } = now;
+    const other = this.name(candidate);
+    const more = { term, earlier: first.n };
+    const isSelf = first.candidate === id;
+    const isCleared = this.cleared.has(`${id} ${term}`);
+    const having = `${this.name(id)}, having voted for ${isSelf ? "itself" : this.name(first.candidate)} in term ${term}`;
+    if (first.incarnation === now.incarnation) {
+      const rule = isCleared ? "vote-kept-in-its-term" : "one-vote-a-term";
+      this.report(rule, answer, [id, candidate], `${having}, votes for ${other}`, more);
+    } else if (booted === undefined) {
+      // The disk can't be read. The trace shows only whether the server saved at all.
+      const rule = first.isSaved ? "vote-survives-a-crash" : "saved-before-answered";
+      const how = first.isSaved ? "before its crash" : "and saved nothing before its crash";
+      this.report(rule, answer, [id], `${having} ${how}, votes for ${other} after it`, { ...more, isMissed: true });
+    } else if (booted.term === term && booted.votedFor === first.candidate) {
+      // The server didn't read the vote back, or it ignores it. The trace doesn't show which.
+      const what = `${having} and having saved that, votes for ${other} after its restart`;
+      this.report("vote-survives-a-crash", answer, [id, candidate], what, more);
+    } else if (isCleared) {
+      this.report("vote-kept-in-its-term", answer, [id], `${having}, votes for ${other} after a restart`, more);
+    } else if (!isSelf) {
+      const what = `${having} without saving it, votes for ${other} after its restart`;
+      this.report("saved-before-answered", answer, [id, candidate], what, { ...more, isMissed: true });
+    }
+  }
+}

@@ -1,0 +1,45 @@
+/** Finds handlers from which no candidate can learn anything: those that never return, and those that return nothing. */
+import { methodName, type NodeId } from "../../../../engine/trace/event";
+import type { SeenCall } from "../../seen";
+import type { World } from "../../world";
+import { Detector } from "../detector";
+
+/** This many requests without any answer are no accident. */
+const AGAIN = 3;
+/** A handler may wait for something, but not for this long. */
+const WAIT_MAX_US = 1_000_000;
+
+export class SilentHandlers extends Detector {
+  override close(world: World): void {
+    if (world.isOneWay) return;
+    const byHandler = new Map<string, SeenCall[]>();
+    const sent = new Set([...world.calls.values()].map(({ send }) => sentAs(send.server, send.to, send.atUs)));
+    for (const call of world.calls.values()) {
+      if (call.request?.kind !== "vote" || call.delivery === undefined) continue;
+      const handler = `${this.name(call.send.to)}'s ${methodName(call.send.method)}`;
+      byHandler.set(handler, [...(byHandler.get(handler) ?? []), call]);
+    }
+    for (const [handler, calls] of byHandler) this.check(handler, calls, sent, world.events.at(-1)!.atUs);
+  }
+
+  private check(handler: string, calls: readonly SeenCall[], sent: ReadonlySet<string>, endUs: number): void {
+    const [{ delivery, send }] = calls;
+    const { at } = delivery!;
+    if (calls.length < AGAIN || endUs - at.atUs < WAIT_MAX_US) return;
+    // A server that sends the asker something while it handles a request may answer by messages of its own.
+    if (calls.some((call) => sent.has(sentAs(call.send.to, call.send.server, call.delivery!.at.atUs)))) return;
+    const answers = calls.flatMap(({ answer }) => answer ?? []);
+    if (answers.length === 0) {
+      const what = `${handler} has been called ${calls.length} times since then, and has never returned`;
+      this.report("requests-are-answered", at, [send.to], what);
+    } else if (answers.every(({ reply }) => reply === "null")) {
+      const what = `${handler} returns nothing, so a candidate can't learn whether it has the vote`;
+      this.report("requests-are-answered", at, [send.to], what);
+    }
+  }
+}
+
+/** One server's sending to another at one instant, as a key. */
+function sentAs(from: NodeId, to: NodeId, atUs: number): string {
+  return `${from} ${to} ${atUs}`;
+}

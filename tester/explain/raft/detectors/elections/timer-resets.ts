@@ -1,0 +1,37 @@
+/** Only the current leader and a granted vote reset the election timer (Raft §5.2). */
+import type { Turn } from "../../../../engine/trace/turns";
+import type { Scene } from "../../world";
+import { Detector, firstIn } from "../detector";
+
+/** A timer of at least this length is taken for an election timeout. */
+const ELECTION_TIMEOUT_US = 100_000;
+
+export class TimerResets extends Detector {
+  override end({ turn, now, before, call, world }: Scene): void {
+    const { trigger } = turn;
+    if (turn.isCut || trigger.kind !== "deliver" || call?.request === undefined || call.isProbe) return;
+    if (before.isLeader || !resetsTimer(turn, trigger.call)) return;
+    const { term, kind } = call.request;
+    const [name, from] = [this.name(now.id), this.name(call.send.server)];
+    if (kind !== "vote" && term < before.term) {
+      const what = `${name}, in term ${before.term}, restarts its election timer after a message from ${from} with term ${term}`;
+      this.report("timer-reset-by-the-right-things", trigger, [now.id], what, { term: before.term });
+    }
+    const answer = firstIn(turn, "answer");
+    // A candidate that hears of a higher term begins to wait as a follower.
+    const wasCandidate = now.stood.has(before.term) && term > before.term;
+    if (kind === "vote" && answer !== undefined && world.replyOf(answer).yes === false && !wasCandidate) {
+      const what = `${name} refuses ${from} its vote in term ${term}, and restarts its election timer all the same`;
+      this.report("timer-reset-by-the-right-things", trigger, [now.id], what, { term });
+    }
+  }
+}
+
+/** If the turn also answers another call, that call may have reset the timer. */
+function resetsTimer({ effects }: Turn, call: number): boolean {
+  return (
+    effects.every((each) => each.kind !== "answer" || each.call === call) &&
+    effects.some((each) => each.kind === "disarm") &&
+    effects.some((each) => each.kind === "arm" && each.delayUs >= ELECTION_TIMEOUT_US)
+  );
+}

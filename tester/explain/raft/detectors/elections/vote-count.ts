@@ -1,0 +1,108 @@
+/** A candidate leads when a majority has voted for it in this term, and not before (Raft §5.2). */
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
+import type { Seen, SeenCall } from "../../seen";
+import type { Scene, World } from "../../world";
+import { Detector } from "../detector";
+import { isVoteCall } from "./vote-calls";
+
+/** A candidate that has a majority's votes, and doesn't lead yet. */
+interface Elected {
+  at: EventOf<"return">;
+  term: number;
+  incarnation: number;
+  voters: NodeId[];
+}
+
+/** A program may take a few steps from the last vote to leading, but no longer than this. */
+const TAKES_OFFICE_US = 100_000;
+/** A candidate may give up on an answer that takes longer: several round trips over a bad network. */
+const PROMPT_US = 50_000;
+
+export class VoteCount extends Detector {
+  /** By candidate and term: each server that may have voted for it, and whether the candidate surely knows that. */
+  private readonly voters = new Map<NodeId, Map<number, Map<NodeId, boolean>>>();
+  private readonly elected = new Map<NodeId, Elected>();
+
+  override begin({ turn: { trigger }, now, call, world }: Scene): void {
+    this.checkTakesOffice(now, trigger.atUs);
+    if (trigger.kind === "boot") this.voters.delete(now.id);
+    if (trigger.kind !== "return" || !isVoteCall(call) || !world.hasVotes || call.reply?.yes === false) return;
+    const voters = this.votersOf(now.id, call.request.term);
+    const isCertain = call.reply?.yes === true && trigger.atUs - call.send.atUs <= PROMPT_US;
+    voters.set(call.send.to, isCertain || voters.get(call.send.to) === true);
+  }
+
+  protected override onState(state: EventOf<"state">, scene: Scene): void {
+    const { now, world, turn, before } = scene;
+    const isVisible = (world.hasVotes && world.sees.vote) || world.servers <= 1;
+    if (!state.isLeader || turn.isCut || now.led.has(state.term) || !isVisible) return;
+    const votes = this.votersOf(now.id, state.term).size;
+    if (votes === world.majority) this.checkOwnVoteSaved(state, now);
+    // A leader that goes on leading in another term breaks another rule.
+    const isExcused = now.unreadCandidacy === state.term || before.isLeader;
+    if (votes < world.majority && !isExcused) this.reportTooFewVotes(state, votes, scene);
+  }
+
+  /** Notes the vote that completes a majority. */
+  override end({ now, turn, call, world }: Scene): void {
+    if (turn.trigger.kind !== "return" || turn.isCut || call?.request?.kind !== "vote" || !world.hasVotes) return;
+    const { term } = call.request;
+    if (call.reply?.yes !== true || !isCandidate(now, term) || this.elected.has(now.id)) return;
+    const voters = [...this.votersOf(now.id, term)].flatMap(([voter, isCertain]) => (isCertain ? voter : []));
+    if (voters.length < world.majority || hasMovedOn(world, call, turn.trigger.n)) return;
+    this.elected.set(now.id, { at: turn.trigger, term, incarnation: now.incarnation, voters });
+  }
+
+  private votersOf(id: NodeId, term: number): Map<NodeId, boolean> {
+    const byTerm = this.voters.get(id) ?? new Map<number, Map<NodeId, boolean>>();
+    const voters = byTerm.get(term) ?? new Map([[id, true]]);
+    this.voters.set(id, byTerm.set(term, voters));
+    return voters;
+  }
+
+  private checkTakesOffice(now: Seen, atUs: number): void {
+    const last = this.elected.get(now.id);
+    if (last === undefined) return;
+    const isOver = now.term !== last.term || now.incarnation !== last.incarnation || now.led.has(last.term);
+    if (!isOver && atUs - last.at.atUs < TAKES_OFFICE_US) return;
+    this.elected.delete(now.id);
+    if (isOver) return;
+    const others = last.voters.filter((id) => id !== now.id).map((id) => this.name(id));
+    const what = `${this.name(now.id)} has the votes of ${others.join(" and ")} and its own for term ${last.term}, which are a majority, and doesn't lead`;
+    this.report("majority-elects", last.at, [now.id], what, { term: last.term });
+  }
+
+  /** The majority needs the leader's own vote, so that vote must be on disk. */
+  private checkOwnVoteSaved(state: EventOf<"state">, { id, disk }: Seen): void {
+    if (disk === undefined) return;
+    // The vote on a disk can't be read in a run in which nobody has asked for one.
+    const isOwn = disk.votedFor === undefined || disk.votedFor === id;
+    if (disk.term > state.term || (disk.term === state.term && isOwn)) return;
+    const what = `${this.name(id)} leads term ${state.term} by its own vote too, which it hasn't saved: its disk has term ${disk.term}`;
+    this.report("saved-before-answered", state, [id], what, { term: state.term });
+  }
+
+  private reportTooFewVotes(state: EventOf<"state">, votes: number, { now, world, turn, call }: Scene): void {
+    const { term } = state;
+    const name = this.name(now.id);
+    const isGranted = turn.trigger.kind === "return" && call?.reply?.yes === true;
+    if (isGranted && call.request?.kind === "vote" && call.request.term !== term) {
+      const what = `${name} counts the vote that ${this.name(call.send.to)} gave in term ${call.request.term} as one for term ${term}, and leads`;
+      return this.report("stale-replies-ignored", state, [now.id, call.send.to], what, { term });
+    }
+    const what = `${name} leads term ${term} by ${votes} ${votes === 1 ? "vote" : "votes"} of that term, of ${world.servers} servers`;
+    this.report("majority-elects", state, [now.id], what, { term });
+  }
+}
+
+/** Whether a server stands in this term, and hasn't given its vote to another since. */
+function isCandidate(now: Seen, term: number): boolean {
+  const hasGivenItsVote = now.disk !== undefined && !now.savesNothing && now.disk.votedFor !== now.id;
+  return now.term === term && now.stood.has(term) && !now.led.has(term) && !hasGivenItsVote;
+}
+
+/** Whether a candidate has asked for something else since: it may have given the election up, and ask for pre-votes. */
+function hasMovedOn({ events }: World, { send }: SeenCall, until: number): boolean {
+  const since = events.slice(send.n + 1, until);
+  return since.some((each) => each.kind === "send" && each.server === send.server && each.method !== send.method);
+}

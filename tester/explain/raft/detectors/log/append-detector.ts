@@ -1,0 +1,27 @@
+/** What the detectors share that compare AppendEntries with the follower's saved log. */
+import type { EventOf } from "../../../../engine/trace/event";
+import type { AppendRequest } from "../../message";
+import type { RuleName } from "../../rule";
+import type { Saved } from "../../saved-state";
+import type { SeenCall } from "../../seen";
+import { Detector } from "../detector";
+
+/** An AppendEntries, and the follower's answer to it. */
+export interface AnsweredAppend {
+  call: SeenCall;
+  request: AppendRequest;
+  answer: EventOf<"answer">;
+}
+
+export abstract class AppendDetector extends Detector {
+  /** Blames the follower. `did` is a sentence without its subject. */
+  protected blame(rule: RuleName, { call, request, answer }: AnsweredAppend, did: string, index: number): void {
+    const what = `${this.name(answer.server)} ${did}`;
+    this.report(rule, answer, [answer.server, call.send.server], what, { term: request.term, index });
+  }
+}
+
+/** Names the rule for wrongly stored entries. Entries that begin inside the snapshot are easily put at the wrong place. */
+export function ruleOfStoring(prev: number, log: Saved | undefined): RuleName {
+  return log !== undefined && prev < log.base ? "positions-count-the-snapshot" : "entries-stored-as-sent";
+}

@@ -1,0 +1,42 @@
+/** A follower cuts its log only for a conflict (Raft §5.3). This finds cuts that reach the disk after the turn that made them. */
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
+import { endOf, type AppendRequest } from "../../message";
+import { entryAt, lastIndex, type Saved } from "../../saved-state";
+import type { SeenCall } from "../../seen";
+import type { Scene } from "../../world";
+import { Detector } from "../detector";
+
+export class LateCuts extends Detector {
+  /** The AppendEntries that each server got since its last save; undefined if it may have got something else, too. */
+  private readonly appends = new Map<NodeId, SeenCall[] | undefined>();
+
+  override begin({ turn, now, call }: Scene): void {
+    if (turn.trigger.kind === "boot") this.appends.delete(now.id);
+    if (turn.trigger.kind !== "deliver") return;
+    const request = call?.request;
+    const own = this.appends.has(now.id) ? this.appends.get(now.id) : [];
+    const isHarmless = request?.kind === "vote" || (request?.kind === "heartbeat" && !request.isLoaded);
+    if (request?.kind === "append") own?.push(call!);
+    this.appends.set(now.id, request?.kind === "append" || isHarmless ? own : undefined);
+  }
+
+  protected override onSave(save: EventOf<"save">, { now, world }: Scene): void {
+    const own = this.appends.get(now.id);
+    this.appends.delete(now.id);
+    const [had, has] = [now.disk, world.read(save.state)];
+    if (own === undefined || had === undefined || has === undefined) return;
+    const end = lastIndex(has);
+    if (has.base !== had.base || end >= lastIndex(had) || now.term !== has.term) return;
+    if (!own.every(({ request }) => fits(request as AppendRequest, had))) return;
+    const call = own.find(({ request }) => endOf(request) === end && (request as AppendRequest).entries.length > 0);
+    if (call === undefined) return;
+    const what = `${this.name(now.id)} cuts its log from index ${lastIndex(had)} to ${end} on entries of ${this.name(call.send.server)} that end at index ${end} and match its own`;
+    this.report("matching-entries-kept", save, [now.id, call.send.server], what, { index: end + 1 });
+  }
+}
+
+/** Whether a message begins in the log, and conflicts with it neither in its entries nor in the previous one. */
+function fits({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, log: Saved): boolean {
+  const isSame = (term: number, index: number): boolean => (entryAt(log, index)?.term ?? term) === term;
+  return prev >= log.base && isSame(prevLogTerm, prev) && entries.every(({ term }, i) => isSame(term, prev + 1 + i));
+}

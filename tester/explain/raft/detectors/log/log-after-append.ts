@@ -1,0 +1,64 @@
+/** A refusal leaves a follower's log alone. A success removes the conflicts and nothing else (Raft §5.3). */
+import type { Findings } from "../../findings";
+import { entryAt, lastIndex, termOfEntry, type Saved } from "../../saved-state";
+import { isSettled } from "../../seen";
+import type { Scene } from "../../world";
+import { firstIn } from "../detector";
+import { AppendDetector, ruleOfStoring, type AnsweredAppend } from "./append-detector";
+import type { AppendSuccess } from "./append-success";
+
+export class LogAfterAppend extends AppendDetector {
+  constructor(
+    findings: Findings,
+    private readonly successes: AppendSuccess,
+  ) {
+    super(findings);
+  }
+
+  override end(scene: Scene): void {
+    const { turn, now, before, world } = scene;
+    const append = answeredAppendIn(scene);
+    if (append === undefined || this.successes.lagging.has(now.id) || !isSettled(now, append.answer.call)) return;
+    const [had, has] = [before.disk, now.disk];
+    if (had === undefined || has === undefined) return;
+    const { yes } = world.replyOf(append.answer);
+    if (yes === false) this.checkRefusal(append, had, has);
+    const isSaved = firstIn(turn, "save") !== undefined;
+    if (yes === true && isSaved && before.term <= append.request.term) this.checkLength(append, had, has);
+  }
+
+  private checkRefusal(append: AnsweredAppend, had: Saved, has: Saved): void {
+    const { prevLogIndex: prev, entries, term } = append.request;
+    const isChanged = has.entries.some((entry, i) => {
+      const index = has.base + 1 + i;
+      return index > had.base && termOfEntry(had, index) !== entry.term;
+    });
+    if (entries.length === 0 || !isChanged) return;
+    const did = `refuses the entries that ${this.name(append.call.send.server)} sends after index ${prev} in term ${term}, and stores them all the same`;
+    this.blame("refusal-changes-nothing", append, did, prev + 1);
+  }
+
+  private checkLength(append: AnsweredAppend, had: Saved, has: Saved): void {
+    const { prevLogIndex: prev, entries } = append.request;
+    const [end, oldEnd, newEnd] = [prev + entries.length, lastIndex(had), lastIndex(has)];
+    const from = this.name(append.call.send.server);
+    const conflict = entries.findIndex(({ term }, i) => (entryAt(had, prev + 1 + i)?.term ?? term) !== term);
+    if (conflict >= 0 && newEnd > end && oldEnd > end) {
+      const did = `overwrites index ${prev + 1 + conflict} with what ${from} sends, and keeps what followed the old entry`;
+      this.blame("conflicts-removed", append, did, end + 1);
+    } else if (newEnd > Math.max(oldEnd, end)) {
+      const did = `gets entries up to index ${end} from ${from}, with a log that ends at index ${oldEnd}, and has one up to index ${newEnd} afterwards`;
+      this.blame(ruleOfStoring(prev, had), append, did, end + 1);
+    } else if (conflict < 0 && newEnd < oldEnd && oldEnd > end && end >= had.base) {
+      const did = `cuts its log from index ${oldEnd} to ${newEnd} on entries of ${from} that end at index ${end} and match its own`;
+      this.blame("matching-entries-kept", append, did, newEnd + 1);
+    }
+  }
+}
+
+/** Returns the AppendEntries that began this turn, if the turn is whole and answers it first. */
+function answeredAppendIn({ turn, call }: Scene): AnsweredAppend | undefined {
+  if (turn.isCut || turn.trigger.kind !== "deliver" || call?.request?.kind !== "append") return undefined;
+  const answer = firstIn(turn, "answer");
+  return answer?.call === turn.trigger.call ? { call, request: call.request, answer } : undefined;
+}

@@ -1,0 +1,61 @@
+/** A saved command stays as it was taken, and stands in a log no more often than it was taken (Raft §5.3). */
+import { brief } from "../../../../engine/trace/brief";
+import type { EventOf, JsonText } from "../../../../engine/trace/event";
+import { parseJson } from "../../../../engine/trace/json-text";
+import type { Findings } from "../../findings";
+import { isObject } from "../../reading/json";
+import { entryAt, type Saved } from "../../saved-state";
+import type { Scene } from "../../world";
+import { Detector } from "../detector";
+import type { StartPromises } from "./start-promises";
+
+export class SavedCommands extends Detector {
+  constructor(
+    findings: Findings,
+    private readonly starts: StartPromises,
+  ) {
+    super(findings);
+  }
+
+  protected override onSave(save: EventOf<"save">, { now, before, world }: Scene): void {
+    const log = world.read(save.state);
+    if (log === undefined) return;
+    if (before.isLeader && now.disk?.term === log.term) this.checkUnchanged(save, now.disk, log);
+    this.checkOnce(save, log);
+  }
+
+  /** A leader's log only grows. If a command in it differs and nobody has started the new one, its object was changed. */
+  private checkUnchanged(save: EventOf<"save">, had: Saved, has: Saved): void {
+    for (const [i, { term, command }] of has.entries.entries()) {
+      const index = has.base + 1 + i;
+      const own = entryAt(had, index);
+      if (own?.term !== term || command === undefined || this.starts.timesTaken.has(command)) continue;
+      if (!isChanged(own.command, command)) continue;
+      const what = `${this.name(save.server)}, leader of term ${has.term}, has saved a command at index ${index}, and a part of it has changed since`;
+      return this.report("command-stays-as-taken", save, [save.server], what, { term, index });
+    }
+  }
+
+  private checkOnce(save: EventOf<"save">, { base, entries }: Saved): void {
+    const indices = new Map<string, number>();
+    for (const [i, { term, command }] of entries.entries()) {
+      if (command === undefined || this.starts.timesTaken.get(command) !== 1) continue;
+      const [first, index] = [indices.get(`${term} ${command}`), base + 1 + i];
+      indices.set(`${term} ${command}`, index);
+      if (first === undefined) continue;
+      const what = `${this.name(save.server)} saves ${brief(command)} at index ${first}, and again at index ${index}`;
+      const rule = base > 0 ? "positions-count-the-snapshot" : "entries-stored-as-sent";
+      return this.report(rule, save, [save.server], what, { term, index });
+    }
+  }
+}
+
+/** Whether two commands are objects that differ in one field. */
+function isChanged(before: JsonText | undefined, after: JsonText): boolean {
+  const [had, has] = [before, after].map((text) => (text?.startsWith("{") === true ? parseJson(text) : undefined));
+  if (!isObject(had) || !isObject(has)) return false;
+  const names = [...new Set([...Object.keys(had), ...Object.keys(has)])];
+  return (
+    names.filter((name) => JSON.stringify(had[name]) !== JSON.stringify(has[name])).length === 1 && names.length > 1
+  );
+}

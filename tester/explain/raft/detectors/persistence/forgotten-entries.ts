@@ -1,0 +1,29 @@
+/** After a restart, a server still has the entries that it confirmed (Raft §5.6). This is for disks that can't be read. */
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
+import { endOf, type LogEnd } from "../../message";
+import type { Scene } from "../../world";
+import { Detector } from "../detector";
+
+export class ForgottenEntries extends Detector {
+  /** The last entry that each server has confirmed, and the life in which it did. */
+  private readonly confirmed = new Map<NodeId, LogEnd & { incarnation: number }>();
+
+  protected override onAnswer(answer: EventOf<"answer">, { now: { id, incarnation }, world }: Scene): void {
+    const request = world.requestOf(answer);
+    if (request?.kind !== "append" || request.entries.length === 0 || world.replyOf(answer).yes !== true) return;
+    this.confirmed.set(id, { index: endOf(request)!, term: request.entries.at(-1)!.term, incarnation });
+  }
+
+  /** A request for a vote says where the log ends. */
+  protected override onSend(send: EventOf<"send">, { now, world }: Scene): void {
+    const request = world.requestOf(send);
+    const had = this.confirmed.get(now.id);
+    if (request?.kind !== "vote" || request.log === undefined || had === undefined || now.booted !== undefined) return;
+    const isUntouched = now.incarnation > had.incarnation && now.cutAfter === Infinity && !now.hasUnread;
+    const { index, term } = request.log;
+    if (!isUntouched || term > had.term || (term === had.term && index >= had.index)) return;
+    this.confirmed.delete(now.id);
+    const what = `${this.name(now.id)} had confirmed index ${had.index} (term ${had.term}) before its crash, and stands for election after it with a log that ends at index ${index}`;
+    this.report("saved-before-answered", send, [now.id], what, { term: request.term, isHint: true, isMissed: true });
+  }
+}

@@ -1,0 +1,53 @@
+/** After a restart, a server goes on with what it saved, and applies the entries after its snapshot again (Raft §5.6). */
+import type { EventOf, NodeId, TraceEvent } from "../../../../engine/trace/event";
+import { keepsTail } from "../../kept-tail";
+import { lastIndex } from "../../saved-state";
+import type { Scene } from "../../world";
+import { Detector } from "../detector";
+
+export class RestoredState extends Detector {
+  override end({ now, turn }: Scene): void {
+    if (turn.trigger.kind !== "boot" || turn.isCut || now.booted === undefined) return;
+    const { term } = now.booted;
+    if (now.term >= term) return;
+    const what = `${this.name(now.id)} had saved term ${term}, and begins in term ${now.term} after its restart`;
+    this.report("restored-as-saved", turn.trigger, [now.id], what, { term });
+  }
+
+  /** If the first save after a restart lacks something, the server didn't read it back. */
+  protected override onSave(save: EventOf<"save">, { now, world }: Scene): void {
+    if (now.incarnation === 1 || now.hasSaved) return;
+    const [had, has] = [now.booted, world.read(save.state)];
+    if (had === undefined || has === undefined || has.base !== had.base || now.cutAfter < lastIndex(had)) return;
+    const name = this.name(now.id);
+    if (lastIndex(has) < lastIndex(had)) {
+      const what = `${name} had saved its log up to index ${lastIndex(had)}, and saves it up to index ${lastIndex(has)} after its restart`;
+      return this.report("restored-as-saved", save, [now.id], what, { index: lastIndex(had) });
+    }
+    const changed = had.entries.findIndex(({ term }, i) => has.entries[i].term !== term);
+    if (changed >= 0) {
+      const index = had.base + 1 + changed;
+      const what = `${name} had saved index ${index} as of term ${had.entries[changed].term}, and saves it as of term ${has.entries[changed].term} after its restart`;
+      this.report("restored-as-saved", save, [now.id], what, { index });
+    } else if (has.baseTerm !== had.baseTerm) {
+      const what = `${name} had saved term ${had.baseTerm} for index ${had.base}, and saves term ${has.baseTerm} for it after its restart`;
+      this.report("positions-count-the-snapshot", save, [now.id], what, { index: had.base });
+    }
+  }
+
+  protected override onApply(apply: EventOf<"apply">, { now, world }: Scene): void {
+    const { booted } = now;
+    const { index } = apply;
+    if (now.applied !== 0 || now.incarnation === 1 || booted === undefined || index === booted.base + 1) return;
+    // A log may keep entries that its snapshot covers. Then the service gets only the entries after those.
+    const hasSnapshots = world.events.slice(0, apply.n).some((each) => hasSnapshot(each, now.id));
+    if (index > booted.base && hasSnapshots && keepsTail(world) !== false) return;
+    const over = booted.base === 0 ? "without a snapshot" : `over a snapshot up to index ${booted.base}`;
+    const what = `${this.name(now.id)}, restarted ${over}, applies index ${index} first`;
+    this.report("restored-as-saved", apply, [now.id], what, { index });
+  }
+}
+
+function hasSnapshot(event: TraceEvent, server: NodeId): boolean {
+  return event.kind === "save" && event.server === server && (event.snapshot ?? "") !== "";
+}

@@ -1,0 +1,34 @@
+/** A server saves its term, its vote and a leader's snapshot before it answers (Raft §5.6). log/ checks this for entries. */
+import type { EventOf } from "../../../../engine/trace/event";
+import type { InstallRequest } from "../../message";
+import { lastIndex } from "../../saved-state";
+import type { Seen, SeenCall } from "../../seen";
+import type { Scene } from "../../world";
+import { Detector } from "../detector";
+
+export class SavedBeforeAnswered extends Detector {
+  protected override onAnswer(answer: EventOf<"answer">, { now, world }: Scene): void {
+    const call = world.calls.get(answer.call);
+    const { id, disk } = now;
+    if (disk === undefined || call?.request === undefined || call.isProbe) return;
+    const { request, send } = call;
+    const { term, yes } = world.replyOf(answer);
+    if (term !== undefined && term > disk.term) {
+      const what = `${this.name(id)} answers ${this.name(send.server)} in term ${term}, and has saved term ${disk.term}`;
+      this.report("saved-before-answered", answer, [id, send.server], what, { term });
+    }
+    if (request.kind === "vote" && yes === true && disk.term === request.term && disk.votedFor === null) {
+      const what = `${this.name(id)} grants ${this.name(send.server)} its vote in term ${request.term}, and hasn't saved it`;
+      this.report("saved-before-answered", answer, [id, send.server], what, { term: request.term });
+    }
+    if (request.kind === "install") this.checkSnapshot(answer, call, request, now);
+  }
+
+  private checkSnapshot(answer: EventOf<"answer">, call: SeenCall, request: InstallRequest, now: Seen): void {
+    const [disk, index] = [now.disk!, request.lastIncludedIndex];
+    const isOld = (call.delivery?.before.term ?? 0) > request.term;
+    if (isOld || lastIndex(disk) >= index || now.applied < index) return;
+    const what = `${this.name(now.id)} answers ${this.name(call.send.server)} for a snapshot up to index ${index}, and has saved one up to ${disk.base}`;
+    this.report("saved-before-answered", answer, [now.id, call.send.server], what, { index });
+  }
+}

@@ -1,0 +1,21 @@
+/** A snapshot goes to the service under its own index, and only if the service hasn't got that far yet (Raft §7). */
+import type { EventOf } from "../../../../engine/trace/event";
+import type { Scene } from "../../world";
+import { SnapshotDetector } from "./known-snapshots";
+
+export class AppliedSnapshots extends SnapshotDetector {
+  protected override onApplySnapshot(apply: EventOf<"applySnapshot">, { now, call, turn }: Scene): void {
+    const { index } = apply;
+    const sent = call?.request?.kind === "install" ? call.request.lastIncludedIndex : undefined;
+    const right = this.snapshots.indexOf(apply.snapshot) ?? sent;
+    if (right !== undefined && right !== index && turn.trigger.kind === "deliver") {
+      // If the leader sent it under a wrong index, the leader is to blame.
+      if (sent !== undefined && sent !== right) return;
+      const what = `${this.name(now.id)} passes up a snapshot up to index ${right} as one up to index ${index}`;
+      this.report("positions-count-the-snapshot", apply, [now.id], what, { index });
+    }
+    if (index > now.applied || turn.trigger.kind === "boot" || now.applied === 0) return;
+    const what = `${this.name(now.id)}, which has applied up to index ${now.applied}, passes up a snapshot up to index ${index}`;
+    this.report("old-snapshots-ignored", apply, [now.id], what, { index });
+  }
+}

@@ -1,0 +1,69 @@
+/** A leader's snapshot replaces the entries that it covers. Later entries stay exactly if they fit it (Raft Figure 13). */
+import type { EventOf } from "../../../../engine/trace/event";
+import { parseJson } from "../../../../engine/trace/json-text";
+import type { InstallRequest } from "../../message";
+import { listsIn } from "../../reading/json";
+import { lastIndex, termOfEntry, type Saved } from "../../saved-state";
+import { isSettled, type Seen } from "../../seen";
+import type { Scene } from "../../world";
+import { firstIn } from "../detector";
+import { SnapshotDetector } from "./known-snapshots";
+import { thrownAway } from "./log-cuts";
+
+export class InstalledSnapshots extends SnapshotDetector {
+  override end({ now, before, call, turn, world }: Scene): void {
+    if (turn.isCut || turn.trigger.kind !== "deliver" || call?.request?.kind !== "install") return;
+    const [had, has, save] = [before.disk, now.disk, firstIn(turn, "save")];
+    if (had === undefined || has === undefined || save === undefined || before.term > call.request.term) return;
+    if (this.snapshots.keepsTail(world) || hasEntries(call.send)) return;
+    this.check({ save, had, has }, call.request, now, isSettled(now, turn.trigger.call));
+  }
+
+  private check(change: DiskChange, request: InstallRequest, { id, applied }: Seen, isLogOnDisk: boolean): void {
+    const { save, had, has } = change;
+    const { lastIncludedIndex: index, lastIncludedTerm: term } = request;
+    // The server had in memory all that it has applied, whatever its disk says.
+    if (lastIndex(had) < applied && applied > index) return;
+    if (has.base === had.base) {
+      if (lastIndex(has) >= lastIndex(had) || index > has.base) return;
+      return this.blame(save, `throws entries away on a snapshot up to index ${index}, which it has applied`, index);
+    }
+    if (has.base !== index) return;
+    if (has.baseTerm !== term) {
+      const what = `${this.name(id)} treats index ${index}, the last that a snapshot covers, as an entry of term ${has.baseTerm}, but its term is ${term}`;
+      this.report("positions-count-the-snapshot", save, [id], what, { index });
+    }
+    this.checkLaterEntries(change, term, isLogOnDisk);
+  }
+
+  private checkLaterEntries({ save, had, has }: DiskChange, term: number, isLogOnDisk: boolean): void {
+    const index = has.base;
+    const own = termOfEntry(had, index);
+    if (own === term && lastIndex(has) < lastIndex(had)) {
+      const what = thrownAway(this.name(save.server), had, has);
+      this.report("snapshot-replaces-its-prefix", save, [save.server], what, { index });
+    } else if (lastIndex(had) < index && lastIndex(has) > index && isLogOnDisk) {
+      const what = `${this.name(save.server)}, whose log ends at index ${lastIndex(had)}, takes a snapshot up to index ${index}, and has entries after it all the same`;
+      this.report("snapshot-replaces-its-prefix", save, [save.server], what, { index });
+    } else if (own !== undefined && own !== term && lastIndex(has) > index) {
+      const did = `keeps entries after index ${index}, whose own entry there is of another term than the snapshot's`;
+      this.blame(save, did, index);
+    }
+  }
+
+  private blame(save: EventOf<"save">, did: string, index: number): void {
+    this.report("snapshot-replaces-its-prefix", save, [save.server], `${this.name(save.server)} ${did}`, { index });
+  }
+}
+
+/** The first save of a turn, and the saved log before and after that turn. */
+interface DiskChange {
+  save: EventOf<"save">;
+  had: Saved;
+  has: Saved;
+}
+
+/** Whether a message that carries a snapshot also carries the entries after it. */
+function hasEntries({ args }: EventOf<"send">): boolean {
+  return listsIn(parseJson(args)).some(({ items }) => items.some(([, item]) => typeof item === "object"));
+}

@@ -1,0 +1,34 @@
+/** What the detectors of snapshots know together. */
+import type { Findings } from "../../findings";
+import { keepsTail } from "../../kept-tail";
+import type { Scene, World } from "../../world";
+import { Detector } from "../detector";
+
+/** It only watches the run, and reports nothing. */
+export class KnownSnapshots extends Detector {
+  private readonly indices = new Map<string, number>();
+  private isTailKept: boolean | undefined;
+
+  override begin({ turn: { trigger } }: Scene): void {
+    if (trigger.kind === "snapshot") this.indices.set(trigger.snapshot, trigger.index);
+  }
+
+  /** Returns the last index that a snapshot covers, if a service has handed this text to its Raft. */
+  indexOf(snapshot: string | undefined): number | undefined {
+    return snapshot === undefined ? undefined : this.indices.get(snapshot);
+  }
+
+  /** Whether the program's logs begin before their snapshots end. Then a saved log doesn't show where it was cut. */
+  keepsTail(world: World): boolean {
+    return (this.isTailKept ??= keepsTail(world) ?? false);
+  }
+}
+
+export abstract class SnapshotDetector extends Detector {
+  constructor(
+    findings: Findings,
+    protected readonly snapshots: KnownSnapshots,
+  ) {
+    super(findings);
+  }
+}

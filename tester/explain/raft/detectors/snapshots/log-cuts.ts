@@ -1,0 +1,72 @@
+/** A log that is cut at a snapshot keeps the entries after it, and the term of the last one that goes (Raft §7). */
+import type { EventOf } from "../../../../engine/trace/event";
+import { mayCarryMore, type SeenEntry } from "../../message";
+import { lastIndex, termOfEntry, type Saved } from "../../saved-state";
+import { isSettled } from "../../seen";
+import type { Scene } from "../../world";
+import { Detector } from "../detector";
+
+export class LogCuts extends Detector {
+  /** Some server has cut a whole log, and has kept the entries after its snapshot. */
+  private hasCutWell = false;
+
+  /** Checks a save whose log begins later than the one before. */
+  check(save: EventOf<"save">, had: Saved, has: Saved, scene: Scene): void {
+    if (isOwnSnapshot(scene, had)) this.checkOwnCut(save, had, has);
+    else if (isInstalledInPause(scene, had, has) && lastIndex(has) < lastIndex(had)) {
+      const what = thrownAway(this.name(save.server), had, has);
+      this.report("snapshot-replaces-its-prefix", save, [save.server], what, { index: has.base });
+    }
+  }
+
+  private checkOwnCut(save: EventOf<"save">, had: Saved, has: Saved): void {
+    const [name, index] = [this.name(save.server), has.base];
+    const term = termOfEntry(had, index);
+    if (term === undefined) return;
+    if (has.baseTerm !== term) {
+      const what = `${name} saves term ${has.baseTerm} for index ${index}, the last that its snapshot covers, whose term was ${term}`;
+      this.report("positions-count-the-snapshot", save, [save.server], what, { index });
+    }
+    const rest = had.entries.slice(index - had.base);
+    if (isPrefix(rest, has.entries)) {
+      this.hasCutWell ||= rest.length > 0 && had.base === 0;
+      return;
+    }
+    const lost = rest.length - has.entries.length;
+    const isLoss = lost > 0 && isPrefix(has.entries, rest.slice(lost));
+    const what = isLoss
+      ? `${name} cuts its log at index ${index}, and loses ${lost === 1 ? "the entry" : `${lost} entries`} after it too`
+      : `${name} cuts its log at index ${index}, and what follows is not the same as before: its log ended at index ${lastIndex(had)}, and ends at ${lastIndex(has)} now`;
+    // If the first cut of a log goes well and a later one doesn't, the program counts from the wrong place.
+    const isMiscounted = !isLoss || (lost > 1 && this.hasCutWell);
+    const rule = isMiscounted ? "positions-count-the-snapshot" : "snapshot-replaces-its-prefix";
+    this.report(rule, save, [save.server], what, { index });
+  }
+}
+
+/** Says that a server dropped entries which fit a leader's snapshot. */
+export function thrownAway(name: string, had: Saved, has: Saved): string {
+  return `${name} takes a snapshot up to index ${has.base}, and throws away its entries from index ${lastIndex(has) + 1} to ${lastIndex(had)}, which fit it`;
+}
+
+function isPrefix(prefix: readonly SeenEntry[], log: readonly SeenEntry[]): boolean {
+  return prefix.every(({ term, command }, i) => log[i]?.term === term && log[i].command === command);
+}
+
+/** Whether only the server's own snapshot can have cut the log in this turn. */
+function isOwnSnapshot({ turn: { trigger, waited }, now, call }: Scene, had: Saved): boolean {
+  if (trigger.kind === "return" || waited.length > 0) return false;
+  if (trigger.kind !== "deliver") return isSettled(now);
+  if (!isSettled(now, trigger.call) || (call !== undefined && mayCarryMore(call.request))) return false;
+  const request = call?.request;
+  return request?.kind !== "install" && (request?.kind !== "append" || request.prevLogIndex >= lastIndex(had));
+}
+
+/** Whether a fitting snapshot waited in a pause. The other messages of the pause can't have cut entries of its leader's term. */
+function isInstalledInPause({ turn, world }: Scene, had: Saved, has: Saved): boolean {
+  return turn.waited.some((each) => {
+    const request = each.kind === "deliver" ? world.requestOf(each) : undefined;
+    if (request?.kind !== "install" || request.lastIncludedIndex !== has.base) return false;
+    return termOfEntry(had, has.base) === request.lastIncludedTerm && had.entries.at(-1)?.term === request.term;
+  });
+}

@@ -1,0 +1,61 @@
+/** A saved log begins where its snapshot ends, and that place never moves back (Raft §7, Figure 13). */
+import type { EventOf } from "../../../../engine/trace/event";
+import { lastIndex, type Saved } from "../../saved-state";
+import type { Scene } from "../../world";
+import { SnapshotDetector } from "./known-snapshots";
+import { LogCuts } from "./log-cuts";
+
+export class SavedSnapshots extends SnapshotDetector {
+  /** The index at which a server last applied a command, by `server command`. */
+  private readonly applied = new Map<string, number>();
+  private readonly cuts = new LogCuts(this.findings);
+
+  protected override onApply({ server, command, index }: EventOf<"apply">): void {
+    this.applied.set(`${server} ${command}`, index);
+  }
+
+  protected override onSave(save: EventOf<"save">, scene: Scene): void {
+    const { now, world } = scene;
+    if (this.snapshots.keepsTail(world)) return;
+    const [had, has] = [now.disk, world.read(save.state)];
+    if (had === undefined || has === undefined) return;
+    const [name, index] = [this.name(now.id), has.base];
+    const covers = this.snapshots.indexOf(save.snapshot);
+    if (index > had.base && save.snapshot === undefined) {
+      // A state may be saved in two steps: first with the snapshot, and then without the entries that it covers.
+      if ((this.snapshots.indexOf(now.snapshot) ?? 0) >= index) return;
+      const what = `${name} saves a state that begins after index ${index} without the snapshot that covers it`;
+      this.report("snapshot-saved-with-its-state", save, [now.id], what, { index });
+    } else if (covers !== undefined && covers > index && !isCutLater(save, has, scene)) {
+      const what = `${name} saves a snapshot up to index ${covers} with a state that begins after index ${index}`;
+      this.report("snapshot-saved-with-its-state", save, [now.id], what, { index: covers });
+    } else if (index < had.base) {
+      const what = `${name}, whose snapshot covers index ${had.base}, goes back to one that covers index ${index}`;
+      this.report("old-snapshots-ignored", save, [now.id], what, { index });
+    } else if (index > had.base) this.cuts.check(save, had, has, scene);
+    else this.checkUncut(save, had, has, scene);
+  }
+
+  /** The log begins where it did. No covered entry may come back, and an old snapshot may not cut it again. */
+  private checkUncut(save: EventOf<"save">, had: Saved, has: Saved, { now, turn: { trigger } }: Scene): void {
+    const at = has.entries.findIndex(
+      ({ term, command }, i) => had.entries[i]?.term === term && had.entries[i].command !== command,
+    );
+    const command = has.entries[at]?.command;
+    const from = command === undefined ? undefined : this.applied.get(`${now.id} ${command}`);
+    if (from !== undefined && from <= has.base) {
+      const index = has.base + 1 + at;
+      const what = `${this.name(now.id)} saves the entry of index ${from}, which its snapshot up to ${has.base} covers, at index ${index}`;
+      this.report("positions-count-the-snapshot", save, [now.id], what, { index });
+    }
+    if (trigger.kind === "snapshot" && lastIndex(has) < lastIndex(had)) {
+      const what = `${this.name(now.id)} gets a snapshot up to index ${trigger.index}, which its own one up to ${has.base} covers, and cuts its log again`;
+      this.report("old-snapshots-ignored", save, [now.id], what, { index: has.base });
+    }
+  }
+}
+
+/** Whether a later save of the same turn cuts the log further. */
+function isCutLater({ n }: EventOf<"save">, { base }: Saved, { turn, world }: Scene): boolean {
+  return turn.effects.some((each) => each.kind === "save" && each.n > n && (world.read(each.state)?.base ?? 0) > base);
+}

@@ -1,0 +1,47 @@
+/** A leader sends a snapshot that it has saved, with that snapshot's index and term (Raft §7, Figure 13). */
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
+import type { InstallRequest } from "../../message";
+import type { Seen } from "../../seen";
+import type { Scene } from "../../world";
+import { SnapshotDetector } from "./known-snapshots";
+
+export class SentSnapshots extends SnapshotDetector {
+  /** The snapshots that each server has saved, oldest first. */
+  private readonly saved = new Map<NodeId, { index: number; text: string }[]>();
+
+  protected override onSave({ state, snapshot: text }: EventOf<"save">, { now, world }: Scene): void {
+    const index = world.read(state)?.base ?? 0;
+    if (now.disk === undefined || text === undefined || index <= 0) return;
+    const own = this.saved.get(now.id) ?? [];
+    const last = own.at(-1);
+    if (last?.text !== text || last.index !== index) own.push({ index, text });
+    this.saved.set(now.id, own);
+  }
+
+  protected override onSend(send: EventOf<"send">, { now, world }: Scene): void {
+    const request = world.requestOf(send);
+    if (this.snapshots.keepsTail(world) || !this.saved.has(now.id) || request?.kind !== "install") return;
+    this.checkTerm(send, request, now);
+    this.checkIndex(send, request);
+  }
+
+  private checkTerm(send: EventOf<"send">, request: InstallRequest, { id, disk }: Seen): void {
+    const { lastIncludedIndex: index, lastIncludedTerm: told } = request;
+    if (disk === undefined || disk.base !== index || disk.baseTerm === told) return;
+    const what = `${this.name(id)} sends a snapshot up to index ${index}, whose term it says is ${told}, and has saved term ${disk.baseTerm} for it`;
+    this.report("positions-count-the-snapshot", send, [id], what, { index });
+  }
+
+  private checkIndex(send: EventOf<"send">, { texts, lastIncludedIndex: told }: InstallRequest): void {
+    const own = this.saved.get(send.server)!;
+    const same = own.filter(({ text }) => texts.includes(text));
+    if (same.length === 0 || same.some(({ index }) => index === told)) return;
+    const [{ index }] = same;
+    // If nobody has seen what the snapshot covers, the saved log may begin before its end.
+    if (told > index && texts.every((text) => this.snapshots.indexOf(text) === undefined)) return;
+    const what = `${this.name(send.server)} sends the snapshot up to index ${index} as one up to index ${told}`;
+    const isMiscounted = told > index && own.every((each) => each.index !== told);
+    const rule = isMiscounted ? "positions-count-the-snapshot" : "snapshot-sent-where-entries-are-gone";
+    this.report(rule, send, [send.server], what, { index });
+  }
+}

@@ -1,0 +1,33 @@
+/** A server saves the snapshot that its service hands down, and a state that knows of it (Raft §7). */
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
+import type { Scene } from "../../world";
+import { SnapshotDetector } from "./known-snapshots";
+
+export class UnsavedSnapshots extends SnapshotDetector {
+  /** Each server's save that left out the snapshot it had just got. Another save at the same instant may still have it. */
+  private readonly unsaved = new Map<NodeId, { at: EventOf<"save">; index: number }>();
+
+  protected override onSave(save: EventOf<"save">, { turn: { trigger }, now }: Scene): void {
+    if (save.snapshot !== undefined) return void this.unsaved.delete(now.id);
+    const left = this.unsaved.get(now.id);
+    if (left !== undefined && left.at.atUs < save.atUs) {
+      this.unsaved.delete(now.id);
+      const what = `${this.name(now.id)} gets a snapshot up to index ${left.index}, and saves its state without it`;
+      this.report("snapshot-saved-with-its-state", left.at, [now.id], what, { index: left.index });
+    }
+    if (trigger.kind === "snapshot" && now.snapshot !== trigger.snapshot) {
+      this.unsaved.set(now.id, { at: save, index: trigger.index });
+    }
+  }
+
+  /** A restarted server goes on where its state begins. If the state doesn't say where the snapshot ends, that is too early. */
+  protected override onApply(apply: EventOf<"apply">, { now, world }: Scene): void {
+    const { index } = apply;
+    const { booted, save } = now;
+    const covers = this.snapshots.indexOf(now.snapshot);
+    if (now.applied !== 0 || now.incarnation === 1 || covers === undefined || covers < index) return;
+    if (booted?.base !== index - 1 || save === undefined || world.mayTellCommit(save.state, covers)) return;
+    const what = `${this.name(now.id)} is restarted with a snapshot up to index ${covers} and a state that begins after index ${booted.base}`;
+    this.report("snapshot-saved-with-its-state", apply, [now.id], what, { index });
+  }
+}

@@ -1,0 +1,60 @@
+/** A leader leads exactly until it learns of a higher term (Raft §5.1, §5.2). */
+import type { Scene } from "../../world";
+import { Detector } from "../detector";
+
+/** A server may give up on a call as if its answer were lost. An answer that comes later than this proves nothing. */
+export const PATIENCE_US = 100_000;
+
+export class Leadership extends Detector {
+  /** When a server got its last answer from another, by `server other`. */
+  private readonly answeredUs = new Map<string, number>();
+
+  override begin({ turn: { trigger }, now }: Scene): void {
+    if (trigger.kind === "return") this.answeredUs.set(`${now.id} ${trigger.from}`, trigger.atUs);
+  }
+
+  override end(scene: Scene): void {
+    const { turn, now, before } = scene;
+    if (turn.isCut) return;
+    if (!before.isLeader) this.checkSends(scene);
+    else if (now.term > before.term) this.checkNewTerm(scene);
+    else if (now.term === before.term && !now.isLeader && turn.trigger.kind === "fire") this.checkGivingUp(scene);
+  }
+
+  /** A leader may give up if no majority answers it. */
+  private checkGivingUp({ turn: { trigger }, now, world }: Scene): void {
+    const sinceUs = trigger.atUs - PATIENCE_US;
+    const near = [...world.seen.keys()].filter((id) => (this.answeredUs.get(`${now.id} ${id}`) ?? -Infinity) > sinceUs);
+    if (near.length + 1 < world.majority) return;
+    const what = `${this.name(now.id)}, leader of term ${now.term}, gives up on a timer of its own, although a majority answers it`;
+    this.report("leader-leads-on", trigger, [now.id], what, { term: now.term });
+  }
+
+  private checkNewTerm(scene: Scene): void {
+    const { turn, now, before } = scene;
+    const leader = `${this.name(now.id)}, leader of term ${before.term}`;
+    if (now.isLeader && !asksForVotes(scene)) {
+      const what = `${leader}, learns of term ${now.term}, and goes on as its leader`;
+      this.report("leader-steps-down", turn.trigger, [now.id], what, { term: now.term });
+    } else if (turn.trigger.kind === "fire" && asksForVotes(scene)) {
+      const what = `${leader}, stands for election in term ${now.term} on a timer of its own`;
+      this.report("leader-leads-on", turn.trigger, [now.id], what, { term: now.term });
+    }
+  }
+
+  /** Only a term's leader sends entries in it. */
+  private checkSends({ turn, now, world }: Scene): void {
+    if (now.isLeader || now.led.has(now.term)) return;
+    for (const send of turn.effects) {
+      const request = send.kind === "send" ? world.requestOf(send) : undefined;
+      if ((request?.kind !== "append" && request?.kind !== "install") || request.term !== now.term) continue;
+      const what = `${this.name(now.id)} sends AppendEntries of term ${request.term}, which it doesn't lead`;
+      this.report("leader-steps-down", send, [now.id], what, { term: request.term });
+    }
+  }
+}
+
+/** Whether the server sends a request for a vote or a pre-vote in this turn. */
+export function asksForVotes({ turn, world }: Scene): boolean {
+  return turn.effects.some((each) => each.kind === "send" && world.requestOf(each)?.kind === "vote");
+}

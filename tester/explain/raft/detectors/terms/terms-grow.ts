@@ -1,0 +1,40 @@
+/** A server's term never goes back (Raft §5.1). */
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
+import type { Scene, World } from "../../world";
+import { Detector } from "../detector";
+
+export class TermsGrow extends Detector {
+  /** The event with which each server entered its highest term. */
+  private readonly highest = new Map<NodeId, EventOf<"state">>();
+
+  protected override onSave(save: EventOf<"save">, { now, world }: Scene): void {
+    const [had, has] = [now.disk, world.read(save.state)];
+    if (had === undefined || has === undefined || has.term >= had.term) return;
+    const rule = !now.hasSaved && now.incarnation > 1 ? "restored-as-saved" : "terms-only-grow";
+    const what = `${this.name(now.id)} had saved term ${had.term}, and saves term ${has.term}`;
+    this.report(rule, save, [now.id], what, { term: has.term });
+  }
+
+  protected override onState(state: EventOf<"state">, { now, before, turn, world }: Scene): void {
+    const { term } = state;
+    const had = this.highest.get(now.id);
+    if (term > (had?.term ?? 0)) this.highest.set(now.id, state);
+    if (turn.trigger.kind === "boot") {
+      if (had === undefined || had.term <= term || !hasSpokenSince(had, world)) return;
+      const what = `${this.name(now.id)} was in term ${had.term} before its crash, and is in term ${term} after its restart`;
+      this.report("terms-only-grow", state, [now.id], what, { term });
+    } else if (term < now.term) {
+      const what = `${this.name(now.id)} goes back from term ${before.term} to term ${term}`;
+      this.report("terms-only-grow", state, [now.id], what, { term });
+    }
+  }
+}
+
+/** A restart may cost a server a term, as long as no message of that term has reached another server. */
+function hasSpokenSince({ server, n }: EventOf<"state">, world: World): boolean {
+  return [...world.calls.values()].some(({ send, answer, delivery, isReturned }) => {
+    const isAsked = send.server === server && send.n > n && delivery !== undefined;
+    const isAnswered = isReturned === true && answer !== undefined && answer.n > n;
+    return isAsked || (isAnswered && send.to === server && send.server < world.servers);
+  });
+}

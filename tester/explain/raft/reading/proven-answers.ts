@@ -1,0 +1,73 @@
+/** Finds the answers that must have been a yes or a no, from what the servers did next. It assumes a correct program. */
+import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
+import { isTrigger } from "../../../engine/trace/turns";
+import type { RaftRequest } from "../message";
+import type { Evidence } from "./evidence";
+
+type RequestOf = (call: number) => RaftRequest | undefined;
+
+/** Returns for each such call whether its answer was a yes. */
+export function provenAnswersIn(
+  events: readonly TraceEvent[],
+  requestOf: RequestOf,
+  evidence: Evidence,
+): ReadonlyMap<number, boolean> {
+  const prover = new Prover(requestOf, evidence);
+  for (const event of events) prover.see(event);
+  for (const call of prover.doubtful) prover.isYes.delete(call);
+  return prover.isYes;
+}
+
+class Prover {
+  readonly isYes = new Map<number, boolean>();
+  /** Calls whose copies got different answers. Nobody knows which of these the sender acted on. */
+  readonly doubtful = new Set<number>();
+  private readonly replies = new Map<number, JsonText>();
+  /** The event that began each server's current turn. */
+  private readonly triggers = new Map<NodeId, TraceEvent>();
+  /** By `leader follower`: the newest AppendEntries that was answered, until the leader sends something again. */
+  private readonly returned = new Map<string, number>();
+
+  constructor(
+    private readonly requestOf: RequestOf,
+    private readonly evidence: Evidence,
+  ) {}
+
+  see(event: TraceEvent): void {
+    if (!("server" in event)) return;
+    if (isTrigger(event)) this.triggers.set(event.server, event);
+    if (event.kind === "return" && this.requestOf(event.call)?.kind === "append") {
+      this.returned.set(`${event.server} ${event.from}`, event.call);
+    }
+    if (event.kind === "state" || event.kind === "apply") this.seeProgress(event);
+    if (event.kind === "answer") this.seeAnswer(event);
+    if (event.kind === "send") this.seeSend(event);
+  }
+
+  /** An answer was a yes if its receiver wins the election on it, or applies an entry. */
+  private seeProgress(event: EventOf<"state" | "apply">): void {
+    const trigger = this.triggers.get(event.server);
+    if (trigger?.kind !== "return") return;
+    const request = this.requestOf(trigger.call);
+    const wins = event.kind === "state" && event.isLeader && request?.kind === "vote" && request.term === event.term;
+    if (wins || (event.kind === "apply" && request?.kind === "append")) this.isYes.set(trigger.call, true);
+  }
+
+  /** A server in a later term refuses its vote. */
+  private seeAnswer({ call, reply, n }: EventOf<"answer">): void {
+    if ((this.replies.get(call) ?? reply) !== reply) this.doubtful.add(call);
+    this.replies.set(call, reply);
+    const request = this.requestOf(call);
+    if (request?.kind === "vote" && (this.evidence.termOfEvent(n) ?? 0) > request.term) this.isYes.set(call, false);
+  }
+
+  /** A leader that goes back in its log was refused. */
+  private seeSend({ server, to, call }: EventOf<"send">): void {
+    const before = this.returned.get(`${server} ${to}`);
+    if (before === undefined) return;
+    this.returned.delete(`${server} ${to}`);
+    const [last, next] = [this.requestOf(before), this.requestOf(call)];
+    const isSameTerm = last?.kind === "append" && next?.kind === "append" && next.term === last.term;
+    if (isSameTerm && next.prevLogIndex < last.prevLogIndex) this.isYes.set(before, false);
+  }
+}
