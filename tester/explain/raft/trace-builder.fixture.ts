@@ -55,9 +55,16 @@ export class TraceBuilder {
   save(server: NodeId, currentTerm: number, fields: SavedFields = {}): void {
     const { votedFor = null, log = [], base = 0, baseTerm = 0, snapshot } = fields;
     const place = base === 0 ? {} : { lastIncludedIndex: base, lastIncludedTerm: baseTerm };
-    const state = JSON.stringify({ currentTerm, votedFor, log: entriesFrom(base + 1, log), ...place });
+    this.saveText(
+      server,
+      JSON.stringify({ currentTerm, votedFor, log: entriesFrom(base + 1, log), ...place }),
+      snapshot,
+    );
+  }
+
+  saveText(server: NodeId, state: string, snapshot?: string): void {
     const carried = snapshot === undefined ? {} : { snapshot, snapshotBytes: snapshot.length };
-    this.record({ kind: "save", server, state, sizeBytes: state.length, ...carried });
+    this.record({ kind: "save", server, state, sizeBytes: new TextEncoder().encode(state).length, ...carried });
   }
 
   apply(server: NodeId, index: number, command: unknown = index): void {
@@ -107,21 +114,7 @@ export class TraceBuilder {
     this.record({ kind: "deliver", server: to, from, call, copy: 0 });
   }
 
-  /** S0 has voted for S1 and refuses S2; `isReset`: it restarts its election timer all the same. */
-  refuseVote(isReset: boolean): void {
-    this.save(0, 1, { votedFor: 1 });
-    this.state(0, 1);
-    this.record({ kind: "arm", server: 0, timer: 1, delayUs: 300_000 });
-    this.state(2, 1);
-    const call = this.requestVote(2, 0, 1);
-    if (isReset) {
-      this.record({ kind: "disarm", server: 0, timer: 1 });
-      this.record({ kind: "arm", server: 0, timer: 2, delayUs: 300_000 });
-    }
-    this.answer(call, { term: 1, voteGranted: false });
-  }
-
-  answer(call: number, reply: object): void {
+  answer(call: number, reply: object | null): void {
     const { from, to } = this.ends.get(call)!;
     this.record({ kind: "answer", server: to, to: from, call, reply: JSON.stringify(reply) });
   }
@@ -134,7 +127,13 @@ export class TraceBuilder {
 
   /** The run fails here, by a law. */
   violation(law: string, servers: NodeId[] = []): Violation {
-    const { n, atUs } = this.record({ kind: "step", text: "the end" });
+    this.record({ kind: "step", text: "the end" });
+    return this.violationAtLast(law, servers);
+  }
+
+  /** The last event has broken a law. */
+  violationAtLast(law: string, servers: NodeId[]): Violation {
+    const { n, atUs } = this.events.at(-1)!;
     const words = { title: "", source: "", what: "it went wrong", expected: "", got: "", often: "" };
     return { law, n, atUs, servers, frames: [], ...words };
   }

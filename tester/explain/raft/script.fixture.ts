@@ -1,0 +1,183 @@
+/** Plays the scripts in golden/, which test the diagnosis. docs/internals/diagnosis.md describes their language. */
+import type { Happening, NodeId } from "../../engine/trace/event";
+import { parseJson } from "../../engine/trace/json-text";
+import type { Broken } from "../diagnosis";
+import { brokenRules, diagnose } from "./diagnose";
+import { TraceBuilder, type Terms } from "./trace-builder.fixture";
+
+/** The named groups of lines that a file has defined so far. */
+export type Definitions = Map<string, readonly string[]>;
+
+/** A line: `verb word… key=value…`. */
+class Statement {
+  readonly verb: string;
+  readonly words: string[] = [];
+  readonly texts = new Map<string, string>();
+  /** The keys that nobody has asked for yet. */
+  readonly unread = new Set<string>();
+
+  constructor(readonly line: string) {
+    const [verb, ...tokens] = line.match(/(?:"[^"]*"|\S)+/g)!;
+    this.verb = verb;
+    for (const token of tokens) {
+      const [, key, text] = /^(\w+)=(.*)$/.exec(token) ?? [];
+      if (key === undefined) this.words.push(token);
+      else this.texts.set(key, text);
+      if (key !== undefined) this.unread.add(key);
+    }
+  }
+
+  /** The servers among its words: `S1->S0` gives 1 and 0. */
+  get servers(): NodeId[] {
+    return this.words.flatMap((word) => (/^S\d+(->S\d+)?$/.test(word) ? word.match(/\d+/g)!.map(Number) : []));
+  }
+
+  text(key: string, otherwise?: string): string {
+    this.unread.delete(key);
+    const text = this.texts.get(key) ?? otherwise;
+    if (text === undefined) throw new Error(`"${this.line}" needs ${key}=`);
+    return text;
+  }
+
+  number(key: string, otherwise?: string): number {
+    return Number(this.text(key, otherwise));
+  }
+
+  /** An index and a term: `prev=3/2`. */
+  position(key: string): [index: number, term: number] {
+    const [index, term] = this.text(key, "0/0").split("/").map(Number);
+    return [index, term];
+  }
+
+  /** The terms of entries, each with an optional command: `log=1,1,2:other`. */
+  log(key: string): Terms {
+    return [...this.text(key, "").matchAll(/(\d+)(?::(\{.*?\}|[^,]+))?/g)].map(([, term, command]) =>
+      command === undefined ? Number(term) : { term: Number(term), command: valueOf(command) },
+    );
+  }
+
+  /** All the values that haven't been read, as the fields of a message or an event. */
+  fields(): Record<string, unknown> {
+    return Object.fromEntries([...this.unread].map((key) => [key, valueOf(this.text(key))]));
+  }
+}
+
+function valueOf(text: string): unknown {
+  return text === "null" ? null : (parseJson(text) ?? text);
+}
+
+/** Builds one trace from statements, and answers the question in the last one. */
+class Player {
+  private trace = new TraceBuilder();
+  /** Calls by the name from `as=`. The newest has the empty name, too. */
+  private readonly calls = new Map<string, number>();
+  readonly output: string[] = [];
+
+  constructor(private readonly definitions: Definitions) {}
+
+  play(line: string): void {
+    if (line.trim() === "" || line.startsWith("#")) return;
+    if (line.includes("; ")) return line.split("; ").forEach((each) => this.play(each));
+    const [, times, repeated] = /^repeat (\d+) (.*)$/.exec(line) ?? [];
+    if (times !== undefined) return Array.from({ length: Number(times) }).forEach(() => this.play(repeated));
+    const statement = new Statement(line);
+    const act = this.verbs[statement.verb];
+    if (act === undefined) throw new Error(`"${line}" has an unknown verb`);
+    act(statement, ...(statement.servers as [NodeId, NodeId]));
+    if (statement.unread.size > 0) throw new Error(`"${line}" has an unknown key: ${[...statement.unread].join(", ")}`);
+  }
+
+  private readonly verbs: Partial<Record<string, (s: Statement, id: NodeId, to: NodeId) => unknown>> = {
+    cluster: (s) => (this.trace = new TraceBuilder(s.number("servers", "3"), s.text("lab", "2b"))),
+    use: (s) => {
+      const lines = this.definitions.get(s.words[0]);
+      if (lines === undefined) throw new Error(`"${s.line}" names no definition`);
+      for (const line of lines) this.play(line.replace(/\$(\w+)/g, (_, key: string) => s.text(key)));
+    },
+    wait: (s) => Array.from({ length: s.number("ms") }, () => this.trace.record({ kind: "step", text: "" })),
+    event: (s, server) => this.trace.record({ kind: s.words[0], server, ...s.fields() } as Happening),
+    fire: (_, id) => this.trace.fire(id),
+    crash: (_, server) => this.trace.record({ kind: "crash", server, incarnation: 1, kept: 0, cut: 0 }),
+    restart: (_, id) => this.trace.restart(id),
+    follow: (s, id) => this.trace.state(id, s.number("term")),
+    lead: (s, id) => this.trace.state(id, s.number("term"), "leader"),
+    save: (s, id) => {
+      const [log, [base, baseTerm]] = [s.log("log"), s.position("base")];
+      this.trace.save(id, s.number("term"), { log, base, baseTerm, ...s.fields() });
+    },
+    "save-text": (s, id) => this.trace.saveText(id, s.words[1], s.fields().snapshot as string | undefined),
+    start: (s, server) =>
+      this.trace.record({ kind: "start", server, command: JSON.stringify(valueOf(s.text("command"))) }),
+    started: (s, server) => this.trace.record({ kind: "started", server, ...s.fields(), isLeader: true } as Happening),
+    apply: (s, id) =>
+      s.words.slice(1).map((index) => this.trace.apply(id, Number(index), valueOf(s.text("command", index)))),
+    vote: (s, from, to) =>
+      this.name(s, () => this.trace.requestVote(from, to, s.number("term"), ...s.position("last"))),
+    append: (s, from, to) => {
+      const [term, prev, entries] = [s.number("term"), s.position("prev"), s.log("entries")];
+      this.name(s, () => this.trace.appendEntries(from, to, term, prev, entries, s.number("commit", "0")));
+    },
+    install: (s, from, to) =>
+      this.name(s, () => this.trace.installSnapshot(from, to, s.number("term"), ...s.position("last"))),
+    call: (s, from, to) => this.name(s, () => this.trace.call(from, to, s.words[1], s.fields())),
+    send: (s, from, to) => this.name(s, () => this.trace.send(from, to, s.words[1], s.fields())),
+    deliver: (s) => this.trace.deliver(this.callOf(s)),
+    answer: (s) => this.trace.answer(this.callOf(s), s.words.includes("null") ? null : s.fields()),
+    return: (s) => this.trace.return(this.callOf(s)),
+    rules: (s, id) =>
+      this.list(
+        s,
+        brokenRules(this.trace.events).filter(({ servers }) => id === undefined || servers[0] === id),
+      ),
+    diagnose: (s) => this.diagnose(s),
+  };
+
+  private name(s: Statement, makeCall: () => number): void {
+    const name = s.text("as", "");
+    const call = makeCall();
+    this.calls.set("", call).set(name, call);
+  }
+
+  private callOf({ words, line }: Statement): number {
+    const call = this.calls.get(words.find((word) => word !== "null") ?? "");
+    if (call === undefined) throw new Error(`"${line}" names no call`);
+    return call;
+  }
+
+  private list(s: Statement, broken: readonly Broken[]): void {
+    const except = s.text("except", "");
+    const shown = broken.filter(({ rule }) => rule !== except);
+    this.output.push(...shown.map(({ rule, what, isHint }) => `${isHint ? "perhaps " : ""}${rule}: ${what}`));
+  }
+
+  /** The law is broken by a new event, or with `here` by the last one. */
+  private diagnose(s: Statement): void {
+    const [law, isHere] = [s.words[0], s.words.includes("here")];
+    const violation = isHere ? this.trace.violationAtLast(law, s.servers) : this.trace.violation(law, s.servers);
+    const atUs = violation.atUs + 1_000 * s.number("laterMs", "0");
+    const { broken, story, waiting, hidden } = diagnose(this.trace.events, { ...violation, atUs });
+    const parts = s.text("show", "broken").split(",");
+    if (parts.includes("broken")) this.list(s, broken);
+    if (parts.includes("story")) this.output.push(...story.map((each) => `${each.atUs / 1_000} ms: ${each.text}`));
+    if (parts.includes("hidden")) this.output.push(...hidden);
+    if (!parts.includes("waiting")) return;
+    this.output.push(...waiting.map(({ server, sinceUs, text }) => `since ${sinceUs / 1_000} ms: S${server} ${text}`));
+  }
+}
+
+/** Plays a case once for each of its variants, and returns the text that belongs below its dashes. */
+export function outputOf(lines: readonly string[], definitions: Definitions): string {
+  const isHead = (line: string): boolean => line.startsWith("variants ");
+  const labels = lines.find(isHead)?.slice("variants ".length).split(" | ") ?? [""];
+  const output = labels.flatMap((label, nth) => {
+    const player = new Player(definitions);
+    const choose = (_: string, choices: string): string => {
+      if (choices.split("|").length !== labels.length)
+        throw new Error(`(${choices}) needs one choice for each variant`);
+      return choices.split("|")[nth];
+    };
+    for (const line of lines) if (!isHead(line)) player.play(line.replace(/\(([^()]*\|[^()]*)\)/g, choose));
+    return (player.output.length === 0 ? ["nothing"] : player.output).map((line) => (label && `[${label}] `) + line);
+  });
+  return output.join("\n");
+}
