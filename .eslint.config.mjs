@@ -99,15 +99,15 @@ export default tseslint.config(
     },
   },
   {
-    // One closure a rule, with all that the rule must remember; and readers that weigh many signs at once.
-    files: [
-      "tester/explain/raft/{rules,reading}/*.ts",
-      "tester/explain/raft/{progress,world}.ts",
-      "tester/explain/turn.ts",
-      "tester/report/timeline/{messages,notes}.ts",
-      "solutions-private/tools/pictures/deposed-leader.ts",
-    ],
-    rules: { "max-lines-per-function": "off", complexity: "off" },
+    // Compute first, print later: a report is handed the account of a failure, and a command writes the files.
+    files: ["tester/report/**/*.ts"],
+    ignores: ["**/*.test.ts"],
+    rules: {
+      "@typescript-eslint/no-restricted-imports": [
+        "error",
+        { patterns: [{ regex: "/(explain/explain(ers)?|platform/files|whole-file)$", allowTypeImports: true }] },
+      ],
+    },
   },
   {
     // Rooms that run without Node, too; tester/dev/arrows.ts holds their imports.
