@@ -1,9 +1,12 @@
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
 import { kitRoot } from "../base/kit-root";
+import { releaseOf } from "./course/release";
 import { handbookPages, standalone } from "./handbook";
+import { readingsOf } from "./handout/readings";
 
-const pages = handbookPages(kitRoot());
+const readings = readingsOf(releaseOf(kitRoot()));
+const pages = handbookPages(readings);
 const ids = new Map(
   pages.map(({ path, markup }) => [path, new Set([...markup.matchAll(/ id="([^"]+)"/g)].map(([, id]) => id))]),
 );
@@ -18,10 +21,19 @@ test.each(pages.map((page) => [page.path, page] as const))("%s: links and pictur
 
 test("beside the code, a handout has its pictures in itself", () => {
   const handout = standalone(
-    kitRoot(),
+    readings,
     pages.find(({ path }) => path === "labs/2a/README.md")!,
   );
   expect(handout).toContain('<img src="data:image/svg+xml;base64,');
   expect(handout).not.toMatch(/ src="(?!data:)/);
   expect(handout).toContain('href="labs/2b/README.html"');
+});
+
+test.each(["2a", "3b", "px-2"])("with only lab %s, no page links to another lab part", (lab) => {
+  const some = handbookPages(readingsOf(releaseOf(kitRoot(), [lab])));
+  const links = some.flatMap(({ path, markup }) =>
+    [...markup.matchAll(/href="(?!https?:)([^"#]+)/g)].map(([, link]) => posix.join(posix.dirname(path), link)),
+  );
+  expect(links).toContain("docs/students/interface.html");
+  expect(links.filter((link) => link.startsWith("labs/") && !link.startsWith(`labs/${lab}/`))).toEqual([]);
 });

@@ -2,11 +2,12 @@
  * The pages for students as HTML, at the paths that they have in the kit: `labs/2a/README.md` becomes `labs/2a/README.html`,
  * so their links and pictures lead where they did.
  */
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import hljs from "highlight.js/lib/common";
 import MarkdownIt from "markdown-it";
-import { anchorOf, pagesOf } from "./doc-page";
+import type { Contents } from "../base/written-folder";
+import { anchorOf } from "./doc-page";
 import type { FoundSection } from "../playground/handbook/section";
 import { escape } from "../report/markup";
 
@@ -31,33 +32,33 @@ export interface HandbookPage {
   markup: string;
 }
 
-function isForStudents(page: string): boolean {
-  return /^(labs|docs\/students)\//.test(page);
-}
-
-/** All pages for students; labs come first. */
-export function handbookPages(root: string): HandbookPage[] {
-  const paths = pagesOf(root).filter(isForStudents);
-  return paths
+/**
+ * Returns the pages among these files; labs come first.
+ * @param readings all that students read, by path
+ */
+export function handbookPages(readings: Contents): HandbookPage[] {
+  return [...readings.keys()]
+    .filter((path) => path.endsWith(".md"))
     .sort((a, b) => Number(b.startsWith("labs/")) - Number(a.startsWith("labs/")) || (a < b ? -1 : 1))
     .map((path) => {
-      const text = readFileSync(join(root, path), "utf8");
+      const text = readings.get(path)!.toString("utf8");
       const markup = markdown
         .render(text)
         .replace(/(<a href="(?!\w+:)[^"#]*)\.md(?=["#])/g, "$1.html")
         // What is wider than a phone can be scrolled with the keyboard, too.
         .replace(/<(pre|table)>/g, '<$1 tabindex="0">');
-      return { path, title: /^# (.+)$/m.exec(text)![1], markup };
+      return { path, title: /^# (.+)$/m.exec(text)?.[1] ?? path, markup };
     });
 }
 
 /** A page's markup for another place of the site, which has its pictures in itself and opens links beside it. */
-export function standalone(root: string, { path, markup }: HandbookPage): string {
+export function standalone(readings: Contents, { path, markup }: HandbookPage): string {
   const folder = posix.dirname(path);
   return markup
-    .replace(/<img src="([^":]+)\.svg"/g, (_, name: string) => {
-      const picture = readFileSync(join(root, folder, `${name}.svg`)).toString("base64");
-      return `<img src="data:image/svg+xml;base64,${picture}"`;
+    .replace(/<img src="([^":]+)"/g, (_, link: string) => {
+      const path = posix.join(folder, link);
+      const picture = path.endsWith(".svg") ? readings.get(path)?.toString("base64") : undefined;
+      return `<img src="${picture === undefined ? path : `data:image/svg+xml;base64,${picture}`}"`;
     })
     .replace(
       /<a href="(?!\w+:|#)([^"]+)"/g,
@@ -112,13 +113,14 @@ function frame(pages: readonly HandbookPage[], page: HandbookPage): string {
 }
 
 /** Writes all pages into the site, with their pictures and what their search knows. */
-export function writeHandbook(root: string, site: string, pages: readonly HandbookPage[]): void {
-  for (const page of pages) {
-    const file = join(site, page.path.replace(/\.md$/, ".html"));
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, frame(pages, page));
-    for (const [, picture] of page.markup.matchAll(/<img src="([^":]+)"/g))
-      cpSync(join(root, dirname(page.path), picture), join(dirname(file), picture));
+export function writeHandbook(readings: Contents, site: string, pages: readonly HandbookPage[]): void {
+  const files = [
+    ...[...readings].filter(([path]) => !path.endsWith(".md")),
+    ...pages.map((page) => [page.path.replace(/\.md$/, ".html"), frame(pages, page)] as const),
+  ];
+  for (const [path, contents] of files) {
+    mkdirSync(dirname(join(site, path)), { recursive: true });
+    writeFileSync(join(site, path), contents);
   }
   // A script, and not JSON: pages that are opened as files may load no other data.
   const sections = JSON.stringify(pages.flatMap(sectionsOf));

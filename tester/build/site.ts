@@ -2,14 +2,20 @@
 import "../load-course";
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import type { BuildOptions } from "esbuild";
 import type { Kit } from "../playground/kit";
 import { LANGUAGE, type Declarations } from "../playground/language/declarations";
 import { LIB_FILES } from "../submission/type-check/lib";
 import { interfaceOf } from "../run/gate/compile";
-import { defaultLabs, labPart, scenariosOf } from "../course/registry";
+import { defaultProtocol, labPart, labsAbout, scenariosOf } from "../course/registry";
 import { Sources } from "../submission/sources";
+import type { Contents } from "../base/written-folder";
 import { buildOutputs } from "./bundling";
+import { labsFrom, releaseOf, type Release } from "./course/release";
+import { readingsOf } from "./handout/readings";
+import { starterOf } from "./handout/starter";
 import { handbookPages, standalone, writeHandbook, type HandbookPage } from "./handbook";
+import { UsageError } from "../base/usage-error";
 import { BUILT, builtPath, SITE, type OutputName } from "../base/outputs";
 import { WITH_TYPESCRIPT, WITHOUT_NODE } from "./without-node";
 import { services } from "../course/roles";
@@ -50,18 +56,30 @@ const ENGINES = {
   "esbuild.wasm": "esbuild-wasm/esbuild.wasm",
 };
 
-/** All texts that the site gets besides its scripts. */
-export function kitOf(root: string, pages: readonly HandbookPage[]): Kit {
+/**
+ * Returns all texts that the site gets besides its scripts.
+ * @throws UsageError if the playground would have no lab part, or if the starter holds a solution
+ */
+export function kitOf(release: Release, readings: Contents): Kit {
+  const labs = labsAbout(defaultProtocol()).filter((lab) => release.labs.includes(lab));
+  if (labs.length === 0) throw new UsageError("The playground runs only the labs about Raft: name one in --labs.");
+  const pages = handbookPages(readings);
   const handoutOf = (lab: string): HandbookPage => pages.find(({ path }) => path === `labs/${lab}/README.md`)!;
-  const textOf = (file: string): string => readFileSync(join(root, file), "utf8");
+  const textOf = (file: string): string => readFileSync(join(release.root, file), "utf8");
+  const given = starterOf({ ...release, labs })
+    .filter((path) => path.endsWith(".ts"))
+    .map((path) => path.slice("starter/".length));
+  const tabs = new Set([...STARTER.filter((name) => given.includes(name)), ...given]);
   return {
-    labs: defaultLabs().map((lab) => ({
+    labs: labs.map((lab) => ({
       lab,
       title: labPart(lab).title,
-      handout: standalone(root, handoutOf(lab)),
-      tests: scenariosOf(lab).map(({ name, title }) => ({ name, title })),
+      handout: standalone(readings, handoutOf(lab)),
+      tests: scenariosOf(lab)
+        .filter(({ name }) => release.tests.includes(`${lab}/${name}`))
+        .map(({ name, title }) => ({ name, title })),
     })),
-    starter: Object.fromEntries(STARTER.map((name) => [name, textOf(`starter/${name}`)])),
+    starter: Object.fromEntries([...tabs].map((name) => [name, textOf(`starter/${name}`)])),
     examples: {},
     files: Object.fromEntries(READ.map((file) => [`/${file}`, textOf(file)])),
   };
@@ -115,21 +133,29 @@ function xz(contents: string | Buffer): Promise<Buffer> {
   return new Promise((resolve) => compress(contents, { preset: 6 }, resolve));
 }
 
-/** Writes the site anew, with the examples in a folder if one is named. @returns its folder */
-export async function buildSite(root: string, examplesFolder?: string): Promise<string> {
+/**
+ * Writes the site anew, with the examples in a folder if one is named.
+ * @param labs the lab parts as typed; all of them if it is absent
+ * @returns its folder
+ */
+export async function buildSite(root: string, examplesFolder?: string, labs?: string): Promise<string> {
   const examples = examplesFolder ? examplesIn(examplesFolder) : {};
-  await buildOutputs(root, PAGE);
-  await buildOutputs(root, [WORKER], WITHOUT_NODE);
-  await buildOutputs(root, [LANGUAGE_WORKER], WITH_TYPESCRIPT);
+  const release = releaseOf(root, labsFrom(labs));
+  const readings = readingsOf(release);
+  const kit = { ...kitOf(release, readings), examples };
+  const buildReleased = (names: readonly OutputName[], more: BuildOptions = {}) =>
+    buildOutputs(root, names, { ...more, plugins: [release.plugin, ...(more.plugins ?? [])] });
+  await buildReleased(PAGE);
+  await buildReleased([WORKER], WITHOUT_NODE);
+  await buildReleased([LANGUAGE_WORKER], WITH_TYPESCRIPT);
   const folder = join(root, siteFolder(examplesFolder));
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   for (const name of PAGE) copyFileSync(join(root, builtPath(name)), join(folder, name));
   copyFileSync(join(root, "tester/playground/page/index.html"), join(folder, "index.html"));
-  const pages = handbookPages(root);
-  writeHandbook(root, folder, pages);
+  writeHandbook(readings, folder, handbookPages(readings));
   const packed: Record<string, string | Buffer> = {
-    "kit.json": JSON.stringify({ ...kitOf(root, pages), examples }),
+    "kit.json": JSON.stringify(kit),
     "declarations.json": JSON.stringify(declarationsOf(root)),
   };
   for (const name of [WORKER, LANGUAGE_WORKER] as const) packed[name] = readFileSync(join(root, builtPath(name)));

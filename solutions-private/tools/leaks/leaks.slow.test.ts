@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
 import { OUTPUTS } from "../../../tester/base/outputs";
-import { handbookPages } from "../../../tester/build/handbook";
+import { readingsOf } from "../../../tester/build/handout/readings";
 import { kitOf } from "../../../tester/build/site";
 import { releaseOf } from "../../../tester/build/course/release";
 import { closureOf } from "../../../tester/build/sources";
@@ -26,7 +26,8 @@ const ALLOWED: readonly { path: string; excerpt: string; because: string }[] = [
 
 const all = secrets();
 const search = new LeakSearch(all);
-const handout: FileText[] = [...handoutOf(releaseOf(kitRoot()))].map(([path, bytes]) => ({
+const release = releaseOf(kitRoot());
+const handout: FileText[] = [...handoutOf(release)].map(([path, bytes]) => ({
   path,
   text: bytes.toString("utf8"),
 }));
@@ -75,7 +76,7 @@ test("nor is anything of them in the playground", () => {
     entries.map((name) => OUTPUTS[name].entry),
   );
   const texts = [...sources].map((path) => ({ path, text: readFileSync(join(kitRoot(), path), "utf8") }));
-  const { files, starter, examples } = kitOf(kitRoot(), handbookPages(kitRoot()));
+  const { files, starter, examples } = kitOf(release, readingsOf(release));
   const read = Object.entries({ ...files, ...starter }).map(([path, text]) => ({ path, text }));
   expect(examples).toEqual({});
   expect(texts.length).toBeGreaterThan(200);

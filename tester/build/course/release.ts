@@ -20,6 +20,8 @@ export interface Release {
   labs: readonly string[];
   /** Their files, without the hidden ones. */
   parts: readonly LabFiles[];
+  /** Their open tests, as `lab/test`. */
+  tests: readonly string[];
   /** The settings that concern these. */
   settings: Settings;
   /** The students' versions of the kit's files that name lab parts and tests, by path. */
@@ -94,5 +96,13 @@ export function releaseOf(root: string, released: readonly string[] = labNames()
     ["raftlab.config.ts", settingsText(settings)],
     [GRADE_SEEDS, jsonFile(only(seeds, keys))],
   ]);
-  return { root, labs: parts.map(({ lab }) => lab), parts: open, settings, texts, plugin: withTexts(root, texts) };
+  return {
+    root,
+    labs: parts.map(({ lab }) => lab),
+    parts: open,
+    tests: keys,
+    settings,
+    texts,
+    plugin: withTexts(root, texts),
+  };
 }

@@ -1,7 +1,9 @@
 /** `raftlab handout`: writes the students' repository, or adds lab parts to it. */
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
+import { parsedJson } from "../../base/text/json";
+import { UsageError } from "../../base/usage-error";
 import { joined, line, shownLine, type Shown } from "../../base/text/shown";
 import { SUMS, updateFolder, type KeptFile } from "../../base/written-folder";
 import { labsFrom, releaseOf } from "../../build/course/release";
@@ -33,7 +35,7 @@ function keptLines(kept: readonly KeptFile[]): Shown[] {
   );
   const mayBeSolution = kept.some(({ path }) => isStudents(path));
   const warning = line`Look at starter/ before you hand this out: it may hold a solution.`;
-  const head = line`These files differ from the kit's and may be somebody's work, so they stay as they are:`;
+  const head = line`Somebody may have worked on these files, so they stay as they are:`;
   return [head, ...files, ...(mayBeSolution ? [warning] : [])];
 }
 
@@ -56,13 +58,24 @@ function labsIn(out: string): string[] {
   return existsSync(join(out, SUMS)) ? labNames().filter((lab) => existsSync(join(out, "labs", lab, "README.md"))) : [];
 }
 
+/** Returns the options with those of the earlier handout, so that a forgotten option changes nothing for students. */
+function asBefore(out: string, options: HandoutOptions): HandoutOptions {
+  const file = join(out, "package.json");
+  const earlier = (existsSync(file) ? parsedJson(readFileSync(file, "utf8")) : undefined) as
+    { dependencies?: { raftlab?: string }; raftlab?: { hints?: boolean } } | null | undefined;
+  if (!earlier) throw new UsageError(`${file} can't be read. Restore it, or use --force.`);
+  const packed = options.packed || earlier.dependencies?.raftlab !== undefined;
+  return { ...options, packed, hints: options.hints && earlier.raftlab?.hints !== false };
+}
+
 /** @returns the exit code */
 export async function handout(out: string, options: HandoutOptions): Promise<number> {
   const asked = labsFrom(options.labs);
   const before = labsIn(out);
   const release = releaseOf(kitRoot(), [...before, ...asked]);
-  const contents = await (options.packed ? packedHandoutOf : handoutOf)(release, options);
   const isNextStep = before.length > 0 && release.labs.length > before.length;
+  const choice = isNextStep && !options.force ? asBefore(out, options) : options;
+  const contents = await (choice.packed ? packedHandoutOf : handoutOf)(release, choice);
   const { hash, kept } = updateFolder(out, contents, { force: options.force || isNextStep, isGivenOnce: isStudents });
   const size = Math.round([...contents.values()].reduce((sum, { length }) => sum + length, 0) / 1_024);
   const first = shownLine(firstLab(release));

@@ -28,8 +28,8 @@ PARTS := $(shell ls labs/*/README.md | sed -E 's|labs/(.*)/.*|\1|; p; s/([0-9])[
 help: ## show this list
 	@awk 'FNR == 1 { split(FILENAME, path, "/"); sub("# ", ""); print "  make test-" path[2] "\t" $$0 }' \
 	  labs/*/README.md | expand -t 22
-	@echo '  make test-2         all parts of Lab 2'
-	@echo '  make watch-2a       run test-2a again after each change (works for every part)'
+	@$(if $(filter 2,$(PARTS)),echo '  make test-2         all parts of Lab 2')
+	@echo '  make watch-PART     run test-PART again after each change'
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/  make \1	\2/p' $(MAKEFILE_LIST) | expand -t 22
 	@echo
 	@echo 'Variables:'

@@ -1,0 +1,149 @@
+/** A copy of the kit gets a hidden test, an open one and a lab part. Then it is handed out in steps, and grades a class. */
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, readFileSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { parseTar } from "nanotar";
+import { kitRoot } from "../../base/kit-root";
+import { builtPath, outputsOf, SITE } from "../../base/outputs";
+import { buildOutputs } from "../../build/bundling";
+import { folderWith } from "../../build/course/course.fixture";
+import { filesAt } from "../../build/course/lab-files";
+import { FORMAT_NAMES } from "../../grade/formats/formats";
+import { toyRaft } from "../../run/toy.fixture";
+import { runNode } from "../command.fixture";
+
+/** It stands in the hidden test's name, title, code, helper, notes and settings. */
+const CANARY = /xyzzy/i;
+
+function scenarioText(title: string, points: number, more = ""): string {
+  return `import { reliable, scenario } from "raftlab/kit";\n${more}
+export default scenario(${title}, { points: ${points}, shows: ["election"], servers: 3, network: reliable }, async ({ demands }) => {
+  await demands.leader();
+});`;
+}
+
+function kitText(path: string): string {
+  return readFileSync(join(kitRoot(), path), "utf8");
+}
+
+const SEEDS = "tester/course/grade-seeds.json";
+const ADDED = {
+  "labs/2a/hidden/xyzzy-test.ts": scenarioText("TITLE", 5, 'import { TITLE } from "./xyzzy-helper";'),
+  "labs/2a/hidden/xyzzy-helper.ts": 'export const TITLE = "Xyzzy elects";',
+  "labs/2a/hidden/notes.md": "# xyzzy",
+  "labs/2a/scenarios/our-own.ts": scenarioText('"our own"', 3),
+  "labs/9z/lab.ts": 'import { lab } from "raftlab/kit";\nexport default lab({ title: "a ninth lab" });',
+  "labs/9z/scenarios/only.ts": scenarioText('"the only test"', 1),
+  "raftlab.config.ts": kitText("raftlab.config.ts").replace("= {};", '= { "2a/xyzzy-test": { grade: 2 } }; // xyzzy'),
+  [SEEDS]: kitText(SEEDS).replace("{", '{ "2a/xyzzy-test": 9,'),
+};
+
+const kit = folderWith({});
+const raftlab = (...args: string[]) => runNode([join(kit, builtPath("cli.js")), ...args], { cwd: kit });
+
+beforeAll(async () => {
+  const isTaken = (path: string) => !/node_modules|\.git$|\.raftlab$|solutions-private/.test(path);
+  cpSync(kitRoot(), kit, { recursive: true, filter: (path) => isTaken(path.slice(kitRoot().length)) });
+  symlinkSync(join(kitRoot(), "node_modules"), join(kit, "node_modules"), "junction");
+  await buildOutputs(folderWith(ADDED, kit), outputsOf("kit"));
+});
+
+function unpacked(file: string): string {
+  const bytes = readFileSync(file);
+  if (file.endsWith(".packed")) return execFileSync("xz", ["-dc", file], { encoding: "latin1", maxBuffer: 2 ** 28 });
+  return (file.endsWith(".tgz") ? gunzipSync(bytes) : bytes).toString("latin1");
+}
+
+/** Returns the files at or below these paths that have the canary in their name or their contents. */
+function leaksIn(folder: string, paths = ["."]): string[] {
+  const files = paths.flatMap((path) => filesAt(folder, path));
+  expect(files.length).toBeGreaterThan(0);
+  return files.filter((file) => CANARY.test(file + unpacked(join(folder, file))));
+}
+
+function git(cwd: string, ...args: string[]): void {
+  const who = ["user.name=A", "user.email=a@example.com", "commit.gpgsign=false"].flatMap((each) => ["-c", each]);
+  execFileSync("git", [...who, ...args], { cwd, stdio: "pipe" });
+}
+
+function commit(folder: string): void {
+  git(folder, "add", "--all");
+  git(folder, "commit", "--quiet", "--message", "work");
+}
+
+test("a later handout merges into a student's clone, and neither step has the hidden test", async () => {
+  const [out, clone] = [folderWith({}), folderWith({})];
+  const first = await raftlab("handout", out, "--labs", "2A");
+  expect(first.stdout).toContain("Lab parts: 2a.\nLeft out: 1 hidden test.\n");
+  expect(leaksIn(out, [".", ".vscode"])).toEqual([]);
+  expect(filesAt(out, "starter")).toEqual(["starter/raft.ts", "starter/tsconfig.json"]);
+  expect(filesAt(out, "labs").filter((path) => !/^labs\/(2a\/|shared\/|[^/]+$)/.test(path))).toEqual([]);
+  expect(readFileSync(join(out, "package.json"), "utf8")).not.toContain("test-2b");
+  expect(readFileSync(join(out, "labs/2a/README.md"), "utf8")).not.toContain("../2b/");
+  git(out, "init", "--quiet");
+  commit(out);
+  git(out, "clone", "--quiet", out, clone);
+  commit(folderWith({ "starter/raft.ts": "// my work\n", "starter/log.ts": "// mine\n" }, clone));
+
+  folderWith({ "starter/raft.ts": `// A new remark.\n${kitText("starter/raft.ts")}` }, kit);
+  const second = await raftlab("handout", out, "--labs", "3a,px-1");
+  expect(second.stdout).toContain("keeps them: 2a.\nThey stand on lab parts that the handout lacks: 2b.\n");
+  expect(second.stdout).toContain("starter/raft.ts (the kit's new version is starter/raft.ts.new)");
+  commit(out);
+  git(clone, "pull", "--quiet", "--no-rebase", "--no-edit");
+  expect(readFileSync(join(clone, "starter/raft.ts"), "utf8")).toBe("// my work\n");
+  const has = (path: string) => existsSync(join(clone, path));
+  const wanted = ["starter/log.ts", "starter/server.ts", "starter/px/client.ts", "labs/2b/scenarios", "labs/3a/lab.ts"];
+  expect([...wanted, "starter/vr", "labs/2b/lab.ts"].filter(has)).toEqual(wanted);
+  expect(leaksIn(clone)).toEqual([]);
+});
+
+test("a packed handout has the released parts alone, with the points of the grade", async () => {
+  const out = folderWith({});
+  await raftlab("handout", out, "--packed", "--labs", "2a");
+  expect(await raftlab("handout", out, "--labs", "2a,9z")).toMatchObject({ code: 0 });
+  expect(leaksIn(out)).toEqual([]);
+  const tarball = filesAt(out, ".").find((path) => path.endsWith(".tgz"))!;
+  const files = parseTar(gunzipSync(readFileSync(join(out, tarball))));
+  const installed = folderWith(Object.fromEntries(files.map(({ name, text }) => [name, text])));
+  symlinkSync(join(kitRoot(), "node_modules"), join(installed, "package/node_modules"), "junction");
+  const theirs = (...args: string[]) =>
+    runNode([join(installed, "package", builtPath("cli.js")), ...args], { cwd: out });
+  const pointsIn = ({ stdout }: { stdout: string }) =>
+    stdout.match(/^\w+\/[\w-]+\s+\d+/gm)!.map((row) => row.split(/\s+/));
+  const ours = pointsIn(await raftlab("list", "2a", "9z"));
+  expect(ours.slice(-3)).toEqual([
+    ["2a/our-own", "3"],
+    ["2a/xyzzy-test", "5"],
+    ["9z/only", "100"],
+  ]);
+  expect(pointsIn(await theirs("list"))).toEqual(ours.filter(([name]) => !CANARY.test(name)));
+  expect((await theirs("progress")).stdout).toContain("Lab 2A also has hidden tests, worth 5 points of its 100.");
+});
+
+test("the hidden test counts, and only the instructor sees it", async () => {
+  const submissions = folderWith({ "bob/raft.ts": toyRaft("") });
+  cpSync(join(kitRoot(), "solutions-private/reference"), join(submissions, "ada"), { recursive: true });
+  const out = join(folderWith({}), "grades");
+  const plan = ["--labs", "2a/our-own,2a/xyzzy-test", "--seeds", "1", "--sandbox", "none"];
+  const shown = ["--show-hidden-runs", "--timelines", "all", "--anonymous", "--format", FORMAT_NAMES.join(",")];
+  expect(await raftlab("grade", submissions, "--out", out, ...plan, ...shown)).toMatchObject({ code: 0 });
+  expect(readFileSync(join(out, "students/ada/index.html"), "utf8")).toContain("8 of 8 points");
+  expect(readFileSync(join(out, "students/bob/index.html"), "utf8")).toContain("hidden test 1");
+  expect(leaksIn(out, ["students", "anonymous", ...FORMAT_NAMES])).toEqual([]);
+  expect(leaksIn(out, ["instructor/bob"])).toContain("instructor/bob/timelines/2a-xyzzy-test-1.html");
+});
+
+// Packing the site takes half a minute, and needs xz to be read.
+(process.env.WHOLE === undefined ? test.skip : test)(
+  "the site has neither the hidden test nor later labs",
+  async () => {
+    expect(await raftlab("site", "--labs", "2a")).toMatchObject({ code: 0 });
+    const site = join(kit, SITE);
+    expect(leaksIn(site)).toEqual([]);
+    expect(filesAt(site, "labs").filter((path) => !path.startsWith("labs/2a/"))).toEqual([]);
+    const worker = unpacked(join(site, "playground-worker.js.packed"));
+    expect(["our-own", "snapshot-rpc"].filter((name) => worker.includes(name))).toEqual(["our-own"]);
+  },
+);
