@@ -115,3 +115,14 @@ describe("a file that somebody changed", () => {
     expect(read("starter/raft.ts")).toBe("a week of work");
   });
 });
+
+test("a file that is given once is neither replaced nor removed, and a folder goes with its last file", () => {
+  const folder = join(scratch, "once");
+  const options = { force: true, isGivenOnce: (path: string) => path.startsWith("starter/") };
+  updateFolder(folder, contentsOf({ "starter/a.ts": "1", "starter/b.ts": "1", "old/deep/c.ts": "1" }), options);
+  const { kept } = updateFolder(folder, contentsOf({ "starter/a.ts": "2", "starter/c.ts": "2" }), options);
+  expect(kept).toEqual([{ path: "starter/a.ts", beside: "starter/a.ts.new" }, { path: "starter/b.ts" }]);
+  const texts = ["a", "b", "c"].map((name) => readFileSync(join(folder, "starter", `${name}.ts`), "utf8"));
+  expect(texts).toEqual(["1", "1", "2"]);
+  expect(existsSync(join(folder, "old"))).toBe(false);
+});

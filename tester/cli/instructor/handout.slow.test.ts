@@ -85,20 +85,17 @@ test("the same kit gives the same bytes, wherever it lies; one with a solution i
 
 test("nothing private comes along, none of the kit's own tests, nothing for instructors", () => {
   expect(
-    paths.filter((path) => /solutions-private|\.slow\.|bad-submissions|\/bench\/|for-instructors/.test(path)),
+    paths.filter((path) => /solutions-private|\.slow\.|bad-submissions|\/bench\/|docs\/instructors/.test(path)),
   ).toEqual([]);
   expect(paths.filter((path) => path.startsWith("docs/") && !path.startsWith("docs/students/"))).toEqual([]);
   const tests = paths.filter((path) => path.endsWith(".test.ts"));
   expect(tests.filter((path) => !path.startsWith("labs/"))).toEqual(["tester/smoke.test.ts"]);
   // What submit-check and doctor look with.
-  expect(paths.filter((path) => path.startsWith("tester/grade/"))).toEqual(
-    ["control", "file-name", "folder-name", "loose-files", "older-folders", "staging", "submission", "whole-file"].map(
-      (name) => `tester/grade/${name}.ts`,
-    ),
-  );
-  expect(paths.filter((path) => /^tester\/cli\/(instructors|handout|mutants|grade|merge|worker)/.test(path))).toEqual(
-    [],
-  );
+  expect(paths.filter((path) => /^tester\/grade\/(?!intake\/)/.test(path)).sort()).toEqual([
+    "tester/grade/execute/control.ts",
+    "tester/grade/folder/older-folders.ts",
+  ]);
+  expect(paths.filter((path) => path.startsWith("tester/cli/instructor/"))).toEqual([]);
 });
 
 test("what is built is what is there: no script and no target of the kit's own is left", () => {
@@ -149,17 +146,12 @@ test("it installs at most half of the packages that the kit had when it installe
   expect(textOf("package-lock.json")).not.toContain('"resolved"');
 });
 
-test("a handout can leave out the hints", async () => {
-  const strict = join(scratch, "strict");
-  await raftlab(["handout", strict, "--no-hints"]);
-  expect(JSON.parse(readFileSync(join(strict, "package.json"), "utf8"))).toMatchObject({ raftlab: { hints: false } });
-  expect(textOf("package.json")).not.toContain("hints");
-});
-
 /** With the kit's packages in place of those that npm would fetch. */
 test("packed, the tester is one file: it tests a student's lab from node_modules, and keeps what it writes outside", async () => {
   const packed = join(scratch, "packed");
-  expect(await raftlab(["handout", packed, "--packed"])).toMatchObject({ code: 0 });
+  expect(await raftlab(["handout", packed, "--packed", "--no-hints"])).toMatchObject({ code: 0 });
+  expect(JSON.parse(readFileSync(join(packed, "package.json"), "utf8"))).toMatchObject({ raftlab: { hints: false } });
+  expect(textOf("package.json")).not.toContain("hints");
   const files = readdirSync(packed, { recursive: true, encoding: "utf8" });
   expect(files.filter((path) => path.endsWith(".ts") && !path.startsWith("starter"))).toEqual([]);
   for (const path of ["docs/students/debugging.md", ".vscode/launch.json"]) {
