@@ -1,4 +1,4 @@
-# raftlab. `make` lists all targets. Without make, use `npm run test-2a`, `npx raftlab progress` and the like.
+# raftlab. `make` lists the main targets. Without make, use `npm run test-2a`, `npx raftlab progress` and the like.
 #
 #   SEED=7            one seed
 #   SEEDS=grade       quick (default), grade, a number (50) or a range (1..1000)
@@ -32,12 +32,16 @@ PARTS := $(shell ls labs/*/lab.ts | sed -E 's|labs/(.*)/.*|\1|; p; s/([0-9])[a-z
 
 .PHONY: help build clean live progress replay fixed hint list submit-check
 
-help: ## show this list
-	@awk 'FNR == 1 { split(FILENAME, path, "/"); sub("# ", ""); print "  make test-" path[2] "\t" $$0 }' \
-	  labs/*/README.md | expand -t 22
-	@echo '  make test-2         all parts of Lab 2'
+# The lines of the list that name the lab parts.
+PARTS_HELP = awk 'FNR == 1 { split(FILENAME, path, "/"); sub("\# ", ""); print "  make test-" path[2] "\t" $$0 }' \
+  labs/*/README.md | expand -t 22; echo '  make test-2         all parts of Lab 2'
+
+help:
+	@echo 'Work on the labs:'
+	@$(PARTS_HELP)
 	@echo '  make watch-2a       run test-2a again after each change (works for every part)'
-	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/  make \1	\2/p' $(MAKEFILE_LIST) | expand -t 22
+	@awk -F ':.*## ' '/^##@ / { print "\n" substr($$0, 5) ":" } /^[a-z0-9-]*:.*## / { printf "  make %-15s%s\n", $$1, $$2 }' \
+	  $(MAKEFILE_LIST)
 	@echo
 	@echo 'Variables:'
 	@sed -n 's/^#   \([A-Z]*=.*\)/  \1/p' Makefile

@@ -60,27 +60,32 @@ const load = {
 /* eslint-enable @typescript-eslint/no-require-imports */
 
 const EXIT_CODES = `
-Exit codes: 0 passed; 1 failed, not started or bad usage; 2 unknown or interrupted; 3 an error in raftlab or the machine.`;
+Exit codes: 0 passed; 1 failed, not started or bad usage; 2 unknown or
+interrupted; 3 an error in raftlab or the machine.`;
 
 const FIXED_EXIT_CODES = `
-Exit codes: 0 fixed; 1 masked, unchanged or broken elsewhere, or bad usage; 2 no answer or interrupted; 3 an error in
-raftlab or the machine.`;
+Exit codes: 0 fixed; 1 masked, unchanged or broken elsewhere, or bad usage; 2 no
+answer or interrupted; 3 an error in raftlab or the machine.`;
 
 const HINT_NOTES = `
 hints.json counts the hints that you took, in case your instructor asks for it.
-Exit codes: 0 a hint, or nothing certain to say; 1 bad usage; 2 unknown or interrupted; 3 an error in raftlab or the machine.`;
+Exit codes: 0 a hint, or nothing certain to say; 1 bad usage; 2 unknown or
+interrupted; 3 an error in raftlab or the machine.`;
 
 const LINK_NOTES = `
-Whoever has the address can read your code. No server gets it: it stands behind the # of the address.
-Exit codes: 0 printed; 1 no address, or bad usage; 3 an error in raftlab or the machine.`;
+Whoever has the address can read your code. No server gets it: it stands behind
+the # of the address.
+Exit codes: 0 printed; 1 no address, or bad usage; 3 an error in raftlab or the
+machine.`;
 
 const EXPORT_EXIT_CODES = `
-Exit codes: 0 exported, whatever the run's verdict; 1 no run to export, or bad usage; 2 interrupted; 3 an error in raftlab
-or the machine.`;
+Exit codes: 0 exported, whatever the run's verdict; 1 no run to export, or bad
+usage; 2 interrupted; 3 an error in raftlab or the machine.`;
 
 const HISTORY_EXIT_CODES = `
-Exit codes: 0 linearizable; 1 not linearizable, or bad usage; 2 unknown: the budget ran out, or the file makes no sense;
-3 an error in raftlab or the machine.`;
+Exit codes: 0 linearizable; 1 not linearizable, or bad usage; 2 unknown: the
+budget ran out, or the file makes no sense; 3 an error in raftlab or the
+machine.`;
 
 function collect(value: string, before: string[] = []): string[] {
   return [...before, value];
@@ -277,7 +282,7 @@ function addLinkCommand(raftlab: Command): void {
     });
 }
 
-function addExploreCommand(raftlab: Command): void {
+function addFixedCommand(raftlab: Command): void {
   aboutRun(raftlab, "fixed", "after an edit: is this failure fixed, or does it only show elsewhere?")
     .option(...jobsOf("runs"))
     .option("--json <file>", `write the answer to a file${see("docs/reference/json.md")}`)
@@ -285,7 +290,9 @@ function addExploreCommand(raftlab: Command): void {
     .action(async (token: string, options: FixedOptions) => {
       process.exitCode = await load.fixed().fixed(token, options);
     });
+}
 
+function addSearchCommands(raftlab: Command): void {
   raftlab
     .command("search")
     .description("look for failures for as long as you like; it learns where to look, and resumes")
@@ -456,7 +463,7 @@ function addSubmitCheckCommand(raftlab: Command): void {
     .option("--json <file>", "write the answer to a file")
     .addHelpText(
       "after",
-      "\nExit codes: 0 all of these lab parts can be graded; 1 some can't, or bad usage; 3 an error in raftlab or the machine.",
+      "\nExit codes: 0 all of these lab parts can be graded; 1 some can't, or bad\nusage; 3 an error in raftlab or the machine.",
     )
     .action(async (names: string[], options: SubmitCheckOptions) => {
       process.exitCode = await load.submitCheck().submitCheck(names, options);
@@ -467,10 +474,36 @@ function addDoctorCommand(raftlab: Command): void {
   raftlab
     .command("doctor")
     .description("check that this machine can test and grade, for a bug report")
-    .addHelpText("after", "\nExit codes: 0 the control run passes in each sandbox; 2 interrupted; 3 it fails in one.")
+    .addHelpText("after", "\nExit codes: 0 the control run passes in each sandbox; 2 interrupted; 3 it fails\nin one.")
     .action(async () => {
       process.exitCode = await load.doctor().doctor();
     });
+}
+
+/** Adds the students' commands in the order of the help, each under the heading before it. */
+function addStudents(raftlab: Command): void {
+  raftlab.commandsGroup("Test your code:");
+  addTestCommand(raftlab);
+  addProgressCommand(raftlab);
+  addListCommand(raftlab);
+  addSubmitCheckCommand(raftlab);
+
+  raftlab.commandsGroup("Understand a failure:");
+  addReplayCommand(raftlab);
+  addHintCommand(raftlab);
+  addShrinkCommand(raftlab);
+  addFixedCommand(raftlab);
+  addExportCommand(raftlab);
+  addLinkCommand(raftlab);
+
+  raftlab.commandsGroup("Go beyond the tests:");
+  addSearchCommands(raftlab);
+  addLiveCommand(raftlab);
+  addCheckHistoryCommand(raftlab);
+
+  raftlab.commandsGroup("Get help:");
+  addDoctorCommand(raftlab);
+  raftlab.helpCommand("help [command]", "show the options of a command");
 }
 
 export function program(): Command {
@@ -482,21 +515,10 @@ export function program(): Command {
     .configureOutput({ writeErr: (text) => printAside(shownLines(text)) })
     .exitOverride();
 
-  addTestCommand(raftlab);
-  addProgressCommand(raftlab);
-  addReplayCommand(raftlab);
-  addExportCommand(raftlab);
-  addShrinkCommand(raftlab);
-  addLinkCommand(raftlab);
-  addHintCommand(raftlab);
-  addExploreCommand(raftlab);
-  addLiveCommand(raftlab);
-  addListCommand(raftlab);
-  addCheckHistoryCommand(raftlab);
-  addSubmitCheckCommand(raftlab);
-  addDoctorCommand(raftlab);
-
+  addStudents(raftlab);
   addInstructors(raftlab);
+  // With its arguments, the longest name would leave no room for the descriptions in 80 columns.
+  raftlab.configureHelp({ subcommandTerm: (command) => command.name() });
   return raftlab;
 }
 

@@ -45,6 +45,9 @@ export const otherProtocols: readonly string[] = Object.keys(others);
 /** Those of the dialects of Raft: small changes to the reference, too. */
 const ofDialects: Readonly<Record<string, Bank>> = dialectBanks;
 
+/** Every protocol and dialect that has programs. */
+export const allProtocols: readonly string[] = ["raft", ...otherProtocols, ...Object.keys(ofDialects)];
+
 /** The bank of a protocol; that of one without any is empty. */
 export function bankOf(protocol: string): Bank {
   if (protocol === "raft") return { mutants: allMutants, variants: [REFERENCE, ...allVariants] };

@@ -75,22 +75,7 @@ const TABLE = {
   "fuzz.js": { entry: "tester/dev/fuzz/main.ts", runner: "node", shippedIn: [] },
   "bank.js": { entry: "solutions-private/tools/bank/main.ts", runner: "node", shippedIn: [] },
   "hunt.js": { entry: "solutions-private/tools/hunt/main.ts", runner: "node", shippedIn: [] },
-  "trust.js": { entry: "solutions-private/tools/trust/trust.ts", runner: "node", shippedIn: [] },
-  "search-bank.js": { entry: "solutions-private/tools/bank/studies/search-bank.ts", runner: "node", shippedIn: [] },
-  "seeds.js": { entry: "solutions-private/tools/bank/points/seeds.ts", runner: "node", shippedIn: [] },
-  "shrink-bank.js": { entry: "solutions-private/tools/bank/studies/shrink-bank.ts", runner: "node", shippedIn: [] },
-  "live-bank.js": { entry: "solutions-private/tools/bank/studies/live-bank.ts", runner: "node", shippedIn: [] },
-  "fixed-bank.js": { entry: "solutions-private/tools/bank/studies/fixed-bank.ts", runner: "node", shippedIn: [] },
-  "oracle.js": { entry: "solutions-private/tools/oracle/main.ts", runner: "node", shippedIn: [] },
-  "bases.js": { entry: "solutions-private/tools/trust/bases.ts", runner: "node", shippedIn: [] },
-  "search-gain.js": { entry: "solutions-private/tools/bank/studies/search-gain.ts", runner: "node", shippedIn: [] },
-  "engines.js": { entry: "solutions-private/tools/engines/main.ts", runner: "node", shippedIn: [] },
-  "systems.js": { entry: "solutions-private/tools/systems/main.ts", runner: "node", shippedIn: [] },
-  "bench-site.js": { entry: "solutions-private/tools/engines/speed.ts", runner: "node", shippedIn: [] },
-  "demo.js": { entry: "solutions-private/tools/demo/main.ts", runner: "node", shippedIn: [] },
-  "classroom.js": { entry: "solutions-private/tools/classroom/main.ts", runner: "node", shippedIn: [] },
-  "pictures.js": { entry: "solutions-private/tools/pictures/main.ts", runner: "node", shippedIn: [] },
-  "reading.js": { entry: "solutions-private/tools/reading/main.ts", runner: "node", shippedIn: [] },
+  "tools.js": { entry: "solutions-private/tools/main.ts", runner: "node", shippedIn: [] },
 } as const satisfies Readonly<Record<string, Output>>;
 
 /** The name of a built file. */

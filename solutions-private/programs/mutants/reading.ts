@@ -277,9 +277,8 @@ export const reading: readonly Mutant[] = [
   private refuseReads(): void {`,
       },
       {
-        find: `      leaderCommit: this.committed,`,
-        replace: `      leaderCommit: this.committed,
-      read: this.reads.at(-1)?.name,`,
+        find: `entries, leaderCommit };`,
+        replace: `entries, leaderCommit, read: this.reads.at(-1)?.name };`,
       },
       {
         find: `    this.confirm(peer, sentAtMs);\n    if (reply.success)`,

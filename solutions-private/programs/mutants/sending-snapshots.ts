@@ -170,8 +170,8 @@ export const sendingSnapshots: readonly Mutant[] = [
     folder: "variants/lease-reads",
     changes: [
       {
-        find: `const args: SnapshotArgs = {\n      term: this.term,`,
-        replace: `const args: SnapshotArgs = {\n      term: this.log[0]!.term,`,
+        find: `const args: SnapshotArgs = { term: this.term,`,
+        replace: `const args: SnapshotArgs = { term: this.log[0]!.term,`,
       },
     ],
   },

@@ -1,6 +1,5 @@
-/** What fakes earn, as `raftlab mutants --fakes --json FILE` writes it, and as a section of docs/instructors/trust.md. */
+/** What fakes earn, as `raftlab mutants --fakes --json FILE` writes it. */
 import * as z from "zod";
-import { table } from "./markdown";
 
 const points = z.number().nonnegative();
 
@@ -35,18 +34,3 @@ export const fakedSchema = z.strictObject({
 });
 
 export type FakedReport = z.infer<typeof fakedSchema>;
-
-/** Each fake's points of 100 in a lab part, and those that it doesn't deserve: the most of any part. */
-export function fakesSection({ kit, fakes, beyondMax }: FakedReport): string {
-  const most = (earned: readonly Earned[], of: "points" | "beyond"): number =>
-    Math.max(0, ...earned.map((each) => each[of]));
-  const rows = fakes.map(({ name, does, earned }) => [name, does, most(earned, "points"), most(earned, "beyond")]);
-  return [
-    "## Fakes",
-    "",
-    `Programs that only look like a Raft. A few tests pass with some of them rightly: one server alone, say, needs no`,
-    `messages. Of the other tests' 100 points in a lab part, none may earn more than ${beyondMax}. (Kit ${kit}.)`,
-    "",
-    table(["fake", "what it does", "points in its best lab part", "undeserved ones"], rows),
-  ].join("\n");
-}

@@ -1,15 +1,19 @@
+/** Keeps a copy of the built kit for long measurements, so that a build meanwhile changes nothing. */
+import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT, builtPath } from "../../../tester/base/outputs";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { kitIdentity, RUN_FILES } from "../../../tester/run/kit-identity";
+import { builtFile, RUN_FILES } from "../../../tester/run/kit-identity";
 
 /** Where matrices keep what outlives a command. */
 export const MATRIX_FOLDER = join(kitRoot(), BUILT, "matrix");
 
-/** A copy of the built kit, that a matrix runs on: whoever builds meanwhile changes nothing. @returns its folder */
+/** Returns the copy's folder. Its name follows the bytes: two builds with one kit's hash can still differ in their words. */
 export function frozenKit(): string {
-  const folder = join(MATRIX_FOLDER, `kit-${kitIdentity().hash.slice(0, 12)}`);
+  const hash = createHash("sha256");
+  for (const file of RUN_FILES) hash.update(builtFile(file));
+  const folder = join(MATRIX_FOLDER, `kit-${hash.digest("hex").slice(0, 12)}`);
   if (existsSync(folder)) return folder;
   const draft = `${folder}.${process.pid}`;
   mkdirSync(join(draft, BUILT), { recursive: true });

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { raftlab } from "../../../tester/cli/command.fixture";
 import { sampleOf } from "../../../tester/dev/sample.fixture";
 import { allMutants } from "../../programs/bank";
-import type { DiagnosisTable } from "./diagnosis/diagnosis-page";
+import type { DiagnosisTable } from "./diagnosis/diagnosis-text";
 import { isOwed } from "./matrix/matrix";
 
 jest.setTimeout(900_000);

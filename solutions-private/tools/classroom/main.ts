@@ -1,10 +1,14 @@
-/** `make class OUT=DIR`: writes the class to grade into a folder that isn't there yet. */
-import "../../../tester/load-course";
+/** Writes the class to grade into a folder that isn't there yet. */
 import { existsSync } from "node:fs";
+import { UsageError } from "../../../tester/base/usage-error";
+import { EXIT } from "../../../tester/run/outcome";
+import { say } from "../commands";
 import { writeClass } from "./classroom";
 
-const folder = process.argv[2] ?? "";
-if (folder === "" || existsSync(folder)) {
-  process.stderr.write("Say where the class goes, a folder that isn't there yet: make class OUT=../class\n");
-  process.exitCode = 1;
-} else process.stdout.write(`${writeClass(folder)} submissions in ${folder}.\n`);
+/** @returns the exit code */
+export function writeClassTo(folder: string): number {
+  if (folder === "" || existsSync(folder))
+    throw new UsageError("Name a folder for the class that isn't there yet: make class OUT=../class");
+  say(`${writeClass(folder)} submissions in ${folder}.`);
+  return EXIT.pass;
+}

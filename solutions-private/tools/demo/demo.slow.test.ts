@@ -12,9 +12,9 @@ test("the README's first command prints what the README shows, whatever was ther
   const grades = join(kitRoot(), ".raftlab", "demo", "grades");
   mkdirSync(grades, { recursive: true });
   writeFileSync(join(grades, "grades.json"), "left by an older kit");
-  await buildOutputs(kitRoot(), ["demo.js"]);
+  await buildOutputs(kitRoot(), ["tools.js"]);
 
-  const { code, stdout, stderr } = await runNode([builtPath("demo.js")], { env: { RAFTLAB_SALT: newSalt() } });
+  const { code, stdout, stderr } = await runNode([builtPath("tools.js"), "demo"], { env: { RAFTLAB_SALT: newSalt() } });
   expect({ code, stderr }).toMatchObject({ code: 0 });
   const [first] = shellBlocksOf(readFileSync(join(kitRoot(), "README.md"), "utf8"));
   expect(first.commands).toEqual(["make demo"]);

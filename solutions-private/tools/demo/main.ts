@@ -1,5 +1,4 @@
 /** `make demo`: grades a class of three with `raftlab grade`, and shows one failure and where to look next. */
-import "../../../tester/load-course";
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { BUILT } from "../../../tester/base/outputs";
@@ -11,16 +10,13 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { builtFilePath } from "../../../tester/run/kit-identity";
 import { EXIT } from "../../../tester/run/outcome";
 import { writeSources } from "../classroom/classroom";
+import { say } from "../commands";
 import { DEMO_LAB, demoClass } from "./demo-class";
 
 const FOLDER = `${BUILT}/demo`;
 const CLASS = `${FOLDER}/class`;
 const GRADES = `${FOLDER}/grades`;
 const OPTIONS = ["--out", GRADES, "--labs", DEMO_LAB, "--seeds", "1"];
-
-function say(...lines: string[]): void {
-  process.stdout.write(`${lines.join("\n")}\n`);
-}
 
 function writeClass(): void {
   rmSync(FOLDER, { recursive: true, force: true });
@@ -60,11 +56,14 @@ function tellFailure({ submission, labs }: Grade): void {
   say("", "Open the report in a browser. docs/instructors/grading.md has the next steps.");
 }
 
-process.chdir(kitRoot());
-writeClass();
-process.exitCode = gradeClass();
-if (process.exitCode === EXIT.pass) {
+/** @returns the exit code */
+export function demo(): number {
+  process.chdir(kitRoot());
+  writeClass();
+  const code = gradeClass();
+  if (code !== EXIT.pass) return code;
   const { grades } = gradesFileIn(GRADES);
   tellPoints(grades);
   tellFailure(grades.find(({ submission }) => submission === "wrong")!);
+  return code;
 }

@@ -24,9 +24,12 @@ export function runHere({ program, requests }: Job): Promise<RunReply[]> {
   return Promise.all(requests.map((request) => pool.run(request))).finally(() => pool.close());
 }
 
-/** Runs this very script under another Node, where it has to call {@link serveParent}. */
+/** The hidden command of the tools that calls {@link serveParent}. */
+export const SERVE_RUNS = "serve-runs";
+
+/** Runs this very script under another Node. */
 export function nodeHost(name: string, execPath: string): Host {
-  const child = fork(process.argv[1], { execPath, detached: true });
+  const child = fork(process.argv[1], [SERVE_RUNS], { execPath, detached: true });
   return {
     name,
     async run(job) {

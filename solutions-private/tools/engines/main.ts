@@ -1,10 +1,4 @@
-/**
- * Makes the same runs under each Node that `npm run nodes` has installed, in QuickJS and in browsers, and compares the traces. RUNS
- * limits the runs of each program to a sample. It resumes:
- *
- *   node .raftlab/engines.js FILE [RUNS]
- */
-import "../../../tester/load-course";
+/** Makes the same runs under each Node that `npm run nodes` has installed, in QuickJS and in browsers, and compares the traces. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../../../tester/base/outputs";
@@ -17,15 +11,17 @@ import type { RunReply } from "../../../tester/run/child/child-messages";
 import { labPart } from "../../../tester/course/registry";
 import { Randomness } from "../../../tester/engine/sim/random";
 import { Trace } from "../../../tester/engine/trace/trace";
+import { EXIT } from "../../../tester/run/outcome";
 import { bankOf, sourcesOf } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import { nameOfCell } from "../bank/matrix/cell";
 import type { Mutant, Variant } from "../../programs/change";
 import { ownRunsOf, type PlannedRun } from "../bank/matrix/part";
 import { reported } from "../bank/resumed";
+import { RESULTS } from "../commands";
 import { browserHosts } from "./browser";
-import { nodeHost, quickjsHost, runHere, serveParent, type Host, type Job } from "./host";
-import { enginesSection, type HostRow } from "./report";
+import { nodeHost, quickjsHost, runHere, type Host, type Job } from "./host";
+import { enginesText, type HostRow } from "./report";
 
 const MUTANTS = 60;
 const SEEDS = 20;
@@ -83,7 +79,9 @@ function sumOf(host: string, all: readonly HostRow[]): HostRow {
   return { host, same: sum("same"), worded: sum("worded"), differing: rows.flatMap(({ differing }) => differing) };
 }
 
-async function main(file: string, runsEach: number): Promise<void> {
+/** Makes at most so many runs of each program. It resumes. @returns the exit code */
+export async function compareEngines(runsEach: number): Promise<number> {
+  const file = join(kitRoot(), RESULTS, "engines.json");
   const { mutants, variants } = bankOf("raft");
   const programs = [...variants, ...sampleOf(mutants, MUTANTS)];
   const dice = new Randomness(1).stream("search");
@@ -100,10 +98,7 @@ async function main(file: string, runsEach: number): Promise<void> {
     tests: new Set(planned.flat().map(nameOfCell)).size,
     hosts: hosts.map(({ name }) => sumOf(name, all.flat())),
   })).finally(() => Promise.all(hosts.map(async (host) => host.close())));
-  if (report === undefined) return;
-  process.stdout.write(`${enginesSection(report)}\n`);
-  process.exitCode = report.hosts.some(({ differing }) => differing.length > 0) ? 1 : 0;
+  if (report === undefined) return EXIT.unknown;
+  process.stdout.write(`${enginesText(report)}\n`);
+  return report.hosts.some(({ differing }) => differing.length > 0) ? EXIT.fail : EXIT.pass;
 }
-
-if (process.send === undefined) void main(process.argv[2], Number(process.argv[3] ?? Infinity));
-else serveParent();

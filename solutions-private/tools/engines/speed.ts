@@ -1,5 +1,4 @@
-/** `make bench-site`: how long people wait for the playground, and what a run costs in each host. `make site` comes first. */
-import "../../../tester/load-course";
+/** Measures how long people wait for the playground, and what a run costs in each host. `make site` comes first. */
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { SITE } from "../../../tester/base/outputs";
@@ -9,6 +8,7 @@ import { sampleOf } from "../../../tester/grade/execute/verification";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { launchChromium } from "../../../tester/report/chromium";
 import { defaultLabs, labPart, scenariosOf } from "../../../tester/course/registry";
+import { EXIT } from "../../../tester/run/outcome";
 import { allMutants, REFERENCE, sourcesOf } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
@@ -95,6 +95,8 @@ async function ratios(): Promise<string[][]> {
   return rows;
 }
 
-void (async () => {
+/** @returns the exit code */
+export async function benchSite(): Promise<number> {
   for (const measure of [waits, ratios]) process.stdout.write(`${aligned(await measure()).join("\n")}\n\n`);
-})();
+  return EXIT.pass;
+}

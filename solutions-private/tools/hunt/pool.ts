@@ -10,7 +10,6 @@ import { diagnoseRun } from "../bank/diagnosis/diagnosed";
 import { frozenKit } from "../bank/frozen-kit";
 import { matrixJournalOf } from "../bank/matrix/measurement";
 import type { Field } from "../bank/matrix/part";
-import { canBePatched } from "../bank/studies/patched";
 
 /** A wrong program, and a run in which it breaks its rule. */
 export interface Bug {
@@ -70,10 +69,16 @@ export function rulesTaught(lab: string): ReadonlySet<string> {
   return new Set(known.flatMap((each) => Object.keys(labPart(each).teaches)));
 }
 
+/** Whether a program is the reference with a mistake in its Raft that the tests must catch. */
+function isPlainMistake({ lab, changes, folder, indistinguishable }: Mutant): boolean {
+  const isRaft = lab.startsWith("2") && changes.every(({ file = "raft.ts" }) => file === "raft.ts");
+  return isRaft && folder === undefined && indistinguishable === undefined;
+}
+
 /** The exercises of a lab part. @returns `undefined` when it was given up */
 export async function bugsOf(lab: Lab, jobs: number, signal: AbortSignal): Promise<readonly Bug[] | undefined> {
   const taught = rulesTaught(lab);
-  const mutants = allMutants.filter((each) => each.lab === lab && canBePatched(each) && taught.has(each.rule));
+  const mutants = allMutants.filter((each) => each.lab === lab && isPlainMistake(each) && taught.has(each.rule));
   const rows = mutants.map((mutant) => rowOfMutant(mutant, FIRST_SEED));
   const progress = progressOn(process.stderr, "programs");
   let done = 0;

@@ -1,9 +1,7 @@
-/**
- * Compares the laws with the specification over runs of the bank's wrong and right programs, and writes what differs. It resumes:
- *
- *   node .raftlab/oracle.js FILE [RUNS]
- */
-import "../../../tester/load-course";
+/** Compares the laws with the specification over runs of the bank's wrong and correct programs, and prints what differs. */
+import { join } from "node:path";
+import { kitRoot } from "../../../tester/base/kit-root";
+import { EXIT } from "../../../tester/run/outcome";
 import { sampleOf } from "../../../tester/grade/execute/verification";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { findScenario, labPart } from "../../../tester/course/registry";
@@ -14,12 +12,11 @@ import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
 import { ownRunsOf } from "../bank/matrix/part";
 import { reported } from "../bank/resumed";
+import { RESULTS } from "../commands";
 import { compare, SPECIFIED_LAWS } from "./comparison";
 import { schedulesOf, type Schedule } from "./model";
-import { oracleSection, type Tally } from "./report";
+import { oracleText, type Tally } from "./report";
 import { staged } from "./staged";
-
-const RUNS = 10_000;
 
 /** Actions in a schedule of the model. The reference plays all of them, and each other Raft so many. */
 const DEPTH = 8;
@@ -65,7 +62,9 @@ function sumOf(tallies: readonly Tally[]): Tally {
   };
 }
 
-async function main(file: string, count: number): Promise<void> {
+/** Judges so many runs of the tests, and the model's schedules. It resumes. @returns the exit code */
+export async function askOracle(count: number): Promise<number> {
+  const file = join(kitRoot(), RESULTS, "oracle.json");
   const { mutants, variants } = bankOf("raft");
   const programs = [...variants, ...mutants];
   const runsWith = (seeds: number) =>
@@ -84,9 +83,7 @@ async function main(file: string, count: number): Promise<void> {
     tests: sumOf(all.map(([tests]) => tests)),
     model: sumOf(all.map(([, model]) => model)),
   }));
-  if (report === undefined) return;
-  process.stdout.write(`${oracleSection(report)}\n`);
-  process.exitCode = report.tests.differing.length + report.model.differing.length === 0 ? 0 : 1;
+  if (report === undefined) return EXIT.unknown;
+  process.stdout.write(`${oracleText(report)}\n`);
+  return report.tests.differing.length + report.model.differing.length === 0 ? EXIT.pass : EXIT.fail;
 }
-
-void main(process.argv[2], Number(process.argv[3] ?? RUNS));

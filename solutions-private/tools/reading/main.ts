@@ -1,14 +1,17 @@
 /** `make reading`: writes docs/students/reading-a-failure.md anew, and takes its pictures. */
-import "../../../tester/load-course";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { kitRoot } from "../../../tester/base/kit-root";
+import { EXIT } from "../../../tester/run/outcome";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../../../tester/report/chromium";
 import { FAILURES } from "./failures";
 import { PAGE, pictureFile, readingPage } from "./page";
 import { pictureOf } from "./picture";
 import { messageOf, play } from "./play";
 
-async function main(folder: string): Promise<void> {
+/** @returns the exit code */
+export async function writeReading(): Promise<number> {
+  const folder = kitRoot();
   const browser = hasChromium ? await launchChromium() : undefined;
   if (browser === undefined) process.stdout.write(`The pictures stay as they are (${NO_CHROMIUM}).\n`);
   const messages: string[] = [];
@@ -28,6 +31,5 @@ async function main(folder: string): Promise<void> {
   }
   writeFileSync(join(folder, PAGE), readingPage(messages));
   process.stdout.write(`${PAGE}\n`);
+  return EXIT.pass;
 }
-
-void main(process.argv[2] ?? ".");

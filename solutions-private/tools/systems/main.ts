@@ -1,13 +1,14 @@
-/** `node systems.js [STEP...] [--copies N] [--sandbox KIND] [--labs LABS]`: tries the kit with this Node on this system. */
-import "../../../tester/load-course";
+/** Tries the main commands of the kit with this Node on this system. */
 import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Argument, Command } from "commander";
 import { system } from "../../../tester/base/platform/system";
+import { EXIT } from "../../../tester/run/outcome";
 import { STEPS, type Setting } from "./steps";
 
 type StepName = keyof typeof STEPS;
+
+export const STEP_NAMES = Object.keys(STEPS) as StepName[];
 
 const NAME_WIDTH = 14;
 
@@ -24,20 +25,20 @@ async function take(name: StepName, setting: Setting): Promise<boolean> {
   }
 }
 
-async function main(names: StepName[], { copies, sandbox, labs }: Record<string, string>): Promise<void> {
-  console.log(`Node ${process.versions.node} on ${system.name}`);
-  const folder = mkdtempSync(join(realpathSync(tmpdir()), "raftlab-systems-"));
-  const setting = { folder, copies: Number(copies), gradeOptions: ["--sandbox", sandbox, "--labs", labs] };
-  for (const name of names.length > 0 ? names : (Object.keys(STEPS) as StepName[]))
-    if (!(await take(name, setting))) process.exitCode = 1;
-  // Windows removes no file that a process which is just ending still has open.
-  rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
+interface SystemOptions {
+  copies: number;
+  sandbox: string;
+  labs: string;
 }
 
-void new Command("systems")
-  .addArgument(new Argument("[steps...]", "all by default").choices(Object.keys(STEPS)))
-  .option("--copies <n>", "copies of the reference to grade", "3")
-  .option("--sandbox <kind>", "the sandbox to grade in", "auto")
-  .option("--labs <labs>", "the lab parts to grade", "2a")
-  .action(main)
-  .parseAsync();
+/** Takes these steps, or all. @returns the exit code */
+export async function trySystem(names: StepName[], { copies, sandbox, labs }: SystemOptions): Promise<number> {
+  console.log(`Node ${process.versions.node} on ${system.name}`);
+  const folder = mkdtempSync(join(realpathSync(tmpdir()), "raftlab-systems-"));
+  const setting = { folder, copies, gradeOptions: ["--sandbox", sandbox, "--labs", labs] };
+  let code: number = EXIT.pass;
+  for (const name of names.length > 0 ? names : STEP_NAMES) if (!(await take(name, setting))) code = EXIT.fail;
+  // Windows removes no file that a process which is just ending still has open.
+  rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
+  return code;
+}

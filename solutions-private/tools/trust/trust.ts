@@ -1,76 +1,94 @@
-/**
- * Collects the evidence of docs/instructors/trust.md:
- *
- *   node .raftlab/trust.js run [NAME]    runs the campaigns that this kit still lacks, or those whose names begin so
- *   node .raftlab/trust.js left [NAME]   lists them
- *   node .raftlab/trust.js page          takes in what campaigns have written, and writes the page
- *   node .raftlab/trust.js next SERIES   tells the seeds of the next campaign of `classic` or `weekend`, and then its programs
- */
-import "../../../tester/load-course";
-import { spawnSync } from "node:child_process";
-import { existsSync, rmSync, writeFileSync } from "node:fs";
+/** `make trust`: runs a campaign within a budget of time, and writes its evidence and the trust page. It resumes. */
+import { createHash } from "node:crypto";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { Journal } from "../../../tester/base/journal";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { kitIdentity } from "../../../tester/run/kit-identity";
+import { jsonFile } from "../../../tester/base/text/json";
+import { interruptSignal } from "../../../tester/cli/interrupt";
+import { builtFile, kitIdentity } from "../../../tester/run/kit-identity";
 import { EXIT } from "../../../tester/run/outcome";
-import { CAMPAIGNS, campaignsLeft, RESULTS, type Campaign } from "./campaigns";
-import { nextOfClassic } from "./classic";
-import { EvidenceFolder } from "./evidence";
-import { nextOfWeekend } from "./right";
+import { sourcesOf } from "../../programs/bank";
+import { frozenKit } from "../bank/frozen-kit";
 import { aligned } from "../bank/matrix/table";
-import { trustPage } from "./trust-page";
+import { format, RESULTS, say } from "../commands";
+import { EVIDENCE_FILE, readEvidence, readFirstSight, sumOf, type Evidence } from "./evidence";
+import { defectsIn, PAGE_FILE, rowsOf, trustPage } from "./page";
+import { BANK_SIZE, planFor, PROGRAMS } from "./plan";
+import { costOf, samplesOf, spend, type Ledger, type Paid, type Sample, type Series } from "./schedule";
 
-const evidence = new EvidenceFolder(join(kitRoot(), "solutions-private", "evidence"));
-const kit = kitIdentity().hash.slice(0, 12);
+const MINUTE_MS = 60_000;
 
-const resultOf = (name: string): string => join(kitRoot(), RESULTS, `${name}.json`);
-
-function say(text: string): void {
-  process.stdout.write(`${text}\n`);
+export interface TrustOptions {
+  minutes: number;
+  jobs: number;
+  /** The name of the one series that gets more samples. */
+  only?: string;
+  fresh?: boolean;
 }
 
-function writePage(): void {
-  const others = evidence.take(join(kitRoot(), RESULTS), kit);
-  if (others.length > 0) say(`These come from another kit than ${kit}, and are left out: ${others.join(", ")}`);
-  writeFileSync(join(kitRoot(), "docs", "trust.md"), trustPage(evidence, kit, new Date().toISOString().slice(0, 10)));
+/** Opens the samples of this kit. The kit's hash leaves out the diagnosis and the bank, so the first line covers them too. */
+function openLedger(isFresh: boolean): Ledger {
+  const hash = createHash("sha256").update(kitIdentity().hash).update(builtFile("tools.js"));
+  for (const program of PROGRAMS) hash.update(JSON.stringify(sourcesOf(program)));
+  const lines = {
+    head: { made: hash.digest("hex") },
+    keyOf: ({ key }: Paid) => key,
+    read: (value: unknown) => value as Paid | undefined,
+  };
+  return new Journal(join(kitRoot(), RESULTS, "trust.jsonl"), lines, isFresh);
 }
 
-function left(only: string): Campaign[] {
-  return campaignsLeft((name) => evidence.kitOf(name) === kit, only, existsSync(resultOf("matrix")));
+function evidenceIn(plan: readonly Series[], ledger: Ledger): Evidence {
+  const samples = plan.flatMap((series) => samplesOf(series, ledger));
+  const correct = samples.filter(({ findings }) => findings.falseAlarm !== undefined);
+  return {
+    format: "raftlab/trust/1",
+    kit: kitIdentity().hash.slice(0, 12),
+    day: new Date().toISOString().slice(0, 10),
+    minutes: Math.round(costOf(samples) / MINUTE_MS),
+    bank: BANK_SIZE,
+    correctPrograms: new Set(correct.map(({ program }) => program)).size,
+    findings: sumOf(samples.map(({ findings }) => findings)),
+  };
 }
 
-function leftText(campaigns: readonly Campaign[]): string {
-  const hours = campaigns.reduce((sum, { minutes }) => sum + minutes, 0) / 60;
-  return `Campaigns left for kit ${kit}: ${campaigns.length}, about ${hours.toFixed(1)} hours on two cores.`;
+function show(evidence: Evidence): void {
+  say("", ...aligned([["Error", "Seen", "At most"], ...rowsOf(evidence)]), "", ...defectsIn(evidence));
 }
 
-/** A campaign that finds a survivor or a false alarm is evidence, too: only one without a result ends the series. */
-function run(only: string): number {
-  let code: number = EXIT.pass;
-  for (const { name, command } of left(only)) {
-    // One command may do several campaigns.
-    if (evidence.kitOf(name) === kit) continue;
-    say(`${leftText(left(only))}\n${command}`);
-    rmSync(resultOf(name), { force: true });
-    if (spawnSync(command, { shell: true, stdio: "inherit", cwd: kitRoot() }).status !== 0) code = EXIT.fail;
-    if (!existsSync(resultOf(name))) return EXIT.unknown;
-    writePage();
-  }
-  say(leftText(left("")));
-  return code;
+/** Writes the page from the evidence that git keeps. @returns the exit code */
+export function writePage(): number {
+  writeFileSync(join(kitRoot(), PAGE_FILE), trustPage(readEvidence(), readFirstSight()));
+  say(`Wrote ${PAGE_FILE}.`);
+  return format(EVIDENCE_FILE, PAGE_FILE) === 0 ? EXIT.pass : EXIT.testerError;
 }
 
-function main(verb: string, word = ""): number {
-  if (verb === "page") writePage();
-  else if (verb === "next" && word === "classic") say(nextOfClassic(evidence.all("classic-"), kit).join(" "));
-  else if (verb === "next") say(nextOfWeekend(evidence.all("right-from-"), kit));
-  else if (!CAMPAIGNS.some(({ name }) => name.startsWith(word))) {
-    say(`No campaign begins with "${word}". make trust-left lists them.`);
-    return EXIT.fail;
-  } else if (verb === "run") return run(word);
-  else
-    say([...aligned(left(word).map(({ name, minutes }) => [name, `${minutes} min`])), leftText(left(word))].join("\n"));
+/** Says how far the campaign of this kit has come. @returns the exit code */
+export function showStatus(minutes: number): number {
+  const evidence = evidenceIn(planFor(frozenKit()), openLedger(false));
+  say(`The campaign of kit ${evidence.kit} has used ${evidence.minutes} of ${minutes} minutes.`);
+  show(evidence);
   return EXIT.pass;
 }
 
-process.exitCode = main(process.argv[2], process.argv[3]);
+/** @returns the exit code: 1 if the campaign found a defect of the kit, 2 if it was interrupted */
+export async function trust({ minutes, jobs, only, fresh = false }: TrustOptions): Promise<number> {
+  const plan = planFor(frozenKit());
+  const ledger = openLedger(fresh);
+  const signal = interruptSignal();
+  const tell = (series: Series, sample: Sample, spentMs: number): void => {
+    const time = `${(spentMs / MINUTE_MS).toFixed(1)}/${minutes} min`;
+    say(`${time}  ${series.name.padEnd(8)} ${sample.program}`, ...defectsIn({ findings: sumOf([sample.findings]) }));
+  };
+  const chosen = plan.filter(({ name }) => only === undefined || name === only);
+  await spend(chosen, ledger, { budgetMs: minutes * MINUTE_MS, jobs, signal, now: () => performance.now(), tell });
+  if (signal.aborted) {
+    say("Stopped. The same command goes on from here.");
+    return EXIT.unknown;
+  }
+  const evidence = evidenceIn(plan, ledger);
+  writeFileSync(join(kitRoot(), EVIDENCE_FILE), jsonFile(evidence));
+  show(evidence);
+  return Math.max(writePage(), defectsIn(evidence).length > 0 ? EXIT.fail : EXIT.pass);
+}

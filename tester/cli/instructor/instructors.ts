@@ -38,13 +38,15 @@ const load = {
 /* eslint-enable @typescript-eslint/no-require-imports */
 
 const MUTANTS_EXIT_CODES = `
-Exit codes: 0 every mutant that must be caught is caught, and no correct program fails; 1 otherwise, or bad usage;
-2 interrupted; 3 an error in raftlab or the machine. The command resumes: it keeps results in .raftlab/matrix.
+Exit codes: 0 every mutant that must be caught is caught, and no correct program
+fails; 1 otherwise, or bad usage; 2 interrupted; 3 an error in raftlab or the
+machine. The command resumes: it keeps results in .raftlab/matrix.
 docs/internals/bank.md has more.`;
 
 const GRADE_EXIT_CODES = `
-Exit codes: 0 every submission has a grade, whatever it is; 1 bad usage; 2 some have no grade yet; 3 an error in raftlab or
-the machine. docs/instructors/grading.md has more.`;
+Exit codes: 0 every submission has a grade, whatever it is; 1 bad usage; 2 some
+have no grade yet; 3 an error in raftlab or the machine.
+docs/instructors/grading.md has more.`;
 
 const GRADE_NOTES = `
 To adjust a grade, write OUT/adjustments.csv with the columns student, add (or
@@ -52,8 +54,9 @@ total) and reason, and run the command again. Grades that a command replaces are
 kept in OUT/earlier.`;
 
 const HUNT_NOTES = `
-The programs are nearly solutions of all of Lab 2: hand them out after its last deadline. Grade what comes back with
-raftlab grade --hunt OUT/key.json. docs/instructors/dialects-and-hunts.md has more.`;
+The programs are nearly solutions of all of Lab 2: hand them out after its last
+deadline. Grade what comes back with raftlab grade --hunt OUT/key.json.
+docs/instructors/dialects-and-hunts.md has more.`;
 
 const HIDDEN_TESTS =
   "when Gradescope shows the results of hidden seeds and hidden tests: visible, hidden, after_due_date, after_published";
@@ -115,7 +118,7 @@ function addMutantsCommand(raftlab: Command): void {
     .option("--write <dir>", "run nothing, and write the programs as folders, for --impl")
     .option("--diagnose [which]", "diagnose first failing runs: bank (without the frozen part), frozen, or all")
     .option("--listen <runs>", "with --diagnose: how many passing runs of correct programs to check")
-    .option("--write-page <file>", "with --diagnose: write the tables as a page")
+    .option("--write-page <file>", "with --diagnose: also write the results as Markdown")
     .option("--styles [names]", "the reference written in other styles; with --diagnose: mutants in each of them")
     .option("--sample <n>", "with --diagnose --styles: so many mutants in each style (default: all that fit)")
     .option("--diagnose-folder <dir>", "run the submissions in a folder, and show what the diagnosis says of each")
@@ -343,19 +346,24 @@ export function witness(token: string, options: SubmissionAsked): Promise<number
   return load.witness().witness(token, options);
 }
 
-/** Adds them to the `raftlab` command. */
+/** Adds them to the `raftlab` command in the order of the help, each under the heading before it. */
 export function addInstructors(raftlab: Command): void {
-  addMutantsCommand(raftlab);
+  raftlab.commandsGroup("Prepare a course:");
+  addHandoutCommand(raftlab);
+  addSaltCommand(raftlab);
+  addBundleCommand(raftlab);
+  addDialectsCommand(raftlab);
+  addHuntCommand(raftlab);
+
+  raftlab.commandsGroup("Grade:");
   addGradeCommand(raftlab);
   addGradeOneCommand(raftlab);
-  addBundleCommand(raftlab);
   addMergeCommand(raftlab);
-  addCostsCommand(raftlab);
   addWorkerCommand(raftlab);
-  addSaltCommand(raftlab);
-  addHandoutCommand(raftlab);
+  addCostsCommand(raftlab);
   addJplagExportCommand(raftlab);
-  addHuntCommand(raftlab);
-  addDialectsCommand(raftlab);
+
+  raftlab.commandsGroup("Measure the tests:");
+  addMutantsCommand(raftlab);
   addOldOptions(raftlab);
 }

@@ -233,12 +233,10 @@ export class Raft {
 
   private sendImage(peer: number): void {
     const to = this.progress[peer]!;
-    this.tell(peer, {
-      kind: "image",
-      index: this.base,
-      indexTerm: this.baseTerm,
-      image: this.persister.readSnapshot()!,
-    });
+    // The image stands for all entries up to the base.
+    const { base: index, baseTerm: indexTerm } = this;
+    const image = this.persister.readSnapshot()!;
+    this.tell(peer, { kind: "image", index, indexTerm, image });
     to.next = this.base + 1;
     to.isProbing = true;
   }

@@ -262,14 +262,10 @@ export class Raft {
     const prevLogIndex = this.nextIndex[peer] - 1;
     if (prevLogIndex < lastIncludedIndex) return this.tellSnapshot(peer);
     const entries = this.after(prevLogIndex);
-    const args: AppendArgs = {
-      term,
-      leaderId: this.me,
-      prevLogIndex,
-      prevLogTerm: this.termAt(prevLogIndex),
-      entries,
-      leaderCommit: this.commitIndex,
-    };
+    const leaderId = this.me;
+    const prevLogTerm = this.termAt(prevLogIndex);
+    const leaderCommit = this.commitIndex;
+    const args: AppendArgs = { term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit };
     const reply = (await this.peers[peer].call("Raft.appendEntries", args)) as AppendReply | undefined;
     if (!this.counts(term, reply)) return;
     if (reply!.success) return this.matched(peer, prevLogIndex + entries.length);

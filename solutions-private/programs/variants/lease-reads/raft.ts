@@ -304,14 +304,10 @@ export class Raft {
     if (this.next[peer]! <= this.firstIndex) return this.sendSnapshot(peer);
     const prevLogIndex = this.next[peer]! - 1;
     const entries = this.log.slice(prevLogIndex + 1 - this.firstIndex);
-    const args: AppendArgs = {
-      term: this.term,
-      leaderId: this.me,
-      prevLogIndex,
-      prevLogTerm: this.termAt(prevLogIndex),
-      entries,
-      leaderCommit: this.committed,
-    };
+    const leaderId = this.me;
+    const prevLogTerm = this.termAt(prevLogIndex);
+    const leaderCommit = this.committed;
+    const args: AppendArgs = { term: this.term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit };
     this.next[peer] = this.lastIndex + 1;
     const sentAtMs = performance.now();
     const reply = await this.peers[peer]!.call<AppendReply>("Raft.append", args);
@@ -397,13 +393,11 @@ export class Raft {
   // ---- snapshots ----
 
   private async sendSnapshot(peer: number): Promise<void> {
-    const args: SnapshotArgs = {
-      term: this.term,
-      leaderId: this.me,
-      lastIncludedIndex: this.firstIndex,
-      lastIncludedTerm: this.log[0]!.term,
-      data: this.persister.readSnapshot()!,
-    };
+    const leaderId = this.me;
+    const lastIncludedIndex = this.firstIndex;
+    const lastIncludedTerm = this.log[0]!.term;
+    const data = this.persister.readSnapshot()!;
+    const args: SnapshotArgs = { term: this.term, leaderId, lastIncludedIndex, lastIncludedTerm, data };
     this.next[peer] = args.lastIncludedIndex + 1;
     const sentAtMs = performance.now();
     const reply = await this.peers[peer]!.call<{ term: number }>("Raft.install", args);

@@ -284,17 +284,10 @@ export class Raft {
     };
     const snapshot = { index, term: of, text: persister.readSnapshot() ?? "" };
     const now = { ms: performance.now(), dice: Math.random() };
-    this.state = {
-      me,
-      size: peers.length,
-      term,
-      votedFor,
-      log,
-      snapshot,
-      commit: index,
-      role: { is: "follower" },
-      dueMs: electionDue(now),
-    };
+    // Every server begins as a follower.
+    const size = peers.length;
+    const dueMs = electionDue(now);
+    this.state = { me, size, term, votedFor, log, snapshot, commit: index, role: { is: "follower" }, dueMs };
     this.arm();
   }
 

@@ -251,14 +251,10 @@ export class Raft {
   private async sendEntries(peer: number, reign: Reign): Promise<boolean> {
     const previous = reign.next[peer]! - 1;
     const entries = this.log.filter(({ index }) => index > previous);
-    const reply = await this.ask<Appended>(peer, "Raft.appendEntries", {
-      term: reign.term,
-      leaderId: this.me,
-      prevLogIndex: previous,
-      prevLogTerm: this.termAt(previous),
-      entries,
-      leaderCommit: this.commitIndex,
-    });
+    const prevLogTerm = this.termAt(previous);
+    const leaderCommit = this.commitIndex;
+    const args = { term: reign.term, leaderId: this.me, prevLogIndex: previous, prevLogTerm, entries, leaderCommit };
+    const reply = await this.ask<Appended>(peer, "Raft.appendEntries", args);
     if (reply === undefined || this.reign !== reign || this.stepsDownFor(reply.term)) return false;
     if (reply.success) this.stored(peer, reign, previous + entries.length);
     else reign.next[peer] = Math.max(reign.match[peer]! + 1, Math.min(previous, reply.lastIndex + 1));

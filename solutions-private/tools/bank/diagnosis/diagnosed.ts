@@ -5,6 +5,8 @@ import { failureText } from "../../../../tester/report/failure";
 import { paintFor } from "../../../../tester/report/terminal/paint";
 import type { Program } from "../../../../tester/engine/realm/program";
 import { RUN_CPU_LIMIT_MS } from "../../../../tester/run/limits";
+import { KitFault } from "../../../../tester/base/fault";
+import type { RunReply } from "../../../../tester/run/child/child-messages";
 import { ChildRunner } from "../../../../tester/run/child/child-runner";
 import { tokenOf } from "../../../../tester/course/token";
 import { rulesBrokenBy } from "../../../programs/also-broken";
@@ -99,21 +101,34 @@ function wordsBesideEvents({ run, failure }: Account): number {
   return text.trim().split(/\s+/).length;
 }
 
-/** Plays a run that is known to fail once more, with its trace, and diagnoses it. */
-export async function diagnoseRun(
+type Run = Pick<FirstKill, "lab" | "scenario" | "seed">;
+
+/** Plays a run once more, with its trace. @returns `undefined` if the watchdog ended it, which leaves no trace */
+export async function tracedRun(
   program: Program,
-  { lab, scenario, seed }: Pick<FirstKill, "lab" | "scenario" | "seed">,
+  { lab, scenario, seed }: Run,
   kit: string,
-): Promise<DiagnosedRun> {
+): Promise<RunReply | undefined> {
   const runner = new ChildRunner(program, "plain", { kit, cpuLimitMs: TRACE_CPU_MS });
   const ending = await runner.run({ lab, scenario, seed, edits: "", trace: "always" });
   runner.stop();
-  if (ending.kind !== "reply" || ending.reply.outcome.violation === undefined)
-    return { token: tokenOf({ lab, scenario, seed, edits: "" }) };
-  const { outcome, trace } = ending.reply;
+  if (ending.kind === "fault") throw new KitFault(ending.text);
+  return ending.kind === "reply" ? ending.reply : undefined;
+}
+
+/** Diagnoses a run that has its trace. */
+export function diagnoseReply({ outcome, trace }: RunReply): DiagnosedRun {
+  const { token, stats, violation } = outcome;
+  if (violation === undefined) return { token };
   const account = explain({ shown: outcome, trace });
-  const { token, stats } = outcome;
   return { token, events: stats.events, words: wordsBesideEvents(account), diagnosis: account.diagnosis };
+}
+
+/** Plays a run that is known to fail once more, and diagnoses it. */
+export async function diagnoseRun(program: Program, run: Run, kit: string): Promise<DiagnosedRun> {
+  const reply = await tracedRun(program, run, kit);
+  const { lab, scenario, seed } = run;
+  return reply === undefined ? { token: tokenOf({ lab, scenario, seed, edits: "" }) } : diagnoseReply(reply);
 }
 
 /**

@@ -13,7 +13,7 @@ import { kitIdentity } from "../../../../tester/run/kit-identity";
 import { frozen } from "../../../programs/frozen/reference-bugs";
 import type { Mutant } from "../../../programs/change";
 import { diagnoseMutant, type DiagnosedRow } from "./diagnosed";
-import { diagnosisPage, longestText, rowText, shareText, silenceText, type DiagnosisTable } from "./diagnosis-page";
+import { longestText, rowText, shareText, silenceText, type DiagnosisTable } from "./diagnosis-text";
 import { frozenKit, MATRIX_FOLDER } from "../frozen-kit";
 import { isOwed } from "../matrix/matrix";
 import { MatrixJournal } from "../matrix/matrix-journal";
@@ -114,6 +114,7 @@ function conclude(table: DiagnosisTable, { json, writePage }: MutantsOptions): v
   ];
   process.stdout.write(`${lines.join("\n")}\n`);
   if (json !== undefined) writeAsked(json, jsonFile(table));
-  const day = new Date().toISOString().slice(0, 10);
-  if (writePage !== undefined) writeAsked(writePage, diagnosisPage(table, day));
+  if (writePage === undefined) return;
+  const listed = [...rows, ...held].map((row) => `    ${rowText(row)}`).join("\n");
+  writeAsked(writePage, `${["# What the diagnosis says of wrong programs", ...lines, listed].join("\n\n")}\n`);
 }

@@ -1,18 +1,15 @@
-/**
- * Writes how many seeds each test has for a grade, and why; or prints the programs that are caught so seldom that more runs
- * should tell how often:
- *
- *   node .raftlab/seeds.js [--seldom] MATRIX...
- *
- * The matrices are those of `raftlab mutants --weights --until cell-third --json`: each program on the tests of its own lab part.
- */
-import "../../../../tester/load-course";
+/** Measures which seeds catch the wrong programs, and writes how many seeds each test has for a grade, and why. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../../tester/base/kit-root";
 import { labNames, scenariosOf } from "../../../../tester/course/registry";
 import { DEFAULT_SEEDS } from "../../../../tester/course/tiers";
 import { jsonFile } from "../../../../tester/base/text/json";
+import { EXIT } from "../../../../tester/run/outcome";
+import { otherProtocols } from "../../../programs/bank";
+import { format, raftlab, RESULTS, say } from "../../commands";
+import type { Matrix } from "../matrix/matrix";
+import { WRONG } from "../series";
 import { nameOfCell } from "../matrix/cell";
 import { readMatrix } from "../comparison";
 import { chooseSeeds, heldOut, killChancesIn, type KillChances } from "./seed-counts";
@@ -20,7 +17,7 @@ import { chooseSeeds, heldOut, killChancesIn, type KillChances } from "./seed-co
 const TABLE = join(kitRoot(), "tester", "course", "grade-seeds.json");
 const REASONS = join(kitRoot(), "solutions-private", "evidence", "seeds.json");
 
-/** Tests as {@link nameOfCell} names them, in the order of the labs. */
+/** The tests in the order of the labs, named as {@link nameOfCell} names them. */
 const tests = labNames()
   .flatMap(scenariosOf)
   .map(({ lab, name, quick = DEFAULT_SEEDS.quick }) => ({
@@ -57,13 +54,33 @@ function write(known: KillChances, kit: string): string {
   ].join("\n");
 }
 
-function main(words: readonly string[]): void {
-  const matrices = words.filter((word) => word !== "--seldom").map(readMatrix);
-  const known = killChancesIn(matrices);
-  const told = words.includes("--seldom")
-    ? seldomCaughtIn(known).join(" ")
-    : write(known, matrices[0].kit.hash.slice(0, 12));
-  process.stdout.write(`${told}\n`);
+/**
+ * Runs a protocol's wrong programs on the tests of their own lab parts. Those that the quick tier seldom catches get more seeds.
+ * @returns the matrices, or the exit code of a run that gave none
+ */
+function measure(protocol: string): Matrix[] | number {
+  const matrices: Matrix[] = [];
+  const add = (name: string, options: readonly string[]): number => {
+    const [credits, kills] = ["credits", "kills"].map((what) => join(kitRoot(), RESULTS, `${what}-${name}.json`));
+    const files = ["--weights", credits, "--json", kills];
+    const code = raftlab("mutants", ...options, ...WRONG, "--protocol", protocol, "--until", "cell-third", ...files);
+    if (code === EXIT.pass) matrices.push(readMatrix(kills));
+    return code;
+  };
+  let code = add(protocol, ["--tier", "quick"]);
+  const seldom = code === EXIT.pass ? seldomCaughtIn(killChancesIn(matrices)) : [];
+  if (seldom.length > 0) code = add(`${protocol}-seldom`, [...seldom, "--seeds", "9..50"]);
+  return code === EXIT.pass ? matrices : code;
 }
 
-main(process.argv.slice(2));
+/** It resumes. @returns the exit code */
+export function chooseSeedCounts(): number {
+  const matrices: Matrix[] = [];
+  for (const protocol of ["raft", ...otherProtocols]) {
+    const measured = measure(protocol);
+    if (typeof measured === "number") return measured;
+    matrices.push(...measured);
+  }
+  say(write(killChancesIn(matrices), matrices[0].kit.hash.slice(0, 12)));
+  return format(TABLE, REASONS);
+}

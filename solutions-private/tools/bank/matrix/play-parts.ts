@@ -1,0 +1,26 @@
+/** Plays all runs of one program, without a journal. */
+import { KitFault } from "../../../../tester/base/fault";
+import { buildProgram } from "../../../programs/build";
+import type { Changed } from "../../../programs/change";
+import { nameOfCell } from "./cell";
+import type { Part } from "./part";
+import { play, type Manner, type Played } from "./runner";
+import { joined } from "./tally";
+import { isOver } from "./until";
+
+/**
+ * @returns what the parts came to, or `undefined` if the signal came
+ * @throws KitFault if the kit itself failed in a run: such a run says nothing about the program
+ */
+export async function playParts(changed: Changed, parts: readonly Part[], manner: Manner): Promise<Played | undefined> {
+  const all: Played[] = [];
+  for (const { role, runs } of parts) {
+    const played = await play(await buildProgram(changed, role), runs, manner);
+    if (played === undefined || manner.signal.aborted) return undefined;
+    const broken = played.cells.find(({ fault }) => fault !== undefined);
+    if (broken !== undefined) throw new KitFault(`${changed.name} in ${nameOfCell(broken)}, ${broken.fault}`);
+    all.push(played);
+    if (isOver(played, manner.until)) break;
+  }
+  return joined(all);
+}

@@ -1,0 +1,172 @@
+/** For tests: what `raftlab fixed` says of patches whose worth is known: one that heals a wrong program, and two that don't. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { comparePrograms } from "../../../tester/search/fixed/compare-programs";
+import { FixCheck, type Answer } from "../../../tester/search/fixed/fix-check";
+import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
+import type { Program } from "../../../tester/engine/realm/program";
+import { compile } from "../../../tester/run/gate/compile";
+import type { RunReply } from "../../../tester/run/child/child-messages";
+import { Pool } from "../../../tester/run/child/pool";
+import { scenariosOf } from "../../../tester/course/registry";
+import type { RunName } from "../../../tester/course/token";
+import { sourcesOf } from "../../programs/bank";
+import { buildProgram } from "../../programs/build";
+import type { Mutant } from "../../programs/change";
+import { REFERENCE } from "../../programs/bank";
+
+/**
+ * `right` is the reference. `partial` heals one server only. `masking` changes the timers alone, if possible so that the failed
+ * run passes.
+ */
+export const PATCHES = ["right", "partial", "masking"] as const;
+type Patch = (typeof PATCHES)[number];
+
+/** Words that are true of each patch. */
+const TRUE_WORDS: Readonly<Record<Patch, readonly Answer[]>> = {
+  right: ["fixed"],
+  partial: ["masked", "unchanged"],
+  masking: ["masked", "unchanged"],
+};
+
+/** What was said of one patch. */
+export interface Said {
+  mutant: string;
+  patch: Patch;
+  token: string;
+  /** Absent where there was no answer in time. */
+  answer?: Answer | undefined;
+  /** Where the edited program fails. */
+  shows?: string | undefined;
+  runs?: number;
+  failedBefore?: number;
+  isRight: boolean;
+  wallMs: number;
+}
+
+/** Timer settings that are tried. */
+const TIMERS = 8;
+/** Scenarios after the first that fails, among which one is looked for that fails on some seeds only. */
+const MORE_SCENARIOS = 8;
+/** Seeds on which a failure is looked for. */
+const SEEDS = 6;
+
+/**
+ * A run of its lab that a program fails: in the first scenario that doesn't fail on every seed, as only there a failure can be
+ * masked; else in the first that fails.
+ */
+async function firstFailure(program: Program, lab: Mutant["lab"]): Promise<RunName | undefined> {
+  const pool = new Pool(program, 2);
+  let first: RunName | undefined;
+  let tried = 0;
+  try {
+    for (const { name } of scenariosOf(lab)) {
+      const names = Array.from({ length: SEEDS }, (_, i) => ({ lab, scenario: name, seed: i + 1, edits: "" }));
+      const replies = await Promise.all(names.map((each) => pool.run({ ...each, trace: "never" })));
+      const failed = names.filter((_, i) => isByLaw(replies[i]));
+      if (failed.length > 0 && failed.length <= SEEDS / 2) return failed[0];
+      first ??= failed[0];
+      if (first !== undefined && ++tried > MORE_SCENARIOS) break;
+    }
+    return first;
+  } finally {
+    pool.close();
+  }
+}
+
+/** Runs that were ended from outside have no trace. */
+function isByLaw({ outcome }: RunReply): boolean {
+  return outcome.verdict === "fail" && outcome.traceHash !== "";
+}
+
+/** In a cluster of one, the partial patch heals all there is. */
+function patchesIn({ lab, scenario }: RunName): readonly Patch[] {
+  const { servers } = scenariosOf(lab).find(({ name }) => name === scenario)!;
+  return PATCHES.filter((patch) => patch !== "partial" || servers > 1);
+}
+
+/** Patches one mutant in all ways, and asks about each. Empty where none of the first seeds fails. */
+export async function askAboutPatches(mutant: Mutant, signal: AbortSignal): Promise<Said[]> {
+  const before = await buildProgram(mutant, "raft");
+  const run = await firstFailure(before, mutant.lab);
+  const said: Said[] = [];
+  if (run === undefined) return said;
+  for (const patch of patchesIn(run)) {
+    const after = await patched(mutant, patch, run);
+    const beganAtMs = performance.now();
+    const found = await comparePrograms({ before, after }, { jobs: 2, signal }, (programs) =>
+      new FixCheck(run, undefined, programs).answer(),
+    );
+    const wallMs = Math.round(performance.now() - beganAtMs);
+    const token = `${run.lab}/${run.scenario}/${run.seed}`;
+    const answer = found?.answer;
+    const isRight = answer !== undefined && TRUE_WORDS[patch].includes(answer);
+    const counts = found?.answer && {
+      shows: found.shows?.outcome.token,
+      runs: found.runs,
+      failedBefore: found.failedBefore,
+    };
+    said.push({ mutant: mutant.name, patch, token, answer, ...counts, isRight, wallMs });
+  }
+  return said;
+}
+
+async function patched(mutant: Mutant, patch: Patch, run: RunName): Promise<Program> {
+  if (patch === "right") return buildProgram(REFERENCE, "raft");
+  const wrong = sourcesOf(mutant)["raft.ts"];
+  if (patch === "partial") {
+    return programOf({ "raft.ts": HEALED_ON_S0, "right.ts": sourcesOf(REFERENCE)["raft.ts"], "wrong.ts": wrong });
+  }
+  return masked(wrong, run);
+}
+
+/** The first of some timer settings with which the failed run passes; the last one where none does. */
+async function masked(wrong: string, run: RunName): Promise<Program> {
+  let program!: Program;
+  for (let more = 1; more <= TIMERS; more++) {
+    program = await programOf({ "raft.ts": withOtherTimers(wrong, more) });
+    const pool = new Pool(program, 1);
+    const { outcome } = await pool.run({ ...run, trace: "never" }).finally(() => pool.close());
+    if (outcome.verdict === "pass") break;
+  }
+  return program;
+}
+
+const HEALED_ON_S0 = `import { Raft as Right } from "../../trust/right";
+import { Raft as Wrong } from "./wrong";
+export const Raft = function (peers, me, persister, applyCh) {
+  return new (me === 0 ? Right : Wrong)(peers, me, persister, applyCh);
+};
+`;
+
+/** Election timeouts fall otherwise, too: else the same server would always be first. */
+function withOtherTimers(text: string, more: number): string {
+  return text
+    .replace("Math.random() * spread", `((Math.random() + ${more / (TIMERS + 1)}) % 1) * spread`)
+    .replace("HEARTBEAT_MS = 100", `HEARTBEAT_MS = ${100 - more}`)
+    .replace("TIMEOUT_MIN_MS = 250", `TIMEOUT_MIN_MS = ${250 + 7 * more}`)
+    .replace("TIMEOUT_MAX_MS = 500", `TIMEOUT_MAX_MS = ${500 + 11 * more}`);
+}
+
+function programOf(files: Readonly<Record<string, string>>): Promise<Program> {
+  return inScratchFolder(async (folder) => {
+    for (const [file, text] of Object.entries(files)) writeFileSync(join(folder, file), text);
+    const compiled = await compile(folder, "raft");
+    if (compiled.ok) return compiled.program;
+    throw new Error(JSON.stringify(compiled.problems));
+  });
+}
+
+/** The share of true words, and each that isn't. */
+export function wordsSummary(said: readonly Said[]): string {
+  const wrong = said.filter(({ isRight }) => !isRight);
+  const share = (of: readonly Said[]): string => `${of.filter(({ isRight }) => isRight).length} of ${of.length}`;
+  const each = PATCHES.map((patch) => `${patch} ${share(said.filter((one) => one.patch === patch))}`).join(", ");
+  const percent = said.length === 0 ? "0" : ((100 * (said.length - wrong.length)) / said.length).toFixed(1);
+  return [
+    `${share(said)} answers are right (${percent} %): ${each}.`,
+    ...wrong.map(({ mutant, patch, answer = "no answer", token, shows = "" }) =>
+      `  ${mutant}, ${patch}: ${answer} (${token} ${shows})`.trimEnd(),
+    ),
+  ].join("\n");
+}

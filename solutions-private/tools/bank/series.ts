@@ -1,0 +1,48 @@
+/** Measurements that consist of several runs of `raftlab mutants`. Each of these resumes, so the series does. */
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { kitRoot } from "../../../tester/base/kit-root";
+import { inTurn, raftlab, RESULTS, say } from "../commands";
+
+/** Options for the wrong programs that the tests must catch. */
+export const WRONG = ["--no-variants", "--owed"];
+
+const BASES = Array.from({ length: 10 }, (_, i) => 1 + 1_000 * i);
+
+/** Says which verdicts, first failing seeds and laws differ in another checkout. */
+export function compareWith(checkout: string): number {
+  const parts = [
+    [...WRONG, "--until", "first", "--tier", "grade"],
+    ["--variants", "--tier", "quick"],
+    // The reference alone runs with many seeds: it fails less often than any other program.
+    ["reference", "--variants", "--seeds", "200"],
+  ];
+  return inTurn(parts, (options) => raftlab("mutants", ...options, "--against", resolve(checkout)));
+}
+
+/** Checks on each of ten bases that three runs of the grade tier catch each wrong Raft. */
+export function checkMargins(): number {
+  const fileOf = (base: number): string => join(kitRoot(), RESULTS, `grade-${base}.json`);
+  return inTurn(BASES, (base) => {
+    say(`Seeds from ${base}:`);
+    // The tests that caught a program on the first base run first, which saves most of the time.
+    const first = base !== BASES[0] && existsSync(fileOf(BASES[0])) ? ["--start-with", fileOf(BASES[0])] : [];
+    const options = ["--tier", "grade", "--until", "third", "--base", String(base), "--json", fileOf(base)];
+    return raftlab("mutants", ...WRONG, ...options, ...first);
+  });
+}
+
+/** Diagnoses every wrong Raft, and then so many of them in each style. */
+export function measureDiagnosis(sample: number | undefined): number {
+  const some = sample === undefined ? [] : ["--sample", String(sample)];
+  const parts = [
+    ["--diagnose", "all", "--tier", "grade", "--json", `${RESULTS}/diagnosis.json`],
+    ["--diagnose", "--styles", ...some, "--json", `${RESULTS}/styles.json`],
+  ];
+  return inTurn(parts, (options) => raftlab("mutants", ...options));
+}
+
+/** Measures what only one test catches, and writes the credits from which its points follow. */
+export function measureWeights(): number {
+  return raftlab("mutants", ...WRONG, "--tier", "quick", "--weights", "solutions-private/evidence/credits.json");
+}

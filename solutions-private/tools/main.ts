@@ -1,0 +1,183 @@
+/** `npm run tools`: the one command for people who change the kit. It measures the kit, and writes what is generated. */
+import "../../tester/load-course";
+import { mkdirSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { join } from "node:path";
+import { Argument, Command, InvalidArgumentError, Option } from "commander";
+import { kitRoot } from "../../tester/base/kit-root";
+import { builtPath } from "../../tester/base/outputs";
+import { explain, watchOutput } from "../../tester/cli/ending";
+import { chooseSeedCounts } from "./bank/points/seeds";
+import { checkMargins, compareWith, measureDiagnosis, measureWeights } from "./bank/series";
+import { TRIAL_NAMES, tryCommand, type TrialName } from "./bank/try-command";
+import { writeClassTo } from "./classroom/main";
+import { buildAndRun, RESULTS, run } from "./commands";
+import { demo } from "./demo/main";
+import { SERVE_RUNS, serveParent } from "./engines/host";
+import { compareEngines } from "./engines/main";
+import { benchSite } from "./engines/speed";
+import { askOracle } from "./oracle/main";
+import { drawPictures } from "./pictures/main";
+import { writeReading } from "./reading/main";
+import { STEP_NAMES, trySystem } from "./systems/main";
+import { showStatus, trust, writePage, type TrustOptions } from "./trust/trust";
+import { runZoo } from "./zoo";
+
+/** This leaves time within two hours for the build, and for the samples that are under way when the budget ends. */
+const TRUST_MINUTES = 100;
+
+const NOTES = `
+Long measurements resume after Ctrl-C. docs/internals/bank.md has the methods.
+Exit codes: 0 nothing found; 1 something found, or bad usage; 2 interrupted;
+3 an error in raftlab or the machine.`;
+
+function positive(text: string): number {
+  if (Number.isFinite(Number(text)) && Number(text) > 0) return Number(text);
+  throw new InvalidArgumentError("It must be a number above 0.");
+}
+
+function whole(text: string): number {
+  if (/^[1-9]\d*$/.test(text)) return Number(text);
+  throw new InvalidArgumentError("It must be a whole number above 0.");
+}
+
+/** Makes an action of a function that returns the exit code. */
+function exitWith<Args extends unknown[]>(tool: (...args: Args) => number | Promise<number>) {
+  return async (...args: Args): Promise<void> => {
+    mkdirSync(join(kitRoot(), RESULTS), { recursive: true });
+    process.exitCode = await tool(...args);
+  };
+}
+
+function addMeasurements(tools: Command): void {
+  tools.commandsGroup("Measure the tests:");
+  tools
+    .command("trust")
+    .description("run a campaign, and write the trust page")
+    .option("--minutes <n>", "the budget, with what earlier sittings on this kit used", positive, TRUST_MINUTES)
+    .addOption(new Option("--only <series>", "spend the budget on one series").choices(["wrong", "correct", "fakes"]))
+    .addOption(
+      new Option("--jobs <n>", "programs at once").argParser(whole).default(availableParallelism(), "all cores"),
+    )
+    .option("--fresh", "forget earlier sittings")
+    .option("--status", "run nothing, and say how far the campaign has come")
+    .option("--page", "run nothing, and write the page from the evidence")
+    .action(
+      exitWith((options: TrustOptions & { status?: boolean; page?: boolean }) => {
+        if (options.status) return showStatus(options.minutes);
+        return options.page ? writePage() : trust(options);
+      }),
+    );
+  tools
+    .command("compare")
+    .description("say which verdicts differ in another checkout")
+    .argument("<dir>", "a checkout in which `make build` has run")
+    .action(exitWith(compareWith));
+  tools
+    .command("oracle")
+    .description("compare the laws with a second specification")
+    .option("--runs <n>", "runs of the tests", whole, 10_000)
+    .action(exitWith(({ runs }: { runs: number }) => askOracle(runs)));
+  tools
+    .command("diagnosis")
+    .description("measure the diagnosis, in every style")
+    .option("--sample <n>", "wrong programs in each style (default: all that fit)", whole)
+    .action(exitWith(({ sample }: { sample?: number }) => measureDiagnosis(sample)));
+  tools
+    .command("try")
+    .description("run a students' command on wrong programs")
+    .addArgument(new Argument("<command>", "the command").choices(TRIAL_NAMES))
+    .option("--count <n>", "wrong programs", whole, 5)
+    .action(exitWith((name: TrialName, { count }: { count: number }) => tryCommand(name, count)));
+
+  tools.commandsGroup("Choose points and seeds:");
+  tools.command("weights").description("measure what only one test catches").action(exitWith(measureWeights));
+  tools.command("seeds").description("choose each test's seeds for a grade").action(exitWith(chooseSeedCounts));
+  tools.command("margins").description("check that no catch depends on luck").action(exitWith(checkMargins));
+}
+
+function addTrials(tools: Command): void {
+  tools.commandsGroup("Check the kit:");
+  tools
+    .command("fuzz")
+    .description("send damaged input to every boundary")
+    .option("--cases <n>", "cases in all", whole, 100_000)
+    .option("--seed <n>", "the seed of the cases", "1")
+    .option("--only <boundary>", "one boundary, such as effects")
+    .option("--fresh", "forget earlier sittings")
+    .action(
+      exitWith(({ cases, seed, only, fresh }: { cases: number; seed: string; only?: string; fresh?: boolean }) =>
+        buildAndRun("fuzz.js", [], { CASES: String(cases), SEED: seed, ONLY: only, FRESH: fresh ? "1" : undefined }),
+      ),
+    );
+  tools.command("zoo").description("run the hostile programs in every sandbox").action(exitWith(runZoo));
+  tools
+    .command("engines")
+    .description("compare traces across JavaScript engines")
+    .option("--runs <n>", "runs of each program (default: all)", whole)
+    .addHelpText("after", "\n`make site` must come first.")
+    .action(exitWith(({ runs = Infinity }: { runs?: number }) => compareEngines(runs)));
+  tools.command(SERVE_RUNS, { hidden: true }).action(serveParent);
+  tools
+    .command("systems")
+    .description("try the main commands on this machine")
+    .addArgument(new Argument("[steps...]", "all by default").choices(STEP_NAMES))
+    .option("--copies <n>", "copies of the reference to grade", whole, 3)
+    .option("--sandbox <kind>", "the sandbox to grade in", "auto")
+    .option("--labs <labs>", "the lab parts to grade", "2a")
+    .action(exitWith(trySystem));
+  tools
+    .command("windows")
+    .description("do the same under Wine, with Node for Windows")
+    .option("--node <major>", "the version of Node", "22")
+    .allowUnknownOption()
+    .allowExcessArguments()
+    .addHelpText("after", "\nAll other words go to `systems`.")
+    .action(
+      exitWith(({ node }: { node: string }, { args }: Command) =>
+        run("bash", ["solutions-private/tools/systems/wine.sh", node, builtPath("tools.js"), "systems", ...args]),
+      ),
+    );
+
+  tools.commandsGroup("Measure speed:");
+  // All words go to the bench, `--help` too.
+  tools
+    .command("bench")
+    .description("measure the simulator")
+    .helpOption(false)
+    .allowUnknownOption()
+    .allowExcessArguments()
+    .action(exitWith((_: unknown, { args }: Command) => buildAndRun("bench.js", args)));
+  tools
+    .command("bench-site")
+    .description("measure the playground")
+    .addHelpText("after", "\n`make site` must come first.")
+    .action(exitWith(benchSite));
+}
+
+function addWriters(tools: Command): void {
+  tools.commandsGroup("Write examples and pictures:");
+  tools.command("demo").description("grade a class of three").action(exitWith(demo));
+  tools
+    .command("class")
+    .description("write a class of about 300 submissions")
+    .argument("<out>", "a folder that isn't there yet")
+    .action(exitWith(writeClassTo));
+  tools.command("pictures").description("draw the pictures of the labs").action(exitWith(drawPictures));
+  tools.command("reading").description("write docs/students/reading-a-failure.md").action(exitWith(writeReading));
+}
+
+const tools = new Command("npm run tools --")
+  .description("Tools for people who change the kit. `raftlab mutants` runs the bank itself.")
+  .helpCommand(false)
+  .configureHelp({ subcommandTerm: (command) => command.name() })
+  .addHelpText("after", NOTES)
+  .exitOverride();
+addMeasurements(tools);
+addTrials(tools);
+addWriters(tools);
+const words = process.argv.slice(2);
+watchOutput(() => words[0] === "trust");
+tools.parseAsync(words.length > 0 ? words : ["--help"], { from: "user" }).catch((error: unknown) => {
+  process.exitCode = explain(error);
+});

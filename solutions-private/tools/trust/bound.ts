@@ -1,0 +1,35 @@
+/** How high a rate can be, given a sample. */
+
+const CONFIDENCE = 0.95;
+const HALVINGS = 50;
+
+/** Returns the chance of at most `count` hits in `trials` trials that each hit at this rate. */
+function chanceOfAtMost(count: number, trials: number, rate: number): number {
+  // In logarithms, because the first term of a large sample is too small for a number.
+  let logTerm = trials * Math.log1p(-rate);
+  let sum = Math.exp(logTerm);
+  for (let hits = 1; hits <= count; hits++) {
+    logTerm += Math.log(((trials - hits + 1) / hits) * (rate / (1 - rate)));
+    sum += Math.exp(logTerm);
+  }
+  return sum;
+}
+
+/** Returns the one-sided 95 % upper bound of Clopper and Pearson, from 0 to 1. It is exact, and so holds for tiny samples. */
+export function upperBound(count: number, trials: number): number {
+  if (count >= trials) return 1;
+  let [low, high] = [count / trials, 1];
+  for (let i = 0; i < HALVINGS; i++) {
+    const rate = (low + high) / 2;
+    if (chanceOfAtMost(count, trials, rate) > 1 - CONFIDENCE) low = rate;
+    else high = rate;
+  }
+  return high;
+}
+
+/** Shows a bound as a percentage with two digits. It rounds up, so that the bound still holds. */
+export function boundText(bound: number): string {
+  const percent = 100 * bound;
+  const decimals = Math.max(0, 1 - Math.floor(Math.log10(percent)));
+  return `${(Math.ceil(percent * 10 ** decimals) / 10 ** decimals).toFixed(decimals)} %`;
+}

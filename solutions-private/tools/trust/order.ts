@@ -1,0 +1,10 @@
+/** A fixed pseudo-random order. Its first items are a fair sample, and a new item leaves the order of the others alone. */
+import { createHash } from "node:crypto";
+
+/** Sorts items by the hash of their names. */
+export function shuffled<Item>(items: readonly Item[], nameOf: (item: Item) => string): Item[] {
+  return items
+    .map((item) => ({ item, hash: createHash("sha256").update(nameOf(item)).digest("hex") }))
+    .sort((a, b) => (a.hash < b.hash ? -1 : 1))
+    .map(({ item }) => item);
+}

@@ -1,0 +1,42 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { kitRoot } from "../../../tester/base/kit-root";
+import { allMutants } from "../../programs/bank";
+import { readEvidence, readFirstSight, sumOf } from "./evidence";
+import { defectsIn, PAGE_FILE, rowsOf, trustPage } from "./page";
+
+/** The formatter pads the cells of a table. */
+const unpadded = (text: string): string => text.replace(/ +/g, " ").replace(/-{3,}/g, "---");
+
+test("the page says what the evidence does, whatever the kit's hash is by now", () => {
+  const page = readFileSync(join(kitRoot(), PAGE_FILE), "utf8");
+  expect(unpadded(page)).toBe(unpadded(trustPage(readEvidence(), readFirstSight())));
+});
+
+test("findings add up, and what didn't run has no bound", () => {
+  const findings = sumOf([
+    { missed: { trials: 1, cases: ["sly"] }, silent: { trials: 1, cases: ["mute"] } },
+    { missed: { trials: 9, cases: [] } },
+  ]);
+  expect(rowsOf({ findings }).slice(0, 2)).toEqual([
+    ["The grade tier lets a wrong program through", "1 of 10", "40 %"],
+    ["A run of a correct program doesn't pass", "not run", "unknown"],
+  ]);
+  expect(defectsIn({ findings })).toEqual(["The grade tier lets a wrong program through: sly"]);
+});
+
+test("the page names defects, and stays short when there are many", () => {
+  const findings = sumOf([{ falseAlarm: { trials: 99, cases: Array.from({ length: 40 }, (_, i) => `run ${i}`) } }]);
+  const page = trustPage({ ...readEvidence(), findings }, readFirstSight());
+  expect(page).toContain("doesn't pass: run 4\n- 35 more\n");
+  expect(page.split("\n").length).toBeLessThanOrEqual(60);
+});
+
+test("a set at first sight that has joined the bank adds up", () => {
+  const names = allMutants.map(({ name }) => name);
+  const joined = Object.values(readFirstSight()).filter(({ programs }) => programs !== undefined);
+  for (const { bugs, caught, programs, missed } of joined) {
+    expect(names).toEqual(expect.arrayContaining(programs!));
+    expect([programs!.length, programs!.filter((name) => !missed!.includes(name)).length]).toEqual([bugs, caught]);
+  }
+});

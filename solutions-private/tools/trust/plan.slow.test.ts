@@ -1,0 +1,24 @@
+/** A campaign's samples, with real runs: each kind of error is seen where a program has it. */
+import { allMutants, REFERENCE } from "../../programs/bank";
+import { frozenKit } from "../bank/frozen-kit";
+import { sampleCorrect, sampleWrong } from "./plan";
+
+const means = { kit: frozenKit(), signal: new AbortController().signal };
+const mutant = allMutants.find(({ name }) => name === "two-votes-a-term")!;
+const CLEAN = { trials: 1, cases: [] };
+
+test("a wrong program is caught, and a diagnosis that names another rule than its label is counted", async () => {
+  expect(await sampleWrong({ ...mutant, name: "mislabeled", rule: "clerk-tries-on" }, means)).toEqual({
+    missed: CLEAN,
+    silent: CLEAN,
+    misnamed: { trials: 1, cases: [expect.stringMatching(/^mislabeled: 2a\/[\w-]+\/500\d{3}$/)] },
+    disputed: CLEAN,
+  });
+}, 120_000);
+
+test("every failing run of a program that is labeled correct is a false alarm", async () => {
+  const changes = [{ find: "this.currentTerm++;", replace: 'throw new Error("no");' }];
+  const { falseAlarm } = (await sampleCorrect({ ...REFERENCE, changes }, 7, means))!;
+  expect(falseAlarm!.trials).toBe(40);
+  expect(falseAlarm!.cases.length).toBeGreaterThan(30);
+}, 120_000);

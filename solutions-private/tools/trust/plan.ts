@@ -1,0 +1,145 @@
+/** What a campaign runs: a series each of wrong programs, correct programs and fakes. */
+import { labPart, labsAbout } from "../../../tester/course/registry";
+import { tokenOf } from "../../../tester/course/token";
+import { Trace } from "../../../tester/engine/trace/trace";
+import { brokenRules } from "../../../tester/explain/explainers";
+import type { RunReply } from "../../../tester/run/child/child-messages";
+import { rulesBrokenBy } from "../../programs/also-broken";
+import { allProtocols, bankOf } from "../../programs/bank";
+import { buildProgram } from "../../programs/build";
+import type { Changed, Fake, Mutant, Variant } from "../../programs/change";
+import { fakes } from "../../programs/fakes/fakes";
+import { diagnoseReply, namingOf, tracedRun } from "../bank/diagnosis/diagnosed";
+import { BEYOND_MAX, earnedBy } from "../bank/earned";
+import { nameOfCell } from "../bank/matrix/cell";
+import { isOwed } from "../bank/matrix/matrix";
+import { partsOfFake, partsOfMutant, partsOfVariant, type Field, type PlannedRun } from "../bank/matrix/part";
+import { playParts } from "../bank/matrix/play-parts";
+import { compare } from "../oracle/comparison";
+import type { Evidence, Finding, Findings } from "./evidence";
+import { shuffled } from "./order";
+import type { Series } from "./schedule";
+
+/** The first seed. The tests were tuned on low seeds, so these say more about a class's hidden seeds. */
+const BASE = 500_001;
+
+/** The tests in one sample of a correct program. With fewer, most of the time would go into starting processes. */
+const TESTS_A_SAMPLE = 40;
+
+const mutants = allProtocols.flatMap((protocol) => bankOf(protocol).mutants);
+const variants = allProtocols.flatMap((protocol) => bankOf(protocol).variants);
+
+/** Every program that a campaign can run. */
+export const PROGRAMS: readonly Changed[] = [...mutants, ...variants, ...fakes];
+
+export const BANK_SIZE: Evidence["bank"] = {
+  wrong: mutants.length,
+  indistinguishable: mutants.filter((mutant) => !isOwed(mutant)).length,
+  correct: variants.length,
+  fakes: fakes.length,
+};
+
+type Run = Pick<PlannedRun, "lab" | "scenario" | "seed">;
+
+/** The folder of the built kit that makes the runs, and the signal that ends them. */
+interface Means {
+  kit: string;
+  signal: AbortSignal;
+}
+
+/** Names are unique only within a protocol. */
+function nameOf({ name, protocol }: Changed): string {
+  return protocol === undefined ? name : `${name} (${protocol})`;
+}
+
+function caseOf(changed: Changed, { lab, scenario, seed }: Run): string {
+  return `${nameOf(changed)}: ${tokenOf({ lab, scenario, seed, edits: "" })}`;
+}
+
+function once(isError: boolean, text: string): Finding {
+  return { trials: 1, cases: isError ? [text] : [] };
+}
+
+function gradeTierOf({ protocol = "raft" }: Changed): Field {
+  const labs: readonly string[] = labsAbout(protocol);
+  return { seeds: { kind: "tier", tier: "grade" }, base: BASE, isIn: ({ lab }) => labs.includes(lab) };
+}
+
+async function traced(changed: Changed, run: Run, kit: string): Promise<RunReply | undefined> {
+  return tracedRun(await buildProgram(changed, labPart(run.lab).role), run, kit);
+}
+
+function askOracle({ outcome, trace }: RunReply, text: string): Finding {
+  return once(compare(outcome, Trace.parse(trace!).events).difference !== undefined, text);
+}
+
+/** Runs a wrong program until a run fails. For a Raft, the diagnosis and the oracle then judge that run. */
+export async function sampleWrong(mutant: Mutant, { kit, signal }: Means): Promise<Findings | undefined> {
+  const played = await playParts(mutant, partsOfMutant(mutant, gradeTierOf(mutant)), { until: "first", kit, signal });
+  if (played === undefined) return undefined;
+  const missed = once(played.first === undefined, nameOf(mutant));
+  if (played.first === undefined || mutant.protocol !== undefined) return { missed };
+  const text = caseOf(mutant, played.first);
+  const reply = await traced(mutant, played.first, kit);
+  const [planted, ...also] = rulesBrokenBy(mutant);
+  const named = (reply && diagnoseReply(reply))?.diagnosis?.broken.map(({ rule }) => rule) ?? [];
+  const naming = namingOf({ planted, also, named });
+  const findings = { missed, silent: once(naming === "silent", text), misnamed: once(naming === "wrong", text) };
+  return reply === undefined ? findings : { ...findings, disputed: askOracle(reply, text) };
+}
+
+/** Runs a correct program on some tests with one seed. For a Raft, the diagnosis and the oracle judge one of these runs. */
+export async function sampleCorrect(
+  variant: Variant,
+  seed: number,
+  { kit, signal }: Means,
+): Promise<Findings | undefined> {
+  const all = partsOfVariant(variant, { seeds: { kind: "count", count: 1 }, base: seed, isIn: () => true });
+  const runs = all.flatMap((part) => part.runs);
+  const chosen = shuffled(runs, (run) => caseOf(variant, run)).slice(0, TESTS_A_SAMPLE);
+  const parts = all.map(({ role, runs: own }) => ({ role, runs: own.filter((run) => chosen.includes(run)) }));
+  const played = await playParts(variant, parts, { until: "cell", kit, signal });
+  if (played === undefined) return undefined;
+  const failed = played.cells.filter(({ kills, unknown }) => kills + unknown > 0).map(nameOfCell);
+  const cases = chosen.filter((run) => failed.includes(nameOfCell(run))).map((run) => caseOf(variant, run));
+  const falseAlarm = { trials: played.runs, cases };
+  const reply = variant.protocol === undefined ? await traced(variant, chosen[0], kit) : undefined;
+  if (reply?.outcome.verdict !== "pass") return { falseAlarm };
+  const text = caseOf(variant, chosen[0]);
+  const invented = once(brokenRules(Trace.parse(reply.trace!).events).length > 0, text);
+  return { falseAlarm, invented, disputed: askOracle(reply, text) };
+}
+
+/** Grades a fake in all its lab parts. */
+async function sampleFake(fake: Fake, { kit, signal }: Means): Promise<Findings | undefined> {
+  const played = await playParts(fake, partsOfFake(fake, gradeTierOf(fake)), { until: "cell", kit, signal });
+  if (played === undefined) return undefined;
+  const isOverpaid = earnedBy(fake, played).some(({ beyond }) => beyond > BEYOND_MAX);
+  return { overpaid: once(isOverpaid, nameOf(fake)) };
+}
+
+/** Returns a `take` that goes through programs in a fixed pseudo-random order, and begins again after the last. */
+function through<Program extends Changed>(
+  programs: readonly Program[],
+  sample: (program: Program, index: number, signal: AbortSignal) => Promise<Findings | undefined>,
+): Series["take"] {
+  const ordered = shuffled(programs, nameOf);
+  return async (index, signal) => {
+    const program = ordered[index % ordered.length];
+    const findings = await sample(program, index, signal);
+    return findings === undefined || signal.aborted ? undefined : { program: nameOf(program), findings };
+  };
+}
+
+/** @param kit the folder of the built kit that makes the runs */
+export function planFor(kit: string): Series[] {
+  const owed = mutants.filter(isOwed);
+  const wrong = through(owed, (mutant, _, signal) => sampleWrong(mutant, { kit, signal }));
+  const correct = through(variants, (variant, i, signal) => sampleCorrect(variant, BASE + i, { kit, signal }));
+  const fake = through(fakes, (each, _, signal) => sampleFake(each, { kit, signal }));
+  return [
+    { name: "wrong", share: 6, length: owed.length, take: wrong },
+    { name: "correct", share: 3, length: Infinity, take: correct },
+    { name: "fakes", share: 1, length: fakes.length, take: fake },
+  ];
+}

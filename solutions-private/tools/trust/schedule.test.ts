@@ -1,0 +1,65 @@
+import { samplesOf, spend, type Ledger, type Paid, type Series } from "./schedule";
+
+/** A campaign on a clock that only its samples move. */
+function campaign() {
+  const kept = new Map<string, Paid>();
+  const ledger: Ledger = { get: (key) => kept.get(key), add: (sample) => void kept.set(sample.key, sample) };
+  const taken: string[] = [];
+  let nowMs = 0;
+  const series = (name: string, share: number, length: number, costMs = 10): Series => ({
+    name,
+    share,
+    length,
+    take: async (index) => {
+      nowMs += costMs;
+      taken.push(`${name}${index}`);
+      return { program: `${name}${index}`, findings: {} };
+    },
+  });
+  const sit = (plan: Series[], budgetMs: number, { jobs = 1, signal = new AbortController().signal } = {}) =>
+    spend(plan, ledger, { budgetMs, jobs, signal, now: () => nowMs, tell: () => undefined });
+  return { kept, ledger, taken, series, sit };
+}
+
+test("each series gets its share of the time, and the rest goes to those that haven't ended", async () => {
+  const { ledger, series, sit } = campaign();
+  const plan = [series("a", 3, Infinity), series("b", 1, Infinity), series("c", 4, 2)];
+  await sit(plan, 420);
+  expect(plan.map((each) => samplesOf(each, ledger).length)).toEqual([30, 10, 2]);
+});
+
+test("a later sitting repeats nothing, and counts the time of the earlier ones", async () => {
+  const { taken, series, sit } = campaign();
+  const plan = [series("a", 1, Infinity)];
+  for (const budgetMs of [20, 20, 40]) await sit(plan, budgetMs);
+  expect(taken).toEqual(["a0", "a1", "a2", "a3"]);
+});
+
+test("a sample that outlasts the budget counts", async () => {
+  const { ledger, series, sit } = campaign();
+  const slow = series("a", 1, 5, 1_000);
+  await sit([slow], 1);
+  expect(samplesOf(slow, ledger)).toHaveLength(1);
+});
+
+test("samples behind a gap count only when the gap is filled", async () => {
+  const { kept, ledger, taken, series, sit } = campaign();
+  const only = series("a", 1, 3);
+  await sit([only], 100);
+  kept.delete("a 1");
+  expect(samplesOf(only, ledger)).toHaveLength(1);
+  await sit([only], 100);
+  expect([samplesOf(only, ledger).length, taken]).toEqual([3, ["a0", "a1", "a2", "a1"]]);
+});
+
+test("an error of the kit stops the other workers, and leaves no sample", async () => {
+  const { kept, sit } = campaign();
+  let other: AbortSignal | undefined;
+  const take: Series["take"] = (index, signal) => {
+    if (index === 0) return Promise.reject(new Error("broken"));
+    other = signal;
+    return new Promise((resolve) => signal.addEventListener("abort", () => resolve(undefined)));
+  };
+  await expect(sit([{ name: "a", share: 1, length: 9, take }], 100, { jobs: 2 })).rejects.toThrow("broken");
+  expect([other?.aborted, kept.size]).toEqual([true, 0]);
+});

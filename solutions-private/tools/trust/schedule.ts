@@ -1,0 +1,87 @@
+/** Spends a budget of time on several series of samples, each in its fixed order and by its share. */
+import type { Findings } from "./evidence";
+
+/** What one program came to. */
+export interface Sample {
+  program: string;
+  findings: Findings;
+}
+
+/** A sample with its cost: the time that it took, divided by the number of samples that ran at once. */
+export interface Paid extends Sample {
+  /** The series and the index: `wrong 7`. */
+  key: string;
+  costMs: number;
+}
+
+export interface Series {
+  name: string;
+  /** Its part of the budget, in proportion to the others'. When a series ends, the others get its time. */
+  share: number;
+  /** The number of samples; `Infinity` for a series that goes on with new seeds. */
+  length: number;
+  /** @returns `undefined` if the signal came */
+  take(index: number, signal: AbortSignal): Promise<Sample | undefined>;
+}
+
+/** Keeps samples from one sitting to the next. */
+export interface Ledger {
+  get(key: string): Paid | undefined;
+  add(sample: Paid): void;
+}
+
+export interface Sitting {
+  /** For all sittings together. */
+  budgetMs: number;
+  jobs: number;
+  signal: AbortSignal;
+  now(): number;
+  /** Hears of each new sample, with the time that is spent so far. */
+  tell(series: Series, sample: Sample, spentMs: number): void;
+}
+
+/** Returns the samples of a series up to the first that is missing. Later ones would favor programs that end early. */
+export function samplesOf({ name }: Series, ledger: Ledger): Paid[] {
+  const samples: Paid[] = [];
+  for (let next = ledger.get(`${name} 0`); next !== undefined; next = ledger.get(`${name} ${samples.length}`))
+    samples.push(next);
+  return samples;
+}
+
+export function costOf(samples: readonly Paid[]): number {
+  return samples.reduce((sum, { costMs }) => sum + costMs, 0);
+}
+
+/**
+ * Takes samples until the budget is spent. A sample that has begun is always finished: a program that gets through takes
+ * longest, so a hard deadline would drop the very samples that matter.
+ */
+export async function spend(all: readonly Series[], ledger: Ledger, sitting: Sitting): Promise<void> {
+  const { budgetMs, jobs, now, tell } = sitting;
+  const failure = new AbortController();
+  const signal = AbortSignal.any([sitting.signal, failure.signal]);
+  const accounts = all.map((series) => {
+    const samples = samplesOf(series, ledger);
+    return { series, next: samples.length, spentMs: costOf(samples) };
+  });
+  const spentMs = (): number => accounts.reduce((sum, account) => sum + account.spentMs, 0);
+  const work = async (): Promise<void> => {
+    while (spentMs() < budgetMs && !signal.aborted) {
+      const [account] = accounts
+        .filter(({ series, next }) => next < series.length)
+        .sort((a, b) => a.spentMs / a.series.share - b.spentMs / b.series.share);
+      if (account === undefined) return;
+      const index = account.next++;
+      const key = `${account.series.name} ${index}`;
+      if (ledger.get(key) === undefined) {
+        const beganAtMs = now();
+        const sample = await account.series.take(index, signal);
+        if (sample === undefined) return;
+        ledger.add({ ...sample, key, costMs: (now() - beganAtMs) / jobs });
+      }
+      account.spentMs += ledger.get(key)!.costMs;
+      tell(account.series, ledger.get(key)!, spentMs());
+    }
+  };
+  await Promise.all(Array.from({ length: jobs }, work)).finally(() => failure.abort());
+}
