@@ -110,7 +110,7 @@ export default tseslint.config(
     },
   },
   {
-    // Rooms that run without Node, too; tester/dev/arrows.ts holds their imports.
+    // Rooms that run without Node, too; tester/dev/import-rules.ts holds their imports.
     files: [
       "tester/engine/{sim,trace,net,cluster,faults}/**",
       "tester/{base/text,laws,protocols,explain,report/timeline}/**",

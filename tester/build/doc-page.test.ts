@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { sourcesUnder } from "../dev/arrows";
+import { sourcesUnder } from "../dev/import-rules";
 import { kitRoot } from "../base/kit-root";
 import { citationsIn, deadEnds, linksOf, pagesOf } from "./doc-page";
 

@@ -12,7 +12,7 @@ import { CodeHasher, hashOf, tokensOf } from "./code-hash";
 import { findLabs, type LabFiles } from "./course/lab-files";
 
 /** The rooms that decide a verdict. */
-const JUDGING = /^tester\/((api|kit)\.ts$|(base|engine|submission|laws|protocols|course|run)\/)/;
+const JUDGING = /^tester\/((api|kit|load-course)\.ts$|(base|engine|submission|laws|protocols|course|run)\/)/;
 
 const GRADE_SEEDS = "tester/course/grade-seeds.json";
 

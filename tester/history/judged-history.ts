@@ -1,6 +1,6 @@
 import type { ParsedHistory } from "./read/history";
 import type { Budget } from "../laws/linearizability/budget";
-import type { KeyValueInput } from "../laws/linearizability/key-value";
+import type { KeyValueInput } from "../laws/linearizability/model-operations";
 import type { HistoryReport, PageOperation } from "./report/history-report";
 import { shorten } from "./report/words";
 import { secondsOf } from "../engine/trace/event";

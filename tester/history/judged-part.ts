@@ -3,7 +3,7 @@ import { plainTexts } from "./read/key-value";
 import { anomalyOf } from "../laws/linearizability/anomalies";
 import type { Budget } from "../laws/linearizability/budget";
 import { check, type Spent, type Verdict } from "../laws/linearizability/check";
-import type { KeyValueInput, KeyValueOutput } from "../laws/linearizability/key-value";
+import type { KeyValueInput, KeyValueOutput } from "../laws/linearizability/model-operations";
 import type { Operation } from "../laws/linearizability/operation";
 import { clientName } from "./report/words";
 

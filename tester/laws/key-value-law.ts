@@ -1,7 +1,8 @@
 /** Linearizability of a key/value store, with the model and the fast search that `raftlab check-history` uses too. */
 import type { Law } from "./law";
 import { anomalyOf } from "./linearizability/anomalies";
-import { keyValue, keyValueInsight, type KeyValueInput } from "./linearizability/key-value";
+import { keyValue, keyValueInsight } from "./linearizability/key-value";
+import { type KeyValueInput } from "./linearizability/model-operations";
 import { linearizabilityLaw } from "./linearizable";
 
 /** The usual cause of each kind of anomaly. */

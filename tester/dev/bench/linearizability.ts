@@ -4,12 +4,8 @@ import { join } from "node:path";
 import { readHistory } from "../../history/read/history";
 import { plainTexts } from "../../history/read/key-value";
 import { check } from "../../laws/linearizability/check";
-import {
-  keyValue,
-  keyValueInsight,
-  type KeyValueInput,
-  type KeyValueOutput,
-} from "../../laws/linearizability/key-value";
+import { keyValue, keyValueInsight } from "../../laws/linearizability/key-value";
+import { type KeyValueInput, type KeyValueOutput } from "../../laws/linearizability/model-operations";
 import type { Operation } from "../../laws/linearizability/operation";
 import { register, registerInsight } from "../../laws/linearizability/register";
 import { keyValueWorkload, registerWorkload, simulate } from "../../laws/linearizability/simulated";

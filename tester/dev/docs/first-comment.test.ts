@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
-import { sourcesUnder } from "../arrows";
+import { sourcesUnder } from "../import-rules";
 import { kitRoot } from "../../base/kit-root";
 
 /** Submissions that test the kit, and rooms that are being rewritten. */

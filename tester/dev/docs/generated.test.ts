@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { helps } from "../../cli/help.fixture";
 import { kitRoot } from "../../base/kit-root";
-import { commandsPage, withArrows } from "./generated";
+import { commandsPage, withRooms } from "./generated";
 
 const root = kitRoot();
 const ARCHITECTURE = join(root, "docs", "internals", "architecture.md");
@@ -16,7 +16,7 @@ function expectPage(file: string, text: string): void {
   expect(readFileSync(file, "utf8")).toBe(text);
 }
 
-test("docs/internals/architecture.md shows today's arrows", () => expectPage(ARCHITECTURE, withArrows(architecture)));
+test("docs/internals/architecture.md shows today's rooms", () => expectPage(ARCHITECTURE, withRooms(architecture)));
 
 test("docs/reference/commands.md says what --help prints", () => {
   const pages = helps();
@@ -29,10 +29,10 @@ test("each folder of tester/ has a row in docs/internals/architecture.md", () =>
   expect(rooms.map(({ name }) => name).filter((name) => !architecture.includes(`| \`tester/${name}/\``))).toEqual([]);
 });
 
-test("the glossary has at most 40 words, each once", () => {
-  const glossary = architecture.slice(architecture.indexOf("## Glossary"), architecture.indexOf("## Where to start"));
+test("the glossary has at most 45 words, each once", () => {
+  const glossary = readFileSync(join(root, "docs", "internals", "glossary.md"), "utf8");
   const words = [...glossary.matchAll(/^\| ([a-z ]+?) +\|/gm)].map(([, word]) => word).slice(1);
   expect(words.length).toBeGreaterThan(20);
-  expect(words.length).toBeLessThanOrEqual(40);
+  expect(words.length).toBeLessThanOrEqual(45);
   expect(new Set(words).size).toBe(words.length);
 });

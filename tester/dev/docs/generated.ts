@@ -1,16 +1,13 @@
-/** The parts of the docs that are written from the code: the table of arrows, and the reference of commands. */
-import { ARROWS } from "../arrows";
+/** The parts of the docs that are written from the code: the table of rooms, and the reference of commands. */
+import { ROOMS } from "../import-rules";
 
-const BEGIN = "<!-- arrows: written by `make docs` -->";
-const END = "<!-- end of arrows -->";
+const BEGIN = "<!-- rooms: written by `make docs` -->";
+const END = "<!-- end of rooms -->";
 
-/** docs/internals/architecture.md with today's arrows. */
-export function withArrows(page: string): string {
-  const rows = Object.entries(ARROWS).map(([room, others]) => {
-    const named = others === "all" ? "everything" : others.map((other) => `\`${other}\``).join(", ");
-    return [`\`${room}\``, named || "nothing"];
-  });
-  return `${page.slice(0, page.indexOf(BEGIN))}${BEGIN}\n\n${tableOf([["room", "may import"], ...rows])}\n\n${page.slice(page.indexOf(END))}`;
+/** docs/internals/architecture.md with today's rooms. */
+export function withRooms(page: string): string {
+  const rows = Object.entries(ROOMS).map(([room, job]) => [`\`tester/${room}\``, job]);
+  return `${page.slice(0, page.indexOf(BEGIN))}${BEGIN}\n\n${tableOf([["room", "what it holds"], ...rows])}\n\n${page.slice(page.indexOf(END))}`;
 }
 
 /** A table with its columns aligned, as the formatter wants it. The first row is the heading. */

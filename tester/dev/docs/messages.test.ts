@@ -1,7 +1,7 @@
 /** `make messages` runs this test with MESSAGES=FILE, which writes the page there. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { sourcesUnder } from "../arrows";
+import { sourcesUnder } from "../import-rules";
 import { OUTPUTS, outputsOf } from "../../base/outputs";
 import { closureOf } from "../../build/sources";
 import { kitRoot } from "../../base/kit-root";

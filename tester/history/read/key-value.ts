@@ -1,11 +1,6 @@
 /** Events of a file as operations on a key/value store. */
-import {
-  keyValueStore,
-  keyValueStoreInsight,
-  tellKeyValue,
-  type KeyValueInput,
-  type KeyValueOutput,
-} from "../../laws/linearizability/key-value";
+import { keyValueStore, keyValueStoreInsight, tellKeyValue } from "../../laws/linearizability/key-value";
+import { type KeyValueInput, type KeyValueOutput } from "../../laws/linearizability/model-operations";
 import type { Operation } from "../../laws/linearizability/operation";
 import type { HistoryEvent } from "./event";
 import { held, spellHeld, textHeld, TEXT_MARK } from "./held";

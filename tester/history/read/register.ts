@@ -1,10 +1,6 @@
 /** Events of a file as operations on registers. */
-import {
-  register,
-  registerInsight,
-  type RegisterInput,
-  type RegisterOutput,
-} from "../../laws/linearizability/register";
+import { register, registerInsight } from "../../laws/linearizability/register";
+import { type RegisterInput, type RegisterOutput } from "../../laws/linearizability/model-operations";
 import type { HistoryEvent } from "./event";
 import { NIL, spell, type Value } from "./value";
 import type { Vocabulary } from "./vocabulary";

@@ -1,6 +1,7 @@
 import { BUDGET } from "./budget";
 import { check } from "./check";
-import { keyValue, keyValueInsight, type KeyValueInput } from "./key-value";
+import { keyValue, keyValueInsight } from "./key-value";
+import { type KeyValueInput } from "./model-operations";
 import type { Operation } from "./operation";
 import { keyValueWorkload, simulate } from "./simulated";
 import { WholeStore, wholeStoreInsight } from "./whole-store";

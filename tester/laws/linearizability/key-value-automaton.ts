@@ -1,6 +1,6 @@
 import { Answers, NOWHERE } from "./answers";
 import { WRONG, type Automaton } from "./automaton";
-import type { KeyValueInput, KeyValueOutput } from "./key-value";
+import type { KeyValueInput, KeyValueOutput } from "./model-operations";
 import type { Operation } from "./operation";
 
 /** Where no answer begins as what the key holds: a text, or something else. No get is right until a put. */

@@ -1,4 +1,5 @@
-import { keyValue, keyValueInsight as insight, type KeyValueInput } from "./key-value";
+import { keyValue, keyValueInsight as insight } from "./key-value";
+import { type KeyValueInput } from "./model-operations";
 
 const ask = (op: KeyValueInput["op"], value = ""): KeyValueInput => ({ op, key: '"k"', value });
 

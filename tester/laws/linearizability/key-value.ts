@@ -1,18 +1,7 @@
 import type { Insight } from "./insight";
 import { KeyValueAutomaton } from "./key-value-automaton";
 import type { Model } from "./model";
-
-/** What a clerk asks the store for. */
-export interface KeyValueInput {
-  op: "get" | "put" | "append";
-  /** As people read it: `"x"`. Keys are equal where these are. */
-  key: string;
-  /** What a put leaves ({@link KeyValueOutput}), or the text that is appended; `""` for a get. */
-  value: string;
-}
-
-/** What a get read, as a state of the model; `""` for a put or an append that returned. */
-export type KeyValueOutput = string;
+import type { KeyValueInput, KeyValueOutput } from "./model-operations";
 
 const quoted = (text: string): string => JSON.stringify(text);
 

@@ -1,5 +1,5 @@
 /** Answers of gets, and the writes that they are made of. */
-import type { KeyValueInput, KeyValueOutput } from "./key-value";
+import type { KeyValueInput, KeyValueOutput } from "./model-operations";
 import type { Operation } from "./operation";
 
 export type KeyValueOperation = Operation<KeyValueInput, KeyValueOutput>;

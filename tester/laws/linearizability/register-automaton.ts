@@ -1,7 +1,7 @@
 /** The states of a register, numbered for a search. */
 import { WRONG, type Automaton } from "./automaton";
 import type { Operation } from "./operation";
-import type { RegisterInput, RegisterOutput } from "./register";
+import type { RegisterInput, RegisterOutput } from "./model-operations";
 
 const enum Op {
   /** Right in any state: a read or a cas whose answer nobody saw leaves what it finds, if the cas finds nothing. */

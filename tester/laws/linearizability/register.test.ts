@@ -1,4 +1,5 @@
-import { NIL, register, registerInsight as insight, type RegisterInput } from "./register";
+import { NIL, register, registerInsight as insight } from "./register";
+import { type RegisterInput } from "./model-operations";
 
 const model = register();
 const read: RegisterInput = { op: "read", key: "" };

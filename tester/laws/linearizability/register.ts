@@ -1,16 +1,7 @@
 import type { Insight } from "./insight";
 import type { Model } from "./model";
 import { RegisterAutomaton } from "./register-automaton";
-
-/** Values are texts as the history spells them. */
-export type RegisterInput =
-  | { op: "read"; key: string }
-  | { op: "write"; key: string; value: string }
-  /** Compare and set: writes `to` where it finds `from`, else changes nothing. */
-  | { op: "cas"; key: string; from: string; to: string };
-
-/** What a read read; for a write `true`; for a cas whether it found `from`. */
-export type RegisterOutput = string | boolean;
+import type { RegisterInput, RegisterOutput } from "./model-operations";
 
 /** What a register holds before anybody wrote. */
 export const NIL = "nil";

@@ -1,4 +1,18 @@
-import type { Part } from "./part";
+/** Finds the answers to which a write may matter, so that the search can leave out the others. */
+import type { Insight } from "./insight";
+import type { Operation } from "./operation";
+
+/** What is read of a part of a history. part.ts explains the fields. */
+interface NumberedPart {
+  operations: readonly Operation<unknown, unknown>[];
+  insight: Insight<unknown, unknown, string | number> | undefined;
+  returned: number;
+  invokedAt: Float64Array;
+  returnedAt: Float64Array;
+  events: Int32Array;
+  groups: readonly (readonly number[])[];
+  forgets(operation: number): boolean;
+}
 
 /** So many operations are looked at for one write: where more are under way at once, nothing is told of it. */
 const LOOKED_AT_MOST = 1_000;
@@ -21,7 +35,7 @@ export class Relevance {
   /** One each of the operations that never returned and may have found a state in which they were wrong. */
   private readonly open: readonly number[];
 
-  constructor(private readonly part: Part<unknown, unknown, string | number>) {
+  constructor(private readonly part: NumberedPart) {
     this.answers = Array.from({ length: part.operations.length });
     const firsts = part.groups.map(([first]) => first);
     this.open = firsts.filter((first) => !part.insight!.isAlwaysRight(part.operations[first].input));

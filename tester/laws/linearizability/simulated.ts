@@ -1,10 +1,12 @@
 /** For tests and the bench: histories of clients that ask a simulated object at once, right or wrong on purpose. */
 import { uniformInt } from "pure-rand/distribution/uniformInt";
 import { xoroshiro128plus } from "pure-rand/generator/xoroshiro128plus";
-import { keyValue, keyValueStore, type KeyValueInput, type KeyValueOutput } from "./key-value";
+import { keyValue, keyValueStore } from "./key-value";
+import { type KeyValueInput, type KeyValueOutput } from "./model-operations";
 import type { Model } from "./model";
 import type { Operation } from "./operation";
-import { register, type RegisterInput, type RegisterOutput } from "./register";
+import { register } from "./register";
+import { type RegisterInput, type RegisterOutput } from "./model-operations";
 
 /** An integer in [low, high], drawn. */
 type Draw = (low: number, high: number) => number;

@@ -1,6 +1,7 @@
 import { imul } from "./hash";
 import type { Insight } from "./insight";
-import { keyValue, keyValueInsight, tellKeyValue, type KeyValueInput, type KeyValueOutput } from "./key-value";
+import { keyValue, keyValueInsight, tellKeyValue } from "./key-value";
+import { type KeyValueInput, type KeyValueOutput } from "./model-operations";
 import type { Model } from "./model";
 
 /** The values of all keys, each by its number in {@link WholeStore.values}. */

@@ -1,0 +1,82 @@
+import { build } from "esbuild";
+import { kitRoot } from "../base/kit-root";
+import { breachesIn, importsIn, targetsOf } from "./import-rules";
+
+function breachesOf(texts: Readonly<Record<string, string>>): string[] {
+  return breachesIn(new Map(Object.entries(texts).map(([file, text]) => [file, targetsOf(file, text)])));
+}
+
+test("the kit keeps the rules", () => {
+  const imports = importsIn(kitRoot());
+  expect(imports.get("tester/run/suite.ts")).toContain("tester/run/runner.ts");
+  expect(breachesIn(imports)).toEqual([]);
+});
+
+test("clusters, protocols, explanations and timelines reach Node only through platform/", async () => {
+  const entries = ["engine/cluster/cluster", "protocols/protocols", "explain/explain", "report/timeline/html"];
+  const bundled = build({
+    stdin: { contents: entries.map((entry) => `import "./tester/${entry}";`).join("\n"), resolveDir: kitRoot() },
+    plugins: [
+      { name: "platform", setup: (on) => on.onResolve({ filter: /\/platform\// }, () => ({ external: true })) },
+    ],
+    bundle: true,
+    platform: "browser",
+    write: false,
+    logLevel: "silent",
+  });
+  await expect(bundled).resolves.toMatchObject({ errors: [] });
+});
+
+test.each([
+  ["tester/run/deep/x.ts", "../../explain/explain", "only from those above it"],
+  ["tester/grade/x.ts", "../cli/say", "only from those above it"],
+  ["tester/api.ts", "./engine/trace/event", "only from those above it"],
+  ["tester/cellar/x.ts", "../base/fault", "its room isn't in"],
+  ["tester/course/x.ts", "../../labs/labs", "from the registry"],
+  ["tester/cli/x.ts", "../../raftlab.config", "from the registry"],
+  ["tester/cli/x.ts", "../load-course", "only entries"],
+  ["labs/2a/lab.ts", "../../tester/run/run", 'only "raftlab/kit"'],
+  ["labs/2a/lab.ts", "zod", 'only "raftlab/kit"'],
+  ["tester/run/x.test.ts", "../../solutions-private/reference/raft", "nobody imports solutions-private"],
+  ["labs/2a/x.test.ts", "../../solutions-private/reference/raft", "nobody imports solutions-private"],
+  ["tester/run/x.ts", "./toy.fixture", "fixtures are for tests"],
+  ["tester/engine/net/x.ts", "node:crypto", "runs in a browser"],
+  ["tester/grade/pages/page/x.ts", "fs", "runs in a browser"],
+  ["starter/raft.ts", "raftlab/kit", "student code"],
+  ["starter/raft.ts", "../tester/api", "student code"],
+])("%s may not import %s, not even a type", (file, imported, why) => {
+  expect(breachesOf({ [file]: `import type { X } from "${imported}";` })).toEqual([expect.stringContaining(why)]);
+});
+
+test.each([
+  ["tester/report/x.ts", "../run/outcome"],
+  ["tester/run/child/child.ts", "../../load-course"],
+  ["tester/engine/cluster/bounds.ts", "../../../raftlab.config"],
+  ["tester/run/x.test.ts", "./toy.fixture"],
+  ["tester/run/x.ts", "node:crypto"],
+  ["labs/2b/lab.ts", "../shared/duel"],
+  ["starter/server.ts", "./raft"],
+])("%s may import %s", (file, imported) => {
+  expect(breachesOf({ [file]: `export * from "${imported}";` })).toEqual([]);
+});
+
+test("a circle is found, even if a type closes it", () => {
+  const texts = { "tester/run/a.ts": 'import "./b";', "tester/run/b.ts": 'type A = import("./a").A;' };
+  expect(breachesOf(texts)).toEqual(["a circle: tester/run/a.ts → tester/run/b.ts → tester/run/a.ts"]);
+});
+
+test("a folder may have 27 source files, and any number of tests or scenarios", () => {
+  const heap = (count: number, path: string) =>
+    breachesOf(Object.fromEntries(Array.from({ length: count }, (_, i) => [path.replace("*", `f${i}`), ""])));
+  expect(heap(28, "tester/run/*.ts")).toEqual(["tester/run has 28 source files: split it"]);
+  expect(
+    [heap(27, "tester/run/*.ts"), heap(40, "tester/run/*.test.ts"), heap(40, "labs/2b/scenarios/*.ts")].flat(),
+  ).toEqual([]);
+});
+
+test("every way of importing is seen", () => {
+  const text = `
+    import "./a"; import type { B } from "./b"; export * from "./c"; const d = require("./d");
+    const e = () => import("./e"); type F = typeof import("./f");`;
+  expect(targetsOf("x.ts", text).sort()).toEqual(["a.ts", "b.ts", "c.ts", "d.ts", "e.ts", "f.ts"]);
+});

@@ -1,0 +1,175 @@
+/** Which file may import which. A test holds the sources to these rules, and docs/internals/architecture.md shows the rooms. */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { isBuiltin } from "node:module";
+import { join, posix, sep } from "node:path";
+import { OUTPUTS } from "../base/outputs";
+import { importsOf } from "../build/sources";
+
+/** The folders and files of tester/, with their jobs. A room imports only from those above it. */
+export const ROOMS: Readonly<Record<string, string>> = {
+  "api.ts": "`raftlab`: all that a submission may import",
+  "settings.ts": "the types of `raftlab.config.ts`",
+  "realm/": "the globals that a submission has; students' `tsconfig.json` names this path",
+  "base/": "text, files, errors, the journal and the checkpoint; `platform/` is the way to Node",
+  "engine/": "virtual time, the trace, the network, the realms, the cluster and its faults",
+  "submission/": "which files are a submission; its compiler and its type check",
+  "laws/": "the laws, one in each file, and the checker of linearizability",
+  "protocols/": "what Raft, VR and Paxos add to a verdict",
+  "course/": "the course, its lab parts and scenarios; tokens and tiers",
+  "run/": "one run, a suite of runs, child processes and their sandboxes",
+  "kit.ts": "`raftlab/kit`: all that a lab may import",
+  "load-course.ts": "hands the labs and the settings to `course/`",
+  "explain/": "reads a trace, and says which rule was broken first",
+  "search/": "looks for other runs: smaller ones, passing ones, failing ones",
+  "report/": "turns results into text, timelines and JSON",
+  "history/": "`check-history`",
+  "grade/": "grades a class: intake, rosters, the queue, formats and pages",
+  "live/": "the same servers as real processes, on the wall clock",
+  "playground/": "the tests in a browser",
+  "build/": "bundles, the kit's hashes, handouts and the site",
+  "cli/": "the commands: options and printing",
+  "cli.ts": "the list of commands",
+  "dev/": "benchmarks, fuzzing, and checks of the docs and the imports; not shipped",
+  "released/": "the names and files of each release, and tests that they still work",
+};
+
+const ORDER = Object.keys(ROOMS);
+
+const LOADER = "tester/load-course.ts";
+const SETTINGS = "raftlab.config.ts";
+const BOUNDS = "tester/engine/cluster/bounds.ts";
+
+/** The files with which a program starts: those of the build's table, and two that are built in another way. */
+const ENTRIES = [
+  ...Object.values(OUTPUTS).map(({ entry }) => entry),
+  "tester/build/site.ts",
+  "tester/dev/bench/runner.ts",
+];
+
+/** These also run in a browser. They get what they need of Node from base/platform/. */
+const IN_BROWSER =
+  /^(labs\/|tester\/(api\.ts|base\/text\/|engine\/(sim|trace|net|cluster|faults|realm\/inside)\/|(laws|protocols|explain|report\/timeline)\/|(.*\/)?page\/))/;
+
+/** A folder has about 25 source files at most. */
+const FILES_MAX = 27;
+
+/** The imports of each source, by its path from the kit's folder. A file of the kit is named in the same way. */
+export type Imports = ReadonlyMap<string, readonly string[]>;
+
+/** Returns why `file` may not import `target`, or undefined if this rule allows it. */
+type Rule = (file: string, target: string) => string | undefined;
+
+function isTest(file: string): boolean {
+  return /\.(test|fixture)\.ts$/.test(file);
+}
+
+/** Returns the place of a file's room in the order: -1 for an unknown room, and undefined outside tester/. */
+function rankOf(file: string): number | undefined {
+  const room = /^tester\/([^/]+\/?)/.exec(file)?.[1];
+  return room === undefined ? undefined : ORDER.indexOf(room);
+}
+
+const roomsInOrder: Rule = (file, target) => {
+  const [from, to] = [rankOf(file), rankOf(target)];
+  if (isTest(file) || from === undefined || to === undefined || target === LOADER) return undefined;
+  if (from < 0) return "its room isn't in tester/dev/import-rules.ts";
+  return to > from ? "a room imports only from those above it" : undefined;
+};
+
+const onlyEntriesKnowTheCourse: Rule = (file, target) => {
+  if (!file.startsWith("tester/") || isTest(file) || file === LOADER) return undefined;
+  if (target === LOADER) return ENTRIES.includes(file) ? undefined : "only entries load the course";
+  const isCourse = target.startsWith("labs/") || (target === SETTINGS && file !== BOUNDS);
+  return isCourse ? "the kit gets its course from the registry" : undefined;
+};
+
+const labsUseTheKit: Rule = (file, target) =>
+  file.startsWith("labs/") && !isTest(file) && target !== "raftlab/kit" && !target.startsWith("labs/")
+    ? 'labs import only "raftlab/kit" and labs'
+    : undefined;
+
+const studentsUseTheApi: Rule = (file, target) =>
+  file.startsWith("starter/") && target !== "raftlab" && !target.startsWith("starter/")
+    ? 'student code imports only "raftlab" and its own files'
+    : undefined;
+
+const noAnswers: Rule = (_, target) =>
+  target.startsWith("solutions-private/") ? "nobody imports solutions-private" : undefined;
+
+const fixturesForTests: Rule = (file, target) =>
+  isTest(target) && !isTest(file) && !file.startsWith("tester/dev/") ? "fixtures are for tests" : undefined;
+
+const noNodeInBrowsers: Rule = (file, target) =>
+  IN_BROWSER.test(file) && !isTest(file) && isBuiltin(target) ? "this file also runs in a browser" : undefined;
+
+const RULES = [
+  noAnswers,
+  studentsUseTheApi,
+  labsUseTheKit,
+  onlyEntriesKnowTheCourse,
+  fixturesForTests,
+  roomsInOrder,
+  noNodeInBrowsers,
+];
+
+function forbiddenImports(imports: Imports): string[] {
+  return [...imports].flatMap(([file, targets]) =>
+    targets.flatMap((target) => {
+      const why = RULES.map((rule) => rule(file, target)).find((each) => each !== undefined);
+      return why === undefined ? [] : [`${file} imports ${target}: ${why}`];
+    }),
+  );
+}
+
+function circles(imports: Imports): string[] {
+  const found: string[] = [];
+  const done = new Set<string>();
+  const path: string[] = [];
+  const visit = (file: string): void => {
+    if (path.includes(file)) found.push(`a circle: ${[...path.slice(path.indexOf(file)), file].join(" → ")}`);
+    if (done.has(file) || path.includes(file)) return;
+    path.push(file);
+    for (const target of imports.get(file) ?? []) visit(target === "raftlab/kit" ? "tester/kit.ts" : target);
+    path.pop();
+    done.add(file);
+  };
+  for (const file of imports.keys()) visit(file);
+  return found;
+}
+
+function heaps(files: readonly string[]): string[] {
+  const folders = files.filter((file) => !isTest(file)).map((file) => posix.dirname(file));
+  return [...new Set(folders)].flatMap((folder) => {
+    const count = folders.filter((each) => each === folder).length;
+    const isHeap = count > FILES_MAX && !/^labs\/[^/]+\/scenarios$/.test(folder);
+    return isHeap ? [`${folder} has ${count} source files: split it`] : [];
+  });
+}
+
+/** Returns a sentence for each breach. Imports of types count like all others. */
+export function breachesIn(imports: Imports): string[] {
+  return [...forbiddenImports(imports), ...circles(imports), ...heaps([...imports.keys()])];
+}
+
+/** Returns all sources under a folder, relative to `root`, with slashes. */
+export function sourcesUnder(root: string, folder: string): string[] {
+  if (!existsSync(join(root, folder))) return [];
+  return readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
+    .filter((name) => /\.[mc]?tsx?$/.test(name))
+    .map((name) => `${folder}/${name.split(sep).join("/")}`)
+    .sort();
+}
+
+/** Returns what the text of `file` imports. */
+export function targetsOf(file: string, text: string): string[] {
+  return importsOf(text).map((name) => {
+    const path = posix.join(posix.dirname(file), name);
+    return !name.startsWith(".") ? name : /\.(json|css|ts)$/.test(path) ? path : `${path}.ts`;
+  });
+}
+
+/** Reads tester/, labs/ and starter/. */
+export function importsIn(root: string): Imports {
+  const files = ["tester", "labs", "starter"].flatMap((folder) => sourcesUnder(root, folder));
+  return new Map(files.map((file) => [file, targetsOf(file, readFileSync(join(root, file), "utf8"))]));
+}
