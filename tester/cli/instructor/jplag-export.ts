@@ -48,7 +48,7 @@ export function jplagExport(submissions: string, out: string, options: JplagOpti
     count++;
   }
   if (count < 2)
-    throw new UsageError(`${submissions} has ${count} submissions that can be read, so there is nothing to compare.`);
+    throw new UsageError(`${submissions} has fewer than two readable submissions, so there is nothing to compare.`);
   writeFolder(out, contents, options);
   const [root, base, result] = [ROOT, BASE, "result"].map((folder) => quoted(join(out, folder)));
   say(line`${count} submissions for JPlag (https://github.com/jplag/JPlag):\n`);
