@@ -18,7 +18,7 @@ export SEED SEEDS TEST IMPL PROTOCOL FIRST ALL SHRINK VERBOSE
 
 BIN := node_modules
 JEST := node $(BIN)/jest/bin/jest.js
-LABS := $(JEST) --config labs/jest.config.json --watchman=false --runInBand --reporters ./.raftlab/reporter.js --testPathPatterns
+LAB_SUITES := $(JEST) --config labs/jest.config.json --watchman=false --runInBand --reporters ./.raftlab/reporter.js --testPathPatterns
 RAFTLAB := node .raftlab/cli.js
 IMPL_OPTION = $(if $(IMPL),--impl "$(IMPL)")
 
@@ -34,12 +34,12 @@ PARTS := $(shell ls labs/*/lab.ts | sed -E 's|labs/(.*)/.*|\1|; p; s/([0-9])[a-z
 
 # The lines of the list that name the lab parts.
 PARTS_HELP = awk 'FNR == 1 { split(FILENAME, path, "/"); sub("\# ", ""); print "  make test-" path[2] "\t" $$0 }' \
-  labs/*/README.md | expand -t 22; echo '  make test-2         all parts of Lab 2'
+  labs/*/README.md | expand -t 22; $(if $(filter 2,$(PARTS)),echo '  make test-2         all parts of Lab 2')
 
 help:
 	@echo 'Work on the labs:'
 	@$(PARTS_HELP)
-	@echo '  make watch-2a       run test-2a again after each change (works for every part)'
+	@echo '  make watch-PART     run test-PART again after each change'
 	@awk -F ':.*## ' '/^##@ / { print "\n" substr($$0, 5) ":" } /^[a-z0-9-]*:.*## / { printf "  make %-15s%s\n", $$1, $$2 }' \
 	  $(MAKEFILE_LIST)
 	@echo
@@ -48,7 +48,7 @@ help:
 
 # A lab part that you have added needs no jest suite.
 $(PARTS:%=test-%): test-%: build
-	@$(if $(wildcard labs/$**/*.test.ts),$(LABS) ./labs/$*,$(RAFTLAB) test $* --variables)
+	@$(if $(wildcard labs/$**/*.test.ts),$(LAB_SUITES) ./labs/$*,$(RAFTLAB) test $* --variables)
 
 replay: build ## repeat a run exactly: TOKEN=2a/x/7
 	@$(RAFTLAB) replay "$(TOKEN)" $(IMPL_OPTION) $(if $(VERBOSE),--verbose)

@@ -50,6 +50,7 @@ const load = {
   checkHistory: () => require("./cli/student/check-history") as typeof import("./cli/student/check-history"),
   submitCheck: () => require("./cli/student/submit-check") as typeof import("./cli/student/submit-check"),
   doctor: () => require("./cli/student/doctor") as typeof import("./cli/student/doctor"),
+  labs: () => require("./course/choose-tests") as typeof import("./course/choose-tests"),
   list: () => require("./cli/student/list") as typeof import("./cli/student/list"),
   live: () => require("./cli/live/live") as typeof import("./cli/live/live"),
   liveCommands: () => require("./cli/live/commands") as typeof import("./cli/live/commands"),
@@ -303,8 +304,9 @@ function addSearchCommands(raftlab: Command): void {
     .option("--fresh", "forget what an earlier search has learned")
     .option("--json <file>", "write what was covered to a file")
     .addHelpText("after", EXIT_CODES)
-    .action(async (what: string[], options: SearchOptions) => {
-      process.exitCode = await load.search().search(what, options);
+    .action(async (what: string[], options: SearchOptions, command: Command) => {
+      const names = command.args.length > 0 ? what : load.labs().amongReleased(what);
+      process.exitCode = await load.search().search(names, options);
     });
 
   raftlab
@@ -359,11 +361,18 @@ function addLiveCommand(raftlab: Command): void {
     .option("--fresh", "start with empty disks")
     .option("--respawn", "start a server again a second after it has ended")
     .addHelpText("after", LIVE_NOTES)
-    .action(async (options: LiveAsked) => {
-      process.exitCode = await load.live().live(options);
+    .action(async (_: LiveAsked, command: Command) => {
+      process.exitCode = await load.live().live(withReleasedLab<LiveAsked>(command));
     });
   addLiveTests(live);
   addLiveTools(live);
+}
+
+/** Returns the options of a live command. An early handout lacks the default lab part. */
+function withReleasedLab<Options extends { lab: string }>(command: Command): Options {
+  const options = command.optsWithGlobals<Options>();
+  if (command.getOptionValueSourceWithGlobals("lab") !== "default") return options;
+  return { ...options, lab: load.labs().amongReleased([options.lab])[0] };
 }
 
 /** What runs on a cluster of its own. */
@@ -374,7 +383,7 @@ function addLiveTests(live: Command): void {
     .option("--minutes <n>", "how long", "1")
     .option("--clients <n>", "number of clients", "4")
     .action(async (_: unknown, command: Command) => {
-      process.exitCode = await load.liveTorture().tortureLive(command.optsWithGlobals<TortureAsked>());
+      process.exitCode = await load.liveTorture().tortureLive(withReleasedLab<TortureAsked>(command));
     });
   live
     .command("test")

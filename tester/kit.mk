@@ -20,8 +20,8 @@ PARTS_HELP = printf '  %-20s%s\n' 'make test-2a' 'test a lab part, or with test-
 demo: build ## grade a class of three, and show a failure and the report
 	@$(TOOLS) demo
 
-handout: build ## write the repository for students: OUT=dir
-	@$(RAFTLAB) handout "$(OUT)"
+handout: build ## write the repository for students: OUT=dir LABS=2a,2b
+	@$(RAFTLAB) handout "$(OUT)" $(if $(LABS),--labs "$(LABS)")
 
 site: build ## write the playground for browsers to .raftlab/site
 	@node $(BIN)/ts-node/dist/bin.js --transpile-only tester/build/site.ts

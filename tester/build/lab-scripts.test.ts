@@ -16,6 +16,8 @@ test.each([
   ["2", ["2a", "2b", "2c", "2d"]],
 ])("test-%s runs its own parts alone, wherever the kit lies", (name, parts) => {
   const ofNpm = withLabScripts(labParts(kitRoot()), {})[`test-${name}`].split(" ").at(-1)!;
-  const ofMake = /\$\(LABS\) ([^\s,]+)/.exec(readFileSync(join(kitRoot(), "Makefile"), "utf8"))![1].replace("$*", name);
+  const ofMake = /\$\(LAB_SUITES\) ([^\s,]+)/
+    .exec(readFileSync(join(kitRoot(), "Makefile"), "utf8"))![1]
+    .replace("$*", name);
   expect([partsChosenBy(ofNpm), partsChosenBy(ofMake)]).toEqual([parts, parts]);
 });

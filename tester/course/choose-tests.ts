@@ -17,6 +17,11 @@ export function partsNamed(name: string): readonly Lab[] {
   return parts;
 }
 
+/** Returns those of a command's default lab parts that a handout has, or else its last part. */
+export function amongReleased(defaults: readonly Lab[]): readonly Lab[] {
+  return defaults.some(isLab) ? defaults.filter(isLab) : defaultLabs().slice(-1);
+}
+
 /** The scenario of that name. */
 export function scenarioNamed(lab: string, name: string): Scenario {
   checkLab(lab);

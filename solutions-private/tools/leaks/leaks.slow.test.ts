@@ -22,6 +22,11 @@ const ALLOWED: readonly { path: string; excerpt: string; because: string }[] = [
     excerpt: "lastRequest",
     because: "numbers the messages of the simulated network; what the reference calls so has to do with clients",
   },
+  {
+    path: "tester/engine/cluster/clerk.ts",
+    excerpt: "key , value",
+    because: "put and append have the interface's signatures, and only pass their arguments on",
+  },
 ];
 
 const all = secrets();

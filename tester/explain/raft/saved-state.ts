@@ -21,7 +21,7 @@ export function lastIndex({ base, entries }: Saved): number {
 }
 
 /** Returns the entry at an index, or undefined if the log ends before it or the snapshot covers it. */
-export function entryAt({ base, entries }: Saved, index: number): SeenEntry | undefined {
+export function savedEntry({ base, entries }: Saved, index: number): SeenEntry | undefined {
   return entries[index - base - 1];
 }
 

@@ -150,7 +150,7 @@ export class LeaderCommits extends Detector {
 
 /** Returns the answers in which followers said that they have the index, although nobody sent it to them. */
 function claimsOn({ apply: { server: leader, index, n }, term }: EarlyCommit, world: World): Claim[] {
-  const followers = Array.from({ length: world.servers }, (_, id) => id).filter((id) => id !== leader);
+  const followers = [...Array(world.servers).keys()].filter((id) => id !== leader);
   return followers.flatMap((follower) => claimOf(world, { leader, term, follower, index }, n) ?? []);
 }
 

@@ -1,7 +1,7 @@
 /** A follower that answers success has saved the previous entry, and the new entries as they were sent (Raft §5.3). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { SeenEntry } from "../../message";
-import { entryAt, lastIndex, termOfEntry, type Saved } from "../../saved-state";
+import { savedEntry, lastIndex, termOfEntry, type Saved } from "../../saved-state";
 import { isAnsweredAlone, isSettled, type Seen } from "../../seen";
 import type { Scene } from "../../world";
 import { firstIn } from "../detector";
@@ -62,7 +62,7 @@ export class AppendSuccess extends AppendDetector {
     for (const [nth, sent] of request.entries.entries()) {
       const index = request.prevLogIndex + 1 + nth;
       if (index <= has.base) continue;
-      const own = entryAt(has, index);
+      const own = savedEntry(has, index);
       if (own?.term !== sent.term) return this.reportMissing(success, index, sent.term, scene);
       const isKnown = own.command !== undefined && sent.command !== undefined;
       if (isKnown && own.command !== sent.command) return this.checkOtherCommand(success, index, own);
@@ -73,7 +73,7 @@ export class AppendSuccess extends AppendDetector {
     const { call, request, answer, had, has } = success;
     const { prevLogIndex: prev } = request;
     // If a term has two entries for one index, the follower may have had the other one, and rightly kept it.
-    const earlier = entryAt(had, index);
+    const earlier = savedEntry(had, index);
     const isKept = earlier?.term === own.term && earlier.command === own.command;
     if (!call.delivery!.isSettled || (isKept && prev >= has.base)) return;
     const from = this.name(call.send.server);

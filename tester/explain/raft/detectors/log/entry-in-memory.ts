@@ -1,6 +1,6 @@
 /** Finds out from later events whether a server had an entry in memory that its disk didn't show. */
 import type { EventOf, TraceEvent } from "../../../../engine/trace/event";
-import { entryAt } from "../../saved-state";
+import { savedEntry } from "../../saved-state";
 import type { Seen } from "../../seen";
 import type { World } from "../../world";
 
@@ -23,7 +23,7 @@ export function isInMemory(world: World, { id }: Seen, from: number, index: numb
 /** Whether an event saves that entry or another one at its index. */
 function saves(world: World, event: TraceEvent, index: number, term: number): boolean | undefined {
   const saved = event.kind === "save" ? world.read(event.state) : undefined;
-  const own = saved && entryAt(saved, index);
+  const own = saved && savedEntry(saved, index);
   return own && own.term === term;
 }
 

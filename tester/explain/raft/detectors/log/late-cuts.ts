@@ -1,7 +1,7 @@
 /** A follower cuts its log only for a conflict (Raft §5.3). This finds cuts that reach the disk after the turn that made them. */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf, type AppendRequest } from "../../message";
-import { entryAt, lastIndex, type Saved } from "../../saved-state";
+import { savedEntry, lastIndex, type Saved } from "../../saved-state";
 import type { SeenCall } from "../../seen";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
@@ -37,6 +37,6 @@ export class LateCuts extends Detector {
 
 /** Whether a message begins in the log, and conflicts with it neither in its entries nor in the previous one. */
 function fits({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, log: Saved): boolean {
-  const isSame = (term: number, index: number): boolean => (entryAt(log, index)?.term ?? term) === term;
+  const isSame = (term: number, index: number): boolean => (savedEntry(log, index)?.term ?? term) === term;
   return prev >= log.base && isSame(prevLogTerm, prev) && entries.every(({ term }, i) => isSame(term, prev + 1 + i));
 }

@@ -1,6 +1,6 @@
 /** A refusal leaves a follower's log alone. A success removes the conflicts and nothing else (Raft §5.3). */
 import type { Findings } from "../../findings";
-import { entryAt, lastIndex, termOfEntry, type Saved } from "../../saved-state";
+import { savedEntry, lastIndex, termOfEntry, type Saved } from "../../saved-state";
 import { isSettled } from "../../seen";
 import type { Scene } from "../../world";
 import { firstIn } from "../detector";
@@ -42,7 +42,7 @@ export class LogAfterAppend extends AppendDetector {
     const { prevLogIndex: prev, entries } = append.request;
     const [end, oldEnd, newEnd] = [prev + entries.length, lastIndex(had), lastIndex(has)];
     const from = this.name(append.call.send.server);
-    const conflict = entries.findIndex(({ term }, i) => (entryAt(had, prev + 1 + i)?.term ?? term) !== term);
+    const conflict = entries.findIndex(({ term }, i) => (savedEntry(had, prev + 1 + i)?.term ?? term) !== term);
     if (conflict >= 0 && newEnd > end && oldEnd > end) {
       const did = `overwrites index ${prev + 1 + conflict} with what ${from} sends, and keeps what followed the old entry`;
       this.blame("conflicts-removed", append, did, end + 1);

@@ -4,7 +4,7 @@ import type { EventOf, JsonText } from "../../../../engine/trace/event";
 import { parseJson } from "../../../../engine/trace/json-text";
 import type { Findings } from "../../findings";
 import { isObject } from "../../reading/json";
-import { entryAt, type Saved } from "../../saved-state";
+import { savedEntry, type Saved } from "../../saved-state";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 import type { StartPromises } from "./start-promises";
@@ -28,7 +28,7 @@ export class SavedCommands extends Detector {
   private checkUnchanged(save: EventOf<"save">, had: Saved, has: Saved): void {
     for (const [i, { term, command }] of has.entries.entries()) {
       const index = has.base + 1 + i;
-      const own = entryAt(had, index);
+      const own = savedEntry(had, index);
       if (own?.term !== term || command === undefined || this.starts.timesTaken.has(command)) continue;
       if (!isChanged(own.command, command)) continue;
       const what = `${this.name(save.server)}, leader of term ${has.term}, has saved a command at index ${index}, and a part of it has changed since`;

@@ -1,7 +1,7 @@
 /** A leader sends entries from its own log. That log only grows, so it holds all that the leader saved in its term (Raft §5.3). */
 import type { EventOf, JsonText } from "../../../../engine/trace/event";
 import type { AppendRequest } from "../../message";
-import { entryAt, type Saved } from "../../saved-state";
+import { savedEntry, type Saved } from "../../saved-state";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
@@ -19,7 +19,7 @@ export class SentEntries extends Detector {
     if (request?.kind !== "append" || disk?.term !== request.term || !now.isLeader) return;
     const { prevLogIndex: prev, prevLogTerm } = request;
     const [name, to] = [this.name(now.id), this.name(send.to)];
-    const own = entryAt(disk, prev)?.term;
+    const own = savedEntry(disk, prev)?.term;
     const more = { term: request.term, index: prev };
     if (own !== undefined && own !== prevLogTerm) {
       const what = `${name} tells ${to} that its entry at index ${prev} is of term ${prevLogTerm}, and has saved one of term ${own} there`;
@@ -58,7 +58,7 @@ export class SentEntries extends Detector {
 function otherThanSaved(request: AppendRequest, log: Saved): { index: number; isSameTerm: boolean } | undefined {
   for (const [i, { term, command }] of request.entries.entries()) {
     const index = request.prevLogIndex + 1 + i;
-    const saved = entryAt(log, index);
+    const saved = savedEntry(log, index);
     if (saved === undefined) continue;
     const isOther = saved.command !== undefined && command !== undefined && saved.command !== command;
     if (saved.term !== term || isOther) return { index, isSameTerm: saved.term === term };
