@@ -2,6 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../base/outputs";
 import { projectRoot } from "../base/kit-root";
+import { marksText } from "../report/terminal/marks";
 import { progressOn } from "../report/terminal/progress";
 import { resultsOf } from "../report/results";
 import { widthOf } from "../report/terminal/width";
@@ -39,6 +40,12 @@ export function terminalReport(impl: string, choice: ReportChoice): SuiteOutput 
       refused: tellRefused,
     },
   });
+}
+
+/** Prints the marks of a suite's tests, if any test ran. */
+export function printMarks({ scenarios }: SuiteResult): void {
+  if (scenarios.length === 0) return;
+  print(line`\n${marksText(scenarios, paintOfOutput(), widthOf(process.stdout, process.env))}\n`);
 }
 
 /** The lab part after one, of those about the same protocol. */

@@ -41,6 +41,15 @@ const lossy = (): Scenario => ({
   network: { ...reliable, losePpm: 100_000 },
 });
 
+test("a run's outcome has its marks, and a miss changes neither verdict nor trace", async () => {
+  const program = await loaded("");
+  const missing = story(async ({ cluster }) => void (await cluster.reach("a leader", () => false, 50)));
+  const waiting = story(({ cluster }) => cluster.waitUpTo(50, () => false));
+  const { outcome } = await runOnce(program, missing, 1, "");
+  const { verdict, traceHash } = (await runOnce(program, waiting, 1, "")).outcome;
+  expect(outcome).toMatchObject({ verdict, traceHash, marks: [{ name: "a leader", reached: 0, missed: 1 }] });
+});
+
 test("a run is a pure function: twice the same bytes, and another seed gives others", async () => {
   const program = await loaded(TALKATIVE);
   const [one, again, other] = [

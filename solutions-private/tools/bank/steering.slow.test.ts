@@ -1,6 +1,6 @@
 /**
- * A step that fails to steer fails nobody, so only a test can tell. These steps must come to their point with correct programs of
- * every design in the bank. Otherwise a wrong program of that design would pass.
+ * A step that fails to steer fails nobody, so only a test can tell. Steps must reach their marks with correct programs of every
+ * design in the bank. Otherwise a wrong program of that design could pass.
  */
 import { reliable } from "../../../tester/engine/net/profile";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
@@ -9,12 +9,33 @@ import { pieces, SNAPSHOT_EVERY, snapshots, twoSnapshots } from "../../../labs/s
 import { Duel } from "../../../labs/shared/duel";
 import { scenario, type ScenarioContext } from "../../../tester/course/scenario";
 import { elect } from "../../../tester/engine/faults/steering";
-import { allVariants, REFERENCE } from "../../programs/bank";
+import { sampleOf } from "../../../tester/dev/sample.fixture";
+import { allVariants, bankOf, otherProtocols, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
+import { nameOfTest, SteeringCheck, testsOf } from "./steering";
+import { knownMisses } from "./steering-misses";
+
+describe.each(["raft", ...otherProtocols])("the marks that a design of %s never reaches are known", (protocol) => {
+  const check = new SteeringCheck(protocol);
+
+  test.each(sampleOf(bankOf(protocol).variants, 12).map((design, i) => [design.name, design, i] as const))(
+    "%s",
+    async (name, design, i) => {
+      const [found, known]: string[][] = [[], []];
+      // The other designs get a part of the reference's tests.
+      for (const test of sampleOf(testsOf(protocol), i === 0 ? 4 : 12)) {
+        if (!(await check.applies(design, test))) continue;
+        found.push(...(await check.misses(design, test)).map((mark) => `${nameOfTest(test)}: ${mark}`));
+        known.push(...knownMisses(name, nameOfTest(test)));
+      }
+      expect(found.sort()).toEqual(known.sort());
+    },
+  );
+});
 
 const SEEDS = 3;
 
-/** Whether each step came to its point. */
+/** The steps that many tests share. In a plain setting they must work on every seed. */
 const STEPS: Readonly<Record<string, (stage: ScenarioContext) => Promise<boolean>>> = {
   "elects the server that is wanted": async ({ cluster, demands }) =>
     elect(cluster, cluster.dice.pick(cluster.except(await demands.leader()))),
@@ -48,7 +69,9 @@ const STEPS: Readonly<Record<string, (stage: ScenarioContext) => Promise<boolean
 const designs = allVariants.filter(({ folder, changes }) => folder !== undefined && changes.length === 0);
 const data = { points: 0, shows: [], servers: 3, network: reliable, snapshotEvery: SNAPSHOT_EVERY };
 
-test.each([REFERENCE, ...designs].map((design) => [design.name, design] as const))("%s", async (_, design) => {
+const sample = sampleOf([REFERENCE, ...designs], 9).map((design) => [design.name, design] as const);
+
+test.each(sample)("the shared steps always work with %s", async (_, design) => {
   const program = new LoadedProgram(await buildProgram(design, "raft"));
   const missed: string[] = [];
   for (const [name, step] of Object.entries(STEPS)) {

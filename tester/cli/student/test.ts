@@ -8,7 +8,7 @@ import { chooseJobs } from "../../run/jobs";
 import { comparedForFirst } from "../comparing-runs";
 import { confinementFrom } from "../../run/sandbox/choose-confinement";
 import { interruptSignal } from "../interrupt";
-import { terminalReport, writeResults } from "../output";
+import { printMarks, terminalReport, writeResults } from "../output";
 import { forgetRuns, keepFailure } from "../kept-failure";
 import { keepLatest } from "../latest-results";
 import { sayAside } from "../say";
@@ -30,6 +30,8 @@ export interface TestOptions extends SubmissionAsked {
   json?: string;
   keepGoing?: boolean;
   verbose?: boolean;
+  /** Show how often each step of a test reached its mark. */
+  marks?: boolean;
   /** Stop at the first test that doesn't pass. */
   first?: boolean;
   /** Tell every failure in full. */
@@ -87,6 +89,7 @@ export async function test(what: readonly string[], options: TestOptions): Promi
       );
   if (options.inProcess) tellAll(suite, report);
   report.end(suite);
+  if (options.marks) printMarks(suite);
   keepLatest(suite);
   if (options.json !== undefined) writeResults(options.json, withSubmissionHash(suite), seeds, base);
   return exitCodeOf(suite);

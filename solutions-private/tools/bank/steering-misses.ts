@@ -1,0 +1,134 @@
+/**
+ * The marks that correct programs never reach, with the reasons. steering.slow.test.ts fails if a miss isn't here, or if one that
+ * is here has been mended. A reason with "probably" is a guess from the program's design.
+ */
+
+interface KnownMisses {
+  why: string;
+  /** By `test: mark`, the designs that miss it: their names, `all`, or `all but` and the names of those that reach it. */
+  misses: Readonly<Record<string, string>>;
+}
+
+const KNOWN_MISSES: readonly KnownMisses[] = [
+  {
+    why:
+      "The step lays a trap, and a correct program stays out of it: it doesn't answer before it has saved, or keeps" +
+      " a promise.",
+    misses: {
+      "2c/acknowledged-by-heartbeat: the leader commits while the holder is paused":
+        "group-commit background-saves ready-loop replicators actor flusher signals",
+      "px-2/promise-outlives-crash: the leader commits the command": "all",
+      "vr-2/view-outlives-a-crash: the leader commits the command": "all",
+    },
+  },
+  {
+    why:
+      "The step is for a feature that these designs lack: two saves in one event, reads at followers, or snapshots " +
+      "in pieces.",
+    misses: {
+      "2c/half-saved-term: the voter crashes between two saves as a candidate": "all but background-saves",
+      "2d/messages-around-a-snapshot: a second piece is sent":
+        "all but sessions-and-pieces ready-loop replicators actor role-objects flusher message-ids signals " +
+        "snapshot-in-pieces",
+      "3a/late-acknowledgements: a follower answers a read": "all but lease-reads role-objects message-ids",
+      "3b/restarted-from-snapshot: a second piece is sent to the laggard":
+        "all but heartbeat-only sessions-and-pieces ready-loop replicators actor role-objects flusher message-ids " +
+        "signals lazy-snapshots snapshot-in-pieces",
+    },
+  },
+  {
+    why:
+      "With pre-votes, a server that nobody hears doesn't raise its term. So it gets to no later term, and deposes " +
+      "nobody.",
+    misses: {
+      "2a/old-votes-alone: the candidate raises its term alone":
+        "prevote lease-reads ready-loop replicators actor role-objects flusher message-ids signals",
+      "2b/deposed-in-mid-sentence: the other server ends the heir's term":
+        "prevote lease-reads ready-loop replicators actor role-objects flusher message-ids signals",
+      "3a/waiters-are-woken: the leader steps down": "prevote replicators role-objects signals",
+    },
+  },
+  {
+    why:
+      "A gap, probably because a leader that refuses pre-votes can't be replaced while only one other server is up. " +
+      "The commit in log-ends-at-snapshot needs that election. Why heartbeat-only misses is not known.",
+    misses: {
+      "2b/cut-log-asks-for-votes: the wanted server is elected": "prevote heartbeat-only signals",
+      "2d/installed-snapshot-outlives-crash: the wanted server is elected": "prevote signals",
+      "2d/log-ends-at-snapshot: the leader commits the command": "prevote signals",
+      "2d/snapshot-of-an-older-term: the wanted server is elected": "prevote signals",
+    },
+  },
+  {
+    why:
+      "A gap. The leader probably has no reason to send the paused server a snapshot, because it advances " +
+      "nextIndex when it sends.",
+    misses: {
+      "2d/entries-after-the-snapshot: a snapshot follows the heartbeats to the paused server":
+        "all but figure-2-next-index deadlines peer-loops group-commit saves-at-end-of-event outbox closures " +
+        "own-words",
+      "2d/snapshot-of-what-is-applied: a snapshot follows the entries to the paused server":
+        "all but figure-2-next-index deadlines peer-loops group-commit saves-at-end-of-event outbox closures " +
+        "own-words",
+    },
+  },
+  {
+    why:
+      "A gap. These replicas fetch a snapshot themselves, and the selectors probably miss it because they match " +
+      "only the leader's requests.",
+    misses: {
+      "px-2/stale-snapshots: the next snapshot is sent in vain": "all",
+      "vr-2/leaders-change-meanwhile: a snapshot is held": "all",
+      "vr-2/stale-snapshots: the next snapshot is sent in vain": "all",
+      "vr-2/stale-snapshots: there are old requests to deliver again": "all",
+    },
+  },
+  {
+    why:
+      "A gap. The wait is probably too short for a leader that sends only with its heartbeats, or waits for an " +
+      "answer before it sends again.",
+    misses: {
+      "2c/half-saved-term: the first entry is sent again with the second": "heartbeat-only sessions-and-pieces",
+      "2c/half-saved-term: the leader commits the command": "sessions-and-pieces",
+      "2d/entries-after-the-snapshot: a snapshot is held behind entries":
+        "heartbeat-only peer-loops sessions-and-pieces",
+      "2d/entries-after-the-snapshot: the first two entries are committed": "sessions-and-pieces",
+      "2d/entries-after-the-snapshot: the late server acknowledges the entries":
+        "heartbeat-only deadlines peer-loops sessions-and-pieces",
+      "2d/installed-snapshot-outlives-crash: the laggard installs a snapshot": "sessions-and-pieces",
+      "2d/messages-around-a-snapshot: several requests go to the returning server":
+        "slow-timers set-interval-ticker closures",
+      "2d/messages-around-a-snapshot: three first pieces are lost":
+        "slow-timers heartbeat-only sessions-and-pieces snapshot-in-pieces",
+      "2d/snapshot-of-what-is-applied: a snapshot is held behind entries":
+        "heartbeat-only one-step-back deadlines peer-loops sessions-and-pieces",
+      "2d/snapshot-of-what-is-applied: the late server acknowledges the entries":
+        "figure-2-next-index deadlines peer-loops sessions-and-pieces signals",
+      "2d/stale-snapshots: the next snapshot is sent in vain":
+        "prevote slow-timers quick-heartbeats heartbeat-only lease-reads sessions-and-pieces ready-loop replicators " +
+        "signals snapshot-in-pieces",
+    },
+  },
+  {
+    why: "A gap, whose cause is not known yet.",
+    misses: {
+      "2c/vote-among-entries: the first candidate wins the duel":
+        "lease-reads replicators role-objects flusher signals",
+      "2d/entries-after-the-snapshot: the paused server acknowledges the last two entries": "lease-reads",
+    },
+  },
+  {
+    why: "Chance: the faults are random, and three seeds draw this one only a few times.",
+    misses: {
+      "3a/random-faults: the leader commits before it crashes": "message-ids",
+    },
+  },
+];
+
+/** Returns the lines `test: mark` that a design is known to miss in a test. */
+export function knownMisses(design: string, test: string): string[] {
+  const isNamed = (designs: string): boolean => designs.split(" ").includes(design) !== /^all( but |$)/.test(designs);
+  return KNOWN_MISSES.flatMap(({ misses }) => Object.entries(misses))
+    .filter(([line, designs]) => line.startsWith(`${test}: `) && isNamed(designs))
+    .map(([line]) => line);
+}

@@ -1,0 +1,72 @@
+/** Finds the marks that a correct program never reaches. A test's steering misses there, so a wrong program of that design may pass. */
+import { labNames, labPart, protocolOfLab, scenariosOf } from "../../../tester/course/registry";
+import type { Scenario } from "../../../tester/course/scenario";
+import { marksOfRuns, type Mark } from "../../../tester/engine/cluster/marks";
+import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import type { RunOutcome } from "../../../tester/run/outcome";
+import { runOnce } from "../../../tester/run/run";
+import { bankOf, sourcesOf } from "../../programs/bank";
+import { buildProgram } from "../../programs/build";
+import type { Variant } from "../../programs/change";
+
+/** A mark counts as never reached if the seeds from 1 to this one all miss it. */
+const SEEDS = 3;
+
+const isMissed = ({ reached }: Mark): boolean => reached === 0;
+
+/** Returns a test's name: `2c/half-saved-term`. */
+export function nameOfTest({ lab, name }: Scenario): string {
+  return `${lab}/${name}`;
+}
+
+/** Returns the tests of the lab parts that are about a protocol. */
+export function testsOf(protocol: string): Scenario[] {
+  return labNames()
+    .filter((lab) => protocolOfLab(lab) === protocol)
+    .flatMap((lab) => scenariosOf(lab));
+}
+
+/** Runs the tests of one protocol with its correct programs. */
+export class SteeringCheck {
+  private readonly reference: Variant;
+  private readonly programs = new Map<string, LoadedProgram>();
+  private readonly marks = new Map<string, Mark[]>();
+
+  constructor(protocol: string) {
+    [this.reference] = bankOf(protocol).variants;
+  }
+
+  /** Whether a test is worth running: it steers, and the design is meant to pass it and differs from the reference there. */
+  async applies(design: Variant, test: Scenario): Promise<boolean> {
+    if (design === this.reference) return true;
+    if (design.exempt?.includes(nameOfTest(test))) return false;
+    const [own, reference] = [design, this.reference].map((each) => sourcesOf(each)["raft.ts"]);
+    if (labPart(test.lab).role === "raft" && own !== undefined && own === reference) return false;
+    return (await this.marksOf(this.reference, test)).length > 0;
+  }
+
+  /** Returns the names of the marks that the design never reaches in a test. */
+  async misses(design: Variant, test: Scenario): Promise<string[]> {
+    return (await this.marksOf(design, test)).filter(isMissed).map(({ name }) => name);
+  }
+
+  /** A further seed runs only while some mark hasn't been reached. */
+  private async marksOf(design: Variant, test: Scenario): Promise<Mark[]> {
+    const key = `${design.name} ${nameOfTest(test)}`;
+    if (!this.marks.has(key)) {
+      const program = await this.programFor(design, test);
+      const runs: RunOutcome[] = [];
+      do runs.push((await runOnce(program, test, runs.length + 1, "")).outcome);
+      while (runs.length < SEEDS && marksOfRuns(runs).some(isMissed));
+      this.marks.set(key, marksOfRuns(runs));
+    }
+    return this.marks.get(key)!;
+  }
+
+  private async programFor(design: Variant, { lab }: Scenario): Promise<LoadedProgram> {
+    const { role } = labPart(lab);
+    const key = `${design.name} ${role}`;
+    if (!this.programs.has(key)) this.programs.set(key, new LoadedProgram(await buildProgram(design, role)));
+    return this.programs.get(key)!;
+  }
+}

@@ -1,0 +1,91 @@
+import { LoneCluster, planned, silent, state } from "./lone-cluster.fixture";
+import { MARK_CHARS_MAX, MARKS_MAX } from "./marks";
+import type { Cluster } from "./verbs";
+
+/** S0 leads after 200 ms. It calls S1 after 150, 250 and 350 ms. */
+const busy = planned({
+  0: [
+    [150, ["send", 1, 1, "Raft.x", "1"]],
+    [200, state(1, true)],
+    [250, ["send", 2, 1, "Raft.x", "2"]],
+    [350, ["send", 3, 1, "Raft.x", "3"]],
+  ],
+});
+
+async function played(story: (cluster: Cluster) => Promise<void> | void): Promise<LoneCluster> {
+  const lone = new LoneCluster(busy);
+  await lone.play(story);
+  return lone;
+}
+
+test("reach counts hits and misses, and the trace is that of waits without marks", async () => {
+  const answers: boolean[] = [];
+  const marked = await played(async (cluster) => {
+    for (const ms of [10, 500, 0]) answers.push(await cluster.reach("S0 leads", () => cluster.server(0).isLeader, ms));
+    answers.push(cluster.mark("S1 leads", cluster.server(1).isLeader));
+  });
+  const unmarked = await played(async (cluster) => {
+    for (const ms of [10, 500, 0]) await cluster.waitUpTo(ms, () => cluster.server(0).isLeader);
+  });
+  expect(answers).toEqual([false, true, true, false]);
+  expect(marked.cluster.marks.all).toEqual([
+    { name: "S0 leads", reached: 2, missed: 1 },
+    { name: "S1 leads", reached: 0, missed: 1 },
+  ]);
+  expect(unmarked.cluster.marks.all).toEqual([]);
+  expect(marked.trace.jsonl()).toBe(unmarked.trace.jsonl());
+});
+
+test("branches that wait for the same event go on in the order in which they began, whichever verb they use", async () => {
+  const order: string[] = [];
+  await played(async (cluster) => {
+    const leads = (): boolean => cluster.server(0).isLeader;
+    await Promise.all([
+      cluster.reach("S0 leads", leads, 500).then(() => order.push("first")),
+      cluster.waitUpTo(500, leads).then(() => order.push("second")),
+      cluster.reach("S0 leads", leads, 500).then(() => order.push("third")),
+    ]);
+  });
+  expect(order).toEqual(["first", "second", "third"]);
+});
+
+test("too many marks and too long names are cut, and harm no run", async () => {
+  const { cluster } = await played((cluster) => {
+    for (let i = 0; i < 2 * MARKS_MAX; i++) cluster.mark(`${i}`.padEnd(2 * MARK_CHARS_MAX, "."), true);
+  });
+  expect(cluster.marks.all.map(({ name }) => name.length)).toEqual(Array(MARKS_MAX).fill(MARK_CHARS_MAX));
+});
+
+test("a closed hold lets later messages pass, a dropped one loses its own, and a closed capture sees no more", async () => {
+  const lone = await played(async (cluster) => {
+    const [hold, sent] = [cluster.hold({ from: 0 }), cluster.capture({ from: 0 })];
+    await cluster.waitUpTo(500, () => hold.caught.length > 0);
+    hold.close();
+    sent.close();
+    await cluster.sleep(300);
+    hold.drop();
+    await cluster.sleep(10);
+    expect(sent.seen.map(({ text }) => text)).toEqual(["1"]);
+  });
+  expect(lone.heardBy(1, "request").map(({ fields }) => fields[2])).toEqual(["2", "3"]);
+  expect(lone.events("lose").map(({ why }) => why)).toEqual(["lost"]);
+});
+
+test("deliverAgain delivers once or repeatedly, and marks it as a miss if there is nothing to deliver", async () => {
+  const lone = await played(async (cluster) => {
+    const { seen } = cluster.capture({ from: 0 });
+    await cluster.deliverAgain(seen, { thenWaitMs: 1 });
+    await cluster.waitUpTo(500, () => seen.length > 0);
+    await cluster.deliverAgain(seen, { thenWaitMs: 5 });
+    await cluster.deliverAgain(seen, { everyMs: 5, forMs: 15 });
+    await cluster.deliverAgain(seen, { everyMs: 5, forMs: 15, until: () => true });
+    await cluster.sleep(5);
+  });
+  expect(lone.events("deliver").filter(({ copy }) => copy > 0)).toHaveLength(1 + 3 + 1);
+  expect(lone.cluster.marks.all).toMatchObject([{ reached: 3, missed: 1 }]);
+});
+
+test("deliverAgain refuses a wait of no time, with which it would deliver nothing or never end", async () => {
+  const story = (cluster: Cluster): Promise<void> => cluster.deliverAgain([], { everyMs: 0, forMs: 10 });
+  await expect(new LoneCluster(silent).play(story)).rejects.toThrow("use more than 0");
+});

@@ -1,0 +1,31 @@
+import type { Mark } from "../../engine/cluster/marks";
+import type { RunOutcome } from "../../run/outcome";
+import { marksText } from "./marks";
+import { paintFor } from "./paint";
+
+const runs = (...each: (Mark[] | undefined)[]): RunOutcome[] => each.map((marks) => ({ marks }) as RunOutcome);
+const plain = paintFor(false);
+
+test("marks are added up for each test, and one that was never reached says so", () => {
+  const held = { name: "a vote is held", reached: 1, missed: 1 };
+  const odd = {
+    name: "the voter crashes\nbetween two saves, while its answer is still on the way",
+    reached: 0,
+    missed: 1,
+  };
+  const results = [
+    { lab: "2a", scenario: "plain", runs: runs([]) },
+    { lab: "2c", scenario: "steered", runs: runs([held, odd], undefined, [held]) },
+  ];
+  expect(marksText(results, plain, 80).split("\n")).toEqual([
+    "How often each step reached its mark (a miss costs no points):",
+    "2c/steered, 3 runs",
+    "        2 of 4  a vote is held",
+    "    never in 1  the voter crashes\\nbetween two saves, while its answer is still",
+    "                on the way",
+  ]);
+});
+
+test("tests without marks get one sentence", () => {
+  expect(marksText([{ lab: "2a", scenario: "plain", runs: runs([]) }], plain, 80)).toBe("These tests left no marks.");
+});
