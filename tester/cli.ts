@@ -5,6 +5,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
 import { builtPath } from "./base/outputs";
+import { builtForCourse } from "./build/installed/hand-over";
 import { DEFAULT_IMPL } from "./report/run-commands";
 import { TOPIC_NAMES } from "./report/topics";
 import { kitRoot } from "./base/kit-root";
@@ -105,6 +106,8 @@ const INSTRUCTORS = [
   "handout",
   "jplag-export",
   "hunt",
+  "init",
+  "site",
   "dialects",
 ];
 
@@ -534,7 +537,7 @@ export function program(): Command {
 /** Commands whose answer lies in files: nobody has to read what they print. */
 const WRITERS = new Set(["grade", "grade-one", "merge", "worker", "bundle", "handout", "jplag-export", "mutants"]);
 
-function main(): void {
+export function main(): void {
   watchOutput(() => WRITERS.has(process.argv[2]));
   // What we write must be ours to read, whatever the shell's umask says.
   const umask = process.umask(0o077);
@@ -549,5 +552,18 @@ function main(): void {
     .finally(end);
 }
 
+/** Runs the command in the kit of its course, if there is one. Help and `init` need none. */
+function start(): void {
+  const [first = "help", ...rest] = process.argv.slice(2);
+  const isPlain =
+    ["help", "init"].includes(first) || [first, ...rest].some((word) => /^(-[hV]|--help|--version)$/.test(word));
+  try {
+    const cli = isPlain ? undefined : (builtForCourse("cli.js") as { main(): void } | undefined);
+    (cli ?? { main }).main();
+  } catch (error) {
+    process.exitCode = explain(error);
+  }
+}
+
 // The test of docs/reference/commands.md only reads what the commands say of themselves.
-if (require.main === module) main();
+if (require.main === module) start();

@@ -53,3 +53,12 @@ export interface Grading {
     percentADay: number;
   };
 }
+
+/** The exports of raftlab.config.ts in a course folder. A setting that is left out has the kit's default. */
+export interface CourseSettings {
+  bounds: Partial<Bounds>;
+  raft: RaftRules;
+  tests: Readonly<Record<string, TestSettings>>;
+  grading: Partial<Pick<Grading, "labs" | "credit">> & { [Group in "pages" | "late"]?: Partial<Grading[Group]> };
+  playground: string;
+}

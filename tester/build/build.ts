@@ -1,6 +1,7 @@
 /** The build script: `ts-node --transpile-only tester/build/build.ts WHAT...`, a place that ships files or files by name. */
 import { join } from "node:path";
 import { buildOutputs } from "./bundling";
+import { keepUnpacked } from "./installed/unpacked";
 import { OUTPUTS, outputsOf, type OutputName, type Place } from "../base/outputs";
 
 const PLACES: readonly string[] = ["kit", "handout", "package", "gradescope"] satisfies Place[];
@@ -12,7 +13,12 @@ function namesFor(word: string): OutputName[] {
   throw new Error(`tester/base/outputs.ts has no output "${word}"`);
 }
 
-buildOutputs(join(__dirname, "..", ".."), process.argv.slice(2).flatMap(namesFor)).catch((error: Error) => {
+async function build(kit: string, words: readonly string[]): Promise<void> {
+  await buildOutputs(kit, words.flatMap(namesFor));
+  if (words.includes("kit")) keepUnpacked(kit);
+}
+
+build(join(__dirname, "..", ".."), process.argv.slice(2)).catch((error: Error) => {
   // esbuild has printed its own errors.
   if (!("errors" in error)) process.stderr.write(`raftlab: ${error.message}\n`);
   process.exitCode = 1;

@@ -8,6 +8,8 @@ export interface LockFile {
 
 interface LockedPackage {
   version?: string;
+  dev?: boolean;
+  devOptional?: boolean;
   dependencies?: Readonly<Record<string, string>>;
   optionalDependencies?: Readonly<Record<string, string>>;
   peerDependencies?: Readonly<Record<string, string>>;
@@ -59,8 +61,8 @@ export function lockFor(top: LockedPackage, lock: LockFile, leftOut = NONE): Loc
 /** Matches no name. */
 const NONE = /^$/;
 
-/** The package without the dependencies that are left out. */
-function without(leftOut: RegExp, found: LockedPackage): LockedPackage {
+/** The package without the dependencies that are left out. It is needed here, even if the kit needs it only for development. */
+function without(leftOut: RegExp, { dev: _, devOptional: __, ...found }: LockedPackage): LockedPackage {
   const isKept = ([name]: [string, string]) => !leftOut.test(name);
   const fields = (["dependencies", "peerDependencies"] as const).filter((field) => found[field] !== undefined);
   const rest = fields.map((field): [string, object] => [

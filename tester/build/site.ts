@@ -15,6 +15,7 @@ import { labsFrom, releaseOf, type Release } from "./course/release";
 import { readingsOf } from "./handout/readings";
 import { starterOf } from "./handout/starter";
 import { handbookPages, standalone, writeHandbook, type HandbookPage } from "./handbook";
+import { projectRoot } from "../base/kit-root";
 import { UsageError } from "../base/usage-error";
 import { BUILT, builtPath, SITE, type OutputName } from "../base/outputs";
 import { WITH_TYPESCRIPT, WITHOUT_NODE } from "./without-node";
@@ -91,10 +92,10 @@ function examplesIn(folder: string): Kit["examples"] {
     ? readdirSync(folder).filter((name) => existsSync(join(folder, name, STARTER[0])))
     : [];
   if (names.length === 0)
-    throw new Error(`${folder} has no examples. Put each one into a subfolder, with its ${STARTER[0]}.`);
+    throw new UsageError(`${folder} has no examples. Put each one into a subfolder, with its ${STARTER[0]}.`);
   const filesOf = (name: string): Record<string, string> => {
     const { files, problem } = new Sources(join(folder, name));
-    if (problem !== undefined) throw new Error(`The example ${name} is not a submission. ${problem}`);
+    if (problem !== undefined) throw new UsageError(`The example ${name} is not a submission. ${problem}`);
     // The first tab is that of the Raft.
     return { [STARTER[0]]: "", ...Object.fromEntries(files.map((file) => [file.name, file.text])) };
   };
@@ -148,7 +149,7 @@ export async function buildSite(root: string, examplesFolder?: string, labs?: st
   await buildReleased(PAGE);
   await buildReleased([WORKER], WITHOUT_NODE);
   await buildReleased([LANGUAGE_WORKER], WITH_TYPESCRIPT);
-  const folder = join(root, siteFolder(examplesFolder));
+  const folder = join(projectRoot(), siteFolder(examplesFolder));
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   for (const name of PAGE) copyFileSync(join(root, builtPath(name)), join(folder, name));

@@ -3,9 +3,10 @@ import { existsSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join } from "node:path";
 import type { BuildOptions, Plugin } from "esbuild";
+import { kitRoot } from "../base/kit-root";
 import { slimTypescript } from "./slim-typescript";
 
-const PLAYGROUND = join(__dirname, "..", "playground");
+const PLAYGROUND = join(kitRoot(), "tester", "playground");
 
 /** Packages that need Node, and that no run in a worker gets to. */
 const ABSENT = ["cli-progress", "typescript"];

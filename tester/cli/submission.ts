@@ -6,7 +6,7 @@ import { showName } from "../submission/file-name";
 import { folderWithin } from "../grade/folder/older-folders";
 import { stage } from "../grade/intake/staging";
 import { collectSubmission, hashOf } from "../grade/intake/submission";
-import { projectRoot } from "../base/kit-root";
+import { kitRoot, projectRoot } from "../base/kit-root";
 import { protocolOf } from "../protocols/protocols";
 import { DEFAULT_IMPL } from "../report/run-commands";
 import { defaultProtocol } from "../course/registry";
@@ -26,10 +26,21 @@ export function submissionFolder({ impl, grades }: SubmissionAsked, protocol?: s
   return grades === undefined ? checkImpl(impl, protocol) : gradedFolder(grades);
 }
 
+/** A course needs no starter/, or only some of its files. Then its kit has the whole starter. */
+function defaultStarter(): string {
+  const whole = join(kitRoot(), DEFAULT_IMPL);
+  if (projectRoot() === kitRoot() || !existsSync(whole)) return DEFAULT_IMPL;
+  const files = readdirSync(whole).filter((name) => name.endsWith(".ts"));
+  const isWhole = (folder: string) => files.every((name) => existsSync(join(folder, name)));
+  const found = [DEFAULT_IMPL, join(projectRoot(), DEFAULT_IMPL)].find(isWhole) ?? whole;
+  return relative(process.cwd(), found).replaceAll("\\", "/") || ".";
+}
+
 /** The same path; but where nobody named one, the starter of that protocol, which lies in the labs' own. */
 export function starterFor(impl: string, protocol: string): string {
-  const own = `${DEFAULT_IMPL}/${protocol}`;
-  return impl === DEFAULT_IMPL && existsSync(own) ? own : impl;
+  if (impl !== DEFAULT_IMPL) return impl;
+  const starter = defaultStarter();
+  return existsSync(`${starter}/${protocol}`) ? `${starter}/${protocol}` : starter;
 }
 
 /**

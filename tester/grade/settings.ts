@@ -1,5 +1,5 @@
 /** The settings of a course, raftlab.config.ts, read and checked where grades depend on them. */
-import { existsSync, statSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import * as z from "zod";
@@ -7,14 +7,13 @@ import { builtPath } from "../base/outputs";
 import { momentFrom } from "./roster/parse-date";
 import { LAB_POINTS } from "../course/added";
 import { objectionIn } from "./result";
-import { kitRoot } from "../base/kit-root";
+import { exportsOfSource } from "./course-code";
+import { kitRoot, SETTINGS_FILE } from "../base/kit-root";
 import { dialects } from "../protocols/protocols";
 import { isLab, labNames, scenariosOf } from "../course/registry";
 import type { Bounds, Grading, RaftRules, TestSettings } from "../settings";
 import { chooseScenarios } from "../course/choose-tests";
 import { nearest, UsageError } from "../base/usage-error";
-
-const FILE = "raftlab.config.ts";
 
 /** What the file exports. */
 export interface Settings {
@@ -32,7 +31,7 @@ const moment = z.string().refine((text) => momentFrom(text) !== undefined, {
   error: "not a time such as 2026-12-07 23:59",
 });
 
-const settingsSchema: z.ZodType<Settings> = z.object({
+const settingsSchema = z.object({
   bounds: z.strictObject({
     leaderWithinMs: bound,
     leaderUnderLossWithinMs: bound,
@@ -59,7 +58,7 @@ const settingsSchema: z.ZodType<Settings> = z.object({
     z.literal(""),
     z.url({ protocol: /^https?$/, error: "not an address that begins with https://" }),
   ]),
-});
+}) satisfies z.ZodType<Settings>;
 
 /** A name in the settings that nothing has, in a clause. */
 function strangeName({ tests, grading }: Settings): string | undefined {
@@ -91,16 +90,32 @@ export function objectionToSettings(settings: unknown): string | undefined {
   return undefined;
 }
 
+/** The same for what can be told without the course's tests. */
+export function objectionToShape(settings: unknown): string | undefined {
+  const { error } = settingsSchema.safeParse(settings);
+  return error && objectionIn(error);
+}
+
+/** Compares the settings themselves, because npm, git and copying change the dates of files. */
+function hasChanged(built: Readonly<Record<string, unknown>>): boolean {
+  if (!existsSync(join(kitRoot(), SETTINGS_FILE))) return false;
+  const source = exportsOfSource(kitRoot(), SETTINGS_FILE);
+  return Object.keys(settingsSchema.shape).some((name) => JSON.stringify(source[name]) !== JSON.stringify(built[name]));
+}
+
+let checked: Settings | undefined;
+
 /** @throws UsageError where the file makes no sense, or was changed since the kit was built */
 export function courseSettings(): Settings {
+  if (checked !== undefined) return checked;
   const built = join(kitRoot(), builtPath("settings.js"));
-  const source = join(kitRoot(), FILE);
-  if (existsSync(source) && statSync(source).mtimeMs > statSync(built).mtimeMs)
-    throw new UsageError(`${FILE} has changed. Run make build, so that it counts.`);
-  const settings: unknown = createRequire(built)(built);
+  const settings = createRequire(built)(built) as Settings;
+  if (hasChanged({ ...settings }))
+    throw new UsageError(`${SETTINGS_FILE} has changed. Run make build, so that it counts.`);
   const objection = objectionToSettings(settings);
-  if (objection !== undefined) throw new UsageError(`${FILE} makes no sense: ${objection.replace(/[^?]$/, "$&.")}`);
-  return settings as Settings;
+  if (objection !== undefined)
+    throw new UsageError(`${SETTINGS_FILE} makes no sense: ${objection.replace(/[^?]$/, "$&.")}`);
+  return (checked = settings);
 }
 
 /** What options say where they aren't typed. */

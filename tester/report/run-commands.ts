@@ -6,7 +6,7 @@ export const DEFAULT_IMPL = "starter";
 
 /** Whether that is the folder that a command looks in by itself: the starter, or that of another protocol in it. */
 function isStarter(impl: string): boolean {
-  return impl === DEFAULT_IMPL || /^starter\/[a-z]+$/.test(impl);
+  return /(^|\.raftlab\/kits\/\w+\/)starter(\/[a-z]+)?$/.test(impl);
 }
 
 /** A word of a command line, in any shell, Windows' too. */

@@ -9,6 +9,7 @@ import { labNames, scenariosOf } from "../../course/registry";
 import { courseSettings, type Settings } from "../../grade/settings";
 import { findLabs, type LabFiles } from "./lab-files";
 import { LAB_LIST, labList, withTexts } from "./lab-list";
+import { settingsText } from "./settings-text";
 
 const GRADE_SEEDS = "tester/course/grade-seeds.json";
 
@@ -64,24 +65,6 @@ function settingsFor(parts: readonly LabFiles[], { bounds, raft, tests, grading,
     grading: { ...grading, labs: only(grading.labs, labs), late },
     playground,
   };
-}
-
-const TYPES: Readonly<Record<keyof Settings, string>> = {
-  bounds: "Bounds",
-  raft: "RaftRules",
-  tests: "Record<string, TestSettings>",
-  grading: "Grading",
-  playground: "string",
-};
-
-/** The file is written from its values, because the instructor's comments and code may speak of hidden tests. */
-function settingsText(settings: Settings): string {
-  const head = `/** The settings of your course. The grader has its own copy. */
-import type { Bounds, Grading, RaftRules, TestSettings } from "./tester/settings";`;
-  const values = Object.entries(TYPES).map(
-    ([name, type]) => `export const ${name}: ${type} = ${JSON.stringify(settings[name as keyof Settings], null, 2)};`,
-  );
-  return `${[head, ...values].join("\n\n")}\n`;
 }
 
 /** Returns what students get of the kit in `root`. @throws UsageError if the settings make no sense */

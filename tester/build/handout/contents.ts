@@ -50,6 +50,7 @@ interface Manifest {
   engines: object;
   scripts: Texts;
   dependencies: Texts;
+  devDependencies: Texts;
   overrides: Texts;
 }
 
@@ -66,11 +67,16 @@ function manifestOf({ root, labs }: Release, files: ReadonlySet<string>, choice:
     throw new UsageError(`A file in labs/ imports the package ${strange}, which a handout doesn't install.`);
   const only = (texts: Texts, isKept: (name: string) => boolean) =>
     Object.fromEntries(Object.entries(texts).filter(([name]) => isKept(name)));
+  // A course runs no jest, so the kit has it only for development.
+  const installable = {
+    ...kit.dependencies,
+    ...only(kit.devDependencies, (name) => TOOLS.some((tool) => tool === name)),
+  };
   return {
     ...(Object.fromEntries(Object.entries(kit).filter(([name]) => !FIELDS_LEFT_OUT.includes(name))) as typeof kit),
     description: DESCRIPTION,
     scripts: withLabScripts(labs, { ...only(kit.scripts, (name) => SCRIPTS.test(name)), ...OWN_SCRIPTS }),
-    dependencies: only(kit.dependencies, (name) => needed.has(name)),
+    dependencies: Object.fromEntries(Object.entries(only(installable, (name) => needed.has(name))).sort()),
     ...settingsOf(choice),
   };
 }

@@ -22,7 +22,7 @@ export const READ_LATER = [
 export const DESCRIPTION = "The labs in which you build Raft, with a tester that runs it in virtual time";
 
 /** Fields of package.json that are for those who change the kit. */
-export const FIELDS_LEFT_OUT: readonly string[] = ["devDependencies", "optionalDependencies", "jest-junit"];
+export const FIELDS_LEFT_OUT: readonly string[] = ["files", "devDependencies", "optionalDependencies", "jest-junit"];
 
 /** Packages that no source of a handout imports: what runs its scripts, and the types that an editor needs. */
 export const TOOLS = ["jest", "ts-jest", "ts-node", "typescript", "p-limit", "@types/jest", "@types/node"] as const;

@@ -11,6 +11,8 @@ import type { GradeOptions } from "../../grade/class/grade-class";
 import type { GradeOneOptions } from "../../grade/class/grade-one";
 import type { HandoutOptions } from "./handout";
 import type { HuntOptions } from "./hunt";
+import type { InitOptions } from "./init";
+import type { SiteOptions } from "./site";
 import type { JplagOptions } from "./jplag-export";
 import type { MergeOptions } from "../../grade/class/merge-folders";
 import type { MutantsOptions } from "./mutants";
@@ -31,6 +33,8 @@ const load = {
   salt: () => require("./salt") as typeof import("./salt"),
   handout: () => require("./handout") as typeof import("./handout"),
   dialects: () => require("./dialects") as typeof import("./dialects"),
+  init: () => require("./init") as typeof import("./init"),
+  site: () => require("./site") as typeof import("./site"),
   hunt: () => require("./hunt") as typeof import("./hunt"),
   jplagExport: () => require("./jplag-export") as typeof import("./jplag-export"),
   witness: () => require("./second-engine") as typeof import("./second-engine"),
@@ -252,6 +256,31 @@ function addMergeCommand(raftlab: Command): void {
     });
 }
 
+function addInitCommand(raftlab: Command): void {
+  raftlab
+    .command("init")
+    .description("write a course: a folder with your settings and tests")
+    .argument("<dir>", "folder to write; no file in it is replaced")
+    .option(
+      "--kit <spec>",
+      "where npm gets raftlab: a tarball, a checkout or a git URL (default: as this one was installed)",
+    )
+    .action((folder: string, options: InitOptions) => {
+      process.exitCode = load.init().init(folder, options);
+    });
+}
+
+function addSiteCommand(raftlab: Command): void {
+  raftlab
+    .command("site")
+    .description("write the playground and the students' pages to .raftlab/site")
+    .option("--labs <labs>", "only these lab parts, separated by commas: 2a,2b (default: all)")
+    .option("--examples <dir>", "add the programs in its subfolders, and write .raftlab/lecture-site instead")
+    .action(async (options: SiteOptions) => {
+      process.exitCode = await load.site().site(options);
+    });
+}
+
 function addSaltCommand(raftlab: Command): void {
   raftlab
     .command("salt")
@@ -349,7 +378,9 @@ export function witness(token: string, options: SubmissionAsked): Promise<number
 /** Adds them to the `raftlab` command in the order of the help, each under the heading before it. */
 export function addInstructors(raftlab: Command): void {
   raftlab.commandsGroup("Prepare a course:");
+  addInitCommand(raftlab);
   addHandoutCommand(raftlab);
+  addSiteCommand(raftlab);
   addSaltCommand(raftlab);
   addBundleCommand(raftlab);
   addDialectsCommand(raftlab);

@@ -14,7 +14,7 @@ test("where solutions-private was deleted, it says so in a sentence", async () =
     expect(await runNode([join(kit, builtPath("cli.js")), "mutants"])).toEqual({
       stdout: "",
       stderr:
-        "raftlab: There is nothing to run: this checkout has no folder solutions-private with the wrong programs.\n",
+        "raftlab: This command needs the answers: run it in a clone of raftlab's repository, which has them in solutions-private/.\n",
       code: 1,
     });
   } finally {

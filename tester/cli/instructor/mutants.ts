@@ -70,7 +70,7 @@ export function mutants(names: readonly string[], options: MutantsOptions): Prom
 export async function runBank(program: OutputName, request: object): Promise<number> {
   if (!existsSync(join(kitRoot(), OUTPUTS[program].entry))) {
     throw new UsageError(
-      "There is nothing to run: this checkout has no folder solutions-private with the wrong programs.",
+      "This command needs the answers: run it in a clone of raftlab's repository, which has them in solutions-private/.",
     );
   }
   await buildOutputs(kitRoot(), [program]);

@@ -1,6 +1,7 @@
 /** From an command and a sandbox to what is started, as data. */
 import { join } from "node:path";
 import { builtPath } from "../../base/outputs";
+import { packageFolder, packagePath } from "../../base/packages";
 import { neededVariables } from "../../base/platform/system";
 import type { ChildCommand } from "./child-command";
 import { lifeline } from "./lifeline";
@@ -24,9 +25,25 @@ const INNER_NODE = "/node";
 /** Who strict children are: nobody, on every Linux. */
 const NOBODY = 65_534;
 
+/**
+ * Returns where a path of the kit lies: first as Node looks it up, and last without links. A package may be installed above
+ * the kit, and esbuild's program beside esbuild. A strict child sees all of them in the kit's node_modules.
+ */
+function placesOf(kit: string, path: string): string[] {
+  const [, name, rest] = /^node_modules\/((?:@[^/]+\/)?[^/]+)(\/.*)$/.exec(path) ?? [];
+  if (name === undefined || kit === INNER_KIT) return [join(kit, path)];
+  const from = name.startsWith("@esbuild/") ? (packageFolder("esbuild", kit) ?? kit) : kit;
+  const found = [packagePath(name, from), packageFolder(name, from)];
+  return [...new Set(found.map((folder) => (folder === undefined ? join(kit, path) : join(folder, rest))))];
+}
+
+function placeOf(kit: string, path: string): string {
+  return placesOf(kit, path).at(-1)!;
+}
+
 /** Nothing of the host's may reach a run, apart from what Node needs to start. `kit` is where the child sees the kit. */
 function environment({ starts }: ChildCommand, kit: string): NodeJS.ProcessEnv {
-  const program = starts && { [starts.variable]: join(kit, starts.path) };
+  const program = starts && { [starts.variable]: placeOf(kit, starts.path) };
   return { TZ: "UTC", LC_ALL: "en_US.UTF-8", ...program, ...neededVariables() };
 }
 
@@ -35,7 +52,7 @@ function permissions({ reads, folder, starts }: ChildCommand, kit: string): stri
   const option = permissionOption(abilities());
   if (option === undefined) return [];
   // A folder stands for all that is in it.
-  const paths = reads.map((path) => join(kit, path));
+  const paths = reads.flatMap((path) => placesOf(kit, path));
   const shown = folder === undefined ? paths : [...paths, folder];
   return [
     option,
@@ -78,7 +95,7 @@ function kernelLimits({ dataMb, threads }: ChildCommand): string[] {
  */
 function bubble(command: ChildCommand, { prlimit }: Tools): string[] {
   const { kit, reads, folder } = command;
-  const shown = reads.flatMap((path) => ["--ro-bind-try", join(kit, path), join(INNER_KIT, path)]);
+  const shown = reads.flatMap((path) => ["--ro-bind-try", placeOf(kit, path), join(INNER_KIT, path)]);
   const env = Object.entries(environment(command, INNER_KIT)).flatMap(([name, value]) => ["--setenv", name, value!]);
   return [
     "--unshare-all",

@@ -1,0 +1,22 @@
+/** Writes raftlab.config.ts from its values, without an instructor's comments and code, which may speak of hidden tests. */
+import type { Settings } from "../../grade/settings";
+
+const TYPES: Readonly<Record<keyof Settings, string>> = {
+  bounds: "Bounds",
+  raft: "RaftRules",
+  tests: "Record<string, TestSettings>",
+  grading: "Grading",
+  playground: "string",
+};
+
+/** The exports of the file. */
+export const SETTING_NAMES = Object.keys(TYPES) as readonly (keyof Settings)[];
+
+export function settingsText(settings: Readonly<Record<keyof Settings, unknown>>): string {
+  const head = `/** The settings of your course. The grader has its own copy. */
+import type { Bounds, Grading, RaftRules, TestSettings } from "./tester/settings";`;
+  const values = SETTING_NAMES.map(
+    (name) => `export const ${name}: ${TYPES[name]} = ${JSON.stringify(settings[name], null, 2)};`,
+  );
+  return `${[head, ...values].join("\n\n")}\n`;
+}

@@ -1,0 +1,68 @@
+/**
+ * The program that checks and builds a course's kit: `course-build.js DRAFT COURSE SOURCE...`. Its last line is the first
+ * mistake in the course's files, as JSON, or null.
+ */
+import { join, relative } from "node:path";
+import ts from "typescript";
+import { SETTINGS_FILE } from "../../base/kit-root";
+import { machineSentence } from "../../base/machine-error";
+import { OUTPUTS, outputsOf } from "../../base/outputs";
+import { isUsageError } from "../../base/usage-error";
+import { exportsOf, exportsOfSource, MAPPED, mistakeAt, mistakeIn } from "../../grade/course-code";
+import { objectionToShape } from "../../grade/settings";
+import { buildOutputs, bundled } from "../bundling";
+import { mistakeInSettings } from "./whole-settings";
+
+/** A course's kit runs no jest and builds no further course. */
+const NOT_NEEDED = /^tester\/(dev|cli\/jest|build\/installed)\//;
+
+/** An objection begins with the path of its setting, or quotes a name. */
+function refuse(course: string, objection: string | undefined): void {
+  if (objection === undefined) return;
+  const path = /^(\S+): /.exec(objection)?.[1].split(".") ?? [];
+  const name = /"(.+?)"/.exec(objection)?.slice(1) ?? [];
+  const words = /Unrecognized/.test(objection) || path.length === 0 ? [...path, ...name] : path;
+  throw mistakeInSettings(course, words, objection);
+}
+
+/** esbuild only drops the types. A wrong one would show in the middle of a grading, or change a grade without a word. */
+function checkTypes(draft: string, sources: readonly string[]): void {
+  if (sources.length === 0) return;
+  const config: unknown = ts.readConfigFile(join(draft, "tsconfig.json"), (file) => ts.sys.readFile(file)).config;
+  const { compilerOptions } = config as { compilerOptions: object };
+  const lenient = { noUnusedLocals: false, noUnusedParameters: false, noImplicitAny: false, types: ["node"] };
+  const more = { allowImportingTsExtensions: true, exactOptionalPropertyTypes: false, incremental: false };
+  const { options } = ts.convertCompilerOptionsFromJson({ ...compilerOptions, ...lenient, ...more }, draft);
+  const files = sources.filter((path) => !path.endsWith(".test.ts")).map((path) => join(draft, path));
+  const program = ts.createProgram(files, {
+    ...options,
+    pathsBasePath: draft,
+    configFilePath: join(draft, "tsconfig.json"),
+  });
+  for (const file of files.map((each) => program.getSourceFile(each)!)) {
+    const [first] = program.getSemanticDiagnostics(file);
+    if (first === undefined) continue;
+    const { line } = file.getLineAndCharacterOfPosition(first.start ?? 0);
+    const path = relative(draft, file.fileName).replaceAll("\\", "/");
+    throw mistakeAt(path, line + 1, ts.flattenDiagnosticMessageText(first.messageText, "\n"));
+  }
+}
+
+async function build([draft, course, ...sources]: readonly string[]): Promise<void> {
+  refuse(course, objectionToShape(exportsOfSource(draft, SETTINGS_FILE)));
+  const [{ text }] = await bundled(draft, ["course-check.js"], MAPPED);
+  checkTypes(draft, sources);
+  refuse(course, exportsOf(text, draft).objection as string | undefined);
+  const names = outputsOf("kit").filter((name) => !NOT_NEEDED.test(OUTPUTS[name].entry));
+  await buildOutputs(draft, names, { logLevel: "silent" });
+}
+
+build(process.argv.slice(2)).then(
+  () => process.stdout.write("\nnull"),
+  (thrown: unknown) => {
+    const error = mistakeIn(thrown);
+    if (isUsageError(error)) return void process.stdout.write(`\n${JSON.stringify(error.message)}`);
+    process.stderr.write(machineSentence(error) ?? String(error));
+    process.exitCode = 1;
+  },
+);

@@ -1,0 +1,189 @@
+/** An instructor's first week, in folders outside the repository. npm takes all packages from its cache. */
+import { spawnSync } from "node:child_process";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  utimesSync,
+} from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { kitRoot } from "../../base/kit-root";
+import { runNode } from "../../cli/command.fixture";
+import type { Provenance } from "../../grade/provenance";
+import type { Grade } from "../../grade/result";
+import { folderWith } from "../course/course.fixture";
+import { filesAt } from "../course/lab-files";
+import { lockFor, type LockFile } from "../runtime-lock";
+import { manifestIn } from "./find-course";
+import { packedFiles } from "./packed-files";
+
+const top = folderWith({});
+const PASSED = { code: 0, stderr: expect.not.stringMatching(/^(raftlab|tester): /m) as unknown };
+const textOf = (...path: string[]): string => readFileSync(join(...path), "utf8");
+
+function shell(cwd: string, command: string, more: NodeJS.ProcessEnv = {}): string {
+  const env = {
+    ...process.env,
+    ...more,
+    npm_config_offline: "true",
+    npm_config_audit: "false",
+    npm_config_fund: "false",
+  };
+  const { status, stdout, stderr } = spawnSync(command, { cwd, env, shell: true, encoding: "utf8" });
+  if (status !== 0) throw new Error(`${command} ended with ${status}:\n${stderr}`);
+  return stdout;
+}
+
+/** Runs the command that is installed in a folder. */
+function installed(folder: string, args: string, cwd = folder) {
+  return runNode([join(folder, "node_modules/raftlab/.raftlab/cli.js"), ...args.split(" ")], { cwd });
+}
+
+/** The first TypeScript block of a page, which names its file in its first line. */
+function exampleOf(page: string): { path: string; text: string } {
+  const [, text] = /^```ts\n([^]*?)^```/m.exec(textOf(kitRoot(), "docs/extending", page))!;
+  return { path: /labs\/\S+\.ts/.exec(text)![0], text };
+}
+
+const hidden = exampleOf("a-test.md");
+const law = exampleOf("a-law.md");
+const hiddenName = basename(hidden.path, ".ts");
+
+/** Without a lock, npm would ask a registry which versions there are. */
+function lock(): string {
+  const whole = JSON.parse(textOf(kitRoot(), "package-lock.json")) as LockFile;
+  const { dependencies, optionalDependencies } = manifestIn(kitRoot());
+  return JSON.stringify(lockFor({ dependencies: { ...dependencies, ...optionalDependencies } }, whole));
+}
+
+/** What `npm install` is told. */
+interface Source {
+  args: string;
+  env?: NodeJS.ProcessEnv;
+}
+
+function tarball(): Source {
+  shell(kitRoot(), `npm pack --ignore-scripts --pack-destination "${top}"`);
+  return { args: `--ignore-scripts ../${readdirSync(top).find((name) => name.endsWith(".tgz"))}` };
+}
+
+/** A repository with the kit's sources and its answers. */
+function repository(): Source {
+  const folder = folderWith({});
+  const git = `git --git-dir "${join(folder, ".git")}" -c user.name=t -c user.email=t@example.org`;
+  shell(folder, "git init -q");
+  shell(kitRoot(), `${git} add -A && ${git} commit -qm kit`);
+  const spec = `git+${pathToFileURL(folder).href}#${shell(folder, "git rev-parse HEAD").trim()}`;
+  if (process.env.WHOLE !== undefined) return { args: spec };
+  // npm installs all development packages in its clone, and only `make test-long` waits for that. Here npm's own variable
+  // says that they are there, and the clone finds those of this checkout above the cache.
+  const above = folderWith({});
+  symlinkSync(join(kitRoot(), "node_modules"), join(above, "node_modules"), "junction");
+  return { args: `--cache "${join(above, "cache")}" ${spec}`, env: { _PACOTE_NO_PREPARE_: spec } };
+}
+
+let latest: string | undefined;
+
+/**
+ * Moves the packages and the built kit on from the folder before, so that both are made only once. The built kit is used
+ * again only if both sources give the same files.
+ */
+function takeOver(folder: string): void {
+  for (const name of ["node_modules", ".raftlab/kits"])
+    if (latest !== undefined && existsSync(join(latest, name))) {
+      mkdirSync(dirname(join(folder, name)), { recursive: true });
+      renameSync(join(latest, name), join(folder, name));
+    }
+  latest = folder;
+}
+
+const submissions = folderWith({ "broken/raft.ts": "export class Raft {" });
+const reference = join(kitRoot(), "solutions-private", "reference");
+cpSync(join(kitRoot(), "starter", "raft.ts"), join(submissions, "unfinished", "raft.ts"));
+cpSync(join(reference, "raft.ts"), join(submissions, "right", "raft.ts"));
+
+interface GradesFile {
+  grades: Grade[];
+  provenance: Provenance;
+}
+
+const kitHashes = new Set<string>();
+
+describe.each([
+  ["tarball", tarball],
+  ["git", repository],
+])("with the package from %s", (source, specOf) => {
+  const course = join(top, `${source}-course`);
+
+  test("raftlab init writes a course that depends on it in the same way", async () => {
+    const tools = folderWith({ "package.json": "{}", "package-lock.json": lock() }, join(top, `${source}-tools`));
+    takeOver(tools);
+    rmSync(join(tools, "node_modules", "raftlab"), { recursive: true, force: true });
+    const { args, env } = specOf();
+    shell(tools, `npm install ${args}`, env);
+    expect(await installed(tools, `init ../${basename(course)}`)).toMatchObject(PASSED);
+    expect(manifestIn(course).dependencies).toEqual(manifestIn(tools).dependencies);
+    takeOver(course);
+    folderWith({ [hidden.path]: hidden.text, [law.path]: law.text }, course);
+  });
+
+  test("it has the files of the list, and no others", () => {
+    const kit = join(course, "node_modules", "raftlab");
+    const names = readdirSync(kit).filter((name) => name !== "node_modules");
+    expect(names.flatMap((name) => filesAt(kit, name)).sort()).toEqual(packedFiles(kitRoot()));
+  });
+
+  test("a handout of 2A has the law, and nothing of the hidden test", async () => {
+    const out = join(top, `${source}-handout`);
+    expect(await installed(course, `handout ${out} --labs 2a`, join(course, "labs"))).toMatchObject(PASSED);
+    const files = readdirSync(out).flatMap((name) => filesAt(out, name));
+    expect(files).toEqual(expect.arrayContaining([law.path, "labs/2a/README.md", "package-lock.json", ".gitignore"]));
+    expect(files).not.toContain("labs/2b/README.md");
+    expect(files.filter((file) => `${file}\n${textOf(out, file)}`.includes(hiddenName))).toEqual([]);
+  });
+
+  test("three submissions get their grades, and the hidden test counts", async () => {
+    const graded = await installed(course, `grade ${submissions} --out grades --labs 2a --seeds 1 --timelines none`);
+    expect(graded).toMatchObject(PASSED);
+    const { grades, provenance } = JSON.parse(textOf(course, "grades", "grades.json")) as GradesFile;
+    const earned = Object.fromEntries(grades.map(({ submission, labs }) => [submission, labs[0].earned]));
+    expect(earned).toEqual({ broken: 0, right: 100, unfinished: 0 });
+    const { tests } = grades.find(({ submission }) => submission === "right")!.labs[0];
+    expect(tests.find(({ scenario }) => scenario.endsWith(hiddenName))).toMatchObject({ hidden: true, earned: 5 });
+    expect(kitHashes.add(provenance.kit.hash).size).toBe(1);
+  });
+});
+
+describe("in a course", () => {
+  const course = join(top, "git-course");
+  const kits = () => readdirSync(join(course, ".raftlab", "kits"));
+
+  test("the dates of files change nothing", async () => {
+    const before = kits();
+    const later = new Date(Date.now() + 60_000);
+    for (const folder of [course, join(course, ".raftlab", "kits", before[0])])
+      utimesSync(join(folder, "raftlab.config.ts"), later, later);
+    expect(await installed(course, `bundle gradescope ${join(top, "grader.zip")} --labs 2a`)).toMatchObject(PASSED);
+    expect(kits()).toEqual(before);
+  });
+
+  test("mutants says where the answers are", async () => {
+    expect((await installed(course, "mutants")).stderr).toContain("a clone of raftlab's repository");
+  });
+
+  test("a mistake has its file and line, and nobody gets a grade", async () => {
+    folderWith(
+      { "labs/2a/hidden/wrong.ts": '\nimport { nothing } from "raftlab/kit";\nexport default nothing;\n' },
+      course,
+    );
+    const { code, stderr } = await installed(course, `grade ${submissions} --out none`);
+    expect(stderr).toMatch(/^raftlab: labs\/2a\/hidden\/wrong\.ts:2: No matching export/);
+    expect({ code, isGraded: existsSync(join(course, "none")) }).toEqual({ code: 1, isGraded: false });
+  });
+});

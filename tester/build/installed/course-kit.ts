@@ -1,0 +1,99 @@
+/**
+ * Builds the kit of a course into a folder that is named by the hash of its sources. Such a folder appears whole and never
+ * changes, so two commands may run at once, and an edit doesn't reach a grading that has begun.
+ */
+import { spawnSync } from "node:child_process";
+import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { hostname } from "node:os";
+import { join } from "node:path";
+import { MachineFault } from "../../base/fault";
+import { COURSE_KITS } from "../../base/kit-root";
+import { systemCode } from "../../base/machine-error";
+import { makeFolder } from "../../base/make-folder";
+import { builtPath } from "../../base/outputs";
+import { UsageError } from "../../base/usage-error";
+import { Overlay } from "./overlay";
+
+const HOST = hostname().replace(/\W/g, "-");
+
+/** A mark or a draft: the kit's hash, and the machine and the process that it belongs to. */
+const OWNED = /^(\w+)\.([\w-]*)\.(\d+)\.(?:user|draft)$/;
+
+/** A process on another machine counts as running, because nobody here can tell. */
+function isRunning(host: string, pid: number): boolean {
+  try {
+    return host !== HOST || process.kill(pid, 0);
+  } catch (error) {
+    return systemCode(error) !== "ESRCH";
+  }
+}
+
+/** Keeps others from removing a kit while this process runs. Nobody removes one from a folder that is read-only. */
+function markAsUsed(folder: string): void {
+  const mark = `${folder}.${HOST}.${process.pid}.user`;
+  try {
+    writeFileSync(mark, "");
+    process.once("exit", () => rmSync(mark, { force: true }));
+  } catch (error) {
+    if (!["EROFS", "EACCES", "EPERM"].includes(systemCode(error) ?? "")) throw error;
+  }
+}
+
+/** Removes the kits that no process uses, and what killed processes have left. */
+function removeUnused(kits: string): void {
+  const names = readdirSync(kits);
+  const owned = names.flatMap((name) => {
+    const [, hash, host, pid] = OWNED.exec(name) ?? [];
+    return hash !== undefined && isRunning(host, Number(pid)) ? [name, hash] : [];
+  });
+  for (const name of names.filter((each) => !owned.includes(each))) {
+    // A kit loses its name first, so that nobody finds half of one.
+    const gone = join(kits, `gone.${HOST}.${process.pid}.draft`);
+    try {
+      renameSync(join(kits, name), gone);
+      rmSync(gone, { recursive: true, force: true });
+    } catch {
+      // Another command was faster, or Windows holds a file open. The next build tries again.
+    }
+  }
+}
+
+/** esbuild's plugins need a process that can wait, and `require("raftlab/kit")` can't. */
+function runBuild(kit: string, args: readonly string[]): void {
+  const program = join(kit, builtPath("course-build.js"));
+  const { status, signal, stdout, stderr, error } = spawnSync(process.execPath, [program, ...args], {
+    encoding: "utf8",
+  });
+  if (error !== undefined) throw error;
+  if (status !== 0) throw new MachineFault(`The course can't be built here: ${stderr.trim() || signal}`);
+  // What the course's code prints comes before the answer.
+  const mistake = JSON.parse(stdout.slice(stdout.lastIndexOf("\n"))) as string | null;
+  if (mistake !== null) throw new UsageError(mistake);
+}
+
+/**
+ * Returns the folder of the course's built kit.
+ * @param kit the folder of the installed package
+ * @throws UsageError if a file of the course has a mistake
+ */
+export function kitOfCourse(kit: string, course: string): string {
+  const overlay = new Overlay(kit, course);
+  const kits = join(course, COURSE_KITS);
+  const folder = join(kits, overlay.hash());
+  makeFolder(kits);
+  markAsUsed(folder);
+  if (existsSync(folder)) return folder;
+  const draft = `${folder}.${HOST}.${process.pid}.draft`;
+  try {
+    overlay.writeTo(draft);
+    runBuild(kit, [draft, course, ...overlay.labSources()]);
+    renameSync(draft, folder);
+  } catch (error) {
+    // Another command may have built the same kit meanwhile.
+    if (!existsSync(folder)) throw error;
+  } finally {
+    rmSync(draft, { recursive: true, force: true });
+  }
+  removeUnused(kits);
+  return folder;
+}

@@ -1,0 +1,59 @@
+/** The files of a new course. */
+import { readFileSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
+import { SETTINGS_FILE } from "../../base/kit-root";
+import { BUILT } from "../../base/outputs";
+import { jsonFile } from "../../base/text/json";
+
+const TEMPLATES = {
+  [SETTINGS_FILE]: "raftlab.config.txt",
+  "labs/2a/scenarios/leader-away-twice.ts": "example-test.txt",
+  "README.md": "README.txt",
+};
+
+const SCRIPTS = {
+  test: "raftlab test",
+  list: "raftlab list",
+  handout: "raftlab handout",
+  grade: "raftlab grade",
+  site: "raftlab site",
+};
+
+const TSCONFIG = {
+  compilerOptions: {
+    target: "ES2022",
+    module: "preserve",
+    strict: true,
+    noEmit: true,
+    skipLibCheck: true,
+    types: ["node"],
+  },
+  include: [SETTINGS_FILE, "labs"],
+};
+
+/** What npm takes for a file or a folder on this machine. */
+const LOCAL = /^(?:file:(?!\/\/)|(?=[./\\]|[a-z]:[\\/]|[^:]*\.(?:tgz|tar\.gz|tar)$))(.+)$/i;
+
+/** Returns the path that an npm specifier names, or undefined if it names a version or a URL. */
+export function pathOfSpec(spec: string, from: string): string | undefined {
+  const path = LOCAL.exec(spec)?.[1];
+  return path === undefined ? undefined : resolve(from, path);
+}
+
+/** Returns a specifier that holds in the folder `from` as the course's package.json must say it. */
+export function specFor(course: string, spec: string, from: string): string {
+  const path = pathOfSpec(spec, from);
+  return path === undefined ? spec : `file:${relative(course, path).replaceAll("\\", "/")}`;
+}
+
+/** Returns the texts of a new course by their paths. It depends on raftlab as `spec` says. */
+export function newCourse(kit: string, spec: string): Map<string, string> {
+  const manifest = { name: "raft-course", private: true, scripts: SCRIPTS, dependencies: { raftlab: spec } };
+  const textOf = (name: string) => readFileSync(join(kit, "tester/build/installed/template", name), "utf8");
+  return new Map([
+    ["package.json", jsonFile(manifest)],
+    ["tsconfig.json", jsonFile(TSCONFIG)],
+    [".gitignore", `node_modules/\n${BUILT}/\ngrades/\n`],
+    ...Object.entries(TEMPLATES).map(([path, name]): [string, string] => [path, textOf(name)]),
+  ]);
+}

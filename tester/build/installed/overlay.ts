@@ -1,0 +1,69 @@
+/** The files of a course's kit: the package's sources, with the course's own files over them. */
+import { createHash } from "node:crypto";
+import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { SETTINGS_FILE } from "../../base/kit-root";
+import { makeFolder } from "../../base/make-folder";
+import { BUILT } from "../../base/outputs";
+import { packageFolder } from "../../base/packages";
+import { UsageError } from "../../base/usage-error";
+import { filesAt } from "../course/lab-files";
+import { packedFiles } from "./packed-files";
+import { manifestIn, wantedBy } from "./find-course";
+import { unpackedFiles } from "./unpacked";
+import { wholeSettings } from "./whole-settings";
+
+/** The folders that a course may have. */
+const COURSE_FOLDERS = ["labs", "starter"];
+
+function contentsOf(root: string, files: readonly string[]): Map<string, Buffer> {
+  return new Map(files.map((file) => [file, readFileSync(join(root, file))]));
+}
+
+/** A course's kit, read once, so that its hash is that of what gets written. */
+export class Overlay {
+  /** The course's own files, by path. */
+  private readonly own: ReadonlyMap<string, Buffer>;
+  private readonly sources: ReadonlyMap<string, Buffer>;
+  /** The packages that the kit finds and the course doesn't, by name: they are nested, or belong to a linked checkout. */
+  private readonly links: readonly [name: string, folder: string][];
+
+  constructor(kit: string, course: string) {
+    const shipped = packedFiles(kit).filter((path) => !path.startsWith(BUILT));
+    this.sources = new Map([...contentsOf(kit, shipped), ...unpackedFiles(kit)]);
+    const own = COURSE_FOLDERS.flatMap((folder) => filesAt(course, folder));
+    this.own = contentsOf(course, own).set(SETTINGS_FILE, Buffer.from(wholeSettings(kit, course)));
+    this.links = Object.keys(wantedBy(manifestIn(kit))).flatMap((name): [string, string][] => {
+      const folder = packageFolder(name, kit);
+      return folder === undefined || folder === packageFolder(name, course) ? [] : [[name, folder]];
+    });
+  }
+
+  /** Changes whenever the kit must be built again. */
+  hash(): string {
+    const hash = createHash("sha256").update(JSON.stringify(this.links));
+    for (const [path, bytes] of [...this.sources, ...this.own]) hash.update(`${path}\0${bytes.length}\0`).update(bytes);
+    return hash.digest("hex").slice(0, 12);
+  }
+
+  /** The course's own tests, laws and lab parts, and their helpers. */
+  labSources(): string[] {
+    return [...this.own.keys()].filter((path) => /^labs\/.*\.ts$/.test(path));
+  }
+
+  /** @throws UsageError if a file of the course would replace code of the kit's labs */
+  writeTo(folder: string): void {
+    const taken = this.labSources().find((path) => this.sources.has(path));
+    if (taken !== undefined) throw new UsageError(`Rename ${taken}: raftlab has a file of that name.`);
+    for (const [path, bytes] of new Map([...this.sources, ...this.own])) {
+      makeFolder(dirname(join(folder, path)));
+      writeFileSync(join(folder, path), bytes);
+    }
+    for (const [name, target] of this.links) {
+      const link = join(folder, "node_modules", name);
+      makeFolder(dirname(link));
+      // Windows lets everybody make junctions. Other systems make a plain link.
+      symlinkSync(target, link, "junction");
+    }
+  }
+}

@@ -1,0 +1,44 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { kitRoot } from "../../base/kit-root";
+import { builtPath, OUTPUTS } from "../../base/outputs";
+import { folderWith } from "../course/course.fixture";
+import { READ_LATER, TAKEN } from "../handout/selection";
+import { manifestIn } from "./find-course";
+import { packedFiles } from "./packed-files";
+
+const packed = packedFiles(kitRoot());
+
+test("the package has nothing private, and no program that is built from it", () => {
+  const privates = Object.entries(OUTPUTS).filter(([, { entry }]) => /^(solutions-private|tester\/dev)\//.test(entry));
+  const built = privates.map(([name]) => builtPath(name as keyof typeof OUTPUTS));
+  expect(packed.filter((file) => /^(solutions-private|tester\/dev)\//.test(file) || built.includes(file))).toEqual([]);
+});
+
+test("its only tests and fixtures are those that students get", () => {
+  expect(
+    packed.filter((file) => /\.(test|fixture)\.ts$/.test(file) && !/^labs\/([\w-]+)\/\1\.test/.test(file)),
+  ).toEqual(["tester/cli/command.fixture.ts", "tester/run/toy.fixture.ts", "tester/smoke.test.ts"]);
+});
+
+test("its only submissions are the starters", () => {
+  const isSubmission = (file: string) => /^import [^;]*"raftlab";/m.test(readFileSync(join(kitRoot(), file), "utf8"));
+  const submissions = packed.filter((file) => /\/(raft|server|client|replica)\.ts$/.test(file) && isSubmission(file));
+  expect(submissions).toContain("starter/raft.ts");
+  expect(submissions.filter((file) => !file.startsWith("starter/"))).toEqual([]);
+});
+
+test("it has what a handout is made from", () => {
+  const isPacked = (path: string) => packed.some((file) => file === path || file.startsWith(`${path}/`));
+  expect([...TAKEN, ...READ_LATER].filter((path) => !isPacked(path))).toEqual([".gitignore", ".npmrc"]);
+});
+
+test("hidden tests and programs that were built for the bank stay out", () => {
+  const kit = folderWith({
+    "package.json": JSON.stringify(manifestIn(kitRoot())),
+    ".raftlab/bank.js": "",
+    "labs/2a/hidden/secret.ts": "",
+    "labs/2a/lab.ts": "",
+  });
+  expect(packedFiles(kit)).toEqual(["labs/2a/lab.ts", "package.json"]);
+});

@@ -1,0 +1,23 @@
+/** npm leaves some files out of every package. A handout needs them, so the build keeps their texts in a file that is packed. */
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { BUILT } from "../../base/outputs";
+
+const NEVER_PACKED = ["package-lock.json", ".gitignore", ".npmrc"];
+const KEPT = `${BUILT}/unpacked.json`;
+
+function textsIn(kit: string): Record<string, string> {
+  const there = NEVER_PACKED.filter((name) => existsSync(join(kit, name)));
+  return Object.fromEntries(there.map((name) => [name, readFileSync(join(kit, name), "utf8")]));
+}
+
+export function keepUnpacked(kit: string): void {
+  writeFileSync(join(kit, KEPT), JSON.stringify(textsIn(kit)));
+}
+
+/** Returns those files of a package or a checkout. */
+export function unpackedFiles(kit: string): [path: string, bytes: Buffer][] {
+  const isCheckout = existsSync(join(kit, NEVER_PACKED[0]));
+  const texts = isCheckout ? textsIn(kit) : (JSON.parse(readFileSync(join(kit, KEPT), "utf8")) as object);
+  return Object.entries(texts).map(([path, text]) => [path, Buffer.from(text as string)]);
+}

@@ -1,0 +1,33 @@
+import * as defaults from "../../../raftlab.config";
+import { kitRoot } from "../../base/kit-root";
+import { exportsOfSource } from "../../grade/course-code";
+import { folderWith } from "../course/course.fixture";
+import { newCourse } from "./new-course";
+import { wholeSettings } from "./whole-settings";
+
+function settingsOf(source: string, more: Record<string, string> = {}): Record<string, unknown> {
+  const text = wholeSettings(kitRoot(), folderWith({ "raftlab.config.ts": source, ...more }));
+  return exportsOfSource(folderWith({ "whole.ts": text }), "whole.ts");
+}
+
+test("a new course has the kit's defaults", () => {
+  expect(settingsOf(newCourse(kitRoot(), "1").get("raftlab.config.ts")!)).toEqual({ ...defaults });
+});
+
+test("a group keeps the defaults that it leaves out, and a list of lab parts is taken whole", () => {
+  const source = `import due from "./due.json";
+    export const grading = { labs: { "2a": 50 }, late: { due } };
+    export const bounds = { leaderWithinMs: { is: 8000, because: "so" } };`;
+  expect(settingsOf(source, { "due.json": '{ "2a": "2027-02-15" }' })).toEqual({
+    ...defaults,
+    grading: { ...defaults.grading, labs: { "2a": 50 }, late: { due: { "2a": "2027-02-15" }, percentADay: 0 } },
+    bounds: { ...defaults.bounds, leaderWithinMs: { is: 8000, because: "so" } },
+  });
+});
+
+test.each([
+  ["// gradng\r\nexport const gradng = {};", /^raftlab\.config\.ts:2: The export "gradng" is none of bounds, /],
+  ["\n\nexport default {};", /^raftlab\.config\.ts:3: The export "default" is none of/],
+  ["\nexport const raft = ;", /^raftlab\.config\.ts:2: Unexpected ";"\.$/],
+  ["\n\n\nexport const raft = rules;", /^raftlab\.config\.ts:4: rules is not defined\.$/],
+])("a mistake has its file and line: %j", (source, sentence) => expect(() => settingsOf(source)).toThrow(sentence));

@@ -1,0 +1,48 @@
+/** Completes a course's raftlab.config.ts with the kit's defaults, so that a new setting needs no edit in a course. */
+import { existsSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { SETTINGS_FILE } from "../../base/kit-root";
+import { builtPath } from "../../base/outputs";
+import type { UsageError } from "../../base/usage-error";
+import { exportsOfSource, mistakeAt } from "../../grade/course-code";
+import type { Settings } from "../../grade/settings";
+import { SETTING_NAMES, settingsText } from "../course/settings-text";
+
+type Values = Record<string, unknown>;
+
+/** A course names some of the members of these groups. It replaces every other setting whole. */
+const GROUPS = ["", ".bounds", ".grading", ".grading.pages", ".grading.late"];
+
+function isGroup(value: unknown): value is Values {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+function completed(given: unknown, defaults: unknown, path = ""): unknown {
+  if (given === undefined) return defaults;
+  if (!GROUPS.includes(path) || !isGroup(given) || !isGroup(defaults)) return given;
+  const names = Object.keys({ ...defaults, ...given });
+  return Object.fromEntries(names.map((name) => [name, completed(given[name], defaults[name], `${path}.${name}`)]));
+}
+
+/** Returns the error for a mistake in the settings, at the line where these words stand, one after the other. */
+export function mistakeInSettings(course: string, words: readonly string[], text: string): UsageError {
+  const file = join(course, SETTINGS_FILE);
+  const source = existsSync(file) ? readFileSync(file, "utf8") : "";
+  const code = source.replace(/^\s*(\/\/.*|\/\*[^]*?\*\/)/gm, (comment) => comment.replace(/[^\n]/g, " "));
+  const at = words.reduce((from, word) => Math.max(from, code.indexOf(word, from)), -1);
+  return mistakeAt(SETTINGS_FILE, at < 0 ? undefined : code.slice(0, at).split("\n").length, text);
+}
+
+/**
+ * Returns the text of a raftlab.config.ts with all settings.
+ * @throws UsageError if the course's file can't be run, or exports something else
+ */
+export function wholeSettings(kit: string, course: string): string {
+  const given = existsSync(join(course, SETTINGS_FILE)) ? exportsOfSource(course, SETTINGS_FILE) : {};
+  const strange = Object.keys(given).find((name) => !SETTING_NAMES.some((known) => known === name));
+  if (strange !== undefined)
+    throw mistakeInSettings(course, [strange], `The export "${strange}" is none of ${SETTING_NAMES.join(", ")}`);
+  const built = join(kit, builtPath("settings.js"));
+  return settingsText(completed(given, createRequire(built)(built)) as Settings);
+}

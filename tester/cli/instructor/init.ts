@@ -1,0 +1,55 @@
+/** `raftlab init DIR`: writes a course, a folder that depends on raftlab. */
+import { existsSync, lstatSync, realpathSync, writeFileSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { kitRoot, projectRoot } from "../../base/kit-root";
+import { makeFolder } from "../../base/make-folder";
+import { line, shownLine } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
+import { manifestIn, ownerOf, wantedBy } from "../../build/installed/find-course";
+import { newCourse, pathOfSpec, specFor } from "../../build/installed/new-course";
+import { quoted } from "../../report/run-commands";
+import { EXIT } from "../../run/outcome";
+import { say } from "../say";
+
+/** Options of `raftlab init`, as typed. */
+export interface InitOptions {
+  kit?: string;
+}
+
+/** Returns where npm gets raftlab from, and the folder from which a path in that counts. */
+function sourceOf({ kit }: InitOptions): [spec: string, from: string] {
+  if (kit !== undefined) {
+    const path = pathOfSpec(kit, process.cwd());
+    if (kit.trim() !== "" && (path === undefined || existsSync(path))) return [kit, process.cwd()];
+    throw new UsageError(`--kit takes a tarball, a checkout or a git URL, and there is no "${kit}".`);
+  }
+  const owner = ownerOf(process.argv[1]);
+  if (owner !== undefined) return [wantedBy(manifestIn(owner)).raftlab, owner];
+  if (projectRoot() === kitRoot()) return [".", kitRoot()];
+  throw new UsageError("Say where the course gets raftlab from: --kit takes a tarball, a checkout or a git URL.");
+}
+
+/** Returns the path without links, as npm sees it. Its end need not exist. */
+function realPath(path: string, below = ""): string {
+  const above = dirname(path);
+  return existsSync(path) ? join(realpathSync(path), below) : realPath(above, join(path.slice(above.length), below));
+}
+
+/** @returns the exit code */
+export function init(folder: string, options: InitOptions): number {
+  const files = newCourse(kitRoot(), specFor(realPath(resolve(folder)), ...sourceOf(options)));
+  // Whoever has installed raftlab in this very folder keeps that package.json.
+  const isInstalled = options.kit === undefined && "raftlab" in wantedBy(manifestIn(folder));
+  if (isInstalled) files.delete("package.json");
+  const taken = [...files.keys()].find((path) => lstatSync(join(folder, path), { throwIfNoEntry: false }));
+  if (taken !== undefined)
+    throw new UsageError(`${join(folder, taken)} exists, so nothing was written: move it, or name another folder.`);
+  for (const [path, text] of files) {
+    makeFolder(dirname(join(folder, path)));
+    writeFileSync(join(folder, path), text, { flag: "wx" });
+  }
+  say(line`Wrote a course to ${shownLine(folder)}:`);
+  for (const path of files.keys()) say(line`  ${shownLine(path)}`);
+  say(line`\nNext:\n  cd ${quoted(folder)}\n  npm install\n  npx raftlab list`);
+  return EXIT.pass;
+}

@@ -1,0 +1,29 @@
+/** `raftlab site`: writes the playground and the students' pages. */
+import { createRequire } from "node:module";
+import { relative } from "node:path";
+import { kitRoot } from "../../base/kit-root";
+import { packageFolder } from "../../base/packages";
+import { line, shownLine } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
+import { buildOutputs } from "../../build/bundling";
+import { builtFilePath } from "../../run/kit-identity";
+import { EXIT } from "../../run/outcome";
+import { say } from "../say";
+
+/** Options of `raftlab site`, as typed. */
+export interface SiteOptions {
+  labs?: string;
+  examples?: string;
+}
+
+/** The site's builder is built only now, so that a grader carries no Markdown and no editor. @returns the exit code */
+export async function site({ labs, examples }: SiteOptions): Promise<number> {
+  if (packageFolder("lzma-native", kitRoot()) === undefined)
+    throw new UsageError("The site needs the optional package lzma-native: run npm install --include=optional.");
+  await buildOutputs(kitRoot(), ["site.js"]);
+  const builder = builtFilePath("site.js");
+  const { buildSite } = createRequire(builder)(builder) as typeof import("../../build/site");
+  const folder = relative(process.cwd(), await buildSite(kitRoot(), examples, labs));
+  say(line`Wrote the site to ${shownLine(folder)}. Any web server can show that folder.`);
+  return EXIT.pass;
+}

@@ -1,0 +1,68 @@
+/** Loads code that a course wrote, and turns a mistake in it into its file, its line and one sentence. */
+import { createRequire, SourceMap, type SourceMapPayload, type SourceMapping } from "node:module";
+import { join, posix } from "node:path";
+import { compileFunction } from "node:vm";
+import { buildSync, type BuildFailure, type BuildOptions } from "esbuild";
+import { BUILT } from "../base/outputs";
+import { isUsageError, UsageError } from "../base/usage-error";
+
+/** How such code is bundled. The map leads from an exception to the course's line. */
+export const MAPPED = { sourcemap: "inline", sourcesContent: false, logLevel: "silent" } satisfies BuildOptions;
+
+/** What stacks call the bundle. */
+const BUNDLE = "course-code";
+
+/** Returns the error for a mistake in a course's file. */
+export function mistakeAt(file: string, line: number | undefined, text: string): UsageError {
+  const sentence = text.split("\n")[0].replace(/[^.?]$/, "$&.");
+  return new UsageError(`${file}${line === undefined ? "" : `:${line}`}: ${sentence}`);
+}
+
+/** Returns the first mistake that esbuild found in a file. Any other error stays as it is. */
+export function mistakeIn(error: unknown): unknown {
+  const first = (error as Partial<BuildFailure>).errors?.[0];
+  return first?.location ? mistakeAt(first.location.file, first.location.line, first.text) : error;
+}
+
+/** Returns the innermost place of a stack that is in the course's own files. */
+function placeIn(stack: string, code: string): { file: string; line: number } | undefined {
+  const payload = Buffer.from(code.slice(code.lastIndexOf("base64,") + "base64,".length), "base64").toString();
+  const map = new SourceMap(JSON.parse(payload) as SourceMapPayload);
+  return [...stack.matchAll(new RegExp(`${BUNDLE}:(\\d+):(\\d+)`, "g"))]
+    .map(([, line, column]) => map.findEntry(Number(line) - 1, Number(column) - 1) as Partial<SourceMapping>)
+    .map(({ originalSource = "", originalLine = 0 }) => ({
+      file: posix.join(BUILT, originalSource),
+      line: originalLine + 1,
+    }))
+    .find(({ file }) => !/^(tester\/|\.|labs\/(labs|course)\.ts)|node_modules\//.test(file));
+}
+
+/**
+ * Runs a bundle that was made with {@link MAPPED} for the built folder of `root`, and returns its exports.
+ * @throws UsageError if the course's code throws
+ */
+export function exportsOf(code: string, root: string): Record<string, unknown> {
+  const folder = join(root, BUILT);
+  const module = { exports: {} };
+  const run = compileFunction(code, ["module", "require", "__dirname"], { filename: BUNDLE });
+  try {
+    Reflect.apply(run, undefined, [module, createRequire(join(folder, BUNDLE)), folder]);
+    return { ...module.exports };
+  } catch (error) {
+    const { stack = "", message = String(error) } = Object(error) as Partial<Error>;
+    const place = placeIn(stack, code);
+    if (place !== undefined) throw mistakeAt(place.file, place.line, message);
+    throw isUsageError(error) ? error : new UsageError(`The course can't be loaded: ${message}`);
+  }
+}
+
+/** Returns what a source file exports today. @throws UsageError if it has a mistake */
+export function exportsOfSource(root: string, file: string): Record<string, unknown> {
+  const places = { entryPoints: [file], absWorkingDir: root, outdir: BUILT, tsconfigRaw: {} };
+  try {
+    const { outputFiles } = buildSync({ ...MAPPED, ...places, bundle: true, platform: "node", write: false });
+    return exportsOf(outputFiles[0].text, root);
+  } catch (error) {
+    throw mistakeIn(error);
+  }
+}
