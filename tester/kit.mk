@@ -24,7 +24,7 @@ handout: build ## write the repository for students: OUT=dir LABS=2a,2b
 	@$(RAFTLAB) handout "$(OUT)" $(if $(LABS),--labs "$(LABS)")
 
 site: build ## write the playground for browsers to .raftlab/site
-	@node $(BIN)/ts-node/dist/bin.js --transpile-only tester/build/site.ts
+	@npm run --silent build -- site.js && node .raftlab/site.js
 
 site-serve: site
 	@node $(BIN)/ts-node/dist/bin.js --transpile-only tester/build/serve-site.ts

@@ -15,7 +15,7 @@ import { labsFrom, releaseOf, type Release } from "./course/release";
 import { readingsOf } from "./handout/readings";
 import { starterOf } from "./handout/starter";
 import { handbookPages, standalone, writeHandbook, type HandbookPage } from "./handbook";
-import { projectRoot } from "../base/kit-root";
+import { kitRoot, projectRoot } from "../base/kit-root";
 import { UsageError } from "../base/usage-error";
 import { BUILT, builtPath, SITE, type OutputName } from "../base/outputs";
 import { WITH_TYPESCRIPT, WITHOUT_NODE } from "./without-node";
@@ -167,7 +167,7 @@ export async function buildSite(root: string, examplesFolder?: string, labs?: st
 }
 
 if (require.main === module)
-  buildSite(join(__dirname, "..", ".."), process.env.EXAMPLES).then(
+  buildSite(kitRoot(), process.env.EXAMPLES, process.env.LABS || undefined).then(
     (folder) => process.stdout.write(`${folder}\n`),
     (error: unknown) => {
       process.stderr.write(`${(error as Error).message}\n`);
