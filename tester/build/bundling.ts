@@ -1,5 +1,5 @@
 /** Builds files of the table with esbuild, whose options stand here and nowhere else. */
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type BuildOptions, type OutputFile } from "esbuild";
 import { BUILT, builtPath, EXTERNALS, OUTPUTS, type OutputName, type Runner } from "../base/outputs";
@@ -74,17 +74,11 @@ export async function buildOutputs(kit: string, names: readonly OutputName[], mo
 }
 
 /**
- * Bundles a program for Node with the modules of another checkout, which may lack the program itself.
- * @param program its path in this kit, and so the place from which its imports go in the other
- * @returns where it was built to: among the other's built files
+ * Bundles a program for Node from the sources of a checkout, which may be another version's.
+ * @returns where it was built to: among that checkout's built files
  */
-export async function buildAgainst(kit: string, other: string, program: string): Promise<string> {
-  const outfile = join(other, BUILT, "against.js");
-  const stdin = {
-    contents: readFileSync(join(kit, program), "utf8"),
-    resolveDir: dirname(join(other, program)),
-    loader: "ts" as const,
-  };
-  await build({ ...BUNDLING.node, stdin, absWorkingDir: other, outfile, logLevel: "warning" });
+export async function buildIn(checkout: string, program: string): Promise<string> {
+  const outfile = join(checkout, BUILT, "against.js");
+  await build({ ...BUNDLING.node, entryPoints: [program], absWorkingDir: checkout, outfile, logLevel: "warning" });
   return outfile;
 }

@@ -1,9 +1,11 @@
 /** Compares what a run costs with this kit and with another checkout: the same runs in turns, so that both meet the same machine. */
 import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { resolve } from "node:path";
-import { buildAgainst } from "../../build/bundling";
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { buildIn } from "../../build/bundling";
 import { kitRoot } from "../../base/kit-root";
+import { UsageError } from "../../base/usage-error";
 import { chooseScenarios } from "../../course/choose-tests";
 import type { Ran, Wanted } from "./runner";
 import { spreadOf } from "./spread";
@@ -15,6 +17,9 @@ const ROUNDS = 4;
 /** A scenario that takes this much longer than before is named. A quiet machine repeats a median within 5 %. */
 const SLOWER = 1.05;
 
+/** Each checkout runs its own program: where this version has it, and where version 0.2 had it. */
+const RUNNERS = ["tester/dev/bench/runner.ts", "tester/bench/runner.ts"];
+
 /** A scenario, and for each checkout the CPU time of its runs, ms. */
 interface Compared {
   lab: string;
@@ -25,7 +30,9 @@ interface Compared {
 
 /** A process that runs what this checkout has, and the names of its scenarios. */
 async function start(checkout: string): Promise<{ runner: ChildProcess; names: readonly string[] }> {
-  const runner = fork(await buildAgainst(kitRoot(), checkout, "tester/dev/bench/runner.ts"));
+  const program = RUNNERS.find((path) => existsSync(join(checkout, path)));
+  if (program === undefined) throw new UsageError(`${checkout} is no checkout of raftlab 0.2 or later.`);
+  const runner = fork(await buildIn(checkout, program));
   const [names] = (await once(runner, "message")) as [readonly string[]];
   return { runner, names };
 }
