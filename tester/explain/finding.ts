@@ -1,10 +1,10 @@
-/** What detectors find, before it is put in order and told. */
+/** Collects what the detectors find, before it is ranked. */
 import { nameOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import type { Broken, Rule as RuleWords } from "./diagnosis";
 
 /**
- * A broken rule, by its name in its protocol's table, as a detector sees it. Hints say nothing where all moves: right
- * programs may do such a thing now and then.
+ * A broken rule, by its name in its protocol's table. A hint alone is no alarm: a correct program may cause one now and
+ * then.
  */
 export interface Finding<Rule extends string = string> extends Omit<Broken, "words" | "source"> {
   rule: Rule;
@@ -13,9 +13,9 @@ export interface Finding<Rule extends string = string> extends Omit<Broken, "wor
   term?: number;
   /** It is certain only if this law was broken by the same event. */
   provenBy?: string;
-  /** Number of an event before that it goes back to. */
+  /** The number of an earlier event that it refers to. */
   earlier?: number;
-  /** What was missing on a disk has been missed already: it doesn't take another crash. */
+  /** The server has already lost what it hadn't saved, so the finding matters without another crash. */
   isMissed?: true;
 }
 
@@ -28,8 +28,8 @@ export function brokenFrom<Rule extends string>(
 }
 
 /**
- * A rule may be broken again and again, and some of these breaches may come to nothing. So many of one server are kept: the
- * first ones, and the last ones before the violation.
+ * A server may break a rule again and again, and some of these breaches have no effect. For each rule and server, only the
+ * first ones and the last ones are kept.
  */
 const FIRST_MAX = 25;
 const LAST_MAX = 25;

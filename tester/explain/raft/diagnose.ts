@@ -18,7 +18,7 @@ import { World } from "./world";
 /** Most rules that a diagnosis names. */
 const BROKEN_MAX = 6;
 
-/** What a failed run of Raft comes from. */
+/** Explains a failed run of Raft. */
 export function diagnose(events: readonly TraceEvent[], violation: Violation): Explanation {
   const { world, findings } = look(events);
   const certain = findings.all.filter((finding) => matters(finding, world, violation));
@@ -34,7 +34,7 @@ export function diagnose(events: readonly TraceEvent[], violation: Violation): E
   };
 }
 
-/** The rules broken in a run, whatever it ended with: none in a right program's. In the order of the trace. */
+/** Lists the rules that a run surely broke, in the order of the trace. A correct program breaks none. */
 export function brokenRules(events: readonly TraceEvent[]): Broken[] {
   const { findings } = look(events);
   const certain = findings.all.filter(({ isHint, provenBy }) => isHint !== true && provenBy === undefined);
@@ -53,7 +53,7 @@ const OF_ELECTION_TIMES: readonly RuleName[] = [
 ];
 /** Longer than it takes a healthy majority to elect a leader. */
 const ELECTION_US = 5_000_000;
-/** Rules whose breach costs time: it makes nothing wrong that a law of safety would see. */
+/** Breaking these rules only costs time. No law of safety can notice it. */
 const OF_TIME: readonly RuleName[] = [...OF_ELECTION_TIMES, "requests-are-answered", "next-index-backs-up"];
 
 /** Whether a breach can have led to the violation. */
@@ -68,8 +68,8 @@ function matters(finding: Finding, { events }: World, violation: Violation): boo
 const OF_LEADERS_WORK: readonly string[] = ["agreement", "operation", "longest-wait", "end"];
 
 /**
- * Whether elections at another time could have kept a violation away. That isn't so for an error in the code, nor where
- * commands weren't served although somebody had led for some time and nobody changed term or role.
+ * Whether other election times could have prevented the violation. They couldn't prevent an error in the code. Nor do they
+ * explain commands that weren't served while one server led steadily.
  */
 function mayComeOfElections(events: readonly TraceEvent[], violation: Violation): boolean {
   const { law } = violation;
@@ -88,7 +88,7 @@ function isSteady(events: readonly TraceEvent[], { atUs }: Violation): boolean {
   return [...states.values()].includes(true);
 }
 
-/** Whether it has come to something, if it matters only after a crash. */
+/** Whether a finding had an effect. An unsaved state has one only if the server crashes. */
 function isFelt({ rule, servers, n, isMissed: isKnown }: Finding, events: readonly TraceEvent[]): boolean {
   return !OF_CRASHES.includes(rule) || isKnown === true || isMissed(events, servers[0], n);
 }

@@ -31,7 +31,7 @@ export interface SeenCall {
   isSettled?: true;
   /** Whether its answer reached its sender. */
   isReturned?: true;
-  /** When it reached its handler, and what the server was then; `isMerged`: it came in a pause, with others maybe. */
+  /** How the request reached its handler. */
   delivery?: Delivery;
 }
 
@@ -67,7 +67,7 @@ export interface Seen extends Standing {
   /** Last save, and the snapshot on disk. */
   save?: EventOf<"save">;
   snapshot?: string;
-  /** Nobody saves anything in this run, as in many programs before lab 2C: what a log holds is unknown. */
+  /** No server saves anything in this run, as in many programs before lab 2C. The logs are unknown then. */
   savesNothing: boolean;
   /** The tester has called `kill`. */
   isKilled: boolean;

@@ -36,14 +36,14 @@ export class World {
   readonly seen = new Map<NodeId, Seen>();
   readonly calls = new Map<number, SeenCall>();
   readonly items: readonly (Turn | TraceEvent)[];
-  /** Whether votes and successes are told in replies that can be read; while none is seen, they may be. */
+  /** Whether the replies to votes and to entries can be read. True if there are none. */
   hasVotes = true;
   hasSuccesses = true;
   /** Some entries can't be read, and so nobody knows what a success confirms. */
   hasGaps = false;
   /** Which of Figure 2's requests can be read in this run. */
   readonly sees = { vote: false, append: false };
-  /** Requests of Figure 2 that were sent at all, and saves that could be read or not. */
+  /** How many requests could be read, and how many saves could or couldn't. */
   requests = 0;
   saves = { read: 0, unread: 0 };
 
@@ -81,17 +81,17 @@ export class World {
     return this.readings.savedStates.mayTellCommit(state, index);
   }
 
-  /** What a call of one server to another asks for; `undefined` for another message, and for what can't be read. */
+  /** Returns a call's request, or undefined if it can't be read or isn't one of Figure 2. */
   requestOf({ call }: Pick<EventOf<"send">, "call">): RaftRequest | undefined {
     return this.readings.messages.requestOf(call);
   }
 
-  /** What an answer to such a call says; nothing where that can't be read. */
+  /** Returns what an answer says. The parts that can't be read are undefined. */
   replyOf(answer: Pick<EventOf<"answer">, "call" | "reply">): RaftReply {
     return this.readings.replies.read(answer);
   }
 
-  /** Whether answers are messages of their own: a refusal may be silence, and what comes late is heard, too. */
+  /** Whether answers are separate messages. Then silence may be a refusal, and late answers arrive too. */
   get isOneWay(): boolean {
     return this.readings.isOneWay;
   }
@@ -316,7 +316,7 @@ export class World {
     else told.forget();
   }
 
-  /** Entries that aren't answered in their turn may have changed the log all the same: some answers can't be read. */
+  /** Forgets the reported log if entries got no answer in their turn. They may have changed the log anyway. */
   private doubtEntries({ trigger, waited }: Turn, { told }: Seen): void {
     const calls = [trigger, ...waited].map((each) => (each.kind === "deliver" ? this.calls.get(each.call) : undefined));
     const isOpen = calls.some((call) => {

@@ -9,15 +9,15 @@ import type { Seen, SeenCall } from "../seen";
 import type { World } from "../world";
 import type { AppendRequest } from "../message";
 
-/** What is looked at of a run in which nothing moves: its last seconds, µs. */
+/** The hints look only at this much of a run's end. */
 const TAIL_US = 2_000_000;
 /** No election timeout is shorter: it must be longer than a message takes there and back, µs. */
 const TIMEOUT_MIN_US = 50_000;
 /** What comes more often than this keeps an election timer from running out, µs. */
 const OFTEN_US = 300_000;
-/** So often the same in vain is no chance. */
+/** This many failed attempts at the same thing are no accident. */
 const AGAIN = 3;
-/** So many elections at the same pace are no chance either, where timeouts are drawn from a few steps of a ticker. */
+/** This many elections at the same pace are no accident, even if a coarse ticker measures the timeouts. */
 const ELECTIONS = 10;
 /** Timers fire up to a millisecond late, µs. */
 const SAME_US = 2_000;
@@ -58,7 +58,7 @@ class ProgressHints {
     return this.findings.name(id);
   }
 
-  /** Elections begin after the same time, again and again. */
+  /** Finds election timeouts that are always the same. */
   timeouts(): void {
     const armed = new Map<string, number>();
     const delays: EventOf<"arm">["delayUs"][] = [];
@@ -71,7 +71,7 @@ class ProgressHints {
       const delay = armed.get(`${event.server} ${event.timer}`);
       if (isElection && delay !== undefined) delays.push(delay);
     });
-    // A shorter one looks whether an election is due; when it is, that is decided elsewhere.
+    // A shorter timer only checks whether an election is due.
     if (delays.length < AGAIN || new Set(delays).size > 1 || delays[0] < TIMEOUT_MIN_US) return this.pace();
     const what = `all ${delays.length} elections begin after the same timeout of ${Math.round(delays[0] / 1000)} ms`;
     const { n, atUs } = this.violation;
@@ -122,7 +122,7 @@ class ProgressHints {
     }
   }
 
-  /** Who led when an event happened, if nobody stood for election in between. */
+  /** Returns the leader at an event, unless a server has stood for election since it won. */
   private reignAt(n: number, but: NodeId): EventOf<"state"> | undefined {
     for (let i = n - 1; i >= 0; i--) {
       const event = this.world.events[i];
@@ -148,7 +148,7 @@ class ProgressHints {
       const stood = requests
         .filter(({ send, request }) => send.server === server.id && request!.kind === "vote")
         .at(-1);
-      // Whatever a server sends that doesn't lead, it may be how it stands.
+      // Any message from a server that doesn't lead may be a request for a vote.
       const spoke = this.calls.filter(({ send }) => send.server === server.id).at(-1)?.send;
       // A leader that can't be read may be of any term.
       const led = this.calls
@@ -173,8 +173,8 @@ class ProgressHints {
   }
 
   /**
-   * A server that has led stands for election no more, while all others do again and again, whatever they are sent: its own timer
-   * has ended with its reign.
+   * Finds a former leader that never stands again, while all other servers do so repeatedly. It didn't restart its election
+   * timer when it stepped down.
    */
   deposed(): void {
     for (const server of this.up.filter(({ isLeader, led }) => !isLeader && led.size > 0)) {
@@ -215,7 +215,7 @@ class ProgressHints {
       .at(-1);
   }
 
-  /** When a server was begun, woken or changed last. */
+  /** Returns the event at which a server last booted, resumed, or changed its term or role. */
   private lastChange(id: NodeId): TraceEvent | undefined {
     const kinds: readonly TraceEvent["kind"][] = ["state", "boot", "pause", "resume"];
     return this.world.events
@@ -345,7 +345,7 @@ class ProgressHints {
       const what = `${to} tells ${from} that it has entries up to index ${claim.upTo} when it has been sent them up to index ${claim.sent}, and then refuses what comes after index ${last}`;
       return this.add("match-index-is-acknowledged", claim.at, [id, leader.id], what);
     }
-    // A follower that has lost what it had confirmed leaves its leader no way back.
+    // If the follower has lost an entry that it had confirmed, the leader isn't to blame.
     if (hasConfirmed(this.world, id, last)) return;
     const what = `${from} sends ${to} entries after index ${last}, is refused, and sends them after index ${last} again`;
     const isGone = leader.disk !== undefined && disk !== undefined && leader.disk.base > lastIndex(disk);

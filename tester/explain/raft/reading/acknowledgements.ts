@@ -1,4 +1,4 @@
-/** Reads messages that acknowledge entries some time after these came as the answers to the messages that brought them. */
+/** Some followers acknowledge entries later, in separate messages. This reads such a message as the answer to the entries. */
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
 import { isTurn, turnsOf } from "../../../engine/trace/turns";
@@ -16,7 +16,7 @@ interface Candidate {
   form: string;
   /** Its whole numbers by their paths. */
   numbers: ReadonlyMap<string, number>;
-  /** For those that are the end of a message which the leader has sent: its call. */
+  /** By path, for each number that is the last index of a leader's message: that message's call. */
   ends: ReadonlyMap<string, number>;
   /** The message that ends last. */
   last: { end: number; call: number };
@@ -29,8 +29,8 @@ interface Reading {
 }
 
 /**
- * The trace with each acknowledgement in place of the empty reply to the last message that ends at the same index. It is one
- * if its number is always such an end, and if leaders commit up to there when it reaches them.
+ * Returns the trace with each acknowledgement in place of the empty reply to the last message that ends at its index. A
+ * message is an acknowledgement if its number is always such an end, and leaders commit up to there when they get it.
  */
 export function withAcknowledgements(
   events: readonly TraceEvent[],

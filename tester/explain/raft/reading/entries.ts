@@ -7,7 +7,7 @@ import { commonest, isInteger, isObject, valueAt, type List } from "./json";
 const COMMAND = /^(command|cmd|data|value|payload|op|operation|entry)$/i;
 const TERM = /^(.*term|t)$/i;
 
-/** Shares of the evidence that a reading must explain: a wrong program may contradict it now and then. */
+/** A reading must explain this share of the evidence. A wrong program may contradict it now and then. */
 const MOST = 0.8;
 
 /** How a program writes an entry: the paths of its fields, or positions in a tuple. */
@@ -18,7 +18,7 @@ export interface EntryShape {
   code?: "text" | "unknown" | undefined;
 }
 
-/** Its own fields, and then those of the objects in them: a command may stand in a wrapper. */
+/** Lists an item's fields, and then those of the objects in them. A command may stand in a wrapper. */
 function fieldsOf(item: unknown): [name: string, value: unknown][] {
   if (typeof item !== "object" || item === null) return [];
   const own = Object.entries(item) as [string, unknown][];
@@ -30,7 +30,7 @@ function fieldsOf(item: unknown): [name: string, value: unknown][] {
   return [...own, ...nested];
 }
 
-/** Learns it from lists that may hold entries. `undefined` where terms and commands don't stand side by side. */
+/** Learns the shape of entries from lists that may hold some. Returns undefined if no item has both a term and a command. */
 export function entryShapeOf(lists: readonly List[], evidence: Evidence): EntryShape | undefined {
   const items = lists.flatMap((list) => list.items.map(([, item]) => item));
   const plain = provenBy(items, evidence, (value) => value);
@@ -93,7 +93,7 @@ export function commandOf(item: unknown, { command, code }: EntryShape): unknown
   return code === "text" ? decoded(value) : value;
 }
 
-/** The field that holds nothing but what servers were asked to take, and more than one of it. */
+/** Finds the field that holds only commands that were started, and more than one of them. */
 function startedIn(items: readonly unknown[], names: ReadonlySet<string>, evidence: Evidence): string | undefined {
   const found = [...names].filter((name) => {
     const values = items.map((item) => valueAt(item, name));
@@ -105,7 +105,7 @@ function startedIn(items: readonly unknown[], names: ReadonlySet<string>, eviden
   return found.length === 1 ? found[0] : undefined;
 }
 
-/** An entry of that shape; `undefined` for what is none. */
+/** Reads an entry of that shape. Returns undefined for any other item. */
 export function entryOf(item: unknown, shape: EntryShape): SeenEntry | undefined {
   if (typeof item !== "object" || item === null) return undefined;
   const [own, value] = [valueAt(item, shape.term), commandOf(item, shape)];
@@ -113,7 +113,7 @@ export function entryOf(item: unknown, shape: EntryShape): SeenEntry | undefined
   return { term: own, command: value === undefined ? undefined : JSON.stringify(value) };
 }
 
-/** What to add to a position of this list for the index there, as its commands show it; `undefined` where none does. */
+/** Returns the offset from a position in this list to its index, or undefined if no command shows it. */
 export function shiftOf({ items }: List, shape: EntryShape, evidence: Evidence): number | undefined {
   const shifts = items.flatMap(([position, item]) => {
     const index = evidence.indexOf(commandOf(item, shape));
@@ -123,8 +123,8 @@ export function shiftOf({ items }: List, shape: EntryShape, evidence: Evidence):
 }
 
 /**
- * Whether commands stand where the run shows them, in most of these rows of entries: the last test of a reading, whatever
- * it was found by. A wrong program may put some at a wrong index.
+ * Whether most of these rows have their commands at the indices that the run shows. Every reading must pass this check. A
+ * wrong program may misplace a few commands.
  */
 export function isBorneOut(
   rows: readonly { first: number; entries: readonly SeenEntry[] }[],

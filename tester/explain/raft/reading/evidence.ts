@@ -6,8 +6,8 @@ import type { Turn } from "../../../engine/trace/turns";
 const TELLING_LENGTH = 4;
 
 /**
- * What a run proves whatever shapes its program uses: which command stands at which index and is of which term, and what
- * term a server was in. Shapes of messages and saved states are read by it.
+ * The facts that a run proves whatever shapes its program uses: the index and term of each command, and each server's term.
+ * The readers learn the shapes of messages and saved states from these facts.
  */
 export class Evidence {
   /** All commands that servers were asked to take, however short. */
@@ -146,12 +146,12 @@ export class Evidence {
     return indices?.size === 1 ? [...indices][0] : undefined;
   }
 
-  /** Whether some server was asked to take it: a weak hint where it is short, as any number may be. */
+  /** Whether a server was asked to take this value. That proves little for a short value such as a number. */
   wasStarted(value: unknown): boolean {
     return value !== undefined && this.started.has(canonicalOf(value));
   }
 
-  /** Whether any command was long enough to be known again. */
+  /** Whether any command was long enough to be recognized. */
   get knowsCommands(): boolean {
     return this.indices.size > 0;
   }

@@ -94,7 +94,7 @@ export class Messages {
     return [...this.shapes.values()].some(({ commit }) => typeof commit === "string");
   }
 
-  /** Whether leaders send messages of this kind, too. What they never send can bring no entries. */
+  /** Whether leaders send this kind of message, too. If they don't, it can't carry entries. */
   isOfLeaders(call: number): boolean {
     return this.formsOfLeaders.has(this.forms.get(call)!);
   }
@@ -159,7 +159,7 @@ export class Messages {
   }
 }
 
-/** Where a run has one term only, several numbers may be it: then it is the one that requests of all forms have. */
+/** In a run with one term, several fields may equal the term. The term is then the field that all forms of request share. */
 function commonTermName(readers: readonly (readonly [form: string, reader: RequestReader])[]): string | undefined {
   const [first = [], ...others] = readers.map(([, reader]) => reader.termNames());
   const common = [...new Set(first)].filter((name) => others.every((names) => names.includes(name)));
@@ -175,7 +175,7 @@ function lastOf(index: number, term: number): LogEnd {
   return { index, term: Math.max(0, term) };
 }
 
-/** What servers send each other, with what each had saved last. */
+/** Lists the messages between servers, each with its sender's last save. */
 function samplesOf(
   events: readonly TraceEvent[],
   servers: number,
@@ -195,7 +195,7 @@ function samplesOf(
 
 const nothing = (): undefined => undefined;
 
-/** Most states are never looked at, and some often. */
+/** Reads each state only when it is needed, and only once. */
 function once<T>(work: () => T): () => T {
   let done: { value: T } | undefined;
   return () => (done ??= { value: work() }).value;

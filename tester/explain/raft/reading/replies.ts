@@ -1,4 +1,4 @@
-/** Reads what servers answer each other: a yes or a no, and a term, whatever these are called. */
+/** Reads the yes or no and the term of an answer, whatever the program calls them. */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
 import { endOf, type RaftReply, type RaftRequest } from "../message";
@@ -28,7 +28,7 @@ interface Shape {
   term?: string | undefined;
   /** Where the verdict stands, and which values, as JSON, are a yes or a no. */
   verdict?: { path: string; values: ReadonlyMap<string, boolean> } | undefined;
-  /** There a number is no flag, whatever its name: it isn't only 0 and 1, or 0 was a yes. */
+  /** Paths whose numbers are no flags, whatever their names: they have other values than 0 and 1, or 0 was a yes. */
   numbers?: ReadonlySet<string> | undefined;
   /** Where an answer says for whom its server has voted, and how much that number lies above the server's place. */
   voted?: { path: string; above: number } | undefined;
@@ -43,24 +43,20 @@ interface ReadReply {
   isYes: boolean | undefined;
   /** Its server's term. */
   term: number | undefined;
-  /** Where the request ends that it answers. */
+  /** The last index of the request. */
   end: number | undefined;
   /** Who asked for a vote. */
   candidate: NodeId | undefined;
 }
 
-/** What of the servers' requests must be known to read answers. */
+/** What the reader of answers must know about the requests. */
 export interface Requests {
   /** By call. */
   requestOf(call: number): RaftRequest | undefined;
   formOf(call: number): string | undefined;
 }
 
-/**
- * A verdict is found by its usual name, or by what came of it: the last vote before a candidate leads was a yes, and so was
- * what made a leader commit; a vote asked for in an earlier term is refused, and so is what makes the leader go back in its
- * log.
- */
+/** Finds the field with the yes or no by its usual name, or by the answers whose meaning is proven (proven-answers.ts). */
 export class Replies {
   private readonly shapes = new Map<string, Shape>();
   private readonly texts = new Map<JsonText, ReadonlyMap<string, unknown>>();
@@ -203,8 +199,8 @@ function upToIn(all: readonly ReadReply[], shape: Shape): Shape["upTo"] {
 }
 
 /**
- * Without a yes that is a number: in an answer of a later term, the number that says where to go on in the log is as empty as
- * after a yes.
+ * Forgets the numbers that seemed to mean yes. A hint on where to go on in the log has the same empty value after a yes and
+ * in a refusal of a later term.
  */
 function certain(shape: Shape): Shape {
   if (shape.verdict === undefined) return shape;
@@ -229,7 +225,7 @@ function verdictOf(scalars: ReadonlyMap<string, unknown>, { verdict, numbers }: 
   return booleans.length === 1 ? scalars.get(booleans[0]) === false : undefined;
 }
 
-/** Whether a verdict that other answers have shown is one in all these, too. */
+/** Whether a yes-or-no field that was learned from other answers also fits all of these. */
 function fits({ verdict }: Shape, all: readonly ReadReply[]): boolean {
   return (
     verdict !== undefined && all.every(({ scalars }) => verdict.values.has(JSON.stringify(scalars.get(verdict.path))))
