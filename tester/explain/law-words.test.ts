@@ -1,6 +1,5 @@
 import { DEMANDS } from "../laws/demands";
 import { judge } from "../laws/law";
-import { lawsWith } from "../laws/laws";
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { runEvent } from "../engine/trace/run-event.fixture";
 import { wordsOfLaw } from "./law-words";
@@ -8,9 +7,9 @@ import { lawsOf, protocolOf, protocols } from "../protocols/protocols";
 
 const own = protocols.filter(({ lawWords }) => lawWords !== undefined);
 
-test.each(own)("$title has words for laws and demands that there are", ({ laws, lawWords }) => {
-  const known = new Set([...lawsWith(laws).map(({ name }) => name), ...Object.keys(DEMANDS)]);
-  expect(Object.keys(lawWords!).filter((name) => !known.has(name))).toEqual([]);
+test.each(own)("$title has words for laws and demands that there are", ({ lawWords }) => {
+  const { title: unknown } = wordsOfLaw("no-such-law");
+  expect(Object.keys(lawWords!).filter((name) => wordsOfLaw(name).title === unknown)).toEqual([]);
 });
 
 test.each(own)("no law of $title says that it stands in Raft's paper", (protocol) => {

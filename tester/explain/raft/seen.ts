@@ -2,7 +2,7 @@
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { RaftReply, RaftRequest } from "./message";
 import type { Saved } from "./saved-state";
-import { ToldLog } from "./reported-log";
+import type { ToldLog } from "./reported-log";
 import type { Turn } from "../../engine/trace/turns";
 
 /** What a server was at one instant. */

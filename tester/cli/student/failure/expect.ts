@@ -36,8 +36,8 @@ function readOne(text: string, token: string): Partial<Identity> {
 }
 
 function readSaved(file: string, token: string): Partial<Identity> {
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- slow to load, and needed here alone
   const { resultsSchema } =
+    // eslint-disable-next-line @typescript-eslint/no-require-imports -- slow to load, and needed here alone
     require("../../../report/results-schema") as typeof import("../../../report/results-schema");
   const read = parseStored(resultsSchema, parsedJson(typedText(file, SAVED_BYTES_MOST)));
   if (!read.success) throw new UsageError(`${file} is not a file that --json wrote ("format": "raftlab/results/1").`);

@@ -70,8 +70,8 @@ async function inProcess(
   { run, scenario }: ReturnType<typeof chooseRun>,
   choose: ChooseHandedEvent | undefined,
 ): Promise<SuiteResult> {
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- the simulator is loaded only where it is run
   const { runInProcess } =
+    // eslint-disable-next-line @typescript-eslint/no-require-imports -- the simulator is loaded only where it is run
     require("../../../run/debugger/in-process") as typeof import("../../../run/debugger/in-process");
   return runInProcess(impl, scenario, run.seed, run.edits, { choose, protocol: run.protocol });
 }
