@@ -1,23 +1,12 @@
 /** Long work on one program after the other that can be interrupted: a file keeps what is done. */
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import pLimit from "p-limit";
 import { interruptSignal } from "../../../tester/cli/interrupt";
 import { progressOn } from "../../../tester/report/terminal/progress";
 import { kitIdentity } from "../../../tester/run/kit-identity";
 import { EXIT } from "../../../tester/run/outcome";
 import { jsonFile } from "../../../tester/base/text/json";
-
-/** What the file holds: results of one kit, by the names of what was worked on. */
-interface Kept<Result> {
-  kit: string;
-  results: Record<string, Result>;
-}
-
-function keptIn<Result>(file: string): Kept<Result> {
-  const kit = kitIdentity().hash;
-  const before = existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Kept<Result>) : undefined;
-  return before?.kit === kit ? before : { kit, results: {} };
-}
+import { Checkpoint } from "../../../tester/base/checkpoint";
 
 /**
  * Works on each thing whose result the file doesn't have, and writes each result down at once. Ctrl-C ends it, and the same
@@ -26,14 +15,15 @@ function keptIn<Result>(file: string): Kept<Result> {
  * @param atOnce how many are worked on at the same time
  * @returns the results so far, in the order of `names`
  */
-export async function resumed<Result>(
+async function resumed<Result>(
   file: string,
   names: readonly string[],
   work: (name: string, signal: AbortSignal) => Promise<Result | undefined>,
   atOnce = 1,
 ): Promise<Result[]> {
   const signal = interruptSignal();
-  const kept = keptIn<Result>(file);
+  const checkpoint = new Checkpoint<{ results: Record<string, Result> }>(file, kitIdentity().hash);
+  const kept = checkpoint.read() ?? { results: {} };
   const progress = progressOn(process.stderr, "programs");
   const limit = pLimit(atOnce);
   const one = async (name: string): Promise<void> => {
@@ -41,7 +31,7 @@ export async function resumed<Result>(
     const result = await work(name, signal);
     if (result === undefined || signal.aborted) return;
     kept.results[name] = result;
-    writeFileSync(file, jsonFile(kept));
+    checkpoint.write(kept);
     progress.update(Object.keys(kept.results).length, names.length);
   };
   await Promise.all(names.map((name) => limit(() => one(name))));
