@@ -9,6 +9,7 @@ import { builtPath, outputsOf, SITE } from "../../base/outputs";
 import { buildOutputs } from "../../build/bundling";
 import { folderWith } from "../../build/course/course.fixture";
 import { filesAt } from "../../build/course/lab-files";
+import { longTest } from "../../dev/sample.fixture";
 import { FORMAT_NAMES } from "../../grade/formats/formats";
 import { toyRaft } from "../../run/toy.fixture";
 import { runNode } from "../command.fixture";
@@ -136,14 +137,11 @@ test("the hidden test counts, and only the instructor sees it", async () => {
 });
 
 // Packing the site takes half a minute, and needs xz to be read.
-(process.env.WHOLE === undefined ? test.skip : test)(
-  "the site has neither the hidden test nor later labs",
-  async () => {
-    expect(await raftlab("site", "--labs", "2a")).toMatchObject({ code: 0 });
-    const site = join(kit, SITE);
-    expect(leaksIn(site)).toEqual([]);
-    expect(filesAt(site, "labs").filter((path) => !path.startsWith("labs/2a/"))).toEqual([]);
-    const worker = unpacked(join(site, "playground-worker.js.packed"));
-    expect(["our-own", "snapshot-rpc"].filter((name) => worker.includes(name))).toEqual(["our-own"]);
-  },
-);
+longTest("the site has neither the hidden test nor later labs", async () => {
+  expect(await raftlab("site", "--labs", "2a")).toMatchObject({ code: 0 });
+  const site = join(kit, SITE);
+  expect(leaksIn(site)).toEqual([]);
+  expect(filesAt(site, "labs").filter((path) => !path.startsWith("labs/2a/"))).toEqual([]);
+  const worker = unpacked(join(site, "playground-worker.js.packed"));
+  expect(["our-own", "snapshot-rpc"].filter((name) => worker.includes(name))).toEqual(["our-own"]);
+});
