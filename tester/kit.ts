@@ -1,11 +1,24 @@
 /** "raftlab/kit": what labs, their scenarios and their laws are written with. A submission can't import it. */
-export { law } from "./course/lab-law";
-export { lab, worth } from "./course/lab-part";
-export { scenario, type ScenarioContext } from "./course/scenario";
-export { service } from "./course/service";
+
+// Definitions.
+export { scenario, type ScenarioContext, type ScenarioData, type ScenarioDefinition } from "./course/scenario";
+export { law, type LawContext, type LawFinding, type LawHandlers } from "./course/lab-law";
+export { lab, worth, type LabDefinition, type LabPart } from "./course/lab-part";
+export { service, type Service, type ServiceDefinition } from "./course/service";
+export type { ServiceModel } from "./laws/service-model";
 export { keyValueLaw } from "./laws/key-value-law";
-export { argumentsOf, resultOf } from "./engine/trace/operations";
+
+// For scripts.
+export { checkHistory, gradeClass, run } from "./run/library";
+export type { ClassOptions, HistoryOptions, HistoryResult, RunResult, SubmissionGrade } from "./run/library";
+
+// What a law sees.
 export type { Json } from "./api";
+export type { EventOf, TraceEvent } from "./engine/trace/event";
+export { argumentsOf, resultOf } from "./engine/trace/operations";
+
+// Servers and clerks.
+export type { Clients } from "./engine/cluster/clients";
 export type { Clerk } from "./engine/cluster/clerk";
 export type { Started } from "./engine/cluster/host";
 export type { NodeId } from "./engine/trace/event";

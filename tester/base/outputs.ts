@@ -48,6 +48,9 @@ const TABLE = {
   "reporter.js": { entry: "tester/cli/jest/reporter.ts", runner: "node", shippedIn: FOR_JEST },
   "sequencer.js": { entry: "tester/cli/jest/sequencer.ts", runner: "node", shippedIn: FOR_JEST },
   "api.js": { entry: "tester/api.ts", runner: "node", shippedIn: FOR_STUDENTS },
+  // raftlab/kit for scripts, and what its run, checkHistory and gradeClass load.
+  "kit.js": { entry: "tester/cli/library/kit-entry.ts", runner: "node", shippedIn: ["kit"] },
+  "library.js": { entry: "tester/cli/library/library.ts", runner: "node", shippedIn: ["kit"] },
   // Pages.
   "history-page.js": { entry: "tester/history/report/page/main.ts", runner: "page", shippedIn: FOR_STUDENTS },
   "history-page.css": { entry: "tester/history/report/page/page.css", runner: "page", shippedIn: FOR_STUDENTS },

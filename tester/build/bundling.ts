@@ -7,6 +7,7 @@ import { findLabs, type LabFiles } from "./course/lab-files";
 import { withLabs } from "./course/lab-list";
 import { hashKit } from "./kit-hashes";
 import { jsonFile } from "../base/text/json";
+import { withOldPaths } from "./course/old-paths";
 
 /** How a file is bundled for what runs it. */
 const BUNDLING = {
@@ -43,7 +44,7 @@ export async function bundled(
   more: BuildOptions = {},
   parts: readonly LabFiles[] = findLabs(kit),
 ): Promise<OutputFile[]> {
-  const plugins = [...(more.plugins ?? []), withLabs(kit, parts)];
+  const plugins = [...(more.plugins ?? []), withLabs(kit, parts), withOldPaths(kit)];
   const built = (Object.keys(BUNDLING) as Runner[]).map(async (runner) => {
     const own = names.filter((name) => OUTPUTS[name].runner === runner);
     const entryPoints = own.map((name) => ({ in: OUTPUTS[name].entry, out: name.replace(/\.\w+$/, "") }));

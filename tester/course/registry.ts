@@ -28,7 +28,12 @@ export function isLab(name: string): boolean {
 /** @throws Error if there is no such lab part */
 export function labPart(name: string): LabPart {
   if (!isLab(name)) throw new Error(`there is no lab part "${name}"`);
-  return currentCourse().parts[name];
+  const { parts } = currentCourse();
+  const part = parts[name];
+  if (part.role === "raft" || part.service !== undefined) return part;
+  // A record of version 0.2 names only the role, and means the service that other parts have under this name.
+  const service = Object.values(parts).find((each) => each.service?.interface.name === part.role)?.service;
+  return service === undefined ? part : { ...part, service };
 }
 
 /** The protocol that servers speak in a lab part, unless a command names another. An unknown part has the default. */

@@ -47,11 +47,11 @@ export interface ServiceDefinition<State> {
 
 /** A service that lab parts can name. */
 export interface Service {
-  /** What a submission must export. */
+  /** @internal What a submission must export. */
   interface: ServiceInterface;
   /** The law that judges the clerks' answers. */
   law: Law;
-  /** As in the definition. */
+  /** @internal As in the definition. */
   walk: Walk | undefined;
 }
 

@@ -5,20 +5,22 @@ import type { Breach } from "./violation";
 /** What a fold says about an event that breaks its law. */
 export type Finding = Pick<Breach, "servers" | "what" | "expected" | "got"> & Partial<Breach>;
 
-/** One law: its words, and a fold over the trace that finds its first breach. */
+/** A law: something that holds at every event of every run of a correct program. */
 export interface Law {
-  /** Its file's name in checks/. */
+  /** Its name in JSON reports. */
   name: string;
+  /** The law in a few words. */
   title: string;
   /** Section of the paper, or `""`. */
   source: string;
   /** One likely cause, shown after "Often:". */
   often: string;
-  /** The events that its fold looks at; all of them if absent. */
+  /** @internal The events that its fold looks at; all of them if absent. */
   kinds?: readonly TraceEvent["kind"][] | undefined;
   /**
    * A fresh fold for one run: takes each event in order, answers with the breach. `before` is told each event first, and
    * says who can know of what by then.
+   * @internal
    */
   fold(run: EventOf<"run">, before: HappenedBefore): (event: TraceEvent) => Finding | undefined;
 }

@@ -105,6 +105,7 @@ export const POINTS = {
   },
 } as const satisfies { [point: string]: PointWords };
 
+/** What a test can be about. A run passes only if it shows this. */
 export type Point = keyof typeof POINTS;
 
 /** Follows entries from the term in which they are taken to the majority that applies them. */

@@ -76,9 +76,13 @@ function historyIn(file: string, name: string, model: ModelName | "auto"): Parse
     if (error instanceof FileError) return error;
     throw error;
   }
+  return parsed(bytes, model, () => sayAside(line`${shownLine(name)} is not UTF-8, so it is read as Windows-1252.`));
+}
+
+/** @param onGuess is called if the encoding had to be guessed */
+function parsed(bytes: Uint8Array, model: ModelName | "auto", onGuess?: () => void): ParsedHistory {
   const { encoding, pieces } = decodeInPieces(bytes);
-  // It is the only encoding that is guessed.
-  if (encoding === "windows-1252") sayAside(line`${shownLine(name)} is not UTF-8, so it is read as Windows-1252.`);
+  if (encoding === "windows-1252") onGuess?.();
   const reader = new HistoryReader(model);
   for (const piece of pieces) {
     reader.feed(piece);
@@ -104,14 +108,26 @@ function tellNonsense(
   history?: ParsedHistory,
 ): number {
   for (const sentence of sentences) sayAside(line`raftlab: ${shown(sentence)}`);
-  const headline = "Unknown: the history can't be understood, so it was not checked.";
-  sayAside(shown(headline));
-  if (json !== undefined) {
-    const results = { file, model: history?.name ?? "auto", verdict: "unknown", headline, sentences } as const;
-    const none = { clock: history?.clock ?? "line", operations: 0, parts: [], problems: history?.problems ?? [] };
-    writeJson(json, { format: "raftlab/history/1", exitCode: EXIT.unknown, ...results, ...none });
-  }
+  const results = resultsOfNonsense(file, sentences, history);
+  sayAside(shown(results.headline));
+  if (json !== undefined) writeJson(json, results);
   return EXIT.unknown;
+}
+
+function resultsOfNonsense(file: string, sentences: string[], history?: ParsedHistory): HistoryResults {
+  const headline = "Unknown: the history can't be understood, so it was not checked.";
+  const results = { file, model: history?.name ?? "auto", verdict: "unknown", headline, sentences } as const;
+  const none = { clock: history?.clock ?? "line", operations: 0, parts: [], problems: history?.problems ?? [] };
+  return { format: "raftlab/history/1", exitCode: EXIT.unknown, ...results, ...none };
+}
+
+/** The same check for a script: it prints nothing. @throws FileError if the file can't be read */
+export function historyResults(file: string | Uint8Array, model: string, steps = BUDGET.steps): HistoryResults {
+  const [name, bytes] = typeof file === "string" ? [file, readFileUpTo(file, FILE_MOST)] : ["the history", file];
+  const history = parsed(bytes, modelOf(model));
+  const nonsense = nonsenseIn(name, history);
+  if (nonsense.length > 0) return resultsOfNonsense(name, nonsense, history);
+  return resultsOf(judgedHistory(name, history, { ...BUDGET, steps }));
 }
 
 function resultsOf(report: HistoryReport): HistoryResults {

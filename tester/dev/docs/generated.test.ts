@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { helps } from "../../cli/help.fixture";
 import { kitRoot } from "../../base/kit-root";
 import { commandsPage, withRooms } from "./generated";
+import { apiPage, surfaceOf } from "./api-page";
 
 const root = kitRoot();
 const ARCHITECTURE = join(root, "docs", "internals", "architecture.md");
@@ -35,4 +36,11 @@ test("the glossary has at most 45 words, each once", () => {
   expect(words.length).toBeGreaterThan(20);
   expect(words.length).toBeLessThanOrEqual(45);
   expect(new Set(words).size).toBe(words.length);
+});
+
+test("docs/extending/api.md shows the surface of raftlab/kit, in which every name has a comment", () => {
+  const surface = surfaceOf(root);
+  expect(surface.map(({ name }) => name)).toEqual(expect.arrayContaining(["scenario", "gradeClass", "Happening"]));
+  expectPage(join(root, "docs", "extending", "api.md"), apiPage(surface));
+  expect(surface.filter(({ comment }) => comment === "").map(({ name }) => name)).toEqual([]);
 });

@@ -15,7 +15,6 @@ export class Clerk {
   /** How long its longest operation took so far, ms. */
   longestMs = 0;
 
-  /** @internal */
   constructor(
     /** Its number in events and faults. */
     readonly id: NodeId,

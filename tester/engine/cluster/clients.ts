@@ -17,7 +17,6 @@ import type { Demands } from "./demands";
 export class Clients {
   private readonly clerks: Clerk[] = [];
 
-  /** @internal */
   constructor(
     private readonly cluster: ClusterEngine,
     private readonly demands: Demands,

@@ -21,6 +21,7 @@ export const FAULT_KINDS = [
   /** Raft hands a snapshot up, because it was far behind or has restarted with one. */
   "snapshot",
 ] as const;
+/** A kind of fault that a scenario can promise. */
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
 /** How often each kind happened. */

@@ -23,6 +23,7 @@ type MessageEdit = (typeof MESSAGE_EDITS)[keyof typeof MESSAGE_EDITS];
 
 /** The parts of a scenario that an edit may leave out, by the letters of {@link EDITS_FORM}. */
 const SCENARIO_EDITS = { f: "fault", c: "command", w: "wait" } as const;
+/** A kind of step that shrinking can leave out of a scenario. */
 export type ScenarioPart = (typeof SCENARIO_EDITS)[keyof typeof SCENARIO_EDITS];
 const LETTER_OF = { fault: "f", command: "c", wait: "w" } as const;
 

@@ -69,6 +69,7 @@ export function isEndless({ how }: Thrown): boolean {
 export const NETWORK_FAULTS = ["disconnect", "partition", "cut", "echo"] as const;
 /** These faults, the verbs that undo them, and those that only prepare a fault. */
 export const FAULT_VERBS = [...NETWORK_FAULTS, "reconnect", "heal", "mend", "hold", "release", "network"] as const;
+/** What a scenario did to the network. */
 export type FaultVerb = (typeof FAULT_VERBS)[number];
 
 /** What a scenario can demand of a cluster. laws/demands.ts has the words. */
@@ -90,6 +91,7 @@ export const DEMAND_NAMES = [
   "operation-speed",
   "end",
 ] as const;
+/** The name of a demand. */
 export type DemandName = (typeof DEMAND_NAMES)[number];
 
 /** What an event says, apart from its number and instant. */

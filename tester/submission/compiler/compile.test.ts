@@ -2,6 +2,10 @@ import { symlinkSync } from "node:fs";
 import { compile } from "./compile";
 import { compileFiles, DEMANDING, programOf, raftWith, withFolder } from "../../engine/realm/lone-server.fixture";
 import { showProblem } from "./problem";
+import { kitRoot } from "../../base/kit-root";
+import { MemoryTree } from "../memory-tree";
+import { Sources } from "../sources";
+import { findTypeErrors } from "../type-check/type-errors";
 
 /** The problems of a submission, as shown. */
 async function problemsOf(files: Record<string, string>, role: "raft" | "kv" = "raft"): Promise<string[]> {
@@ -145,4 +149,12 @@ describe("the program", () => {
     const files = { "server.ts": "export class KVServer {}", "client.ts": "export class Clerk {}" };
     expect((await programOf(files, "kv")).files).toEqual(["client.ts", "server.ts"]);
   });
+});
+
+test("a submission that imports the kit is refused by the compiler and by the type check, in the same words", async () => {
+  const files = { "raft.ts": `import { scenario } from "raftlab/kit";\nscenario;` };
+  const sentence = `imports "raftlab/kit", which is for tests; a submission may import only "raftlab" and its own files`;
+  expect(await problemsOf(files)).toEqual([expect.stringContaining(sentence)]);
+  const { diagnostics } = findTypeErrors(new Sources(new MemoryTree(files)), "raft", DEMANDING.replica, kitRoot());
+  expect(diagnostics).toMatchObject([{ file: "raft.ts", line: 1, text: sentence }]);
 });

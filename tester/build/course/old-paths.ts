@@ -1,0 +1,35 @@
+/** Lets tests, laws and lab parts that were written for version 0.2 import the tester by the paths of that version. */
+import { existsSync, realpathSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
+import type { Plugin } from "esbuild";
+
+/** Old paths from the kit's folder, each with its new one. The first whose file exists counts. */
+const MOVED: readonly [old: RegExp, now: string][] = [
+  [/^tester\/(net|cluster|trace|faults)\//, "tester/engine/$1/"],
+  [/^tester\/checks\//, "tester/laws/"],
+  [/^tester\/scenarios\/(scenario|lab-part)$/, "tester/course/$1"],
+  [/^tester\/scenarios\/steer$/, "tester/kit"],
+  [/^tester\/scenarios\/([\w-]+)\//, "labs/$1/scenarios/"],
+  [/^tester\/scenarios\//, "labs/shared/"],
+];
+
+/** Imports that may be old ones. Each match costs esbuild a call, so this leaves out most of the kit's own. */
+const MAY_BE_OLD = /^(\.\.\/)+(tester\/)?(net|cluster|trace|faults|checks|scenarios)\/|^\.\.?\/(scenario|steer|law)$/;
+
+export function withOldPaths(kit: string): Plugin {
+  const root = realpathSync(kit);
+  const fileAt = (path: string): string => join(root, `${path}.ts`);
+  // A scenario in the old folder reaches the shared steps by any name in the folder above it.
+  const filter = existsSync(join(root, "tester", "scenarios")) ? /^\.\.?\// : MAY_BE_OLD;
+  return {
+    name: "old-paths",
+    setup(build) {
+      build.onResolve({ filter }, ({ path, resolveDir }) => {
+        const wanted = relative(root, resolve(resolveDir, path)).replaceAll("\\", "/");
+        const moved = MOVED.filter(([old]) => old.test(wanted)).map(([old, now]) => fileAt(wanted.replace(old, now)));
+        const found = moved.find((file) => existsSync(file));
+        return found === undefined || existsSync(fileAt(wanted)) ? undefined : { path: found };
+      });
+    },
+  };
+}

@@ -1,0 +1,88 @@
+/** Plays one run for a script, in the script's own process. */
+import { UsageError } from "../../base/usage-error";
+import { checkLab } from "../../course/choose-tests";
+import { checkValue } from "../../course/definition";
+import { carriedFrom, lab, type LabPart } from "../../course/lab-part";
+import { defaultProtocol, labPart } from "../../course/registry";
+import { isScenario, type Scenario, type ScenarioDefinition } from "../../course/scenario";
+import { parseToken } from "../../course/token";
+import { LoadedProgram } from "../../engine/realm/realm";
+import { explain } from "../../explain/explain";
+import { failureText } from "../../report/failure";
+import { paintFor } from "../../report/terminal/paint";
+import { interfaceOf } from "../../run/gate/compile";
+import type { Library, RunResult } from "../../run/library";
+import { runOnce } from "../../run/run";
+import { compile } from "../../submission/compiler/compile";
+import { showProblem } from "../../submission/compiler/problem";
+import { chooseProtocol, chooseRun } from "../choose";
+
+/** The name of a scenario that a script brings along, and of its lab part. */
+const SCRIPT = "script";
+
+/** Everything that a run depends on, apart from the submission. */
+interface Asked {
+  scenario: Scenario;
+  protocol: string;
+  seed: number;
+  edits: string;
+}
+
+function named(test: string): Asked {
+  const { run, scenario } = chooseRun(parseToken(`${test}/1`) === undefined ? test : `${test}/1`);
+  return { ...run, scenario };
+}
+
+function given(test: ScenarioDefinition, part: string | LabPart = lab({ title: "a script" })): Asked {
+  checkValue("run", "the test", test, { wanted: "a token, a test's name or a scenario", fits: isScenario });
+  if (typeof part === "string") checkLab(part);
+  const [name, own] = typeof part === "string" ? [part, labPart(part)] : [SCRIPT, part];
+  const protocol = own.protocol === "raft" ? defaultProtocol() : chooseProtocol(own.protocol)!;
+  return { scenario: { ...test, ...carriedFrom(own), lab: name, name: SCRIPT }, protocol, seed: 1, edits: "" };
+}
+
+async function play(submission: string, { scenario, protocol, seed, edits }: Asked): Promise<RunResult> {
+  const compiled = await compile(submission, scenario.service ?? "raft", interfaceOf(protocol));
+  if (!compiled.ok) throw new UsageError(`${submission} doesn't compile: ${showProblem(compiled.problems[0])}`);
+  const { outcome, trace } = await runOnce(new LoadedProgram(compiled.program), scenario, seed, edits);
+  const { verdict, token, violation, reason = "", traceHash } = outcome;
+  const account = violation && explain({ shown: outcome, trace: trace.jsonl() });
+  const text = account === undefined ? reason : failureText(account, { paint: paintFor(false), impl: submission });
+  // No command can replay a script's own scenario.
+  const message = scenario.name === SCRIPT ? text.replace(/\n\n {2}Replay: .*$/, "") : text;
+  return { verdict, token, violation, message, events: trace.events, traceHash };
+}
+
+/** A submission's dates are in UTC, as in a child process. */
+async function inUtc(action: () => Promise<RunResult>): Promise<RunResult> {
+  const zone = process.env.TZ;
+  process.env.TZ = "UTC";
+  try {
+    return await action();
+  } finally {
+    if (zone === undefined) delete process.env.TZ;
+    else process.env.TZ = zone;
+  }
+}
+
+/** The run before. Realms share the microtasks of their process, so only one run may go on at a time. */
+let latest: Promise<unknown> = Promise.resolve();
+
+export const runInTurn: Library["run"] = (submission, test, seed, part) => {
+  if (typeof test === "string" && part !== undefined)
+    throw new UsageError(`"${test}" names its own lab part, so leave out the fourth argument of run.`);
+  const asked = typeof test === "string" ? named(test) : given(test, part);
+  asked.seed = seed ?? asked.seed;
+  checkValue("run", "the submission", submission, {
+    wanted: "the path of a folder",
+    fits: (path) => typeof path === "string",
+  });
+  checkValue("run", "the seed", asked.seed, {
+    wanted: "a whole number from 0 on",
+    fits: (value) => Number.isSafeInteger(value) && (value as number) >= 0,
+  });
+  const result = latest.then(() => inUtc(() => play(submission, asked)));
+  // The caller gets the rejection through `result`.
+  latest = result.catch(() => undefined);
+  return result;
+};

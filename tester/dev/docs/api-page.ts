@@ -1,0 +1,151 @@
+/** Writes docs/extending/api.md: each export of raftlab/kit, and each type that these mention, with its doc comment. */
+import { join } from "node:path";
+import ts from "typescript";
+
+/** One name of the surface. */
+export interface Entry {
+  name: string;
+  isExported: boolean;
+  isType: boolean;
+  comment: string;
+  /** Its declaration, without bodies and private members. */
+  code: string;
+}
+
+function isInternal(node: ts.Declaration): boolean {
+  const isPrivate = (ts.getCombinedModifierFlags(node) & ts.ModifierFlags.Private) !== 0;
+  return isPrivate || ts.getJSDocTags(node).some(({ tagName }) => tagName.text === "internal");
+}
+
+/** The doc comment as it is written, or `""`. */
+function rawComment(node: ts.Node): string {
+  return ts.getJSDocCommentsAndTags(node).filter(ts.isJSDoc).at(-1)?.getText() ?? "";
+}
+
+function proseOf(node: ts.Node): string {
+  return rawComment(node)
+    .replace(/^\/\*\*|\*\/$/g, "")
+    .replace(/^ *\*? ?/gm, "")
+    .replace(/\{@link (\S+?)\}/g, "`$1`")
+    .replace(/^@param (\w+)/gm, "- `$1`:")
+    .replace(/^@(throws|returns)/gm, "- It $1")
+    .replace(/^- /m, "\n- ")
+    .trim();
+}
+
+class Surface {
+  readonly entries = new Map<ts.Symbol, Entry>();
+
+  constructor(private readonly program: ts.Program) {}
+
+  private get checker(): ts.TypeChecker {
+    return this.program.getTypeChecker();
+  }
+
+  /** Adds a symbol of the kit, unless it is known, and returns its declaration. */
+  add(alias: ts.Symbol, isExported: boolean): ts.Declaration | undefined {
+    const symbol = alias.flags & ts.SymbolFlags.Alias ? this.checker.getAliasedSymbol(alias) : alias;
+    const node = symbol.declarations?.[0];
+    if (node === undefined || this.entries.has(symbol) || ts.isTypeParameterDeclaration(node)) return undefined;
+    if (node.getSourceFile().fileName.includes("/node_modules/")) return undefined;
+    const isType = !ts.isFunctionDeclaration(node) && !ts.isVariableDeclaration(node);
+    this.entries.set(symbol, { name: alias.name, isExported, isType, comment: proseOf(node), code: this.codeOf(node) });
+    return node;
+  }
+
+  /** Adds the types that a declaration shows, and those that they show. */
+  addMentions(node: ts.Node): void {
+    if (ts.isBlock(node) || ts.isConstructorDeclaration(node)) return;
+    if ((ts.isClassElement(node) || ts.isTypeElement(node)) && isInternal(node)) return;
+    if (ts.isVariableDeclaration(node)) return node.type && this.addMentions(node.type);
+    const name = ts.isExpressionWithTypeArguments(node)
+      ? node.expression
+      : (node as Partial<ts.TypeReferenceNode>).typeName;
+    const symbol = name && this.checker.getSymbolAtLocation(name);
+    const added = symbol && this.add(symbol, false);
+    if (added !== undefined) this.addMentions(added);
+    ts.forEachChild(node, (child) => this.addMentions(child));
+  }
+
+  private codeOf(node: ts.Declaration): string {
+    if (ts.isFunctionDeclaration(node)) return this.headOf(node);
+    if (ts.isVariableDeclaration(node)) return `const ${node.name.getText()}: ${this.typeOf(node)}`;
+    if (ts.isClassDeclaration(node)) return this.classOf(node);
+    // A union that is computed from a table means nothing without the table.
+    if (ts.isTypeAliasDeclaration(node) && /\btypeof\b/.test(node.type.getText()) && !node.getText().includes("\n"))
+      return `type ${node.name.text} = ${this.show(this.checker.getTypeAtLocation(node))};`;
+    const members = ts.isInterfaceDeclaration(node) ? node.members.filter(isInternal) : [];
+    return members.reduce(
+      (code, member) => code.replace(member.getFullText(), ""),
+      node.getText().replace(/^export /, ""),
+    );
+  }
+
+  private headOf(node: ts.FunctionLikeDeclaration): string {
+    const head = node.getSourceFile().text.slice(node.getStart(), node.body?.getStart());
+    return `${head.replace(/^(export )?(async )?/, "").trimEnd()};`;
+  }
+
+  /** Scenarios get instances, and never construct one. */
+  private classOf({ name, members }: ts.ClassDeclaration): string {
+    const parameters = members.filter(ts.isConstructorDeclaration).flatMap((made) => [...made.parameters]);
+    const fields = parameters.filter((each) => ts.isParameterPropertyDeclaration(each, each.parent));
+    const shown = [...fields, ...members].filter((each) => !ts.isConstructorDeclaration(each) && !isInternal(each));
+    const lines = shown.map((member) => {
+      const isMethod = ts.isMethodDeclaration(member) || ts.isGetAccessorDeclaration(member);
+      const code = isMethod ? this.headOf(member) : `${member.name!.getText()}: ${this.typeOf(member)}`;
+      return `  ${rawComment(member)}\n  ${code}`;
+    });
+    return `interface ${name!.text} {\n${lines.join("\n")}\n}`;
+  }
+
+  /** A constant's value isn't a part of the surface: a course's settings change some. */
+  private typeOf(node: ts.Declaration): string {
+    const written = (node as ts.VariableDeclaration).type?.getText();
+    return `${written ?? this.show(this.checker.getBaseTypeOfLiteralType(this.checker.getTypeAtLocation(node)))};`;
+  }
+
+  private show(type: ts.Type): string {
+    // The checker orders a union by the order in which it met the members.
+    if (type.isUnion() && type.types.every((each) => each.isStringLiteral()))
+      return type.types
+        .map((each) => JSON.stringify(each.value))
+        .sort()
+        .join(" | ");
+    return this.checker.typeToString(type, undefined, ts.TypeFormatFlags.NoTruncation);
+  }
+}
+
+/** Returns the surface of the kit in `root`: the exports in their order, and then the types that they mention. */
+export function surfaceOf(root: string): Entry[] {
+  const file = join(root, "tester", "kit.ts");
+  const options = { strict: true, module: ts.ModuleKind.Node16, lib: ["lib.es2022.d.ts"], types: [] };
+  const program = ts.createProgram([file], options);
+  const checker = program.getTypeChecker();
+  const surface = new Surface(program);
+  const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)!)!);
+  for (const node of exported.flatMap((symbol) => surface.add(symbol, true) ?? [])) surface.addMentions(node);
+  return [...surface.entries.values()];
+}
+
+export function apiPage(entries: readonly Entry[]): string {
+  const section = (title: string, some: readonly Entry[]): string[] => [
+    `## ${title}`,
+    ...some.flatMap(({ name, comment, code }) => [`### ${name}`, comment, `\`\`\`ts\n${code}\n\`\`\``]),
+  ];
+  const byName = (some: Entry[]): Entry[] => some.sort((a, b) => (a.name < b.name ? -1 : 1));
+  const parts = [
+    "# The API: raftlab/kit",
+    "`make docs` writes this page from the code, and a test compares the two. So every change of the API shows here.\n" +
+      "Start with [a test](a-test.md), [a law](a-law.md) or [a lab part](a-lab.md).",
+    "<!-- prettier-ignore-start -->",
+    ...section(
+      "Functions and values",
+      entries.filter(({ isType }) => !isType),
+    ),
+    ...section("Types", byName(entries.filter(({ isType, isExported }) => isType && isExported))),
+    ...section("Types that these mention", byName(entries.filter(({ isExported }) => !isExported))),
+    "<!-- prettier-ignore-end -->",
+  ];
+  return `${parts.filter((part) => part !== "").join("\n\n")}\n`.replaceAll("\r\n", "\n");
+}
