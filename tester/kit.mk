@@ -73,8 +73,8 @@ messages: build
 OLD_WRONG := grade% quick matrix classic% gain search vr% px%
 SERIES = $(patsubst right%,correct,$(if $(filter $(OLD_WRONG),$(ONLY)),wrong,$(ONLY)))
 
-trust: build ## measure the tests for the trust page: MINUTES=100
-	@$(if $(filter oracle engines,$(ONLY)),$(MAKE) $(ONLY),$(TOOLS) trust $(call option,--minutes,$(MINUTES)) $(call option,--only,$(SERIES)))
+trust: $(if $(filter engines,$(ONLY)),site,build) ## measure the tests for the trust page: MINUTES=100
+	@$(if $(filter oracle engines,$(ONLY)),$(TOOLS) $(ONLY),$(TOOLS) trust $(call option,--minutes,$(MINUTES)) $(call option,--only,$(SERIES)))
 
 tools: build ## list the other measurements and generators
 	@$(TOOLS) $(ARGS)

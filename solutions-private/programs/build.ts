@@ -1,3 +1,4 @@
+/** Writes and compiles programs of the bank. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";

@@ -1,3 +1,4 @@
+/** The kinds of programs in the bank, each kept as its changes to a correct one. */
 import { protocolOf } from "../../tester/protocols/protocols";
 import type { RuleName as RuleOfPx } from "../../tester/explain/px/rule";
 import type { RuleName as RuleOfRaft } from "../../tester/explain/raft/rule";

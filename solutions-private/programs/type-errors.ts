@@ -1,3 +1,4 @@
+/** Type-checks programs of the bank as submissions. */
 import { join } from "node:path";
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { kitRoot } from "../../tester/base/kit-root";

@@ -1,3 +1,4 @@
+/** Counts the points that a fake earns. */
 import { scenariosOf } from "../../../tester/course/registry";
 import { nameOfCell } from "./matrix/cell";
 import type { Fake } from "../../programs/change";

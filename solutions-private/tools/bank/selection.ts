@@ -1,3 +1,4 @@
+/** Turns the options of `raftlab mutants` into the programs and runs to make. */
 import { type Lab, labNames, labsAbout, protocolOfLab } from "../../../tester/course/registry";
 import type { MutantsOptions } from "../../../tester/cli/instructor/mutants";
 import { nearest, UsageError } from "../../../tester/base/usage-error";

@@ -72,7 +72,8 @@ ${defectsText(evidence)}
   takes hundreds of runs. If a correct program fails in your class, that is a bug in the kit: please report its token.
 - **Fakes** deserve a few points. For example, a single server needs no messages. The table counts only the other points.
 - **The diagnosis** explains a wrong Raft's first failing run. In all other cases of its two rows, it first names a rule that
-  the program breaks. It was developed with most of these programs, so expect less for others. It never changes a grade.
+  the program breaks. A hint counts as naming a rule. The diagnosis was developed with many of these programs, so expect less
+  for others. It never changes a grade.
 - **The oracle** is a small specification of Raft's safety that shares no code with the laws. Both judge the same traces.
 
 ## Bugs that are new to the tests

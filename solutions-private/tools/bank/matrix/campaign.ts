@@ -1,3 +1,4 @@
+/** Plays many programs side by side, and resumes from a journal. */
 import { createHash } from "node:crypto";
 import pLimit from "p-limit";
 import type { Role } from "../../../../tester/submission/compiler/compile";

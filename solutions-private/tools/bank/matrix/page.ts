@@ -1,3 +1,4 @@
+/** Draws a matrix as a page. */
 import { labNames } from "../../../../tester/course/registry";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

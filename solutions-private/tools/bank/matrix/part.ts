@@ -1,3 +1,4 @@
+/** Plans the runs of a program, in parts of which one child process makes each. */
 import { defaultProtocol, type Lab, labPart, labNames, labsAbout } from "../../../../tester/course/registry";
 import type { Role } from "../../../../tester/submission/compiler/compile";
 import { seedsFor, type SeedChoice } from "../../../../tester/course/tiers";

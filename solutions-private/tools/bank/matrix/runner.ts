@@ -1,3 +1,4 @@
+/** Makes a program's runs in a child process, and counts the kills. */
 import type { Program } from "../../../../tester/engine/realm/program";
 import type { RunOutcome } from "../../../../tester/run/outcome";
 import { RUN_CPU_LIMIT_MS } from "../../../../tester/run/limits";
@@ -41,7 +42,7 @@ export function play(program: Program, runs: readonly PlannedRun[], manner: Mann
 }
 
 /** Makes a program's runs, in a child that a runaway takes with it. The child stays until {@link Player.stop}. */
-export class Player {
+class Player {
   private runner: ChildRunner | undefined;
 
   readonly stop = (): void => {

@@ -1,3 +1,4 @@
+/** Prints a matrix for a terminal. */
 import type { Paint } from "../../../../tester/report/terminal/paint";
 import { line, shown } from "../../../../tester/base/text/shown";
 import { nameOfCell } from "./cell";

@@ -1,3 +1,4 @@
+/** Sums up played programs into a matrix. */
 import type { Scenario } from "../../../../tester/course/scenario";
 import { nameOfCell, type Cell } from "./cell";
 import type { Mutant, Variant } from "../../../programs/change";
