@@ -166,11 +166,28 @@ describe("in a course", () => {
 
   test("the dates of files change nothing", async () => {
     const before = kits();
-    const later = new Date(Date.now() + 60_000);
+    const later = new Date("2100-01-01");
     for (const folder of [course, join(course, ".raftlab", "kits", before[0])])
       utimesSync(join(folder, "raftlab.config.ts"), later, later);
     expect(await installed(course, `bundle gradescope ${join(top, "grader.zip")} --labs 2a`)).toMatchObject(PASSED);
     expect(kits()).toEqual(before);
+  });
+
+  test("a kit whose settings differ from the built ones refuses, as a checkout does", async () => {
+    const kit = join(course, ".raftlab", "kits", kits()[0]);
+    const settings = textOf(kit, "raftlab.config.ts");
+    folderWith({ "raftlab.config.ts": settings.replace('"credit": "all"', '"credit": "fraction"') }, kit);
+    const { stderr } = await runNode([join(kit, ".raftlab", "cli.js"), "bundle", "gradescope", join(top, "no.zip")]);
+    folderWith({ "raftlab.config.ts": settings }, kit);
+    expect(stderr).toContain("raftlab.config.ts has changed.");
+  });
+
+  test("a script that imports raftlab/kit has the course's tests", async () => {
+    const script = `import { run } from "raftlab/kit";
+      console.log((await run(process.argv[2], "2a/${hiddenName}/1")).verdict);`;
+    folderWith({ "tools/try.mjs": script }, course);
+    const printed = await runNode([join(course, "tools", "try.mjs"), join(submissions, "right")], { cwd: top });
+    expect(printed).toEqual({ code: 0, stdout: "pass\n", stderr: "" });
   });
 
   test("mutants says where the answers are", async () => {
