@@ -25,7 +25,7 @@ IMPL_OPTION = $(if $(IMPL),--impl "$(IMPL)")
 # The date of a folder changes when a file is added to it or removed.
 SOURCES := $(shell find tester labs \( -name '*.ts' -o -name '*.css' -o -name '*.json' \) ! -name '*.test.ts'; find labs -type d)
 INSTALLED := node_modules/.raftlab-installed
-NPM_CI := npm ci --ignore-scripts --no-audit --no-fund
+NPM_CI := npm ci --include=dev --ignore-scripts --no-audit --no-fund
 BUILT := .raftlab/built
 # The parts of labs/, and the labs that they belong to: 2a, 2b and 2.
 PARTS := $(shell ls labs/*/lab.ts | sed -E 's|labs/(.*)/.*|\1|; p; s/([0-9])[a-z]$$|-[0-9]$$/\1/' | sort -u)
