@@ -7,6 +7,8 @@ export default {
     "tester/build/{build,lab-scripts,serve-site}.ts",
     // What without-node.ts puts in the place of other files.
     "tester/playground/node/*.ts",
+    // The build finds these by their folders.
+    "labs/*/{lab.ts,{scenarios,hidden,laws}/*.ts}",
     "{labs,tester,solutions-private}/**/*.test.ts",
   ],
   // Submissions are read as text, and so are files that test the realm's types.
