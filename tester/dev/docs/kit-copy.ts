@@ -24,7 +24,7 @@ export class KitCopy {
 
   /** Takes over what the kit's own folder has built, as if `make build` had been run here. */
   takeBuild(): void {
-    const own = readdirSync(join(kitRoot(), ".raftlab")).filter((name) => /\.(js|css)$/.test(name));
+    const own = readdirSync(join(kitRoot(), ".raftlab")).filter((name) => /\.(js|css)$|^hashes\.json$/.test(name));
     mkdirSync(join(this.root, ".raftlab"));
     for (const name of own) cpSync(join(kitRoot(), ".raftlab", name), join(this.root, ".raftlab", name));
     rmSync(join(this.root, "node_modules", ".raftlab-installed"), { force: true });

@@ -18,6 +18,15 @@ export function recipeIn(page: string): Step[] {
   }));
 }
 
+/** Returns the examples of a page that name their file in the first line, as steps. */
+export function examplesIn(page: string): Step[] {
+  return [...page.matchAll(/^```ts\n(\/\/ (labs\/\S+)\n[\s\S]*?)^```/gm)].map(([, block, file]) => ({
+    verb: "Create",
+    file,
+    block,
+  }));
+}
+
 /** Follows a recipe in a copy of the kit. @throws Error where a file isn't as the recipe says */
 export function follow(root: string, recipe: readonly Step[]): void {
   for (const { verb, file, block } of recipe) {
@@ -30,7 +39,7 @@ export function follow(root: string, recipe: readonly Step[]): void {
 }
 
 /** New lines go after the last known line, and before there is one, to the top of the file. */
-export function changed(text: string, diff: string): string {
+function changed(text: string, diff: string): string {
   const lines = text.split("\n");
   let at = 0;
   for (const each of diff.trimEnd().split("\n")) {

@@ -1,0 +1,87 @@
+/** Follows the examples of docs/extending and docs/internals/changing-the-kit.md in one copy of the kit, and uses them. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { kitRoot } from "../../base/kit-root";
+import { toyRaft } from "../../run/toy.fixture";
+import { sampleOf } from "../sample.fixture";
+import { KitCopy } from "./kit-copy";
+import { examplesIn, follow, recipeIn } from "./recipe";
+
+const read = (page: string): string => readFileSync(join(kitRoot(), "docs", page), "utf8");
+const recipe = [
+  ...readdirSync(join(kitRoot(), "docs", "extending")).flatMap((page) => examplesIn(read(`extending/${page}`))),
+  ...recipeIn(read("internals/changing-the-kit.md")),
+];
+const copy = new KitCopy();
+
+/** A test that uses the new fault. */
+const SEVERED = `import { reliable, scenario } from "raftlab/kit";
+
+export default scenario(
+  "severed",
+  { points: 2, shows: ["election"], servers: 3, network: reliable, promises: ["sever"] },
+  async ({ cluster }) => {
+    cluster.sever(0, 1);
+    await cluster.sleep(10);
+  },
+);
+`;
+
+function raftlab(...args: readonly string[]): string {
+  const { stdout, stderr } = spawnSync(process.execPath, [join(".raftlab", "cli.js"), ...args], {
+    cwd: copy.root,
+    encoding: "utf8",
+    env: { ...process.env, NO_COLOR: "1" },
+  });
+  return stdout + stderr;
+}
+
+function addToy(name: string, text: string): void {
+  mkdirSync(join(copy.root, name));
+  writeFileSync(join(copy.root, name, "raft.ts"), text);
+}
+
+beforeAll(() => {
+  follow(copy.root, recipe);
+  writeFileSync(join(copy.root, "labs", "2b", "scenarios", "severed.ts"), SEVERED);
+  for (const lab of ["4a", "zab-1"]) writeFileSync(join(copy.root, "labs", lab, "README.md"), `# Lab ${lab}\n`);
+  addToy("idle", toyRaft(""));
+  addToy("bold", toyRaft("").replace("isLeader: false };", "isLeader: true };"));
+  execFileSync("npm", ["run", "--silent", "build"], { cwd: copy.root });
+});
+afterAll(() => copy.remove());
+
+test("all types are right", () => {
+  const files = recipe.map(({ file }) => file);
+  writeFileSync(
+    join(copy.root, "tsconfig.recipes.json"),
+    JSON.stringify({ extends: "./tsconfig.json", files, include: [] }),
+  );
+  const tsc = [join("node_modules", "typescript-native", "bin", "tsc"), "--noEmit", "-p", "tsconfig.recipes.json"];
+  const { stdout, status } = spawnSync(process.execPath, tsc, { cwd: copy.root, encoding: "utf8" });
+  expect({ stdout, status }).toEqual({ stdout: "", status: 0 });
+});
+
+const REFERENCE = join(kitRoot(), "solutions-private", "reference");
+const ONE_TEST = "--labs 2a/lone-server --seeds 1 --sandbox none".split(" ");
+
+/** A command, and what it prints if the example works. */
+const USES: [title: string, args: string[], printed: RegExp][] = [
+  [
+    "the reference passes the test and both laws",
+    ["replay", "2a/leaders-cut-off-in-turn/1", "--impl", REFERENCE],
+    /^Passed/m,
+  ],
+  [
+    "the format is written",
+    ["grade-one", "idle", "--write", "plain-points=-", ...ONE_TEST],
+    /a cluster of one: 0 of \d\n/,
+  ],
+  ["both lab parts have their tests", ["list", "4a", "zab-1"], /4a\/two-clerks +100 [^]+zab-1\/basic-agreement +60 /],
+  ["the law is broken", ["replay", "2a/lone-server/1", "--impl", "bold"], /Nobody leads term 0/],
+  ["the service asks for its files", ["test", "4a", "--impl", "idle"], /counter\.ts/],
+  ["the fault happens", ["replay", "2b/severed/1", "--impl", "idle", "--log"], /sever S0, S1/],
+];
+
+test.each(sampleOf(USES, 2))("%s", (_title, args, printed) => expect(raftlab(...args)).toMatch(printed));
