@@ -14,11 +14,11 @@ test.each(pagesOf(root))("%s links to pages and sections that exist", (page) => 
 test("sources cite pages and sections that exist", () => {
   const own = ["tester", "labs", "starter", "solutions-private/tools", "solutions-private/programs/mutants"];
   const files = own.flatMap((folder) => sourcesUnder(root, folder));
-  // This test names pages that don't exist.
+  // This test names pages that don't exist, and other tests write hidden ones.
   const dead = files
     .filter((file) => file !== "tester/build/doc-page.test.ts")
     .flatMap((file) => deadEnds(root, citationsIn(read(file))).map((end) => `${file}: ${end}`));
-  expect(dead).toEqual([]);
+  expect(dead.filter((end) => !end.includes("/hidden/"))).toEqual([]);
 });
 
 test("a page or a section that isn't there is found", () => {

@@ -42,7 +42,7 @@ export function linksOf(page: string, text: string): Citation[] {
   }));
 }
 
-/** The pages that a source names by their path, as `docs/instructors/trust.md#search`, or by a name in capitals, as `SECURITY.md`. */
+/** The pages that a source names by their path, as `docs/students/limits.md#time-limits`, or by a name in capitals, as `SECURITY.md`. */
 export function citationsIn(text: string): Citation[] {
   const cited = /(?<![\w./-])((?:docs|labs)\/[\w./-]+\.md|[A-Z]{3,}\.md)(?:#([\w-]+))?/g;
   return [...text.matchAll(cited)].map(([, page, anchor]) => ({ page, anchor }));

@@ -37,11 +37,11 @@ test.each(pagesOf(root).filter((page) => /^(SECURITY|docs\/(internals|reference|
 
 test("paths are found in prose, up to a placeholder, and without those that the page creates", () => {
   const page = [
-    "See `tester/a.ts`, labs/2a/README.md. Or `labs/2b/hidden/NAME.ts`, `labs/<part>/` and `../labs/x`.",
+    "See `tester/a.ts`, labs/2a/README.md. Or `labs/2b/scenarios/NAME.ts`, `labs/<part>/` and `../labs/x`.",
     "Create `labs/2b/new.ts`:",
     "```ts\n// tester/b.ts\n```",
   ];
-  expect(pathsIn(page.join("\n\n"))).toEqual(["tester/a.ts", "labs/2a/README.md", "labs/2b/hidden"]);
+  expect(pathsIn(page.join("\n\n"))).toEqual(["tester/a.ts", "labs/2a/README.md", "labs/2b/scenarios"]);
 });
 
 test("a command or an option that isn't there is found", () => {

@@ -1,21 +1,27 @@
 /** What a page mentions of the kit: paths of the repository, and commands with their options. */
 import type { Command } from "commander";
 
-/** A path from the top of the repository. With a placeholder, such as `labs/<part>/` or `NAME.ts`, it ends before that. */
+/** A path from the top of the repository. With a placeholder, such as `labs/PART/` or `NAME.ts`, it ends before that. */
 const PATH = /(?<![\w./-])(?:tester|labs|docs|starter|solutions-private|\.ci|\.vscode)(?:\/[\w.-]+)+/g;
+
+/** Whether the page asks its reader to create the file. Only a course has hidden tests. */
+function isTheReaders(page: string, path: string): boolean {
+  return page.includes(`Create \`${path}\``) || /\/hidden\b/.test(path);
+}
 
 /** Returns the paths that a page names in its prose. Blocks of code may show files that the reader has yet to write. */
 export function pathsIn(page: string): string[] {
   const prose = page.replace(/^```[\s\S]*?^```/gm, "").replace(/\]\([^)]*\)/g, "]");
-  const created = [...page.matchAll(/^Create `([^`]+)`/gm)].map(([, path]) => path);
   return [...prose.matchAll(PATH)]
     .map(([path]) => path.replace(/\/(?!README|UPDATE)[A-Z]{2,}.*|\.+$/, ""))
-    .filter((path) => !created.includes(path));
+    .filter((path) => !isTheReaders(page, path));
 }
 
 /** Returns the source files that a page names by the end of their path, such as `sim/random.ts`. */
 export function shortPathsIn(page: string): string[] {
-  return [...page.matchAll(/`(\w[\w-]*(?:\/[a-z\d.-]+)+\.ts)`/g)].map(([, path]) => path);
+  return [...page.matchAll(/`(\w[\w-]*(?:\/[a-z\d.-]+)+\.ts)`/g)]
+    .map(([, path]) => path)
+    .filter((path) => !isTheReaders(page, path));
 }
 
 /** Returns the words after `raftlab` of each command on a page, in blocks and in the text. */

@@ -11,7 +11,7 @@ interface Allowance {
 }
 
 /**
- * Deterministic budgets (docs/internals/determinism.md#budgets): a runaway program ends at the same event on every
+ * Deterministic budgets (docs/students/limits.md): a runaway program ends at the same event on every
  * machine. Each limit is about twenty times what the busiest correct program needed, one with a 1 ms ticker and a call
  * for each entry.
  */
