@@ -16,13 +16,13 @@ const examples = ["a-test", "a-law", "a-lab", "a-protocol"].flatMap((page) =>
   ]),
 );
 
-/** The reference's store as a counter, with the total under one key. */
+/** The reference's store as a counter, with the total under one key, and each clerk's last result under its name. */
 function counter(isNew: string): string {
   const server = reference("server.ts")
     .replace("class KVServer", "class Counter")
     .replace("request > (this.lastRequest.get(clerk) ?? 0)", isNew)
-    .replace("before + value", "String(Number(before) + Number(value))")
-    .replace('return "";', "return this.store.get(key)!;");
+    .replace("before + value);", "String(Number(before) + Number(value))).set(clerk, this.store.get(key)!);")
+    .replace('return "";', "return this.store.get(clerk)!;");
   const client = `${reference("client.ts").replace("./server", "./counter").replace("KVServer", "Counter")}
     export class CounterClient extends Clerk {
       add = async (amount: number) => Number(await this["operate"]("append", "", String(amount)));
@@ -63,7 +63,6 @@ test("the reference passes the hidden test under the added laws", () => {
 test("a correct counter passes its lab part, and one that repeats additions breaks the model", () => {
   expect(tested("4a", counter("request > (this.lastRequest.get(clerk) ?? 0)"))).toMatchObject({ status: 0 });
   const { status, stdout } = tested("4a", counter("request > 0"));
-  console.log(stdout);
   expect(stdout).toContain("No order of the operations on the service explains their results.");
   expect(status).toBe(1);
 });

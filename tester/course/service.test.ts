@@ -84,6 +84,7 @@ test("a counter that forgets earlier writes breaks its model", async () => {
     what: "No order of the operations on the service explains their results.",
     expected: `C1's add(6, 1) → {"total":12}`,
     got: `C1's add(6, 1) → {"total":6}`,
+    evidence: [expect.stringContaining("C0  add(2, 3)"), expect.stringContaining("C1  add(6, 1)")],
   });
 });
 

@@ -29,6 +29,8 @@ export const keyValueLaw: Law = linearizabilityLaw({
     const anomaly = anomalyOf(onKey, instantOf);
     return anomaly && { ...anomaly, often: OFTEN[anomaly.kind], n: anomaly.get.returnedAt };
   },
+  toldOf: ({ smallest }) => smallest,
+  earlier: "earlier operations on the same key",
   wordsOf({ part, smallest, stuck }, tell) {
     const gets = smallest.filter(({ input }) => input.op === "get").length;
     return {

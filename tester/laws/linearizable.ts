@@ -24,6 +24,9 @@ interface Judging<Input> {
   outputOf(ok: EventOf<"ok">, input: Input): string | undefined;
   /** Looks for a simple reason why the operations of one part aren't linearizable. */
   anomalyOf?(operations: Asked<Input>[], instantOf: (event: number) => string): Anomaly<Input> | undefined;
+  /** The operations that a failure lists, by invocation, and the words for those that it leaves out. */
+  toldOf(verdict: Not<Input>): readonly Asked<Input>[];
+  earlier: string;
   /** The words for a failure that only the search sees. */
   wordsOf(verdict: Not<Input>, tell: (operation: Asked<Input>) => string): Words;
 }
@@ -109,7 +112,7 @@ class Seen<Input> {
     const { judging } = this;
     const ofPart = [...this.operations.values()].filter(({ input }) => judging.model.partOf(input) === verdict.part);
     const anomaly = judging.anomalyOf?.(ofPart, (event) => this.instantOf(event));
-    const told = anomaly?.operations ?? verdict.smallest;
+    const told = anomaly?.operations ?? judging.toldOf(verdict);
     // The wrong answer came long before the run's end perhaps.
     const n = anomaly?.n ?? Math.max(...told.map(({ invokedAt, returnedAt }) => returnedAt ?? invokedAt));
     const { what, expected, got } =
@@ -127,7 +130,7 @@ class Seen<Input> {
     const shown = told.slice(-EVIDENCE_LINES);
     const lines = shown.map((each) => `${this.spanOf(each)}  ${each.client}  ${this.tell(each)}`);
     const earlier = told.length - shown.length;
-    return earlier === 0 ? lines : [`and ${earlier} earlier operations on the same key, then:`, ...lines];
+    return earlier === 0 ? lines : [`and ${earlier} ${this.judging.earlier}, then:`, ...lines];
   }
 
   private spanOf({ invokedAt, returnedAt }: Asked<Input>): string {

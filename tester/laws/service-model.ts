@@ -72,6 +72,9 @@ export function linearizableAs<State>(name: string, model: ServiceModel<State>):
       const result = resultOf(ok);
       return model.isUncertain?.(result, op) ? undefined : canonical(JSON.stringify(result));
     },
+    // Without insight into the model, hardly any operation can be left out. So the list ends where the best order does.
+    toldOf: ({ prefix, stuck }) => [...prefix, ...stuck].sort((a, b) => a.invokedAt - b.invokedAt),
+    earlier: "earlier operations",
     wordsOf({ part, prefix, stuck }, tell) {
       const state = prefix.reduce((before, { input }) => stepOf(model, before, input).state, initial);
       const answered = stuck.filter(({ output }) => output !== undefined);
