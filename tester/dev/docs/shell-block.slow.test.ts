@@ -27,7 +27,8 @@ const DETOURS: [RegExp, string][] = [
   // make starts jest, and jest the command, which reads the same variables.
   [/^make test-(\w+(?:-\d)?) (.*=.*)$/, "$2 node .raftlab/cli.js test $1 --variables"],
 ];
-const gone = new Set<string>();
+// npx builds the kit again, so only `make test-long` goes that way.
+const gone = new Set(process.env.WHOLE === undefined ? [DETOURS[0][1]] : []);
 
 function withoutDetour(command: string): string {
   const detour = DETOURS.find(([pattern]) => pattern.test(command));
