@@ -27,6 +27,8 @@ const TSCONFIG = {
     noEmit: true,
     skipLibCheck: true,
     types: ["node"],
+    // A linked checkout keeps its packages to itself.
+    typeRoots: ["node_modules/@types", "node_modules/raftlab/node_modules/@types"],
   },
   include: [SETTINGS_FILE, "labs"],
 };
