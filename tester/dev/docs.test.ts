@@ -28,8 +28,8 @@ describe.each(pagesOf(root))("%s", (page) => {
   });
 });
 
-test("docs/decisions says of each dependency why it is one", () => {
-  const page = readFileSync(join(root, "docs", "decisions", "README.md"), "utf8");
+test("docs/internals/decisions says of each dependency why it is one", () => {
+  const page = readFileSync(join(root, "docs", "internals", "decisions", "README.md"), "utf8");
   const table = page.slice(page.indexOf("## Dependencies"), page.indexOf("## Records"));
   const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as Record<string, object | undefined>;
   const kinds = ["dependencies", "optionalDependencies", "devDependencies", "overrides"];
@@ -39,7 +39,7 @@ test("docs/decisions says of each dependency why it is one", () => {
 });
 
 test("decisions are numbered, dated and listed, and say what would change them", () => {
-  const folder = join(root, "docs", "decisions");
+  const folder = join(root, "docs", "internals", "decisions");
   const list = readFileSync(join(folder, "README.md"), "utf8");
   const records = readdirSync(folder).filter((name) => name !== "README.md");
   expect(records.length).toBeGreaterThan(20);

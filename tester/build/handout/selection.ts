@@ -1,4 +1,4 @@
-/** What of the kit goes into a handout. Data for contents.ts; docs/decisions/0013-what-a-handout-contains.md says why. */
+/** What of the kit goes into a handout. Data for contents.ts; docs/internals/decisions/0013-what-a-handout-contains.md says why. */
 
 /** Files and folders that are taken as they are, with all that is in them. The labs and the starter depend on the release. */
 export const TAKEN = ["LICENSE", ".gitattributes", ".gitignore", ".npmrc", ".nvmrc", ".prettierrc", ".vscode"] as const;

@@ -27,7 +27,7 @@ const sources = ["tester", "labs", "starter", "solutions-private"].flatMap((fold
 );
 
 // The other pages also name files that their readers write.
-test.each(pagesOf(root).filter((page) => /^(SECURITY|docs\/(internals|reference|decisions))/.test(page)))(
+test.each(pagesOf(root).filter((page) => /^(SECURITY|docs\/(internals|reference))/.test(page)))(
   "%s abbreviates only paths that exist",
   (page) => {
     const named = shortPathsIn(readFileSync(join(root, page), "utf8"));

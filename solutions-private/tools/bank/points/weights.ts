@@ -1,4 +1,4 @@
-/** What a test is worth: by what it alone catches. docs/decisions/0022-points-follow-what-a-test-catches.md says why. */
+/** What a test is worth: by what it alone catches. docs/internals/decisions/0022-points-follow-what-a-test-catches.md says why. */
 import { labNames } from "../../../../tester/course/registry";
 import * as z from "zod";
 import { nameOfCell } from "../matrix/cell";
