@@ -19,7 +19,7 @@ import {
 import { isLaw } from "./lab-law";
 
 /** The name of an operation, followed by its arguments: `["put", "x", "1"]`. */
-export type Call = readonly [op: string, ...args: Json[]];
+type Call = readonly [op: string, ...args: Json[]];
 
 /** What the clerks ask for in the random walks of `raftlab search`. */
 export interface Walk {

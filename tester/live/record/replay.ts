@@ -82,7 +82,7 @@ function isSame(a: Effect | undefined, b: Effect | undefined): boolean {
 }
 
 /** Programs in records of version 0.2 don't name their service. The script hands it over as its call's last argument. */
-function withService(program: Program): Program {
+export function withService(program: Program): Program {
   const service = program.service ?? roleInterface(program.role);
   if (service === "raft" || program.service !== undefined) return program;
   return { ...program, service, script: program.script.replace(/\);\}$/, () => `,${JSON.stringify(service)});}`) };

@@ -1,0 +1,13 @@
+/** The program in a record of version 0.2 names no service. */
+import { KEY_VALUE, LoneServer, programOf } from "../../engine/realm/lone-server.fixture";
+import { withService } from "./replay";
+
+test("its clerk runs as one of the key/value service", async () => {
+  const client = `export class Clerk { async get(key) { return key; } put() {} append() {} }`;
+  const program = await programOf({ "server.ts": "", "client.ts": client }, "kv");
+  const script = program.script.replace(`,${JSON.stringify(KEY_VALUE)}`, "");
+  expect(script).toMatch(/=steps;\}\);\}$/);
+  const clerk = new LoneServer(withService({ ...program, script, service: undefined }));
+  expect(await clerk.boot({ role: "clerk" })).toEqual([]);
+  expect(await clerk.event("operation", 1, "get", "k", undefined)).toEqual([["done", 1, "k"]]);
+});
