@@ -121,25 +121,36 @@ export async function runOnce(
   });
   await play(cluster, scenario, record, () => isBroken);
   const spentMs = cpuMs() - before;
-  const stats = statsOf(cluster, trace);
   const outcome: RunOutcome = {
     token: tokenOf({ lab, scenario: name, seed, edits, protocol }),
     lab,
     scenario: name,
     seed,
     edits,
-    verdict: verdictOfBreach(violation),
-    violation: shownViolation(located(violation, trace, cluster), isHunt),
-    reason: violation?.unknown,
-    story: violation === undefined ? [] : storyOf(trace, violation, servers),
-    logs: violation === undefined ? [] : printedBefore(trace, servers),
-    stats,
+    ...endingOf(violation, trace, cluster, isHunt),
+    stats: statsOf(cluster, trace),
     marks: cluster.marks.all,
     storm: verdictOfBreach(violation) === "fail" ? cluster.storm : undefined,
     traceHash: trace.hash(),
     cpuMs: spentMs,
   };
   return { outcome, trace, edited };
+}
+
+/** Returns the verdict of a run, and what a failure shows. */
+function endingOf(
+  violation: Breach | undefined,
+  trace: Trace,
+  cluster: ClusterEngine,
+  isHunt: true | undefined,
+): Pick<RunOutcome, "verdict" | "violation" | "reason" | "story" | "logs"> {
+  return {
+    verdict: verdictOfBreach(violation),
+    violation: shownViolation(located(violation, trace, cluster), isHunt),
+    reason: violation?.unknown,
+    story: violation === undefined ? [] : storyOf(trace, violation, cluster.size),
+    logs: violation === undefined ? [] : printedBefore(trace, cluster.size),
+  };
 }
 
 /** Too many timers and calls have a line, too. */
