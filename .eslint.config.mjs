@@ -25,6 +25,12 @@ const FROM_THE_SEED = [
   },
 ];
 
+/** A wait that may miss must not do so in silence. Scenarios have no such wait, and the engine must use its answer. */
+const NO_DROPPED_WAITS = ["ExpressionStatement", "ExpressionStatement > UnaryExpression"].map((statement) => ({
+  selector: `${statement} > AwaitExpression > CallExpression[callee.property.name=/^until(Over)?$/]`,
+  message: "Use the answer of this wait. Or steer with reach, which leaves a mark, or wait with waitUpTo.",
+}));
+
 /** What people are told has passed through base/text/shown.ts. */
 const SHOWN = [
   {
@@ -68,6 +74,11 @@ export default tseslint.config(
     files: ["tester/cli.ts", "tester/{cli,report,grade,search}/**", "tester/explain/*.ts", "tester/history/report/**"],
     ignores: ["**/*.test.ts", "tester/cli/say.ts"],
     rules: { "no-restricted-syntax": ["error", ...NO_LITERAL_SPREADS, ...FROM_THE_SEED, ...SHOWN] },
+  },
+  {
+    files: ["tester/engine/{cluster,faults}/**", "tester/course/**", "labs/**"],
+    ignores: ["**/*.test.ts"],
+    rules: { "no-restricted-syntax": ["error", ...NO_LITERAL_SPREADS, ...FROM_THE_SEED, ...NO_DROPPED_WAITS] },
   },
   {
     // With types, which takes most of the linter's time: the product alone, without tests and pages.
