@@ -3,7 +3,7 @@ import { exerciseOf, huntKeySchema, huntOf, rosterOf, type HuntKey } from "./hun
 import { huntGrade } from "./hunt-grade";
 import type { Candidate } from "../intake/candidate";
 import { objectionIn, type Grade } from "../result";
-import { Roster } from "../roster/roster";
+import type { Roster } from "../roster/roster";
 import { parseStored } from "../../base/text/stored";
 import { typedText } from "../../base/typed-path";
 import { parsedJson } from "../../base/text/json";
