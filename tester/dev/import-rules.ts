@@ -77,8 +77,8 @@ const roomsInOrder: Rule = (file, target) => {
 };
 
 const onlyEntriesKnowTheCourse: Rule = (file, target) => {
-  if (!file.startsWith("tester/") || isTest(file) || file === LOADER) return undefined;
-  if (target === LOADER) return ENTRIES.includes(file) ? undefined : "only entries load the course";
+  if (!file.startsWith("tester/") || isTest(file) || file === LOADER || ENTRIES.includes(file)) return undefined;
+  if (target === LOADER) return "only entries load the course";
   const isCourse = target.startsWith("labs/") || (target === SETTINGS && file !== BOUNDS);
   return isCourse ? "the kit gets its course from the registry" : undefined;
 };
