@@ -24,7 +24,7 @@ const RUN_PROGRAMS = ["child.js", "watcher.js", "inside.js", "compile-child.js",
 /** Where judging starts. A handout has all of these. */
 const JUDGES = [
   ...RUN_PROGRAMS.map((name) => OUTPUTS[name].entry),
-  "tester/run/suite.ts",
+  "tester/run/suite-in-children.ts",
   "tester/course/added.ts",
   "tester/kit.ts",
 ];

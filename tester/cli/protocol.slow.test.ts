@@ -3,7 +3,7 @@ import { failureText } from "../report/failure";
 import { paintFor } from "../report/terminal/paint";
 import { pageOfRun } from "../report/timeline/run-page";
 import type { SuiteResult } from "../run/result";
-import { runSuite } from "../run/suite";
+import { runSuite } from "../run/suite-in-children";
 import { chooseRun } from "./choose";
 import { chooseScenarios } from "../course/choose-tests";
 import { runAgain } from "./rerun";

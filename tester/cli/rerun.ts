@@ -1,5 +1,5 @@
 import type { SuiteResult } from "../run/result";
-import { runSuite } from "../run/suite";
+import { runSuite } from "../run/suite-in-children";
 import type { SeedChoice } from "../course/tiers";
 import type { chooseRun } from "./choose";
 import { interruptSignal } from "./interrupt";

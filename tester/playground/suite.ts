@@ -10,7 +10,7 @@ import { pageOfRun } from "../report/timeline/run-page";
 import { compile } from "../run/gate/compile";
 import { labPart, protocolOfLab, scenariosOf } from "../course/registry";
 import type { ScenarioResult } from "../run/result";
-import { runSuite } from "../run/suite";
+import { runSuiteWith } from "../run/suite";
 import { MemoryTree } from "../submission/memory-tree";
 import { Sources } from "../submission/sources";
 import { takeAssets } from "./assets";
@@ -81,13 +81,12 @@ async function test({ files, lab, test: name, seeds, edits }: Asked): Promise<Ra
   const queue = new ResultQueue();
   const print = (batches: readonly Batch[]): void => batches.forEach((batch) => report.results(batch));
   let hasFailed = false;
-  const runner = new WorkerPool(compiled.program, JOBS);
-  const suite = await runSuite(
+  const suite = await runSuiteWith(
     {
       impl: DEFAULT_IMPL,
       protocol,
       gated: compiled.program,
-      runner,
+      newRunner: (program) => new WorkerPool(program, JOBS),
       base: 1,
       keepGoing: false,
       scenarios,
@@ -115,7 +114,6 @@ async function test({ files, lab, test: name, seeds, edits }: Asked): Promise<Ra
       },
     },
   );
-  runner.close();
   print(queue.release());
   report.end(suite);
   const passed = suite.scenarios.filter(({ verdict }) => verdict === "pass").length;

@@ -1,5 +1,6 @@
 import type { Problem, ScenarioResult } from "./result";
-import { runSuite, type SuiteOptions } from "./suite";
+import type { SuiteOptions } from "./suite";
+import { runSuite } from "./suite-in-children";
 import { Folders, LONE, MOODY, THREE, toyRaft } from "./toy.fixture";
 
 const folders = new Folders();

@@ -7,7 +7,6 @@ import type { StepOptions } from "./gate/gate-step";
 import { machineSentence } from "../base/machine-error";
 import type { RunReply } from "./child/child-messages";
 import type { RunOutcome, Verdict } from "./outcome";
-import { Pool } from "./child/pool";
 import type { Problem, ScenarioCard, ScenarioResult, SuiteResult } from "./result";
 import { labPart, protocolOfLab } from "../course/registry";
 import { UNCONFINED, type Confinement } from "./sandbox/sandbox";
@@ -61,7 +60,7 @@ export interface SuiteOptions {
   notesSituations?: boolean;
   /** What {@link gate} let through, of the one role that the scenarios have: nothing is compiled or checked again. */
   gated?: Program;
-  /** Does the runs of {@link gated}, in place of a new pool of children. It is closed only if runs are given up. */
+  /** Does the runs of {@link gated}, in place of a new runner. It is closed only if runs are given up. */
   runner?: Runner;
   /** Asked once for each lab part with failures, after its last scenario. */
   compare?: Comparer | undefined;
@@ -71,6 +70,12 @@ export interface SuiteOptions {
   confinement?: Confinement;
   /** Gives up what is under way. */
   signal?: AbortSignal;
+}
+
+/** What is to be run, and by whom. */
+interface Job extends SuiteOptions {
+  /** Makes the runner of a program. The suite closes it. */
+  newRunner: (program: Program, confinement: Confinement) => Runner;
 }
 
 /** Who is told how it goes. Results come in the order of the scenarios, whatever ends first. */
@@ -204,7 +209,7 @@ class RoleSuite {
   constructor(
     private readonly role: Role,
     scenarios: readonly Planned[],
-    private readonly options: SuiteOptions,
+    private readonly options: Job,
     private readonly listener: SuiteListener,
   ) {
     this.tallies = scenarios.map((scenario) => new Tally(scenario, options));
@@ -244,7 +249,7 @@ class RoleSuite {
     this.program = compiled.program;
     this.hash = compiled.program.hash;
     if (this.options.signal?.aborted) return [];
-    this.runner = this.options.runner ?? new Pool(compiled.program, this.options.jobs, confinement);
+    this.runner = this.options.runner ?? this.options.newRunner(compiled.program, confinement);
     const work = this.work();
     // It may fail before anybody waits for it below.
     work.catch(() => undefined);
@@ -395,7 +400,7 @@ export async function gate(
  *
  * Never rejects: an error of the kit's own is in the result's `fault`.
  */
-export async function runSuite(options: SuiteOptions, listener: SuiteListener = {}): Promise<SuiteResult> {
+export async function runSuiteWith(options: Job, listener: SuiteListener): Promise<SuiteResult> {
   const beganAtMs = performance.now();
   const suite: SuiteResult = { impl: options.impl, problems: [], scenarios: [], isInterrupted: false, wallMs: 0 };
   try {
@@ -434,7 +439,7 @@ function groupsOf({ scenarios, protocol }: SuiteOptions): Group[] {
 async function runGroup(
   { role, protocol, scenarios }: Group,
   suite: SuiteResult,
-  options: SuiteOptions,
+  options: Job,
   listener: SuiteListener,
 ): Promise<void> {
   if (suite.problems.length > 0 || options.signal?.aborted) return;

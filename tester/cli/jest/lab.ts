@@ -4,7 +4,7 @@ import { notStartedText } from "../../report/terminal/not-started";
 import { paintFor } from "../../report/terminal/paint";
 import { problemsText } from "../../report/problems";
 import type { Problem, ScenarioResult } from "../../run/result";
-import { runSuite } from "../../run/suite";
+import { runSuite } from "../../run/suite-in-children";
 import { shown } from "../../base/text/shown";
 import { labOptions, type LabOptions } from "./lab-options";
 import { giveUp, NAME_PATTERN, SKIP_REST, told, TOLD_MARK, type SuiteMessage } from "./channel";

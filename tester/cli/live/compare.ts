@@ -10,7 +10,7 @@ import { progressOn } from "../../report/terminal/progress";
 import { labName, plural } from "../../report/terminal/test-lines";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { labPart } from "../../course/registry";
-import { runSuite } from "../../run/suite";
+import { runSuite } from "../../run/suite-in-children";
 import { seedsFor } from "../../course/tiers";
 import { exitCodeOf } from "../../run/verdict";
 import { canBeReal } from "../../course/scenario";

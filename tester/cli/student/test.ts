@@ -1,5 +1,5 @@
 import type { SuiteResult } from "../../run/result";
-import { runSuite } from "../../run/suite";
+import { runSuite } from "../../run/suite-in-children";
 import { exitCodeOf } from "../../run/verdict";
 import { shown } from "../../base/text/shown";
 import { chooseSeed, chooseSeeds, protocolFor } from "../choose";

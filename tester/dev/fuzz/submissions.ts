@@ -9,7 +9,7 @@ import { paintFor } from "../../report/terminal/paint";
 import { problemsText } from "../../report/problems";
 import { compileIn } from "../../run/gate/compile-in-child";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
-import { runSuite } from "../../run/suite";
+import { runSuite } from "../../run/suite-in-children";
 import { LONE } from "../../run/toy.fixture";
 import { shown } from "../../base/text/shown";
 import type { Boundary } from "./boundary";

@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import type { Confinement } from "../../run/sandbox/sandbox";
-import { runSuite, type SuiteOptions } from "../../run/suite";
+import type { SuiteOptions } from "../../run/suite";
+import { runSuite } from "../../run/suite-in-children";
 import type { Program } from "../../engine/realm/program";
 import { GivenUp, KitFault } from "../../base/fault";
 import { freshRuns } from "../../run/fresh-runs";
