@@ -16,6 +16,7 @@ import { compile } from "../run/gate/compile";
 import { findScenario } from "../course/registry";
 import { runOnce } from "../run/run";
 import { Folders, toyRaft } from "../run/toy.fixture";
+import { longTest } from "../dev/sample.fixture";
 
 jest.setTimeout(300_000);
 
@@ -99,7 +100,7 @@ else
       expect(requests.filter((url) => !url.startsWith("blob:"))).toEqual([]);
     });
 
-    test("TypeScript offers the names that fit, and finds errors", async () => {
+    longTest("TypeScript offers the names that fit, and finds errors", async () => {
       await edit('import type { ApplyMsg } from "raftlab";\nexport const message: ApplyMsg = { index: 1, ');
       requests.length = 0;
       await page.click(".cm-content");
@@ -127,7 +128,7 @@ else
       await page.frameLocator("#timeline iframe").locator("body[data-ready]").waitFor();
     });
 
-    test("an example fails, a click on an event opens its line, and one's own code stays", async () => {
+    longTest("an example fails, a click on an event opens its line, and one's own code stays", async () => {
       await edit("// my own");
       await page.selectOption("#example", "late-error");
       expect(await run("initial-election", "1")).toContain("too late");
@@ -142,7 +143,7 @@ else
       expect(await page.innerText(".cm-content")).toBe("// my own");
     });
 
-    test("an endless loop is named, and whatever runs can be stopped", async () => {
+    longTest("an endless loop is named, and whatever runs can be stopped", async () => {
       await edit(toyRaft("while (me >= 0);"));
       expect(await run("initial-election", "1")).toContain("stuck in a loop at");
       await edit(toyRaft("const wait = () => setTimeout(wait, 1); wait();"));
@@ -154,7 +155,7 @@ else
       expect(await run("initial-election", "1")).toContain("FAILED");
     });
 
-    test("a link opens somebody's code and runs it, and one's own stays", async () => {
+    longTest("a link opens somebody's code and runs it, and one's own stays", async () => {
       await edit("// my own");
       const folder = folders.add(TALKATIVE);
       const { stdout } = await raftlab(["link", "2a/initial-election/2", "--impl", folder, "--site", served.address]);
@@ -167,7 +168,7 @@ else
       expect(await page.innerText(".cm-content")).toBe("// my own");
     });
 
-    test("bad seeds run nothing, a token repeats its run, and a type error stands above the report", async () => {
+    longTest("bad seeds run nothing, a token repeats its run, and a type error stands above the report", async () => {
       await edit(`${TALKATIVE}\nexport const wrong: boolean = 0;`);
       expect(await run("", "9..2")).toBe("");
       await run("", "2a/re-election/3");
@@ -179,7 +180,7 @@ else
       expect(linkedIn((await page.getAttribute("#link", "href"))!)?.token).toBe("2a/re-election/3");
     });
 
-    test("two tabs keep each other's work", async () => {
+    longTest("two tabs keep each other's work", async () => {
       const other = await page.context().newPage();
       await other.goto(served.address);
       await other.click("role=tab[name='server.ts']");

@@ -7,6 +7,7 @@ import { Folders, toyRaft } from "../run/toy.fixture";
 import { FROM_INSIDE, leastIndent, obeyed } from "../base/text/nasty.fixture";
 import { HANGING } from "../base/text/shown";
 import { raftlab, runNode, type Printed } from "./command.fixture";
+import { longTest } from "../dev/sample.fixture";
 
 const folders = new Folders();
 const scratch = mkdtempSync(join(tmpdir(), "inside-"));
@@ -49,7 +50,7 @@ test("the log of a failed run", async () => {
   expectHarmless({ stdout: readFileSync(`${page}.log`, "utf8"), stderr: "" });
 });
 
-test("what make test-2a prints, and jest's own reporter", async () => {
+longTest("what make test-2a prints, and jest's own reporter", async () => {
   const jest = [
     "node_modules/jest/bin/jest.js",
     "--config",

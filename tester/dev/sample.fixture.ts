@@ -12,5 +12,5 @@ export function shareOf(all: number, oneIn: number): number {
   return IS_WHOLE ? all : Math.ceil(all / oneIn);
 }
 
-/** A dear test that only `make test-long` runs. A cheaper test in CI covers the same code. */
+/** A dear test that only `make test-long` runs. CI has other tests of the same command. */
 export const longTest = IS_WHOLE ? test : test.skip;

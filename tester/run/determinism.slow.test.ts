@@ -24,6 +24,7 @@ import {
 import { labPart } from "../course/registry";
 import { runOnce } from "./run";
 import { parseToken } from "../course/token";
+import { longTest, sampleOf } from "../dev/sample.fixture";
 
 jest.setTimeout(120_000);
 
@@ -86,7 +87,7 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
   });
 
   // Skipped where `npm run nodes` hasn't installed them. determinism.long.test.ts has the other sandboxes.
-  for (const major of [22, 24, 26]) {
+  for (const major of sampleOf([26, 24, 22], runSet === GOSSIP ? 1 : 3)) {
     const node = otherNode(major);
     (existsSync(node) ? test : test.skip)(`Node ${major}, sandboxed`, () => expectTheSame({ node, sandbox: "auto" }));
   }
@@ -103,7 +104,7 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
   test("in the other sandbox, one at a time, in another time zone and language, on a busy machine", () =>
     onBusyMachine(() => expectTheSame({ ...ELSEWHERE, jobs: 1, sandbox: "process" })));
 
-  test("where Node doesn't say how it ends a turn", async () => {
+  longTest("where Node doesn't say how it ends a turn", async () => {
     const folder = mkdtempSync(join(tmpdir(), "raftlab-turns-"));
     try {
       const preload = join(folder, "preload.cjs");

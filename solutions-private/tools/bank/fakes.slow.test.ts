@@ -4,6 +4,7 @@ import { fakes } from "../../programs/fakes/fakes";
 import { allMutants, allVariants, sourcesOf } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import { typeErrorsOf } from "../../programs/type-errors";
+import { longTest } from "../../../tester/dev/sample.fixture";
 
 jest.setTimeout(60_000);
 
@@ -38,6 +39,6 @@ test.each(fakes.map((fake) => [fake.name, fake] as const))(
   },
 );
 
-test("every fake type-checks as a submission does", async () => {
+longTest("every fake type-checks as a submission does", async () => {
   expect(await typeErrorsOf(fakes)).toEqual([]);
 });

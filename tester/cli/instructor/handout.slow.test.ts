@@ -18,6 +18,7 @@ import { gunzipSync } from "node:zlib";
 import { parseTar } from "nanotar";
 import { kitRoot } from "../../base/kit-root";
 import { raftlab, runNode } from "../command.fixture";
+import { longTest } from "../../dev/sample.fixture";
 
 const scratch = mkdtempSync(join(tmpdir(), "handout-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -43,7 +44,7 @@ test("the command says how many files there are, and one hash of them all", () =
   expect(existsSync(join(out, "starter/raft.ts"))).toBe(true);
 });
 
-test("what is there already is spared, unless forced", async () => {
+longTest("what is there already is spared, unless forced", async () => {
   expect(await raftlab(["handout", out])).toEqual({
     stdout: "",
     stderr: `raftlab: ${out} is not empty. Name another folder, or use --force to replace what an earlier run wrote there. Other files in it stay.\n`,

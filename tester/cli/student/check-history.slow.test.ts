@@ -8,6 +8,7 @@ import { keyValueWorkload, simulate } from "../../laws/linearizability/simulated
 import { kitRoot } from "../../base/kit-root";
 import { historySchema } from "../../history/report/json";
 import { raftlab } from "../command.fixture";
+import { longTest } from "../../dev/sample.fixture";
 
 const SAMPLES = "tester/history/read/samples";
 const scratch = mkdtempSync(join(tmpdir(), "check-history-"));
@@ -189,7 +190,7 @@ function written(clients: number, operations: number): string[] {
   return lines.filter((line) => line !== undefined);
 }
 
-test("100,000 operations on one key, one of them wrong, get a verdict", () => {
+longTest("100,000 operations on one key, one of them wrong, get a verdict", () => {
   const lines = written(10, 100_000);
   const last = lines.findIndex((line, i) => i > 199_000 && line.includes(":get") && line.includes(":ok"));
   lines[last] = lines[last].replace(/:value .*/, ':value "never written"}');
@@ -199,7 +200,7 @@ test("100,000 operations on one key, one of them wrong, get a verdict", () => {
   expect(stdout).toMatch(/\nThe longest order that fits has 99,?\d\d\d of the 100000 operations on key 0\./);
 });
 
-test("right ones too, and more than a browser can show are not drawn", async () => {
+longTest("right ones too, and more than a browser can show are not drawn", async () => {
   const lines = written(10, 100_001);
   const html = join(scratch, "large.html");
   const { code, stdout } = await raftlab(["check-history", file(lines), "--html", html]);

@@ -6,6 +6,7 @@ import { FolderLock } from "../../../grade/folder/folder-lock";
 import { newSalt } from "../../../grade/salt";
 import { kitRoot } from "../../../base/kit-root";
 import { killedAfter, raftlab, type Printed } from "../../command.fixture";
+import { longTest } from "../../../dev/sample.fixture";
 
 jest.setTimeout(240_000);
 
@@ -52,7 +53,7 @@ test("a class is graded: a line a submission, whatever it is", async () => {
   expect(messages).not.toContain(folder);
 });
 
-test("the same with other jobs and no sandbox, and a sample graded once more is the same", async () => {
+longTest("the same with other jobs and no sandbox, and a sample graded once more is the same", async () => {
   const { code, stdout } = await raftlab(argsFor("jobs", "--jobs", "1", "--verify", "3"));
   expect({ code, stdout }).toEqual({
     code: 0,
@@ -61,18 +62,21 @@ test("the same with other jobs and no sandbox, and a sample graded once more is 
   expect([csvOf("jobs"), jsonOf("jobs")]).toEqual([csvOf("calm"), jsonOf("calm")]);
 });
 
-test("a sample that differs when it is graded once more is told, and the grades are there all the same", async () => {
-  const forged = join(folder, "forged");
-  cpSync(join(folder, "calm"), forged, { recursive: true });
-  const journal = join(forged, "journal.jsonl");
-  const hash = /("scenario":"lone-server".*?"hash":")[0-9a-f]{12}/;
-  writeFileSync(journal, readFileSync(journal, "utf8").replace(hash, "$1000000000000"));
-  rmSync(join(forged, "grades.csv"));
-  const { code, stdout } = await raftlab(argsFor("forged", "--verify", String(CLASS.length + 1)));
-  expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining(": 1 result differs.") });
-  expect(stdout).toMatch(/^\S+ 2a: lone-server was (pass|fail) \(000000000000\), and is \1 \([0-9a-f]{12}\)$/m);
-  expect(csvOf("forged")).toBe(csvOf("calm"));
-});
+longTest(
+  "a sample that differs when it is graded once more is told, and the grades are there all the same",
+  async () => {
+    const forged = join(folder, "forged");
+    cpSync(join(folder, "calm"), forged, { recursive: true });
+    const journal = join(forged, "journal.jsonl");
+    const hash = /("scenario":"lone-server".*?"hash":")[0-9a-f]{12}/;
+    writeFileSync(journal, readFileSync(journal, "utf8").replace(hash, "$1000000000000"));
+    rmSync(join(forged, "grades.csv"));
+    const { code, stdout } = await raftlab(argsFor("forged", "--verify", String(CLASS.length + 1)));
+    expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining(": 1 result differs.") });
+    expect(stdout).toMatch(/^\S+ 2a: lone-server was (pass|fail) \(000000000000\), and is \1 \([0-9a-f]{12}\)$/m);
+    expect(csvOf("forged")).toBe(csvOf("calm"));
+  },
+);
 
 /** grade-ends.long.test.ts does so at fifty instants. */
 test("killed twice and resumed, it comes to the same bytes, and repeats nothing that was done", async () => {
@@ -89,7 +93,7 @@ test("killed twice and resumed, it comes to the same bytes, and repeats nothing 
   expect(new Set(names).size).toBe(names.length);
 });
 
-test("two machines with a shard each, merged, are one", async () => {
+longTest("two machines with a shard each, merged, are one", async () => {
   await raftlab(argsFor("shard-1", "--shard", "1/2"));
   await raftlab(argsFor("shard-2", "--shard", "2/2"));
   const merge = (out: string, ...shards: string[]): Promise<Printed> =>

@@ -18,6 +18,7 @@ import { Folders, toyRaft } from "../../../run/toy.fixture";
 import { raftlab, type Printed } from "../../command.fixture";
 import { SmallDisk } from "./small-disk.fixture";
 import { onLinux } from "../../../base/platform/systems.fixture";
+import { longTest } from "../../../dev/sample.fixture";
 
 jest.setTimeout(120_000);
 
@@ -115,7 +116,7 @@ test.each([
   expectSentence(await raftlab(gradeInto(out)), 3, sentence);
 });
 
-test("a file in place of OUT/students, and of OUT", async () => {
+longTest("a file in place of OUT/students, and of OUT", async () => {
   const out = join(scratch, "file-for-students");
   mkdirSync(out);
   writeFileSync(join(out, "students"), "");
@@ -179,7 +180,7 @@ test("whoever stops reading ends a command whose answer that was", async () => {
   expectSentence(await readSome(args, 0), 2, /^raftlab: Nothing reads the output any more, so the command ended early/);
 });
 
-test("and not one whose answer lies in files", async () => {
+longTest("and not one whose answer lies in files", async () => {
   const out = join(scratch, "unread");
   const printed = await readSome(gradeInto(out), 0);
   expectSentence(printed, 0, /^raftlab: Nothing reads the output any more\. The command goes on, and writes its files/);
