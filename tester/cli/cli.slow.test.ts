@@ -6,6 +6,7 @@ import { resultsSchema } from "../report/results-schema";
 import { BAD_SUBMISSIONS } from "../run/golden.fixture";
 import { Folders, toyRaft } from "../run/toy.fixture";
 import { raftlab } from "./command.fixture";
+import { longTest } from "../dev/sample.fixture";
 
 const folders = new Folders();
 const impl = folders.add(toyRaft(`console.log("I am", me);`));
@@ -107,7 +108,7 @@ test("replay --log shows the run, a column a server", async () => {
   expect(stdout).toContain("| I am 1");
 });
 
-test("after an endless loop it leaves out the other tests, unless --all asks for them", async () => {
+longTest("after an endless loop it leaves out the other tests, unless --all asks for them", async () => {
   const loop = ["--seed", "1", "--no-shrink", "--impl", join(BAD_SUBMISSIONS, "endless-loop")];
   const run = ["test", "2a/initial-election", "2a/re-election", ...loop];
   expect((await raftlab(run)).stdout).toContain("\n1 test not run: fix this one first\n");

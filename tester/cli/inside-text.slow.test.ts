@@ -114,7 +114,7 @@ test("histories", async () => {
   expect(obeyed(readFileSync(html, "utf8"), { isMarkup: true })).toEqual([]);
 });
 
-test("a class whose folders and files are called so", async () => {
+longTest("a class whose folders and files are called so", async () => {
   const submissions = join(scratch, "class");
   for (const name of ["spoof", ODD.replaceAll("/", ""), `a\n${FROM_INSIDE}`, "::error::x", "##[error]x"]) {
     mkdirSync(join(submissions, name), { recursive: true });

@@ -7,7 +7,6 @@ import type { EventOf, Happening, TraceEvent } from "../engine/trace/event";
 import { findScenario, labPart, labNames, scenariosOf } from "./registry";
 
 const LABS = join(__dirname, "..", "..", "labs");
-const SCENARIOS = join(__dirname, "..", "scenarios");
 
 describe.each(labNames())("lab %s", (lab) => {
   const scenarios = scenariosOf(lab);
@@ -56,19 +55,21 @@ describe.each(labNames())("lab %s", (lab) => {
 });
 
 test("every scenario that has a file is in a lab part's list, under its file's name", () => {
-  const files = readdirSync(SCENARIOS, { recursive: true, encoding: "utf8" }).filter((file) =>
-    /\w[/\\].+\.ts$/.test(file),
+  const files = readdirSync(LABS, { recursive: true, encoding: "utf8" }).filter((file) =>
+    /[/\\]scenarios[/\\][^/\\]+\.ts$/.test(file),
   );
   expect(files.length).toBeGreaterThan(100);
   const unlisted = files.filter((file) => {
-    const { default: story } = jest.requireActual<{ default: object }>(join(SCENARIOS, file));
+    const { default: story } = jest.requireActual<{ default: object }>(join(LABS, file));
     return !labNames().some((lab) => labPart(lab).scenarios[basename(file, ".ts")] === story);
   });
   expect(unlisted).toEqual([]);
 });
 
-test("every folder of labs/ is a lab part in the list, in order", () => {
-  const folders = readdirSync(LABS, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+test("every folder of labs/ but shared/ is a lab part in the list, in order", () => {
+  const folders = readdirSync(LABS, { withFileTypes: true }).filter(
+    (entry) => entry.isDirectory() && entry.name !== "shared",
+  );
   expect(folders.map(({ name }) => name).sort()).toEqual(labNames());
 });
 

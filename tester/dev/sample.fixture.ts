@@ -14,3 +14,8 @@ export function shareOf(all: number, oneIn: number): number {
 
 /** A dear test that only `make test-long` runs. CI has other tests of the same command. */
 export const longTest = IS_WHOLE ? test : test.skip;
+
+/** The same for tests that `define` declares in a way of their own. */
+export function longTests(define: () => void): void {
+  (IS_WHOLE ? describe : describe.skip)("in make test-long", define);
+}

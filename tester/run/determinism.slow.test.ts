@@ -100,7 +100,7 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
 
   if (runSet !== GOSSIP) return;
 
-  test("in the best sandbox", () => expectTheSame({ sandbox: "auto" }));
+  longTest("in the best sandbox", () => expectTheSame({ sandbox: "auto" }));
   test("in the other sandbox, one at a time, in another time zone and language, on a busy machine", () =>
     onBusyMachine(() => expectTheSame({ ...ELSEWHERE, jobs: 1, sandbox: "process" })));
 

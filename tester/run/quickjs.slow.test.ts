@@ -9,6 +9,7 @@ import { kitRoot } from "../base/kit-root";
 import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
 import { inQuickJS } from "./quickjs";
 import { LoadedProgram } from "../engine/realm/realm";
+import { longTest } from "../dev/sample.fixture";
 
 jest.setTimeout(120_000);
 
@@ -62,7 +63,7 @@ test("the reference runs in both alike, through crashes, snapshots on demand, an
   }
 });
 
-test("a run leaves nothing behind for the next one", async () => {
+longTest("a run leaves nothing behind for the next one", async () => {
   const program = await inQuickJS(await raft(TALKATIVE));
   const hashes: string[] = [];
   // More servers each time: some worlds are kept from the run before, and others are new.

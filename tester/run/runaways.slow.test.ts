@@ -6,6 +6,7 @@ import { RUN_CPU_LIMIT_MS } from "./limits";
 import { Pool } from "./child/pool";
 import { ChildRunner } from "./child/child-runner";
 import { Folders, toyRaft } from "./toy.fixture";
+import { longTest } from "../dev/sample.fixture";
 
 const TIMEOUT_MS = 120_000;
 
@@ -18,7 +19,7 @@ test(
   TIMEOUT_MS,
 );
 
-test(
+longTest(
   "endless-arrows: what ran away twice is watched at once in the next run, which says the same and costs half",
   async () => {
     const compiled = await compile(join(__dirname, "bad-submissions", "endless-arrows"), "raft");
@@ -43,7 +44,7 @@ test(
   TIMEOUT_MS,
 );
 
-test(
+longTest(
   "a run that takes long from event to event, with a little in each, is stuck in none of them",
   async () => {
     const folders = new Folders();

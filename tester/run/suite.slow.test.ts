@@ -2,6 +2,7 @@ import type { Problem, ScenarioResult } from "./result";
 import type { SuiteOptions } from "./suite";
 import { runSuite } from "./suite-in-children";
 import { Folders, LONE, MOODY, THREE, toyRaft } from "./toy.fixture";
+import { longTest } from "../dev/sample.fixture";
 
 const folders = new Folders();
 afterAll(() => folders.remove());
@@ -36,7 +37,7 @@ test("the failing seed that is reported is the lowest, and no run above it count
   expect(gists[2]).toEqual(gists[0]);
 });
 
-test("with keepGoing all seeds are run, and the lowest that failed is shown", async () => {
+longTest("with keepGoing all seeds are run, and the lowest that failed is shown", async () => {
   const impl = folders.add(toyRaft(`throw new Error("always");`));
   const suite = await runSuite(optionsFor(impl, { keepGoing: true, scenarios: [THREE] }));
   const [{ runs, shown, trace, earned }] = suite.scenarios;

@@ -16,7 +16,7 @@ const TOKENS = [
   "3b/unreliable-recover/9",
 ];
 
-test.each(sampleOf(TOKENS, 2))("%s, exported for Perfetto, keeps the format's rules", async (token) => {
+test.each(sampleOf(TOKENS, 5))("%s, exported for Perfetto, keeps the format's rules", async (token) => {
   const { stdout, code } = await raftlab([
     "export",
     token,

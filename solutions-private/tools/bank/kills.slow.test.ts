@@ -5,7 +5,7 @@ import { isOwed } from "./matrix/matrix";
 jest.setTimeout(300_000);
 
 /** One in so many of each lab; kills.long.test.ts takes them all. */
-const ONE_IN = 50;
+const ONE_IN = 100;
 
 test("mutants of all labs are caught by the grade tier", async () => {
   const owed = allMutants.filter(isOwed);

@@ -18,12 +18,12 @@ import { knownMisses } from "./steering-misses";
 describe.each(["raft", ...otherProtocols])("the marks that a design of %s never reaches are known", (protocol) => {
   const check = new SteeringCheck(protocol);
 
-  test.each(sampleOf(bankOf(protocol).variants, 12).map((design, i) => [design.name, design, i] as const))(
+  test.each(sampleOf(bankOf(protocol).variants, 24).map((design, i) => [design.name, design, i] as const))(
     "%s",
     async (name, design, i) => {
       const [found, known]: string[][] = [[], []];
       // The other designs get a part of the reference's tests.
-      for (const test of sampleOf(testsOf(protocol), i === 0 ? 4 : 12)) {
+      for (const test of sampleOf(testsOf(protocol), i === 0 ? 12 : 24)) {
         if (!(await check.applies(design, test))) continue;
         found.push(...(await check.misses(design, test)).map((mark) => `${nameOfTest(test)}: ${mark}`));
         known.push(...knownMisses(name, nameOfTest(test)));

@@ -12,6 +12,7 @@ import { handoutOf } from "../../../tester/build/handout/contents";
 import { allMutants } from "../../programs/bank";
 import { LeakSearch, SAME_SHAPE, tokensOf, type Leak, type FileText } from "./search";
 import { secrets } from "./secrets";
+import { longTest } from "../../../tester/dev/sample.fixture";
 
 jest.setTimeout(600_000);
 
@@ -88,7 +89,7 @@ test("nor is anything of them in the playground", () => {
   expect(search.find([...texts, ...read]).filter((leak) => !isAllowed(leak))).toEqual([]);
 });
 
-test("what students read and edit gives no false alarm", () => {
+longTest("what students read and edit gives no false alarm", () => {
   const read = handout.filter(({ path }) => /^(starter|labs|docs)\//.test(path));
   expect(read.length).toBeGreaterThan(20);
   expect(search.find(read)).toEqual([]);

@@ -6,16 +6,21 @@ import { FAILURES } from "./failures";
 import { PAGE, pictureFile, readingPage } from "./page";
 import { PICTURE, sizeOf } from "./picture";
 import { messageOf, play } from "./play";
+import { longTest } from "../../../tester/dev/sample.fixture";
 
 const BYTES_MAX = 120_000;
 const text = readFileSync(join(kitRoot(), PAGE), "utf8");
 const fileOf = (picture: string) => join(kitRoot(), dirname(PAGE), picture);
 
-test("the page is what `make reading` writes", async () => {
-  const messages: string[] = [];
-  for (const failure of FAILURES) messages.push(messageOf(await play(failure)));
-  expect(text).toBe(readingPage(messages));
-}, 120_000);
+longTest(
+  "the page is what `make reading` writes",
+  async () => {
+    const messages: string[] = [];
+    for (const failure of FAILURES) messages.push(messageOf(await play(failure)));
+    expect(text).toBe(readingPage(messages));
+  },
+  120_000,
+);
 
 test("ten failures of ten different programs, planted rules and names, of every lab", () => {
   const planted = FAILURES.map(({ mutant }) => allMutants.find(({ name }) => name === mutant)!.rule);

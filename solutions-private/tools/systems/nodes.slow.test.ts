@@ -38,11 +38,11 @@ test("with this Node and no sandbox, the right program passes", () => {
 const hasStrict = "sandbox" in findStrict();
 
 // Skipped where `npm run nodes` hasn't installed that Node.
-for (const major of [20, 22, 24, 26]) {
+for (const major of sampleOf([26, 22, 24, 20], 3)) {
   const isThis = process.versions.node.startsWith(`${major}.`);
   const node = isThis ? process.execPath : otherNode(major);
   for (const sandbox of isThis
-    ? ["process", "strict"]
+    ? sampleOf(["process", "strict"], 2)
     : sampleOf([...(hasStrict ? ["strict"] : []), "process", "none"], 3)) {
     const canRun = existsSync(node) && (sandbox !== "strict" || hasStrict);
     (canRun ? test : test.skip)(`Node ${major}, sandbox ${sandbox}`, async () => {
@@ -51,6 +51,6 @@ for (const major of [20, 22, 24, 26]) {
   }
 }
 
-test.each(["darwin", "win32"])("the branches of %s", async (system) => {
+test.each(sampleOf(["win32", "darwin"], 2))("the branches of %s", async (system) => {
   expect(testsIn(await gradesWith(process.execPath, "auto", system))).toEqual(expected);
 });

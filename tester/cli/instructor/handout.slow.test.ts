@@ -53,7 +53,7 @@ longTest("what is there already is spared, unless forced", async () => {
   expect(await raftlab(["handout", out, "--force"])).toEqual({ stdout, stderr: "", code: 0 });
 });
 
-test("--force keeps a starter that somebody filled in, and says so", async () => {
+longTest("--force keeps a starter that somebody filled in, and says so", async () => {
   const file = join(out, "starter/raft.ts");
   const starter = readFileSync(file);
   writeFileSync(file, "// a week of work\n");
@@ -65,24 +65,27 @@ test("--force keeps a starter that somebody filled in, and says so", async () =>
   expect(forced.code).toBe(0);
 });
 
-test("the same kit gives the same bytes, wherever it lies; one with a solution in starter/ gives none", async () => {
-  const kit = join(scratch, "kit");
-  const isTaken = (path: string) => !/node_modules|\.git$|\.raftlab$|solutions-private/.test(path);
-  cpSync(kitRoot(), kit, { recursive: true, filter: isTaken });
-  symlinkSync(join(kitRoot(), "node_modules"), join(kit, "node_modules"), "junction");
-  mkdirSync(join(kit, BUILT));
-  for (const file of ["cli.js", "instructors.js", "settings.js"] as const)
-    cpSync(join(kitRoot(), builtPath(file)), join(kit, builtPath(file)));
-  const make = (folder: string) => runNode([join(kit, builtPath("cli.js")), "handout", join(scratch, folder)]);
-  expect((await make("again")).stdout.split("\n")[1]).toBe(stdout.split("\n")[1]);
+longTest(
+  "the same kit gives the same bytes, wherever it lies; one with a solution in starter/ gives none",
+  async () => {
+    const kit = join(scratch, "kit");
+    const isTaken = (path: string) => !/node_modules|\.git$|\.raftlab$|solutions-private/.test(path);
+    cpSync(kitRoot(), kit, { recursive: true, filter: isTaken });
+    symlinkSync(join(kitRoot(), "node_modules"), join(kit, "node_modules"), "junction");
+    mkdirSync(join(kit, BUILT));
+    for (const file of ["cli.js", "instructors.js", "settings.js"] as const)
+      cpSync(join(kitRoot(), builtPath(file)), join(kit, builtPath(file)));
+    const make = (folder: string) => runNode([join(kit, builtPath("cli.js")), "handout", join(scratch, folder)]);
+    expect((await make("again")).stdout.split("\n")[1]).toBe(stdout.split("\n")[1]);
 
-  const raft = join(kit, "starter/raft.ts");
-  writeFileSync(raft, readFileSync(raft, "utf8").replaceAll('todo("2b"', 'solved("2b"'));
-  expect(await make("third")).toMatchObject({
-    stderr: expect.stringMatching(/^raftlab: starter\/raft\.ts has no gap left for lab 2b\. Restore the starter/),
-    code: 1,
-  });
-});
+    const raft = join(kit, "starter/raft.ts");
+    writeFileSync(raft, readFileSync(raft, "utf8").replaceAll('todo("2b"', 'solved("2b"'));
+    expect(await make("third")).toMatchObject({
+      stderr: expect.stringMatching(/^raftlab: starter\/raft\.ts has no gap left for lab 2b\. Restore the starter/),
+      code: 1,
+    });
+  },
+);
 
 test("nothing private comes along, none of the kit's own tests, nothing for instructors", () => {
   expect(

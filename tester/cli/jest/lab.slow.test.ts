@@ -1,6 +1,7 @@
 /** What `make test-2a` prints: jest with the kit's reporter, around everything. */
 import { Folders, toyRaft } from "../../run/toy.fixture";
 import { runNode, type Printed } from "../command.fixture";
+import { longTest } from "../../dev/sample.fixture";
 
 const folders = new Folders();
 afterAll(() => folders.remove());
@@ -51,14 +52,14 @@ Fix the error in ${impl} first: no test counts until then.
   expect(jests).toMatch(/Tests: +1 failed, \d+ skipped, \d+ total/);
 });
 
-test("jest's own reporter shows a failure's text too", async () => {
+longTest("jest's own reporter shows a failure's text too", async () => {
   const env = { IMPL: folders.add(LEADER), TEST: "initial", SHRINK: "0" };
   const { stderr } = await runNode([...JEST, "--testPathPatterns", "labs/2a/"], { env });
   expect(stderr).toContain("not passed: 2a/initial-election: fail");
   expect(stderr).toContain("Replay:    npx raftlab replay 2a/initial-election/1");
 });
 
-test("an untouched starter earns nothing", async () => {
+longTest("an untouched starter earns nothing", async () => {
   for (const lab of ["2a", "2d"]) {
     const { stdout, stderr, code } = await testLab({}, lab);
     expect(stderr).toBe("");
@@ -83,7 +84,7 @@ test.each([
   expect(code).toBe(1);
 });
 
-test("interrupted, it says what is done so far, and ends", async () => {
+longTest("interrupted, it says what is done so far, and ends", async () => {
   const env = { NO_COLOR: "1", IMPL: folders.add(LEADER), SEEDS: "1..1000000", TEST: "l", ALL: "1", SHRINK: "0" };
   const args = [...JEST, "--reporters", "./.raftlab/reporter.js", "--testPathPatterns", "labs/2a/"];
   const { stdout, code } = await runNode(args, { env, when: "FAILED" });

@@ -2,6 +2,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node
 import { join } from "node:path";
 import { raftlab } from "../command.fixture";
 import { folder, live, REFERENCE, Running, untilNone } from "./live.fixture";
+import { longTests } from "../../dev/sample.fixture";
 
 live("a store outlives the death of a server and of everything, and its record replays", async () => {
   const first = new Running("store");
@@ -49,14 +50,16 @@ live("a Raft alone has a log that people can add to", async () => {
   await cluster.ended;
 });
 
-live("torture: faults for some seconds, no wrong answer, and the same again in the simulator", async () => {
-  const torture = "live torture --minutes 0.25 --disk lossy".split(" ");
-  const args = [...torture, "--impl", REFERENCE, "--data", join(folder, "torture")];
-  const { stdout, code } = await raftlab(args);
-  expect(stdout).toContain("byte for byte");
-  expect(stdout).toMatch(/No law is broken in \d+ events with \d+ crashes/);
-  expect(code).toBe(0);
-  expect(await untilNone()).toEqual([]);
+longTests(() => {
+  live("torture: faults for some seconds, no wrong answer, and the same again in the simulator", async () => {
+    const torture = "live torture --minutes 0.25 --disk lossy".split(" ");
+    const args = [...torture, "--impl", REFERENCE, "--data", join(folder, "torture")];
+    const { stdout, code } = await raftlab(args);
+    expect(stdout).toContain("byte for byte");
+    expect(stdout).toMatch(/No law is broken in \d+ events with \d+ crashes/);
+    expect(code).toBe(0);
+    expect(await untilNone()).toEqual([]);
+  });
 });
 
 live("what can't be is said in a sentence, and nothing stays behind", async () => {
@@ -82,25 +85,27 @@ live("what can't be is said in a sentence, and nothing stays behind", async () =
   expect(await untilNone()).toEqual([]);
 });
 
-live("tests run on real processes, too, and a wrong program fails in both worlds", async () => {
-  const tested = async (impl: string): Promise<{ stdout: string; code: number | null }> =>
-    raftlab(["live", "test", "2a/initial-election", "2a/stale-votes", "--impl", impl]);
-  const right = await tested(REFERENCE);
-  expect(right.stdout).toContain("1 test left out");
-  expect(right.stdout).toMatch(/initial election +1 of 1 +\d+\.\d s +1 of 1/);
-  expect(right.stdout).toContain("Simulator and reality agree in 1 test.");
-  expect(right.code).toBe(0);
-  const wrong = join(folder, "wrong");
-  cpSync(REFERENCE, wrong, { recursive: true });
-  const raft = join(wrong, "raft.ts");
-  writeFileSync(raft, readFileSync(raft, "utf8").replace("isLeader: this", "isLeader: true || this"));
-  const { stdout, code } = await tested(wrong);
-  const [simulated, real] = stdout.split("On real processes:");
-  // A law that no busy machine can break: a demand that isn't met in time would be forgiven there.
-  for (const said of [simulated, real]) expect(said).toContain("leads term 0, but nobody has elected it");
-  expect(real).toMatch(/Replay: +npx raftlab replay \S+2a-initial-election-1\.jsonl/);
-  expect(code).toBe(1);
-  expect(await untilNone()).toEqual([]);
+longTests(() => {
+  live("tests run on real processes, too, and a wrong program fails in both worlds", async () => {
+    const tested = async (impl: string): Promise<{ stdout: string; code: number | null }> =>
+      raftlab(["live", "test", "2a/initial-election", "2a/stale-votes", "--impl", impl]);
+    const right = await tested(REFERENCE);
+    expect(right.stdout).toContain("1 test left out");
+    expect(right.stdout).toMatch(/initial election +1 of 1 +\d+\.\d s +1 of 1/);
+    expect(right.stdout).toContain("Simulator and reality agree in 1 test.");
+    expect(right.code).toBe(0);
+    const wrong = join(folder, "wrong");
+    cpSync(REFERENCE, wrong, { recursive: true });
+    const raft = join(wrong, "raft.ts");
+    writeFileSync(raft, readFileSync(raft, "utf8").replace("isLeader: this", "isLeader: true || this"));
+    const { stdout, code } = await tested(wrong);
+    const [simulated, real] = stdout.split("On real processes:");
+    // A law that no busy machine can break: a demand that isn't met in time would be forgiven there.
+    for (const said of [simulated, real]) expect(said).toContain("leads term 0, but nobody has elected it");
+    expect(real).toMatch(/Replay: +npx raftlab replay \S+2a-initial-election-1\.jsonl/);
+    expect(code).toBe(1);
+    expect(await untilNone()).toEqual([]);
+  });
 });
 
 /** Other addresses of this machine, where it has some. */

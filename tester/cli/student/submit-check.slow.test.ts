@@ -6,6 +6,7 @@ import { kitRoot } from "../../base/kit-root";
 import { Folders, toyRaft } from "../../run/toy.fixture";
 import { raftlab } from "../command.fixture";
 import { gapsIn } from "./submit-check/gaps";
+import { longTest } from "../../dev/sample.fixture";
 
 // Each sentence in one line.
 process.env.COLUMNS = "1000";
@@ -70,7 +71,7 @@ test.each([
   expect(code).toBe(1);
 });
 
-test("a zip is checked as its folder would be; what is neither is a sentence", async () => {
+longTest("a zip is checked as its folder would be; what is neither is a sentence", async () => {
   const zip = join(scratch, "mine.zip");
   writeFileSync(zip, zipSync({ "raftlab-main": { starter: { "raft.ts": Buffer.from(toyRaft("")) } } }));
   const { stdout, code } = await raftlab(["submit-check", "2a", "--impl", zip]);
@@ -93,7 +94,7 @@ test("a zip is checked as its folder would be; what is neither is a sentence", a
   });
 });
 
-test("without one file that a lab loads, and with a lab that isn't there: a sentence", async () => {
+longTest("without one file that a lab loads, and with a lab that isn't there: a sentence", async () => {
   const folder = join(scratch, "other");
   mkdirSync(folder);
   cpSync(join(kitRoot(), "starter/raft.ts"), join(folder, "my-raft.ts"));

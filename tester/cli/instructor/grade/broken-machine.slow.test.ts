@@ -8,6 +8,7 @@ import { kitRoot } from "../../../base/kit-root";
 import { compileCommand, typecheckCommand } from "../../../run/sandbox/child-command";
 import { toyRaft } from "../../../run/toy.fixture";
 import { runNode, type Printed } from "../../command.fixture";
+import { longTest } from "../../../dev/sample.fixture";
 
 const root = realpathSync(mkdtempSync(join(tmpdir(), "broken-")));
 const kit = join(root, "kit");
@@ -113,7 +114,7 @@ test("the machine runs out of memory after the first control run", async () => {
   expectNoGrade(await grade("none"), /fails its run here \(A server took more memory/);
 });
 
-test("on a Node without the internals, tests run, and the grader says what it can't promise", async () => {
+longTest("on a Node without the internals, tests run, and the grader says what it can't promise", async () => {
   for (const name of ["cli.js", "instructors.js", "child.js"] as const)
     change(at(name), (text) => text.replaceAll("internal/test/binding", "internal/gone"));
   const { code, stderr } = await grade("process");
@@ -122,7 +123,7 @@ test("on a Node without the internals, tests run, and the grader says what it ca
   expect(code).toBe(0);
 });
 
-test("the doctor names the sandbox that is broken", async () => {
+longTest("the doctor names the sandbox that is broken", async () => {
   before("child.js", `if (process.permission) process.exit(1);`);
   const { code, stdout } = await command("doctor");
   expect(stdout).toMatch(/^Node +\d+\.\d+/m);

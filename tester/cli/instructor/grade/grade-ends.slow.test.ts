@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { raftlab } from "../../command.fixture";
 import { EndedGradings } from "./leftovers.fixture";
 import { onLinux } from "../../../base/platform/systems.fixture";
+import { longTests } from "../../../dev/sample.fixture";
 
 jest.setTimeout(120_000);
 
@@ -24,34 +25,36 @@ onLinux.each(["SIGTERM", "SIGKILL"] as const)("%s", async (signal) => {
   }
 });
 
-onLinux(
-  "SIGTERM after the staged files have vanished, and none at all: it ends by itself, says that, and is repaired",
-  async () => {
-    const submissions = join(gradings.folder, "gone", "submissions");
-    const vanish = (): void => {
-      try {
-        rmSync(submissions, { recursive: true, force: true });
-      } catch {
-        // The grader has written another file into it meanwhile: part of it is gone all the same.
-      }
-    };
-    const ended = await gradings.end("SIGTERM", 700, gradings.args("gone"), { happen: vanish });
-    expect(ended.tookMs).toBeLessThan(END_MS);
-    expect(await gradings.leftovers()).toEqual([]);
+longTests(() => {
+  onLinux(
+    "SIGTERM after the staged files have vanished, and none at all: it ends by itself, says that, and is repaired",
+    async () => {
+      const submissions = join(gradings.folder, "gone", "submissions");
+      const vanish = (): void => {
+        try {
+          rmSync(submissions, { recursive: true, force: true });
+        } catch {
+          // The grader has written another file into it meanwhile: part of it is gone all the same.
+        }
+      };
+      const ended = await gradings.end("SIGTERM", 700, gradings.args("gone"), { happen: vanish });
+      expect(ended.tookMs).toBeLessThan(END_MS);
+      expect(await gradings.leftovers()).toEqual([]);
 
-    const timer = setInterval(vanish, 5);
-    const alone = await raftlab(gradings.args("gone"));
-    clearInterval(timer);
-    expect(await gradings.leftovers()).toEqual([]);
-    expect(alone.code).toBe(3);
-    // The control is staged in the same folder, so it vanishes first: while it is written, or while it is compiled.
-    expect(alone.stderr).toMatch(/^raftlab: .*(control program|submissions)/m);
-    expect(existsSync(join(gradings.folder, "gone", "grades.csv"))).toBe(false);
+      const timer = setInterval(vanish, 5);
+      const alone = await raftlab(gradings.args("gone"));
+      clearInterval(timer);
+      expect(await gradings.leftovers()).toEqual([]);
+      expect(alone.code).toBe(3);
+      // The control is staged in the same folder, so it vanishes first: while it is written, or while it is compiled.
+      expect(alone.stderr).toMatch(/^raftlab: .*(control program|submissions)/m);
+      expect(existsSync(join(gradings.folder, "gone", "grades.csv"))).toBe(false);
 
-    const again = await raftlab(gradings.args("gone"));
-    const calm = await raftlab(gradings.args("calm"));
-    expect([again.code, calm.code]).toEqual([0, 0]);
-    const csvOf = (out: string): string => readFileSync(join(gradings.folder, out, "grades.csv"), "utf8");
-    expect(csvOf("gone")).toBe(csvOf("calm"));
-  },
-);
+      const again = await raftlab(gradings.args("gone"));
+      const calm = await raftlab(gradings.args("calm"));
+      expect([again.code, calm.code]).toEqual([0, 0]);
+      const csvOf = (out: string): string => readFileSync(join(gradings.folder, out, "grades.csv"), "utf8");
+      expect(csvOf("gone")).toBe(csvOf("calm"));
+    },
+  );
+});

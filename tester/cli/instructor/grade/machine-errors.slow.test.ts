@@ -18,7 +18,7 @@ import { Folders, toyRaft } from "../../../run/toy.fixture";
 import { raftlab, type Printed } from "../../command.fixture";
 import { SmallDisk } from "./small-disk.fixture";
 import { onLinux } from "../../../base/platform/systems.fixture";
-import { longTest } from "../../../dev/sample.fixture";
+import { longTest, longTests } from "../../../dev/sample.fixture";
 
 jest.setTimeout(120_000);
 
@@ -95,15 +95,17 @@ onLinux("a full disk behind standard output", () => {
   });
 });
 
-onLinux("a file that may not become that large (EFBIG)", () => {
-  const out = join(scratch, "large");
-  const printed = afterShell("ulimit -f 1", gradeInto(out));
-  expectSentence(
-    printed,
-    3,
-    /^raftlab: \S+ can't be written, as a file may not become that large here: raise the limit/,
-  );
-  expect(afterShell("true", gradeInto(out)).code).toBe(0);
+longTests(() => {
+  onLinux("a file that may not become that large (EFBIG)", () => {
+    const out = join(scratch, "large");
+    const printed = afterShell("ulimit -f 1", gradeInto(out));
+    expectSentence(
+      printed,
+      3,
+      /^raftlab: \S+ can't be written, as a file may not become that large here: raise the limit/,
+    );
+    expect(afterShell("true", gradeInto(out)).code).toBe(0);
+  });
 });
 
 test.each([
@@ -188,14 +190,16 @@ longTest("and not one whose answer lies in files", async () => {
   expect(existsSync(join(out, "report.html"))).toBe(true);
 });
 
-onLinux("umask 777: what raftlab writes is its own to read, and everybody has the same grade", () => {
-  const own = join(scratch, "toys");
-  cpSync(impl, join(own, "ada"), { recursive: true });
-  const args = (out: string): string[] => ["grade", own, "--out", join(scratch, out), ...FEW.slice(0, 4)];
-  const csvOf = (out: string): string => readFileSync(join(scratch, out, "grades.csv"), "utf8");
-  expect([afterShell("true", args("plain")).code, afterShell("umask 777", args("masked")).code]).toEqual([0, 0]);
-  expect(csvOf("plain")).toContain("ada,graded,");
-  expect(csvOf("masked")).toBe(csvOf("plain"));
+longTests(() => {
+  onLinux("umask 777: what raftlab writes is its own to read, and everybody has the same grade", () => {
+    const own = join(scratch, "toys");
+    cpSync(impl, join(own, "ada"), { recursive: true });
+    const args = (out: string): string[] => ["grade", own, "--out", join(scratch, out), ...FEW.slice(0, 4)];
+    const csvOf = (out: string): string => readFileSync(join(scratch, out, "grades.csv"), "utf8");
+    expect([afterShell("true", args("plain")).code, afterShell("umask 777", args("masked")).code]).toEqual([0, 0]);
+    expect(csvOf("plain")).toContain("ada,graded,");
+    expect(csvOf("masked")).toBe(csvOf("plain"));
+  });
 });
 
 onLinux("a disk that fills while a class is graded, and one that is read-only", async () => {

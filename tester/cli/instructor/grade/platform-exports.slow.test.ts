@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { zipSync } from "fflate";
 import { kitRoot } from "../../../base/kit-root";
 import { raftlab } from "../../command.fixture";
+import { sampleOf } from "../../../dev/sample.fixture";
 
 jest.setTimeout(240_000);
 
@@ -97,7 +98,7 @@ submission_902:
   },
 };
 
-test.each(Object.entries(EXPORTS))("%s", async (platform, { files, book, more = [] }) => {
+test.each(sampleOf(Object.entries(EXPORTS), 4))("%s", async (platform, { files, book, more = [] }) => {
   const [folder, csv, out] = ["class", "book.csv", "grades"].map((name) => join(scratch, platform, name));
   for (const [name, bytes] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { FAILURES } from "../../../report/run-commands";
 import { Folders, toyRaft } from "../../../run/toy.fixture";
 import { raftlab } from "../../command.fixture";
+import { longTest } from "../../../dev/sample.fixture";
 
 const folders = new Folders();
 afterAll(() => folders.remove());
@@ -60,15 +61,19 @@ test("a failure that isn't kept is told in a sentence", async () => {
   expect(code).toBe(1);
 }, 120_000);
 
-test("a long token stands in a file, which every command takes in its place", async () => {
-  const impl = await failedBy(EVERYONE_LEADS);
-  const waits = Array.from({ length: 40 }, (_, i) => `w${100 + 2 * i}`).join();
-  const replayed = await raftlab(["replay", `${TOKEN}+${waits}`, "--impl", impl]);
-  const [file] = /\S+\.token/.exec(replayed.stdout)!;
-  expect(file).toMatch(new RegExp(`^\\.raftlab/failures/2a-initial-election-${SEED}-[0-9a-f]{8}\\.token$`));
-  const again = await raftlab(["replay", file, "--impl", impl]);
-  const withoutTime = (text: string): string => text.replace(/in \d+\.\d s/g, "");
-  expect(withoutTime(again.stdout)).toBe(withoutTime(replayed.stdout));
-  expect((await raftlab(["fixed", file, "--impl", impl])).stdout).toContain("Unchanged.");
-  expect((await raftlab(["replay", "no.token"])).stderr).toContain("There is no file no.token.");
-}, 120_000);
+longTest(
+  "a long token stands in a file, which every command takes in its place",
+  async () => {
+    const impl = await failedBy(EVERYONE_LEADS);
+    const waits = Array.from({ length: 40 }, (_, i) => `w${100 + 2 * i}`).join();
+    const replayed = await raftlab(["replay", `${TOKEN}+${waits}`, "--impl", impl]);
+    const [file] = /\S+\.token/.exec(replayed.stdout)!;
+    expect(file).toMatch(new RegExp(`^\\.raftlab/failures/2a-initial-election-${SEED}-[0-9a-f]{8}\\.token$`));
+    const again = await raftlab(["replay", file, "--impl", impl]);
+    const withoutTime = (text: string): string => text.replace(/in \d+\.\d s/g, "");
+    expect(withoutTime(again.stdout)).toBe(withoutTime(replayed.stdout));
+    expect((await raftlab(["fixed", file, "--impl", impl])).stdout).toContain("Unchanged.");
+    expect((await raftlab(["replay", "no.token"])).stderr).toContain("There is no file no.token.");
+  },
+  120_000,
+);
