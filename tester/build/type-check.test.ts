@@ -4,9 +4,11 @@ import { join } from "node:path";
 import ts from "typescript";
 import { kitRoot } from "../base/kit-root";
 
-function projectsIn(file: string): string[] {
-  const text = readFileSync(join(kitRoot(), file), "utf8");
-  return [...text.matchAll(/tsc --noEmit -p ([^\s"]+)/g)].map(([, project]) => project);
+function projects(): string[] {
+  const { scripts } = JSON.parse(readFileSync(join(kitRoot(), "package.json"), "utf8"));
+  return [...scripts.types.matchAll(/tsc (?:--noEmit -p|--build) ([^&]+)/g)].flatMap(([, list]) =>
+    list.trim().split(" "),
+  );
 }
 
 function memoryOf(project: string): string | undefined {
@@ -16,13 +18,12 @@ function memoryOf(project: string): string | undefined {
   return ts.getParsedCommandLineOfConfigFile(file, {}, host)?.options.tsBuildInfoFile;
 }
 
-test("make and npm check the same projects", () => {
-  expect(projectsIn("tester/kit.mk")).toEqual(projectsIn("package.json"));
-  expect(projectsIn("package.json")).toContain(".");
+test("the kit and the starter are checked", () => {
+  expect(projects()).toEqual(expect.arrayContaining([".", "starter"]));
 });
 
 test("no project overwrites what another remembers: then nothing would be checked faster the second time", () => {
-  const files = projectsIn("package.json").map(memoryOf);
+  const files = projects().map(memoryOf);
   const written = files.filter((file) => file !== undefined);
   expect(new Set(written).size).toBe(written.length);
   expect(written.length).toBeGreaterThan(3);

@@ -1,3 +1,4 @@
+/** Reads what people type to choose runs: tokens, seeds, protocols and numbers of jobs. */
 import { existsSync, lstatSync } from "node:fs";
 import { join } from "node:path";
 import { isZip } from "../submission/file-name";

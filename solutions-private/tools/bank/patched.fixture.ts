@@ -132,7 +132,7 @@ async function masked(wrong: string, run: RunName): Promise<Program> {
   return program;
 }
 
-const HEALED_ON_S0 = `import { Raft as Right } from "../../trust/right";
+const HEALED_ON_S0 = `import { Raft as Right } from "./right";
 import { Raft as Wrong } from "./wrong";
 export const Raft = function (peers, me, persister, applyCh) {
   return new (me === 0 ? Right : Wrong)(peers, me, persister, applyCh);

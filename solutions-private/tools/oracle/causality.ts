@@ -1,6 +1,6 @@
 /**
  * What could have caused what in a run (Lamport 1978), written down as plainly as can be: a graph of steps, searched anew for
- * each question. It knows nothing of how tester/checks answers the same questions.
+ * each question. It knows nothing of how tester/laws answers the same questions.
  *
  * A step is all that a node does on one thing that comes to it. What a step sends is sent on all that the step knows.
  */

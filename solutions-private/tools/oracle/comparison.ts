@@ -1,4 +1,4 @@
-/** Holds the laws of tester/checks against the specification, run by run. */
+/** Holds the laws of tester/laws against the specification, run by run. */
 import type { RunOutcome } from "../../../tester/run/outcome";
 import type { TraceEvent } from "../../../tester/engine/trace/event";
 import { breachesIn, PROPERTIES } from "./specification";

@@ -1,12 +1,12 @@
 /**
  * What Raft promises about safety (Ongaro and Ousterhout 2014, Figure 3 and §5), as a small specification of a run that can be
- * executed. It judges a whole trace, and shares no code with tester/checks: `make oracle` compares the two.
+ * executed. It judges a whole trace, and shares no code with tester/laws: `make oracle` compares the two.
  */
 import { isDeepStrictEqual } from "node:util";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../tester/engine/trace/event";
 import { Causality, type Step } from "./causality";
 
-/** The properties, each with the laws of tester/checks of which one must find the same. */
+/** The properties, each with the laws of tester/laws of which one must find the same. */
 export const PROPERTIES = {
   /** One leader in a term. */
   "election-safety": ["one-leader-a-term"],

@@ -1,3 +1,4 @@
+/** The page about a history: its verdict, its tables of operations, and its chart. */
 import { displayed } from "../../base/text/displayed";
 import { documentOf, escape, type PageParts } from "../../report/markup";
 import type { HistoryReport, PageOperation } from "./history-report";

@@ -1,3 +1,4 @@
+/** The key/value store as a model for the linearizability check, and what the checker knows about it. */
 import type { Insight } from "./insight";
 import { KeyValueAutomaton } from "./key-value-automaton";
 import type { Model } from "./model";

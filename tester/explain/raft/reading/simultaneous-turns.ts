@@ -1,3 +1,4 @@
+/** Joins the events that reach a server at one instant into one turn. */
 import type { TraceEvent } from "../../../engine/trace/event";
 import { isTurn, type Trigger, type Turn } from "../../../engine/trace/turns";
 
