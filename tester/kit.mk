@@ -4,7 +4,8 @@
 # Node 20 knows this option.
 OPTIMIZING_LATE = $(shell node --interrupt-budget=700000 -p '"--interrupt-budget=700000"' 2>/dev/null)
 # The tests talk to this machine alone, and reading extra certificates would cost every process that they start 150 ms.
-KIT = env -u NODE_EXTRA_CA_CERTS node $(OPTIMIZING_LATE) $(BIN)/jest/bin/jest.js --config tester/jest.config.json --watchman=false \
+# Some of them run make, which must not take itself for a part of this one.
+KIT = env -u NODE_EXTRA_CA_CERTS -u MAKEFLAGS -u MAKELEVEL node $(OPTIMIZING_LATE) $(BIN)/jest/bin/jest.js --config tester/jest.config.json --watchman=false \
   $(if $(CI),--reporters default --reporters jest-junit)
 TOOLS := node $(BIN)/ts-node/dist/bin.js --transpile-only tester/build/build.ts tools.js && node .raftlab/tools.js
 # $(call option,--runs,$(RUNS)) is the option with its value, or nothing if the variable is empty.
