@@ -1,3 +1,5 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { build } from "esbuild";
 import { folderWith } from "./course.fixture";
 import { findLabs } from "./lab-files";
@@ -38,6 +40,13 @@ test("a course adds tests, laws and lab parts by their files, and helpers are no
     { lab: "2a", scenarios: ["again", "mine"], hidden: ["secret"], laws: ["strict"] },
     { lab: "9z", scenarios: ["off"], hidden: [], laws: [] },
   ]);
+});
+
+test("a test in UTF-16, as PowerShell writes it, is refused and not taken for a helper", () => {
+  const path = "labs/2a/hidden/secret.ts";
+  const root = over({ [path]: "" });
+  writeFileSync(join(root, path), `\ufeff${TEST}`, "utf16le");
+  expect(() => findLabs(root)).toThrow(`${path} can't be read: save it as text in UTF-8.`);
 });
 
 test.each([

@@ -43,15 +43,22 @@ interface Definition {
   name: string;
 }
 
+/** Text in UTF-16 matches no pattern, so its test would be taken for a helper and never count. */
+function sourceAt(root: string, path: string): string {
+  const text = readFileSync(join(root, path), "utf8");
+  if (text.includes("\0")) throw new UsageError(`${path} can't be read: save it as text in UTF-8.`);
+  return text;
+}
+
 function definitionAt(root: string, path: string): Definition[] {
   const [, lab, kind, name] = /^labs\/([^/]+)\/(scenarios|hidden|laws)\/([^/]+)\.ts$/.exec(path) ?? [];
   if (name === undefined || /\.(d|test|fixture)$/.test(name)) return [];
-  return DEFAULT_EXPORT.test(readFileSync(join(root, path), "utf8")) ? [{ path, lab, kind, name }] : [];
+  return DEFAULT_EXPORT.test(sourceAt(root, path)) ? [{ path, lab, kind, name }] : [];
 }
 
 /** Returns the paths that a file imports from labs/. An import in a line comment doesn't count. */
 function importedBy(root: string, file: string): string[] {
-  const imports = readFileSync(join(root, file), "utf8").matchAll(/^[^/\n]*\bfrom\s+["'](\.[^"']+?)(\.[jt]s)?["']/gm);
+  const imports = sourceAt(root, file).matchAll(/^[^/\n]*\bfrom\s+["'](\.[^"']+?)(\.[jt]s)?["']/gm);
   return [...imports].map(([, path]) => `${posix.join(posix.dirname(file), path)}.ts`);
 }
 
