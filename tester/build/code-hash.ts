@@ -1,10 +1,11 @@
 /** Hashes code by what it does. Comments, layout, line ends, types and the paths of files don't count. */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
-import { createRequire, isBuiltin } from "node:module";
+import { isBuiltin } from "node:module";
 import { dirname, extname, resolve } from "node:path";
 import { tokenizer } from "acorn";
 import { transform, type Loader } from "esbuild";
+import { packagePath } from "../base/packages";
 
 /** One file, without all that doesn't count. */
 interface Module {
@@ -94,7 +95,7 @@ function fileNamed(name: string, importer: string): string | undefined {
 function versionOf(name: string, importer: string): string {
   const own = /^(@[\w.-]+\/)?\w[\w.-]*(?=\/|$)/.exec(name)?.[0];
   if (own === undefined || isBuiltin(name)) return "";
-  const folders = createRequire(importer).resolve.paths(own) ?? [];
-  const manifest = folders.map((folder) => resolve(folder, own, "package.json")).find((each) => existsSync(each));
-  return manifest === undefined ? "" : (JSON.parse(readFileSync(manifest, "utf8")) as { version: string }).version;
+  const folder = packagePath(own, dirname(importer));
+  if (folder === undefined) return "";
+  return (JSON.parse(readFileSync(resolve(folder, "package.json"), "utf8")) as { version: string }).version;
 }
