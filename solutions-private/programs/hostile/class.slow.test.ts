@@ -5,14 +5,11 @@ import type { Grade } from "../../../tester/grade/result";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { INTRUDERS, UNSPEAKABLE } from "./crowd";
 import { GradedClass, NEIGHBOURS, SANDBOX } from "./graded-class";
-import { shareOf } from "../../../tester/dev/sample.fixture";
 
 jest.setTimeout(300_000);
 
 const FEW = ["--labs", "2a/lone-server", "--seeds", "2"];
 const CONFINED = [...FEW, "--sandbox", SANDBOX];
-
-const VERIFIED = shareOf(3, 3);
 
 const all = new GradedClass();
 afterAll(() => all.remove());
@@ -42,8 +39,8 @@ test("graded into the same folder and anew, they change nothing but the number o
   const surroundings = all.surroundings();
   expect((await all.grade("grades", ...CONFINED)).code).toBe(0);
   // Nor does it matter who is confined. Without a sandbox, the answers of type checks are kept.
-  const anew = await all.grade("anew", ...FEW, "--sandbox", "none", "--jobs", "1", "--verify", String(VERIFIED));
-  expect(anew).toMatchObject({ code: 0, stdout: expect.stringContaining(" graded again: 0 results") });
+  const anew = await all.grade("anew", ...FEW, "--sandbox", "none", "--jobs", "1", "--verify", "3");
+  expect(anew).toMatchObject({ code: 0, stdout: expect.stringContaining("3 submissions graded again: 0 results") });
   for (const out of ["grades", "anew"]) {
     expect(NEIGHBOURS.map((name) => all.grades(out).get(name))).toEqual(NEIGHBOURS.map((name) => calm.get(name)));
     expect(all.rows(out, NEIGHBOURS)).toEqual(calmRows);
