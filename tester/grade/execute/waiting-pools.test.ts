@@ -46,6 +46,12 @@ test("no more wait than were in use together, and at the end none", async () => 
   expect(stillOpen()).toEqual([]);
 });
 
+test("the children of a submission that is done end before those of the next one work", async () => {
+  const { pools, stillOpen } = openingPools();
+  await pools.use(program("ada"), nothing);
+  expect(await pools.use(program("grace"), () => Promise.resolve(stillOpen()))).toEqual(["grace"]);
+});
+
 test("a pool that was closed because its runs were given up isn't used again", async () => {
   const { pools, opened } = openingPools();
   const ada = program("ada");

@@ -8,7 +8,7 @@ import type { Pool } from "../../run/child/pool";
 export class WaitingPools {
   private readonly waiting = new Map<Program, Pool>();
   private inUse = 0;
-  /** In use at the same time so far. No more than these wait: whoever waits longest belongs to a submission that is done. */
+  /** In use at the same time so far. No more than these are open: whoever waits longest belongs to a submission that is done. */
   private most = 0;
 
   /** @param open starts a pool for a program that has none */
@@ -19,6 +19,7 @@ export class WaitingPools {
     const pool = this.waiting.get(program) ?? this.open(program);
     this.waiting.delete(program);
     this.most = Math.max(this.most, ++this.inUse);
+    this.endSurplus();
     try {
       return await work(pool);
     } finally {
@@ -36,7 +37,10 @@ export class WaitingPools {
     // Another lab part of the same program may have ended meanwhile.
     this.end(program);
     if (!pool.isClosed) this.waiting.set(program, pool);
-    for (const longest of [...this.waiting.keys()].slice(0, -this.most)) this.end(longest);
+  }
+
+  private endSurplus(): void {
+    for (const longest of this.waiting.keys()) if (this.waiting.size + this.inUse > this.most) this.end(longest);
   }
 
   private end(program: Program): void {
