@@ -7,6 +7,7 @@ import { machineSentence } from "../base/machine-error";
 import type { RunReply } from "./child/child-messages";
 import { addRun, noCoverage, type Coverage } from "./coverage";
 import { earlySteps, type EarlyRun, type EarlyStep } from "./order/early-runs";
+import { longTestsBefore } from "./order/long-runs";
 import type { Problem, ScenarioResult, SuiteResult } from "./result";
 import { labPart, protocolOfLab } from "../course/registry";
 import { UNCONFINED, type Confinement } from "./sandbox/sandbox";
@@ -263,6 +264,10 @@ class RoleSuite {
     yield* this.stepsOfRound(undefined);
     for (const [i, tally] of this.tallies.entries()) {
       if (this.opensPart(i)) yield* this.stepsOfRound(tally.scenario.lab);
+      for (const long of longTestsBefore(tally, this.tallies, this.options.jobs)) {
+        const first = long.take(0);
+        if (first !== undefined) yield { tally: long, ...first };
+      }
       for (let next = tally.take(); next !== undefined; next = tally.take()) yield { tally, ...next };
     }
   }

@@ -9,7 +9,7 @@ import { runSuiteWith, type SuiteOptions } from "../suite";
 const NAMES = ["a", "b", "c"];
 
 /** Three tests of three seeds, of which those in `failing` fail. @returns the runs in their order, and what came of them */
-async function suiteOf(failing: readonly string[], more: Partial<SuiteOptions>) {
+async function suiteOf(failing: readonly string[], more: Partial<SuiteOptions>, names = NAMES) {
   const [made, told]: string[][] = [[], []];
   const runner: Runner = {
     run: ({ scenario, seed }) => {
@@ -22,7 +22,7 @@ async function suiteOf(failing: readonly string[], more: Partial<SuiteOptions>) 
     beside: () => runner,
     close: () => undefined,
   };
-  const scenarios = NAMES.map((name) => ({ lab: "2a", name, title: name, points: 1 }));
+  const scenarios = names.map((name) => ({ lab: "2a", name, title: name, points: 1 }));
   const plan = { impl: "", scenarios, seeds: { kind: "count", count: 3 }, base: 1, jobs: 1, keepGoing: false } as const;
   const suite = await runSuiteWith(
     { ...plan, gated: {} as Program, newRunner: () => runner, ...more },
@@ -38,6 +38,19 @@ test("remembered runs come first, then first seeds, then the rest; none is made 
   const { made, told } = await suiteOf(["b3", "a1"], { early: runs });
   expect(made.join(" ")).toBe("b3 c1 a1 b1 b2 c2 c3");
   expect(told).toEqual(["b3", "a1"]);
+});
+
+test.each([
+  [1, "a1 b1 c1 random-faults1"],
+  [2, "a1 b1 random-faults1 c1"],
+  [8, "random-faults1 a1 b1 c1"],
+])("with %i children, a test that searches begins in time: %s", async (jobs, order) => {
+  const { made, results } = await suiteOf([], { jobs, seeds: { kind: "count", count: 1 } }, [
+    ...NAMES,
+    "random-faults",
+  ]);
+  expect(made.join(" ")).toBe(order);
+  expect(results.map(({ scenario }) => scenario)).toEqual([...NAMES, "random-faults"]);
 });
 
 test("no order of the runs changes a result", async () => {

@@ -79,7 +79,7 @@ export function redrawnFrom(edits: string, fault: number, draw: number): string 
 }
 
 /** How many events a test's search may take on each seed; 0 if its lab part gives it none. */
-export function budgetOf({ lab, name }: Scenario): number {
+export function budgetOf({ lab, name }: Pick<Scenario, "lab" | "name">): number {
   const searched = isLab(lab) ? labPart(lab).searched : undefined;
   return searched !== undefined && Object.hasOwn(searched, name) ? searched[name] : 0;
 }

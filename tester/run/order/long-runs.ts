@@ -1,0 +1,12 @@
+/** A run that goes on with a search is long. If it began last, all other children would be idle until it ends. */
+import { budgetOf } from "../probe/probe";
+import type { Tally } from "./tally";
+
+/**
+ * Returns the long tests whose first seed begins just before the test `next`. That is halfway through their lab part with two
+ * children, earlier with more, and never with one.
+ */
+export function longTestsBefore(next: Tally, tallies: readonly Tally[], jobs: number): Tally[] {
+  const part = tallies.filter(({ scenario }) => scenario.lab === next.scenario.lab);
+  return part[Math.floor(part.length / jobs)] === next ? part.filter(({ scenario }) => budgetOf(scenario) > 0) : [];
+}
