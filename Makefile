@@ -29,6 +29,7 @@ SOURCES := $(shell find tester labs \( -name '*.ts' -o -name '*.css' -o -name '*
 INSTALLED := node_modules/.raftlab-installed
 NPM_CI := npm ci --include=dev --ignore-scripts --no-audit --no-fund
 BUILT := .raftlab/built
+BUILD := npm run --silent build
 # The parts of labs/, and the labs that they belong to: 2a, 2b and 2.
 PARTS := $(shell ls labs/*/lab.ts | sed -E 's|labs/(.*)/.*|\1|; p; s/([0-9])[a-z]$$|-[0-9]$$/\1/' | sort -u)
 
@@ -88,7 +89,7 @@ clean: ## delete the pages and logs of failed runs
 build: $(BUILT)
 
 $(BUILT): $(SOURCES) raftlab.config.ts package.json
-	@npm run --silent build
+	@$(BUILD)
 	@touch $@
 
 # A file of its own, because npm doesn't change the date of node_modules if nothing in it changes. What npm remembers of

@@ -7,7 +7,10 @@ OPTIMIZING_LATE = $(shell node --interrupt-budget=700000 -p '"--interrupt-budget
 # Some of them run make, which must not take itself for a part of this one.
 KIT = env -u NODE_EXTRA_CA_CERTS -u MAKEFLAGS -u MAKELEVEL node $(OPTIMIZING_LATE) $(BIN)/jest/bin/jest.js --config tester/jest.config.json --watchman=false \
   $(if $(CI),--reporters default --reporters jest-junit)
-TOOLS := node $(BIN)/ts-node/dist/bin.js --transpile-only tester/build/build.ts tools.js && node .raftlab/tools.js
+BUILDER := node $(BIN)/ts-node/dist/bin.js --transpile-only tester/build/build.ts
+# What `npm run build` does, without the start of npm.
+BUILD := $(BUILDER) kit
+TOOLS := $(BUILDER) tools.js && node .raftlab/tools.js
 # $(call option,--runs,$(RUNS)) is the option with its value, or nothing if the variable is empty.
 option = $(if $(2),$(1) "$(2)")
 MUTANTS = $(RAFTLAB) mutants --base $(or $(BASE),1)

@@ -18,6 +18,9 @@ async function build(kit: string, words: readonly string[]): Promise<void> {
   if (words.includes("kit")) keepUnpacked(kit);
 }
 
+// esbuild is a Go program, which by default spends a sixth of a build on collecting garbage.
+process.env.GOGC ??= "400";
+
 build(join(__dirname, "..", ".."), process.argv.slice(2)).catch((error: Error) => {
   // esbuild has printed its own errors.
   if (!("errors" in error)) process.stderr.write(`raftlab: ${error.message}\n`);

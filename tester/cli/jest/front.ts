@@ -4,6 +4,7 @@
  */
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { constants, getPriority, setPriority } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
@@ -45,6 +46,8 @@ const jest = spawn(process.execPath, [...program, ...options], {
   env,
   stdio: ["ignore", "inherit", "inherit", "pipe"],
 });
+// Nobody waits for jest before the last verdict. A much lower priority would stall it on a busy machine.
+if (jest.pid !== undefined) setPriority(jest.pid, Math.min(getPriority() + 5, constants.priority.PRIORITY_LOW));
 
 /* eslint-disable @typescript-eslint/no-require-imports -- jest starts while the tester loads */
 require("../../load-course");
