@@ -15,10 +15,7 @@ withGo.each(["2a", "2b", "2c", "2d", "3a", "3b"])(
   HOUR_MS,
 );
 
-/** The first seed doesn't show it, and docs/instructors/go.md says so. */
-const MISSED = "snapshot-keeps-a-conflicting-tail";
-
-withGo.each(WRONG_FORMS.filter(({ name }) => name !== MISSED))("the quick tier catches $name", ({ lab, changes }) =>
+withGo.each(WRONG_FORMS)("the quick tier catches $name", ({ lab, changes }) =>
   inScratchFolder(async (folder) => {
     const impl = writeForm(changes, join(folder, "form"));
     const { stdout, code } = await raftlab(["test", lab, "--impl", impl, "--first", "--no-shrink"]);

@@ -98,7 +98,12 @@ const OF_RAFT: readonly WrongForm[] = [
   ]),
   form("2c", "entries-not-saved", [LOG, "entries[i:]...)\n\t\trf.persist()\n", "entries[i:]...)\n"]),
   form("2c", "candidacy-not-saved", [ELECTION, "candidate, rf.me\n\trf.persist()\n", "candidate, rf.me\n"]),
-  form("2d", "snapshot-keeps-a-conflicting-tail", [SNAPSHOT, " && rf.entry(index).Term == term {", " {"]),
+  // Keeping only the entries after that one would show in no run: see conflicting-entries-after-the-snapshot-kept in the bank.
+  form("2d", "snapshot-keeps-its-conflicting-entry", [
+    SNAPSHOT,
+    " && rf.entry(index).Term == term {",
+    " {\n\t\tlog[0] = rf.entry(index)",
+  ]),
   form("2d", "installs-old-snapshots", [SNAPSHOT, " && args.LastIncludedIndex > rf.commitIndex {", " {"]),
 ];
 
