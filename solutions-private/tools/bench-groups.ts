@@ -1,6 +1,8 @@
 /** Measures whether an event costs more in a run with more groups. */
 import { findScenario } from "../../tester/course/registry";
 import type { Scenario } from "../../tester/course/scenario";
+import { spreadOf } from "../../tester/dev/bench/spread";
+import type { Mailbox } from "../../tester/engine/realm/mailbox";
 import { LoadedProgram } from "../../tester/engine/realm/realm";
 import { EXIT } from "../../tester/run/outcome";
 import { runOnce } from "../../tester/run/run";
@@ -9,11 +11,11 @@ import { variants } from "../programs/versioned/variants";
 import { say } from "./commands";
 
 const COUNTS = [3, 10, 30];
-const ROUNDS = 5;
+const ROUNDS = 9;
 
-/** All groups of a run together live for so long, so every run has about the same number of events. */
-const GROUP_SECONDS = 90;
-const OPERATIONS = 60;
+/** Servers live equally long in all runs, because V8 runs the code of a young server more slowly. */
+const LIFE_MS = 6_000;
+const OPERATIONS_A_GROUP = 2;
 
 /** Every group elects a leader and sends heartbeats, and a clerk writes. With no operations the run only boots. */
 function storyOf(count: number, operations: number): Scenario {
@@ -29,29 +31,59 @@ function storyOf(count: number, operations: number): Scenario {
       const clerk = await clients.clerk();
       for (let i = 0; i < operations; i++) {
         await clerk.ask("put", "k", `v${i}`, i);
-        await cluster.sleep((GROUP_SECONDS * 1_000) / count / operations);
+        await cluster.sleep(LIFE_MS / operations);
       }
     },
   };
 }
 
-/** Prints the median CPU time of an event, without the boots. The sizes take turns, so a busy machine slows all alike. */
+/** What a run took: its events, and the wall time inside and outside the servers' realms, ms. */
+interface Cost {
+  events: number;
+  insideMs: number;
+  outsideMs: number;
+}
+
+async function costOf(program: LoadedProgram, story: Scenario, seed: number): Promise<Cost> {
+  let insideMs = 0;
+  const around = (realm: Mailbox): Mailbox => ({
+    deliver(nowUs, event) {
+      insideMs -= performance.now();
+      realm.deliver(nowUs, event);
+    },
+    collect() {
+      const effects = realm.collect();
+      insideMs += performance.now();
+      return effects;
+    },
+  });
+  const beganMs = performance.now();
+  const { outcome } = await runOnce(program, story, seed, "", { around });
+  if (outcome.verdict !== "pass") throw new Error(`the reference fails: ${outcome.violation?.what}`);
+  return { events: outcome.stats.events, insideMs, outsideMs: performance.now() - beganMs - insideMs };
+}
+
+/** The cost of the events after the boots. */
+async function costAfterBoots(program: LoadedProgram, count: number, seed: number): Promise<Cost> {
+  const boot = await costOf(program, storyOf(count, 0), seed);
+  const whole = await costOf(program, storyOf(count, OPERATIONS_A_GROUP * count), seed);
+  const more = (name: keyof Cost): number => whole[name] - boot[name];
+  return { events: more("events"), insideMs: more("insideMs"), outsideMs: more("outsideMs") };
+}
+
+/** Prints the median time of an event. The sizes take turns, and the machine must be quiet. */
 export async function benchGroups(): Promise<number> {
   const program = new LoadedProgram(await buildProgram(variants[0], "sharded"));
-  const samples = COUNTS.map((): { us: number; events: number }[] => []);
+  const samples = COUNTS.map((): Cost[] => []);
+  say("groups  events  µs for each in the tester  in the servers");
   for (let seed = 0; seed <= ROUNDS; seed++)
-    for (const [i, count] of COUNTS.entries()) {
-      const { outcome: boot } = await runOnce(program, storyOf(count, 0), seed, "");
-      const { outcome: whole } = await runOnce(program, storyOf(count, OPERATIONS), seed, "");
-      if (whole.verdict !== "pass")
-        throw new Error(`the reference fails with ${count} groups: ${whole.violation?.what}`);
-      const events = whole.stats.events - boot.stats.events;
-      // The first round warms V8 up.
-      if (seed > 0) samples[i].push({ us: (1_000 * (whole.cpuMs - boot.cpuMs)) / events, events });
-    }
-  for (const [i, own] of samples.entries()) {
-    const { us, events } = own.sort((a, b) => a.us - b.us)[Math.floor(ROUNDS / 2)];
-    say(`${String(COUNTS[i]).padStart(2)} groups: ${us.toFixed(1)} µs for each of ${events} events`);
+    for (const [i, count] of COUNTS.entries()) samples[i].push(await costAfterBoots(program, count, seed));
+  // The first round warms V8 up.
+  for (const [i, [, ...costs]] of samples.entries()) {
+    const median = (of: (cost: Cost) => number): number => spreadOf(costs.map(of)).median;
+    const us = (name: keyof Cost): string => median((cost) => (1_000 * cost[name]) / cost.events).toFixed(1);
+    const cells = [COUNTS[i], median(({ events }) => events), us("outsideMs"), us("insideMs")];
+    say(cells.map((cell, column) => String(cell).padStart([6, 8, 27, 16][column])).join(""));
   }
   return EXIT.pass;
 }
