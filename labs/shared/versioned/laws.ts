@@ -2,7 +2,8 @@
 import type { LawFinding } from "raftlab/kit";
 import { fieldsOf, lawOnHistory, show, showResult } from "./history";
 import type { Call, Fields, History, Line, Operation } from "./history";
-import { Register } from "./register";
+import { Register, type Objection } from "./register";
+import { IF_RESTORED, Restores } from "./restores";
 
 /** Where a key lives: a sentence for a failure, the lines that tell how it came there, and why a write may be lost on that way. */
 export type Whereabouts = (
@@ -77,7 +78,9 @@ export function versionsAreLinearizable(whereabouts = NOWHERE): ReturnType<typeo
     const registers = new Map<unknown, Register>();
     // Another kind of operation, such as an acquire, may write its argument with puts that this law doesn't see.
     const foreign = new Set<unknown>();
+    const restores = new Restores(history.run);
     return {
+      ...restores.watcher,
       began(operation) {
         if (!isOnKey(operation)) return void foreign.add(operation.args[0]);
         const [key] = operation.args;
@@ -89,27 +92,40 @@ export function versionsAreLinearizable(whereabouts = NOWHERE): ReturnType<typeo
         const register = isOnKey(operation) && isWellFormed(operation) ? registers.get(operation.args[0]) : undefined;
         const objection = register?.end(operation);
         if (objection === undefined) return undefined;
-        const { what, expected, witnesses, isLost } = objection;
         const { sentence, lines, ifLost } = whereabouts(history, operation.args[0] as string);
-        const often = (isLost && ifLost) || objection.often;
+        const restore = restoreBehind(objection, operation, restores);
         const others = register!.operations.slice(-4).map((each) => history.lineOf(each));
-        const calls = [operation, ...witnesses].flatMap((each) =>
-          attemptsOf(each)
-            .filter(({ answers }, i, all) => i >= all.length - 2 || answers[0]?.reply.status === "OK")
-            .map((call) => history.lineOfCall(call)),
-        );
-        const kept = [operation, ...witnesses].map((each) => history.lineOf(each));
-        const evidence = history.evidence([...others, ...calls, ...lines], kept);
+        const { kept, calls } = linesOf([operation, ...objection.witnesses], history);
         return {
-          what: `${history.tell(operation)} ${what}${sentence}`,
-          expected,
+          what: `${history.tell(operation)} ${objection.what}${sentence}`,
+          expected: objection.expected,
           got: showResult(operation.result),
-          often,
-          evidence,
+          often: (objection.isLost && ifLost) || (restore === undefined ? objection.often : IF_RESTORED),
+          evidence: history.evidence(
+            [...others, ...calls, ...lines],
+            restore === undefined ? kept : [...kept, restore],
+          ),
         };
       },
     };
   });
+}
+
+/** Returns the restore of the server that answered, if it came after the write that is lost. */
+function restoreBehind({ isLost, witnesses }: Objection, { calls }: Operation, restores: Restores): Line | undefined {
+  return isLost && restores.since(witnesses[0].began.n, calls.at(-1)?.answers.at(-1)?.server);
+}
+
+/** Returns the lines of these operations and of earlier attempts that worked, which a failure must show, and of their last attempts. */
+function linesOf(operations: readonly Operation[], history: History): { kept: Line[]; calls: Line[] } {
+  const attempts = operations.map((each) => attemptsOf(each));
+  const unheard = attempts.flatMap((own) =>
+    own.slice(0, -1).filter(({ answers }) => answers[0]?.reply.status === "OK"),
+  );
+  return {
+    kept: [...operations.map((each) => history.lineOf(each)), ...unheard.map((call) => history.lineOfCall(call))],
+    calls: attempts.flatMap((own) => own.slice(-2).map((call) => history.lineOfCall(call))),
+  };
 }
 
 /** Returns the calls in which a clerk has passed an operation on. */

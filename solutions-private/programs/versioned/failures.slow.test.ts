@@ -32,6 +32,11 @@ async function failureIn(program: Program, test: string, impl = "starter"): Prom
   return outcome.verdict === "pass" ? "" : failureText(account, { impl, paint: paintFor(false), width: Infinity });
 }
 
+test("a run that ends right after a get without an entry still shows its point", async () => {
+  const readsAtOnce = electiveBank.mutants.find(({ name }) => name === "leader-reads-from-memory")!;
+  expect(await failureIn(await buildProgram(readsAtOnce, "sharded"), "5a/first-config")).toBe("");
+});
+
 test.each([
   [
     "frozen-shard-is-read",

@@ -30,6 +30,12 @@ test.each([
   ["one-submit-at-a-time", "4a/concurrent", /A healthy leader has sent submits away/],
   ["clerk-floods-the-servers", "4b/no-leader", /A clerk sends too many requests while no server leads/],
   ["snapshot-of-a-map", "4c/restart", /get\("\w+"\) returned ErrNoKey, but the key had reached version/],
+  [
+    "snapshot-without-versions",
+    "4c/restart",
+    /S\d boots with the snapshot [^]*Often: a snapshot lacks a key or a version/,
+  ],
+  ["leaders-snapshot-is-ignored", "4c/snapshot-rpc", /S\d gets a snapshot up to index \d+: [^]*isn't restored/],
 ])("%s fails %s", async (name, test, words) => {
   const [lab, scenario] = test.split("/");
   const program = await buildProgram(

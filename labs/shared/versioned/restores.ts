@@ -1,0 +1,32 @@
+/** When each server last took its state from a snapshot. A write that is lost after that points to the snapshot. */
+import type { LawContext, NodeId } from "raftlab/kit";
+import type { Line, Watcher } from "./history";
+
+export const IF_RESTORED = "a snapshot lacks a key or a version, isn't the state at its index, or isn't restored.";
+
+const SHOWN_MAX = 40;
+
+export class Restores {
+  private readonly saved = new Map<NodeId, string>();
+  private readonly last = new Map<NodeId, Line>();
+
+  constructor(private readonly run: LawContext) {}
+
+  readonly watcher: Watcher = {
+    save: ({ server, snapshot }) => void (snapshot !== undefined && this.saved.set(server, snapshot)),
+    boot: ({ n, atUs, server }) => this.note({ n, atUs }, server, "boots with the snapshot", this.saved.get(server)),
+    applySnapshot: ({ n, atUs, server, index, snapshot }) =>
+      this.note({ n, atUs }, server, `gets a snapshot up to index ${index}:`, snapshot),
+  };
+
+  /** Returns the line that tells of a server's last restore, if that came after the event `n`. */
+  since(n: number, server: NodeId | undefined): Line | undefined {
+    const line = server === undefined ? undefined : this.last.get(server);
+    return line !== undefined && line.n > n ? line : undefined;
+  }
+
+  private note(moment: Omit<Line, "text">, server: NodeId, deed: string, snapshot = ""): undefined {
+    const start = snapshot.length > SHOWN_MAX ? `${snapshot.slice(0, SHOWN_MAX)}…` : snapshot;
+    if (snapshot !== "") this.last.set(server, { ...moment, text: `${this.run.nameOf(server)} ${deed} ${start}` });
+  }
+}
