@@ -1,5 +1,5 @@
 import type { Violation } from "../laws/violation";
-import { Teller, type MessageWords } from "../engine/trace/teller";
+import { isIdle, Teller, type MessageWords } from "../engine/trace/teller";
 import { isTurn, type Turn } from "../engine/trace/turns";
 import type { StoryLine } from "./diagnosis";
 import type { Finding } from "./finding";
@@ -7,8 +7,6 @@ import type { RunView } from "./run-view";
 
 /** Most lines of a story. */
 const LINES_MAX = 12;
-/** Faults that concern nobody: `release 0 requests from S2`, `disconnect `. */
-const IDLE = /^release 0 | $/;
 /** How far one walk goes back, in messages. */
 const STEPS_MAX = 4;
 
@@ -105,7 +103,7 @@ class StoryBuilder {
     const told = [...this.marks.keys()].map((n) => this.run.events[n]);
     const servers = [...violators, ...told.flatMap((event) => (event.kind === "answer" ? [event.server] : []))];
     for (const event of this.run.events.slice(0, until + 1)) {
-      const isNetwork = event.kind === "fault" && event.verb !== "network" && !IDLE.test(event.text);
+      const isNetwork = event.kind === "fault" && event.verb !== "network" && !isIdle(event);
       const isInjury = ["crash", "pause", "resume", "kill"].includes(event.kind);
       const isRestart = event.kind === "boot" && event.incarnation > 1;
       const isTheirs = (isInjury || isRestart) && servers.includes((event as { server: number }).server);

@@ -1,3 +1,4 @@
+import { counted } from "../../base/text/counted";
 import { wordsOf, type Message, type Selector } from "../net/message";
 import type { HeldMessages, Network } from "../net/network";
 import type { Edits } from "../trace/edits";
@@ -201,7 +202,7 @@ export class ClusterEngine implements Cluster {
     this.waiting.abandon();
     this.callOffCrashes();
     for (const held of this.network.abandon()) {
-      this.fault("release", `drop ${held.caught.length} ${this.words(held.selector)}`);
+      this.fault("release", `drop ${this.words(held.selector, held.caught.length)}`);
       this.network.release(held, () => []);
     }
   }
@@ -595,7 +596,7 @@ export class ClusterEngine implements Cluster {
   }
 
   release(hold: Hold, order?: (caught: Message[]) => Message[]): void {
-    this.fault("release", `release ${hold.caught.length} ${this.words(hold.selector)}`);
+    this.fault("release", `release ${this.words(hold.selector, hold.caught.length)}`);
     this.network.release(hold, order);
   }
 
@@ -618,15 +619,15 @@ export class ClusterEngine implements Cluster {
       throw new Error(`this scenario waits ${everyMs} ms after it delivers requests again: use more than 0`);
     const fault = this.edits.next("fault");
     if (fault === undefined) return;
-    this.fault("echo", `deliver ${requests.length} old requests again every ${everyMs} ms`, fault);
+    this.fault("echo", `deliver ${counted(requests.length, "old request")} again every ${everyMs} ms`, fault);
     for (let passedMs = 0; passedMs < forMs; passedMs += everyMs) {
       for (const request of requests) this.network.repeat(request);
       if (await this.until(done, everyMs)) return;
     }
   }
 
-  private words(selector: Selector): string {
-    return wordsOf(selector, (node) => this.name(node));
+  private words(selector: Selector, count?: number): string {
+    return wordsOf(selector, (node) => this.name(node), count);
   }
 
   // ---- faults of servers ----

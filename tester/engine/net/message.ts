@@ -59,14 +59,14 @@ function covers(wanted: NodeId | readonly NodeId[] | undefined, node: NodeId): b
   return typeof wanted === "number" ? wanted === node : wanted.includes(node);
 }
 
-const PLURALS = { request: "requests", reply: "replies", answer: "answers" } as const;
+const PLURALS = { request: "requests", reply: "replies", answer: "answers", message: "messages" } as const;
 
 /** A selector in words, for the trace: `Raft.appendEntries requests from S0 to S1, S2`. */
-export function wordsOf(selector: Selector, name: (node: NodeId) => string): string {
+export function wordsOf(selector: Selector, name: (node: NodeId) => string, count?: number): string {
   const list = (nodes: NodeId | readonly NodeId[]): string => [nodes].flat().map(name).join(", ");
-  const plural = selector.part === undefined ? "messages" : PLURALS[selector.part];
-  const what = selector.method === undefined ? plural : `${selector.method} ${plural}`;
+  const part = selector.part ?? "message";
+  const what = [count, selector.method, count === 1 ? part : PLURALS[part]].filter((word) => word !== undefined);
   const from = selector.from === undefined ? "" : ` from ${list(selector.from)}`;
   const to = selector.to === undefined ? "" : ` to ${list(selector.to)}`;
-  return what + from + to;
+  return what.join(" ") + from + to;
 }

@@ -5,6 +5,11 @@ import { isEndless, methodName, nameOf, type EventOf, type Happening, type NodeI
 import { OF_THE_INTERFACE, type Numbers } from "./numbers";
 import { argumentsOf, tellCall, tellResult } from "./operations";
 
+/** Whether a fault concerns nobody: `release 0 requests from S2`, `disconnect `. */
+export function isIdle({ text }: EventOf<"fault">): boolean {
+  return /^(release|drop|deliver) 0 | $/.test(text);
+}
+
 /**
  * A protocol's descriptions of its messages, which `who` sends to `whom`. Each returns undefined for an unknown
  * message.

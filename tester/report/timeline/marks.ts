@@ -2,7 +2,7 @@
 import { brief } from "../../engine/trace/brief";
 import { secondsOf, type DemandName, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { isWrite, tellCall, tellResult } from "../../engine/trace/operations";
-import { Teller } from "../../engine/trace/teller";
+import { isIdle, Teller } from "../../engine/trace/teller";
 import type { Account, Failure } from "../../explain/account";
 import { protocolIn } from "../../protocols/protocols";
 import { deedOf } from "../cluster-view/captions";
@@ -47,8 +47,7 @@ function capitalized(text: string): string {
 /** What changes the course of a run: what the tester does, and new leaders. */
 function isTurningPoint(event: TraceEvent): boolean {
   if (event.kind === "boot") return event.incarnation > 1;
-  // A fault may concern nobody.
-  if (event.kind === "fault") return !/^release 0 | $/.test(event.text);
+  if (event.kind === "fault") return !isIdle(event);
   return ["step", "crash", "pause", "resume"].includes(event.kind) || (event.kind === "state" && event.isLeader);
 }
 

@@ -1,4 +1,5 @@
 /** A server refuses a request of a lower term, and doesn't change its role for it (Raft §5.1). */
+import { counted } from "../../../../base/text/counted";
 import type { EventOf } from "../../../../engine/trace/event";
 import type { Trigger } from "../../../../engine/trace/turns";
 import type { Scene } from "../../world";
@@ -28,7 +29,7 @@ export class LowerTerm extends Detector {
     // After a pause, a server handles together all requests that have waited.
     const isOld = (each: Trigger): boolean => each.kind === "deliver" && (world.requestOf(each)?.term ?? term) < term;
     if (waited.length > 0 && waited.every(isOld)) {
-      const what = `${stepsDown} ${waited.length} requests of earlier terms`;
+      const what = `${stepsDown} ${counted(waited.length, "request of an earlier term", "requests of earlier terms")}`;
       this.report("lower-term-refused", trigger, [now.id], what, { term });
     }
   }
