@@ -48,6 +48,8 @@ export interface LawFinding {
   got?: string;
   /** What the clients did that led to it, a line each. */
   evidence?: readonly string[];
+  /** For each line of `evidence`, the number of its event. A timeline then plays these lines as its story. */
+  evidenceAt?: readonly number[];
   /** A likely cause of this finding, in place of the law's own. */
   often?: string;
 }
@@ -59,12 +61,15 @@ export type LawHandlers = {
 
 const DATA = { source: optional(TEXT), often: optional(TEXT) };
 
+const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
+
 const FINDING = {
   what: TEXT,
-  servers: optional(listOf("server numbers", (id) => Number.isSafeInteger(id) && (id as number) >= 0)),
+  servers: optional(listOf("server numbers", isCount)),
   expected: optional(TEXT),
   got: optional(TEXT),
   evidence: optional(listOf("lines", TEXT.fits)),
+  evidenceAt: optional(listOf("numbers of events", isCount)),
   often: optional(TEXT),
 };
 
@@ -129,13 +134,14 @@ function look(owner: string, handlers: LawHandlers, event: TraceEvent): Finding 
   checkValue(owner, `the result of ${event.kind}`, found, { ...OBJECT, wanted: "a sentence, a finding or undefined" });
   checkFields(`a finding of ${owner}`, found, FINDING);
   const { what, servers = "server" in event ? [event.server] : [], expected = "", got = "" } = found as LawFinding;
-  const { evidence, often } = found as LawFinding;
+  const { evidence, evidenceAt, often } = found as LawFinding;
   return {
     what,
     servers: [...servers],
     expected,
     got,
     ...(evidence && { evidence: [...evidence] }),
+    ...(evidenceAt && { evidenceAt: [...evidenceAt] }),
     ...(often !== undefined && { often }),
   };
 }

@@ -4,6 +4,7 @@ import { count, list, text, texts } from "../engine/trace/bounded";
 
 const NAME_MAX = 200;
 const SERVERS_MAX = 100;
+const LINES_MAX = 100;
 
 export const violationSchema = z.object({
   /** The law's file name in checks/, or `submission` for an error of the submission's own, `budget` for an overrun. */
@@ -23,6 +24,8 @@ export const violationSchema = z.object({
   got: text(),
   /** What the sentence rests on, a line each, where a law has more to show: the operations of a history. */
   evidence: texts.optional(),
+  /** For each of those lines, the number of its event. */
+  evidenceAt: list(count, LINES_MAX).optional(),
   /** One likely cause, without the word "Often:"; `""` for none. */
   often: text(),
   /** The student's own frames, for a throw. */

@@ -69,7 +69,7 @@ class Order {
     return {
       what: `${says}, but ${show(other.id)} was request ${other.count}.`,
       expected: "each request at most once, and at the same place on every server",
-      evidence: this.history.evidence([other.line, place.line]),
+      ...this.history.evidence([other.line, place.line]),
     };
   }
 }

@@ -43,7 +43,7 @@ export const oneHolder = lawOnHistory(
           servers: [holder.client, operation.client],
           expected: `it waits until ${nameOf(holder.client)} calls release`,
           got: "two holders",
-          evidence: history.evidence(lines, [...claims.map((call) => lineOfPut(history, call)), ...acquires]),
+          ...history.evidence(lines, [...claims.map((call) => lineOfPut(history, call)), ...acquires]),
         };
       },
     };

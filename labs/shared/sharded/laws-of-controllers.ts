@@ -51,7 +51,7 @@ export const oneConfigANumber = lawOnHistory(
       const evidence = history.evidence(storeLines(history), [moves.lineOf(earlier)]);
       return {
         what: `${what}, but before that ${tell(history, earlier)}, which belongs to another proposal.`,
-        evidence,
+        ...evidence,
       };
     };
     return {
@@ -162,13 +162,13 @@ function onPublication(
       what: `${who} publishes something that no controller was given.`,
       got: show(call.args.value, 200),
       often,
-      evidence,
+      ...evidence,
     };
   }
   const last = before?.config?.num ?? 0;
   if (config!.num === last + 1 || textOf(config) === textOf(before?.config)) return undefined;
   const what = `${who} publishes ${config!.num === last ? "a second " : ""}configuration ${config!.num} after configuration ${last}.`;
-  return { what, expected: `number ${last + 1}`, got: `number ${config!.num}`, evidence };
+  return { what, expected: `number ${last + 1}`, got: `number ${config!.num}`, ...evidence };
 }
 
 export const numbersCountUp = lawOnHistory(
@@ -190,7 +190,7 @@ export const numbersCountUp = lawOnHistory(
         expected: `configuration ${String(current.at(-1)?.config?.num)}`,
         got: show(fieldsOf(result), 200),
         often: "the controller answers from its own memory, or returns a configuration that is only claimed.",
-        evidence: history.evidence(all.map((each) => moves.lineOfPublication(each))),
+        ...history.evidence(all.map((each) => moves.lineOfPublication(each))),
       };
     },
   }),
@@ -226,10 +226,10 @@ class Returns {
   private unpublished(what: string, { op, calls }: Operation): LawFinding {
     const lastCalls = calls.slice(-3).map((call) => this.history.lineOfCall(call));
     const evidence = this.history.evidence([...lastCalls, ...storeLines(this.history)]);
-    if (op !== "initController") return { what, evidence };
+    if (op !== "initController") return { what, ...evidence };
     return {
       what,
-      evidence,
+      ...evidence,
       often:
         "the store doesn't tell a new controller which change was begun, or that controller gives up at a step that was already done.",
     };

@@ -134,7 +134,7 @@ export class Moves {
 
   /** Adds the story of a shard to a finding. */
   about(shard: number, finding: LawFinding, kept: readonly Line[] = []): LawFinding {
-    return { ...finding, evidence: this.history.evidence(this.story(shard), kept) };
+    return { ...finding, ...this.history.evidence(this.story(shard), kept) };
   }
 
   /** Reads the calls that are new. Each has passed the law about the form of messages. */

@@ -42,7 +42,7 @@ function about(history: History, operation: Operation, atUs: number): LawFinding
   }
   const what = `${history.run.nameOf(operation.client)}'s ${operation.op} doesn't return.`;
   const step = operation.calls.flatMap((call) => moves.stepOf(call) ?? []).at(-1);
-  if (step === undefined) return { what, often: silent ?? OFTEN.looping, evidence: history.evidence(kept) };
+  if (step === undefined) return { what, often: silent ?? OFTEN.looping, ...history.evidence(kept) };
   const isAnswered = calls.some(
     (call) => moves.stepOf(call) && call.answers.some(({ reply }) => reply.status !== "ErrWrongLeader"),
   );

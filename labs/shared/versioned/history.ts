@@ -114,12 +114,14 @@ export class History {
   }
 
   /** Returns the last of these lines in order, and all of `kept`, as a finding's evidence. */
-  evidence(lines: readonly Line[], kept: readonly Line[] = []): string[] {
+  evidence(lines: readonly Line[], kept: readonly Line[] = []): Pick<LawFinding, "evidence" | "evidenceAt"> {
     const inOrder = (some: readonly Line[]): Line[] =>
       [...new Map(some.map((line) => [line.n, line])).values()].sort((a, b) => a.n - b.n);
     const sure = inOrder(kept).slice(-LINES_MAX + 1);
     const others = inOrder(lines.filter(({ n }) => !sure.some((each) => each.n === n))).slice(sure.length - LINES_MAX);
-    return inOrder([...sure, ...others]).map(({ atUs, text }) => `${(atUs / 1e6).toFixed(3)} s  ${text}`);
+    const shown = inOrder([...sure, ...others]);
+    const evidence = shown.map(({ atUs, text }) => `${(atUs / 1e6).toFixed(3)} s  ${text}`);
+    return { evidence, evidenceAt: shown.map(({ n }) => n) };
   }
 
   // Several laws hand in the same event. Each method takes note of it once, and returns what it is about.

@@ -101,10 +101,7 @@ export function versionsAreLinearizable(whereabouts = NOWHERE): ReturnType<typeo
           expected: objection.expected,
           got: showResult(operation.result),
           often: (objection.isLost && ifLost) || (restore === undefined ? objection.often : IF_RESTORED),
-          evidence: history.evidence(
-            [...others, ...calls, ...lines],
-            restore === undefined ? kept : [...kept, restore],
-          ),
+          ...history.evidence([...others, ...calls, ...lines], restore === undefined ? kept : [...kept, restore]),
         };
       },
     };
@@ -146,7 +143,7 @@ export function clerksReportTheReply(server: string, whereabouts = NOWHERE): Ret
       const { sentence, lines } = whereabouts(history, operation.args[0] as string);
       const kept = [...attempts!.map((call) => history.lineOfCall(call)), history.lineOf(operation)];
       const what = `${history.tell(operation)} returned ${showResult(operation.result)}, but ${objection.what}${sentence}`;
-      return { ...objection, what, evidence: history.evidence(lines, kept) };
+      return { ...objection, what, ...history.evidence(lines, kept) };
     },
   }));
 }

@@ -26,7 +26,7 @@ export function operationsEnd(oftenOf: (operation: Operation) => string): Return
         expected: `an answer ${expected.slice(expected.lastIndexOf("within"))}`,
         got: `none, after ${operation.calls.length} ${operation.calls.length === 1 ? "call" : "calls"}`,
         often: isSilent ? SILENT : oftenOf(operation),
-        evidence: history.evidence([...lines, ...calls.map((call) => history.lineOfCall(call))]),
+        ...history.evidence([...lines, ...calls.map((call) => history.lineOfCall(call))]),
       };
     },
   }));

@@ -18,6 +18,7 @@ export function legendOf(film: Film): Sign[] {
     [[nextSign(0, 0)], "nextIndex"],
     [[matchSign(0, 0)], "matchIndex"],
   ];
+  const hasLogs = film.hasEntries && film.groups.last.some(({ isPlain }) => !isPlain);
   return [
     [[disc("track", 8), ["circle", { class: "left", r: 8, pathLength: 1.5, transform: "rotate(-90)" }]], "timer"],
     [signOf("request", 0), "request"],
@@ -28,7 +29,7 @@ export function legendOf(film: Film): Sign[] {
     [signOf("no", 0), "no"],
     [LOST, "lost"],
     [[path("sign", "M-5 6L-1 -6M1 6L5 -6")], "cut link"],
-    ...(film.hasEntries ? entries : []),
-    ...(film.hasEntries && film.hasProgress ? progress : []),
+    ...(hasLogs ? entries : []),
+    ...(hasLogs && film.hasProgress ? progress : []),
   ];
 }

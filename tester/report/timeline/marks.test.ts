@@ -76,3 +76,11 @@ test("a stale read is told with the write that it missed", () => {
     'C0\'s get("x") returns "old". Expected: "new"',
   ]);
 });
+
+test("the evidence of a lab's law is the story, where the law names its events", () => {
+  const { run, last } = timedOut("operation");
+  const evidence = ["0.000 s  C0 writes", "0.660 s  a copy of the install arrives", "9.000 s  no event is named"];
+  const { texts } = storyOf(run, { evidence, evidenceAt: [last - 1, last] });
+  expect(texts).toContain("C0 writes");
+  expect(texts.join()).not.toContain("no event is named");
+});

@@ -31,13 +31,20 @@ export function marksOf(events: readonly TraceEvent[], account: Account, most = 
   const causes = causesOf(account, past, narrator);
   const needed = withoutRepeats([violation, ...causes], narrator.marks(counterpartsOf(past, violation.nodes!)));
   const told = failure.story.map(({ n, text }) => narrator.retold(n, text)).filter(({ n }) => n <= end);
-  let story = withoutRepeats(needed, told);
+  let story = withoutRepeats(withoutRepeats(needed, evidenceOf(failure, end)), told);
   for (const more of [past.filter(isTurningPoint), past.filter(isProgress)]) {
     const missing = STORY_MIN - merged(story, events).length;
     const unused = more.filter(({ n }) => story.every((mark) => mark.n !== n));
     if (missing > 0) story = withoutRepeats(story, narrator.marks(unused).slice(-missing));
   }
   return shortened(merged(story, events), needed, most).map((mark) => ({ ...mark, text: capitalized(mark.text) }));
+}
+
+/** The lines of evidence whose events the law has named. A mark has its own time. */
+function evidenceOf({ violation: { evidence = [], evidenceAt = [] } }: Failure, end: number): Mark[] {
+  return evidence.flatMap((text, i): Mark[] =>
+    evidenceAt[i] <= end ? [{ n: evidenceAt[i], kind: "story", text: text.replace(/^[\d.]+ s +/, "") }] : [],
+  );
 }
 
 function capitalized(text: string): string {
