@@ -2,6 +2,7 @@
 import { methodName } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import { briefJson, inWords, logWords, type Gist, type Labelled, type Picture } from "../picture";
+import { paperFieldsOf, type Fields } from "./paper-names";
 import { raftServers, type RaftState } from "./server-tracker";
 
 export const picture: Picture<RaftState> = {
@@ -33,20 +34,20 @@ export const picture: Picture<RaftState> = {
 };
 
 function gistOf({ part, json }: Labelled): Gist | undefined {
-  const { voteGranted, success, entries } = fieldsOf(json);
+  const { voteGranted, success, entries } = paperFieldsOf(json);
   if (part === "request") return Array.isArray(entries) ? (entries.length === 0 ? "heartbeat" : "entries") : undefined;
   const agrees = voteGranted ?? success;
   return typeof agrees === "boolean" ? (agrees ? "yes" : "no") : undefined;
 }
 
-function term(fields: { [name: string]: unknown }): string {
+function term(fields: Fields): string {
   return typeof fields.term === "number" ? ` t${fields.term}` : "";
 }
 
 /** `RequestVote t3`, `granted t3`; by its method where it has other fields than Figure 2's. */
 function labelOf({ method, part, json }: Labelled): string {
   const name = methodName(method);
-  const fields = fieldsOf(json);
+  const fields = paperFieldsOf(json);
   if (part === "reply") {
     if (typeof fields.voteGranted === "boolean") return (fields.voteGranted ? "granted" : "refused") + term(fields);
     if (typeof fields.success === "boolean") return (fields.success ? "success" : "refused") + term(fields);

@@ -7,6 +7,7 @@ import { fieldsOf } from "../../engine/trace/json-text";
 import { BLANK_STATE, inferred } from "../server-state";
 import type { Entry, Known, Log, Role, ServerState } from "../server-state";
 import { Servers } from "../server-tracker";
+import { paperFieldsOf, withPaperNames, type Fields } from "./paper-names";
 
 /** A server of Raft: Figure 2. */
 export interface RaftState extends ServerState {
@@ -28,8 +29,6 @@ export interface SavedLog {
   kept: number;
   later: Entry[];
 }
-
-type Fields = { [name: string]: unknown };
 
 /** What is remembered of a server beside its state. */
 interface Aside {
@@ -59,7 +58,7 @@ function integer(value: unknown): number | undefined {
 }
 
 function entryOf(told: unknown): Entry {
-  const { term, command, index, ...rest } = (typeof told === "object" && told !== null ? told : {}) as Fields;
+  const { term, command, index, ...rest } = withPaperNames(typeof told === "object" ? { ...told } : {});
   return { term: integer(term), command: JSON.stringify(command ?? rest), index: integer(index) };
 }
 
@@ -81,7 +80,7 @@ class RaftServers extends Servers<RaftState> {
         return this.state(id, event);
       case "send":
         this.requests.set(event.call, event);
-        return this.send(id, event.method, fieldsOf(event.args));
+        return this.send(id, event.method, paperFieldsOf(event.args));
       case "answer":
         return this.answer(id, event);
       case "started":
@@ -144,13 +143,13 @@ class RaftServers extends Servers<RaftState> {
   }
 
   private send(id: NodeId, method: string, args: Fields): void {
-    if (method === "Raft.requestVote" && args.candidateId === id) {
+    if (/^Raft\.requestVote$/i.test(method) && args.candidateId === id) {
       this.votes(id, args.term, id);
       if (roleIn(this.asides[id].fields) === undefined && this.states[id].role.value !== "leader") {
         this.change(id, { role: inferred<Role>("candidate") });
       }
     }
-    if (method !== "Raft.appendEntries") return;
+    if (!/^Raft\.appendEntries$/i.test(method)) return;
     this.commits(id, integer(args.leaderCommit));
     const previous = integer(args.prevLogIndex);
     if (previous !== undefined && Array.isArray(args.entries)) this.holds(id, previous + 1, args.entries.map(entryOf));
@@ -159,12 +158,12 @@ class RaftServers extends Servers<RaftState> {
   private answer(id: NodeId, { call, reply }: EventOf<"answer">): void {
     const request = this.requests.get(call);
     if (request === undefined) return;
-    const said = fieldsOf(reply);
+    const said = paperFieldsOf(reply);
     if (said.voteGranted === true) {
-      const args = fieldsOf(request.args);
+      const args = paperFieldsOf(request.args);
       return this.votes(id, args.term, args.candidateId);
     }
-    if (said.success === true) this.accepted(id, fieldsOf(request.args));
+    if (said.success === true) this.accepted(id, paperFieldsOf(request.args));
   }
 
   /** A follower took these entries in (Figure 2, AppendEntries 3 to 5). */
