@@ -35,8 +35,9 @@ function section(heading: Shown, lines: readonly Shown[]): Shown[] {
 }
 
 function filesText({ files, ignored, notes }: Submission): Shown[] {
+  const column = Math.max(24, ...files.map(({ name }) => name.length));
   const taken = files.map(
-    ({ name, text }) => line`${padded(shownLine(name), 24)} ${plural(Buffer.byteLength(text), "byte")}`,
+    ({ name, text }) => line`${padded(shownLine(name), column)} ${plural(Buffer.byteLength(text), "byte")}`,
   );
   return [
     ...section(line`Taken (hash ${shownLine(shortHash(hashOf(files)))}):`, taken),

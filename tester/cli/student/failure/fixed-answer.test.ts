@@ -11,5 +11,11 @@ function said(failedBefore: number): string {
 
 test("a failure that was frequent and is gone is fixed; of a rare one nobody can be sure", () => {
   expect(said(5)).toMatch(/^Fixed\.\n/);
-  expect(said(1)).toMatch(/^Perhaps fixed\.\n[^]*which is rare, so run more seeds to be sure\.$/);
+  expect(said(1)).toMatch(/^Perhaps fixed\.\n[^]*too few to be sure, so run more seeds\.$/);
+});
+
+test("the answer fits the terminal", () => {
+  const found: Finding = { answer: "fixed", failed, runs: 12, runsBefore: 7, failedBefore: 4 };
+  const lines = String(answerText(found, "starter", false, 80)).split("\n");
+  expect(lines.map(({ length }) => length <= 80)).toEqual([true, true, true]);
 });

@@ -1,5 +1,6 @@
 /** What `raftlab fixed` says of the code before and after an edit. */
 import { CREDIBLE, type Finding, type NoAnswer } from "../../../search/fixed/fix-check";
+import { hung } from "../../../report/terminal/fitted";
 import { plural } from "../../../report/terminal/test-lines";
 import { replayCommand } from "../../../report/run-commands";
 import type { RunReply } from "../../../run/child/child-messages";
@@ -17,11 +18,11 @@ export function whyNoAnswer({ reply: { outcome }, why }: NoAnswer): Shown {
 }
 
 /** The answer in a word, what it rests on, and the run that shows it. */
-export function answerText(found: Finding, impl: string, isSameCode: boolean): Shown {
+export function answerText(found: Finding, impl: string, isSameCode: boolean, width = Infinity): Shown {
   const { answer, failed, shows } = found;
   const token = shownLine(failed.outcome.token);
   const head = answer === "fixed" && isDoubtful(found) ? "Perhaps fixed." : HEAD[answer];
-  const lines = [line`${head}`, line`  ${sentenceFor(found, token)}`];
+  const lines = [line`${head}`, hung(line`  ${sentenceFor(found, token)}`, width, 2)];
   if (isSameCode) lines.push(line`  The code is the same as when it failed.`);
   if (shows !== undefined) lines.push(line``, line`  Replay:    ${replayCommand(shows.outcome.token, impl)}`);
   return paragraph(lines);
@@ -34,7 +35,7 @@ const HEAD = {
   "broken elsewhere": "Broken elsewhere.",
 } as const;
 
-/** Whether a failure that is gone was so rare before that this may be luck. */
+/** Whether a failure that is gone was seen so few times that this may be luck. */
 function isDoubtful({ failedBefore }: Finding): boolean {
   return failedBefore < CREDIBLE;
 }
@@ -54,7 +55,7 @@ function sentenceFor(found: Finding, token: Shown): Shown {
     case "fixed": {
       const near = line`${token} passes, and so do ${plural(runs - 1, "similar run")}.`;
       const before = line`The old code fails in ${failedBefore} of the first ${runsBefore}`;
-      const doubt = isDoubtful(found) ? ", which is rare, so run more seeds to be sure" : "";
+      const doubt = isDoubtful(found) ? ". That is too few to be sure, so run more seeds" : "";
       return line`${near} ${before}${doubt}.`;
     }
   }

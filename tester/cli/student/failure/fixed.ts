@@ -1,5 +1,7 @@
 import type { Finding } from "../../../search/fixed/fix-check";
 import { keepToken } from "../../kept-token";
+import { fitted } from "../../../report/terminal/fitted";
+import { widthOf } from "../../../report/terminal/width";
 import { progressOn } from "../../../report/terminal/progress";
 import { EXIT } from "../../../run/outcome";
 import { parseToken, tokenOf } from "../../../course/token";
@@ -39,6 +41,7 @@ export async function fixed(text: string, options: FixedOptions): Promise<number
   if (program === undefined) return EXIT.fail;
   const smaller = kept.smaller === undefined ? undefined : parseToken(kept.smaller);
   const progress = progressOn(process.stderr);
+  const width = widthOf(process.stdout, process.env);
   const programs = { before: kept.program, after: program };
   const found = await checkFix(programs, run, smaller, {
     jobs,
@@ -50,11 +53,11 @@ export async function fixed(text: string, options: FixedOptions): Promise<number
     return EXIT.unknown;
   }
   if (found.answer === undefined) {
-    say(whyNoAnswer(found));
+    say(fitted(whyNoAnswer(found), width));
     return found.reply.outcome.verdict === "not-started" ? EXIT["not-started"] : EXIT.unknown;
   }
   if (found.shows !== undefined) keepToken(found.shows.outcome.token, failuresFolder());
-  say(answerText(found, impl, kept.program.hash === program.hash));
+  say(answerText(found, impl, kept.program.hash === program.hash, width));
   if (options.json !== undefined) writeAsked(options.json, jsonFile(jsonOf(found)));
   return found.answer === "fixed" ? EXIT.pass : EXIT.fail;
 }

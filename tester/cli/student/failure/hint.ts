@@ -18,7 +18,7 @@ import { areHintsAllowed, HINTS_FILE, takeHint } from "./taken-hints";
 import { UsageError } from "../../../base/usage-error";
 import { serviceFiles } from "../../../course/roles";
 import { replayCommand } from "../../../report/run-commands";
-import { Sources } from "../../../submission/sources";
+import { goFilesIn, Sources } from "../../../submission/sources";
 import type { SubmittedFile } from "../../../submission/take";
 import { explain } from "../../../explain/explain";
 
@@ -63,11 +63,15 @@ function tell(token: string, impl: string, { rule, known, event, hints }: Hints)
     hints.length === 0
       ? line`The tester knows no more than that, so no hint is counted.`
       : line`There are no more hints.`;
+  const [advice, option] =
+    goFilesIn(impl).length > 0
+      ? [line`Print what the server knows at that event, and read it in the log:`, line`--log`]
+      : [line`A debugger can stop at this event, as docs/students/debugging.md shows:`, line`--break ${event}`];
   const closing = isLast
-    ? line`${none} A debugger can stop at this event, as docs/students/debugging.md shows:`
+    ? line`${none} ${advice}`
     : line`For the next hint, give the same command again. ${HINTS_FILE} counts your hints.`;
   const lines = [...known, line``, ...told, ...(told.length > 0 ? [line``] : []), closing];
-  const command = isLast ? [line`  ${replayCommand(token, impl)} --break ${event}`] : [];
+  const command = isLast ? [line`  ${replayCommand(token, impl)} ${option}`] : [];
   say(paragraph([...lines.map((text) => fitted(text, width())), ...command]));
 }
 
