@@ -14,7 +14,7 @@ import { LoadedProgram } from "../engine/realm/realm";
 import { graveFaults } from "../report/accessibility.fixture";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../report/chromium";
 import { compile } from "../run/gate/compile";
-import { findScenario, labNames } from "../course/registry";
+import { findScenario, labNames, labPart } from "../course/registry";
 import { runOnce } from "../run/run";
 import { Folders, toyRaft } from "../run/toy.fixture";
 import { longTest } from "../dev/sample.fixture";
@@ -84,8 +84,10 @@ else
 
     const isReady = () => page.waitForSelector("body[data-ready]");
 
-    async function edit(text: string): Promise<void> {
-      const kept = JSON.stringify(JSON.stringify({ "raft.ts": text }));
+    const edit = (text: string) => open({ "raft.ts": text });
+
+    async function open(files: Record<string, string>): Promise<void> {
+      const kept = JSON.stringify(JSON.stringify(files));
       await page.evaluate(`localStorage.setItem("raftlab.submission", ${kept})`);
       await page.reload();
       await isReady();
@@ -140,6 +142,24 @@ else
       expect(JSON.parse((await page.getAttribute("#report", "data-runs"))!)).toEqual([{ token, traceHash }]);
       await page.frameLocator("#timeline iframe").locator("body[data-ready]").waitFor();
     });
+
+    for (const [lab, name] of [
+      ["1b", "lost-release"],
+      ["4c", "restart"],
+      ["5a", "join"],
+    ])
+      longTest(`${lab}/${name} has the trace that it has on the command line`, async () => {
+        const impl = join(kitRoot(), "solutions-private/versioned/reference");
+        const compiled = await compile(impl, labPart(lab).role);
+        if (!compiled.ok) throw new Error("it doesn't compile");
+        const texts = compiled.program.files.map((file) => [file, readFileSync(join(impl, file), "utf8")] as const);
+        await open(Object.fromEntries(texts));
+        await page.selectOption("#lab", lab);
+        expect(await run(name, "1..1")).toContain("Passed");
+        const { outcome } = await runOnce(new LoadedProgram(compiled.program), findScenario(lab, name)!, 1, "");
+        expect(await page.getAttribute("#report", "data-runs")).toContain(outcome.traceHash);
+        await page.selectOption("#lab", "2a");
+      });
 
     longTest("an example fails, a click on an event opens its line, and one's own code stays", async () => {
       await edit("// my own");
