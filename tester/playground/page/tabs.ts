@@ -22,6 +22,8 @@ export class Tabs {
       return tab;
     });
     this.list.replaceChildren(...tabs);
-    if (hasFocus) tabs[names.indexOf(chosen)].focus();
+    const current = tabs.find(({ tabIndex }) => tabIndex === 0);
+    this.list.scrollTop = (current?.offsetTop ?? 0) - this.list.clientHeight / 2;
+    if (hasFocus) current?.focus();
   }
 }
