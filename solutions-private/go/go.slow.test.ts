@@ -89,6 +89,32 @@ withGo("a loop that spins until the clock moves on is no endless loop", async ()
   expect((await run(writeForm([spins], newFolder()), "2a/initial-election")).outcome.verdict).toBe("pass");
 });
 
+withGo("a program may print as much as it likes", async () => {
+  const talks: GoChange = [
+    "raft/election.go",
+    "\trf.role = leader\n",
+    "rf.role = leader\nfor i := 0; i < 6000; i++ { println(i) }\n",
+  ];
+  const { outcome, trace } = await run(writeForm([talks], newFolder()), "2a/initial-election");
+  expect(outcome.verdict).toBe("pass");
+  expect(trace.events).toContainEqual(expect.objectContaining({ text: expect.stringContaining("more was printed") }));
+});
+
+withGo("a term that rises while GetState is asked is told in the same event", async () => {
+  const slowly: GoChange = [
+    "raft/raft.go",
+    "GetState() (int, bool) {",
+    "GetState() (int, bool) {\ndefer func() { go rf.lateCandidacy() }()",
+  ];
+  const late: GoChange = [
+    "raft/election.go",
+    "func (rf *Raft) askForVote",
+    "func (rf *Raft) lateCandidacy() { if rf.me == 0 && rf.currentTerm == 0 { rf.currentTerm = 7; rf.persist() } }\nfunc (rf *Raft) askForVote",
+  ];
+  const { trace } = await run(writeForm([slowly, late], newFolder()), "2a/initial-election");
+  expect(trace.events.find((event) => event.kind === "state" && event.server === 0)).toMatchObject({ term: 7 });
+});
+
 withGo("a candidate may hold its lock while its votes are on their way, and Start may wait", async () => {
   const waits: GoChange = [
     "raft/election.go",

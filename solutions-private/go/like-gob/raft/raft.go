@@ -107,7 +107,7 @@ func Make(_ []*labrpc.ClientEnd, _ int, persister *Persister, _ chan ApplyMsg) *
 	return &Raft{}
 }
 
-// compareSizes demands that the size of a log is within a quarter of gob's.
+// compareSizes demands that the size of a log or a map is within a quarter of gob's.
 func compareSizes(persister *Persister) {
 	var log []entry
 	for i := 1; i <= 40; i++ {
@@ -119,5 +119,15 @@ func compareSizes(persister *Persister) {
 		if share := float64(persister.RaftStateSize()) / float64(theirs.Len()); i >= 5 && math.Abs(share-1) > 0.25 {
 			panic(fmt.Sprintf("%d entries take %d bytes in gob, but count as %d", i, theirs.Len(), persister.RaftStateSize()))
 		}
+	}
+	sessions := map[int64]int{}
+	for i := int64(1); i <= 40; i++ {
+		sessions[1<<61+i] = int(i)
+	}
+	var theirs, ours bytes.Buffer
+	gob.NewEncoder(&theirs).Encode(sessions)
+	labgob.NewEncoder(&ours).Encode(sessions)
+	if persister.Save(ours.Bytes(), nil); 4*persister.RaftStateSize() > 5*theirs.Len() {
+		panic(fmt.Sprintf("a map takes %d bytes in gob, but counts as %d", theirs.Len(), persister.RaftStateSize()))
 	}
 }

@@ -16,7 +16,9 @@ export function gobSize(text: string): number {
   const names = new Set<string>();
   let bytes = 0;
   for (const [, string, colon, number] of text.matchAll(TOKEN) as Iterable<(string | undefined)[]>) {
-    if (colon) names.add(string!);
+    // No field has a number for its name, so that is the key of a map.
+    if (colon && /^-?\d+$/.test(string!)) bytes += Math.max(1, numberBytes(Math.abs(Number(string))) - 1);
+    else if (colon) names.add(string!);
     else if (string !== undefined) bytes += string === "" ? 0 : string.length + 2;
     else bytes += number === undefined ? 2 : numberBytes(Math.abs(Number(number)));
   }

@@ -90,3 +90,9 @@ export const EFFECTS: readonly ((...told: Told) => Field[])[] = [
   (address, stringType, intType, shape) => ["layout", address, stringType, intType, shape],
   (_a, _b, _c, stacks) => ["goroutines", stacks],
 ];
+
+/**
+ * The course's loops look at `killed()` only between two waits, and its tester ignores a killed server's calls and saves. So
+ * they don't count for this long, which leaves time for one last timeout.
+ */
+export const LAST_ROUND_US = 2_500_000;

@@ -10,7 +10,8 @@ import { gobSize } from "./gob-size";
 import { Exit, type World } from "./imports";
 import { Inspection, type Layout } from "./inspection";
 import { Instances, type Instance } from "./instances";
-import { bootStep, DUMP, EFFECTS, stepOf, type Step, type Told } from "./protocol";
+import { PrintAllowance } from "./prints";
+import { bootStep, DUMP, EFFECTS, LAST_ROUND_US, stepOf, type Step, type Told } from "./protocol";
 import { crashOf, deadlockOf, stackOverflow } from "./stacks";
 
 /** A call of the tester's that waits for so long is a deadlock. A demand takes longer, so this is found first. */
@@ -18,12 +19,6 @@ const DEADLOCK_S = 2;
 
 /** While a call waits, the server is looked at so often. A longer gap was a pause, and doesn't count. */
 const LOOK_NS = 500_000_000;
-
-/**
- * The course's loops look at `killed()` only between two waits, and its tester ignores a killed server's calls and saves. So
- * they don't count for this long, which leaves time for one last timeout.
- */
-const LAST_ROUND_US = 2_500_000;
 
 /** 2020-01-01T00:00Z, as for TypeScript. */
 const ORIGIN_NS = 1_577_836_800n * 1_000_000_000n;
@@ -76,6 +71,8 @@ class GoRealm implements Mailbox, World {
   /** The last line that the submission has printed, if it has no end yet. */
   private readonly decoder = new StringDecoder();
   private line = "";
+  private readonly allowance = new PrintAllowance();
+  private nowUs = 0;
   /** What the runtime has printed in this event. */
   private report = "";
   /** The oldest call of the tester's that hasn't returned, or 0, and how long it has waited. */
@@ -87,6 +84,7 @@ class GoRealm implements Mailbox, World {
   constructor(private readonly loaded: LoadedGo) {}
 
   deliver(nowUs: number, event: EventIn): void {
+    this.nowUs = nowUs;
     this.waitedNs += Math.min(this.clock.advanceTo(nowUs), LOOK_NS);
     if (event[0] === "kill") this.killedAtUs = nowUs;
     this.isInLastRound = nowUs - this.killedAtUs < LAST_ROUND_US;
@@ -104,7 +102,7 @@ class GoRealm implements Mailbox, World {
   collect(): Effect[] {
     // The builtin println prints as the runtime does.
     const printed = [this.line, ...this.report.split("\n")].filter((line) => line !== "");
-    const last = printed.map((line): Field[] => ["log", "log", line]);
+    const last = this.prints(printed);
     const timer = this.instance && this.clock.arm(this.waiting === 0 ? Infinity : LOOK_NS);
     if (timer !== undefined) last.push(timer);
     const text = this.effects + last.map(encode).join("") + (this.failure === undefined ? this.state : "");
@@ -176,7 +174,11 @@ class GoRealm implements Mailbox, World {
     lines[0] = this.line + lines[0];
     this.line = lines.pop()!;
     if (this.line.length > EFFECTS_MAX) throw new Flood();
-    for (const line of lines) this.add(["log", "log", line]);
+    for (const print of this.prints(lines)) this.add(print);
+  }
+
+  private prints(lines: readonly string[]): Field[][] {
+    return lines.flatMap((line) => this.allowance.take(line, this.nowUs) ?? []).map((line) => ["log", "log", line]);
   }
 
   effect(kind: number, told: Told): void {

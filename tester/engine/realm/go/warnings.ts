@@ -1,11 +1,17 @@
-/** Gob fails in silence: a field is lost, or a value isn't written. If that happened in a failed run, its message says so. */
+/** What a failure says only of a program in Go. */
 import type { TraceEvent } from "../../trace/event";
+import { LAST_ROUND_US } from "./protocol";
 
 /** Most warnings in one message. */
 const WARNINGS_MAX = 3;
 
-/** A Go program's own prints never have the level `warn`. */
-export function withGoWarnings<T extends { what: string }>(
+const AFTER_KILL = `no applied entries later than 1 s after Kill, and no calls or saves later than ${LAST_ROUND_US / 1e6} s`;
+
+/**
+ * Gob fails in silence: a field is lost, or a value isn't written. If that happened in a failed run, its message says so. A Go
+ * program's own prints never have the level `warn`.
+ */
+export function withGoWarnings<T extends { law: string; what: string; expected: string }>(
   violation: T | undefined,
   events: readonly TraceEvent[],
 ): T | undefined {
@@ -13,9 +19,10 @@ export function withGoWarnings<T extends { what: string }>(
   const warnings = new Set(
     events.flatMap((event) => (event.kind === "log" && event.level === "warn" ? event.text : [])),
   );
-  if (warnings.size === 0) return violation;
+  const sentences = [violation.what.replace(/\.?$/, "."), ...[...warnings].slice(0, WARNINGS_MAX)];
   return {
     ...violation,
-    what: [violation.what.replace(/\.?$/, "."), ...[...warnings].slice(0, WARNINGS_MAX)].join(" "),
+    what: warnings.size === 0 ? violation.what : sentences.join(" "),
+    expected: violation.law === "killed-is-silent" ? AFTER_KILL : violation.expected,
   };
 }

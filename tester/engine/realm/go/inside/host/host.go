@@ -43,8 +43,12 @@ func readText(position int32, into unsafe.Pointer)
 //go:noescape
 func gobSize(text string) int32
 
+// Emitted counts the effects so far.
+var Emitted int
+
 // Emit tells the host one effect.
 func Emit(kind Kind, a, b, c int, first, second string) {
+	Emitted++
 	effect(int32(kind), float64(a), float64(b), float64(c), first, second)
 }
 

@@ -55,10 +55,14 @@ func adopt(made any) {
 	}()
 }
 
+// A timer may come due while GetState is asked, because each reading of the clock takes time. If that has effects, the answer
+// may be out of date, and GetState is asked again, up to so many times.
+const asksMax = 4
+
 // tellState asks GetState after an event.
 func tellState() {
-	if asking == 0 {
-		asking = begin()
+	for tries, emitted := 0, -1; asking == 0 && emitted != host.Emitted && tries < asksMax; tries++ {
+		emitted, asking = host.Emitted, begin()
 		asks <- struct{}{}
 		host.Idle()
 	}

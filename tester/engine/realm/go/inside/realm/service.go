@@ -52,6 +52,9 @@ func receive(m applyMsg, every int) {
 	if m.isSnapshot && len(m.snapshot) > 0 {
 		install(m)
 	}
+	if !m.isSnapshot && !m.isCommand && len(m.snapshot) > 0 {
+		host.Warn("The service has ignored an ApplyMsg with a Snapshot, because its SnapshotValid is false.")
+	}
 	if m.isSnapshot || !m.isCommand {
 		return
 	}
@@ -79,6 +82,9 @@ func install(m applyMsg) {
 		defer end(begin())
 		if !asked.CondInstallSnapshot(m.term, m.index, m.snapshot) {
 			return
+		}
+		if m.index < applied {
+			host.Warn("CondInstallSnapshot has returned true for a snapshot that is older than what was applied.")
 		}
 	}
 	// A snapshot of just what was applied changes nothing, and the course's service takes it.
