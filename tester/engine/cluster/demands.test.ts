@@ -296,6 +296,16 @@ test("applied: every healthy server applies everything up to an index", async ()
   expect(await unmet({ ...plans, 2: [[4_000, apply(1, "a"), apply(2, "b")]] }, story)).toBeUndefined();
 });
 
+test("applied: a leader that is elected meanwhile gets a command", async () => {
+  const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+    await cluster.sleep(500);
+    await demands.applied(2);
+  };
+  expect(await unmet(LED, story)).toMatchObject({ expected: expect.stringContaining("everything up to index 2") });
+  const deposed = { ...LED, 0: [...LED[0], [900, state(2, false)]], 1: [[900, state(2, true)]] } as typeof LED;
+  expect(await unmet(deposed, story)).toMatchObject({ expected: expect.stringContaining("after an election") });
+});
+
 test("notCommitted: nobody applies at or above an index", async () => {
   const story = (demands: Demands): Promise<void> => demands.notCommitted(2, 1_000);
   expect(await unmet({ 1: [[500, apply(1, "a")]] }, story)).toBeUndefined();

@@ -197,14 +197,21 @@ export class Demands {
     return this.disagreed(members, command, needed, attempts, limitMs);
   }
 
-  /** Demands that every healthy server applies all entries up to `index`, unless `isExcused` holds first. */
+  /**
+   * Demands that every healthy server applies all entries up to `index`, unless `isExcused` holds first. A leader that is elected
+   * meanwhile may need an entry of its own for that (Raft §5.4.2), so it gets a command.
+   */
   async applied(index: number, isExcused = (): boolean => false): Promise<void> {
     const { cluster } = this;
     const members = this.owing();
     const limitMs = this.agreeWithinMs();
     const behind = (): NodeId[] => members.filter((id) => cluster.server(id).applied < index);
     if (this.isWaived("command")) return;
+    const ledTerm = (): number =>
+      Math.max(-1, ...members.map((id) => cluster.server(id)).map(({ isLeader, term }) => (isLeader ? term : -1)));
+    const before = ledTerm();
     if (await cluster.until(() => behind().length === 0 || isExcused(), limitMs)) return;
+    if (before >= 0 && ledTerm() > before) return void (await this.agree("after an election"));
     const expected = `${cluster.name(...members)} apply everything up to index ${index} within ${limitMs} ms`;
     cluster.unmet("agreement", behind(), expected, this.progress(members));
   }
