@@ -17,6 +17,8 @@ export interface Finding<Rule extends string = string> extends Omit<Broken, "wor
   earlier?: number;
   /** The server has already lost what it hadn't saved, so the finding matters without another crash. */
   isMissed?: true;
+  /** All that is wrong is whom the server thinks it has voted for. */
+  isOfItsVote?: true;
 }
 
 /** A finding with the words of its rule. @param rules the protocol's table */

@@ -1,4 +1,4 @@
-import type { Happening } from "../engine/trace/event";
+import type { Happening, TraceEvent } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import { DEMANDS } from "../laws/demands";
 import { sameCommandSameIndex } from "../laws/same-command-same-index";
@@ -38,4 +38,11 @@ test("servers that go through term after term aren't said to have given up", () 
 
 test("the causes of a course's own law are checked, too", () => {
   expect(left("a counter is off by one, or it isn't restored from a snapshot.")).toBe("a counter is off by one.");
+});
+
+test("a server that is alone gets no refusal, and no reply", () => {
+  const run = (servers: number) => [{ kind: "run", servers, n: 0, atUs: 0 }] as TraceEvent[];
+  const violation = { ...VIOLATION, law: "agreement", often: DEMANDS.agreement.often };
+  expect(oftenIn(run(1), violation)).toContain("one that is alone gets none");
+  expect(oftenIn(run(3), violation)).toContain("after a refusal");
 });

@@ -8,6 +8,9 @@ import type { Violation } from "../laws/violation";
 /** The end of a run, in which what hangs can be seen to hang. */
 const RECENT_US = 3_000_000;
 
+/** None of the usual causes of a stall can be at work in a cluster of one. */
+const WHEN_ALONE = "a server looks for a majority only when a reply comes, and one that is alone gets none.";
+
 /** A cause that these words speak of is possible only in some runs. */
 interface Premise {
   words: RegExp;
@@ -65,7 +68,9 @@ export function isTryingOn(events: readonly TraceEvent[], { servers, atUs }: Vio
  * can be cut off: a later one may share its subject with the one before.
  */
 export function oftenIn(events: readonly TraceEvent[], violation: Violation): string {
-  const { often } = violation;
+  const { often, law } = violation;
+  if (events[0]?.kind === "run" && events[0].servers === 1 && (law === "leader" || law === "agreement"))
+    return WHEN_ALONE;
   const isRuledOut = (cause: string): boolean =>
     PREMISES.some(({ words, holds }) => words.test(cause) && !holds(events, violation));
   const causes = often.replace(/\.$/, "").split(/, or |, (?=(?:a|an|the) )/);

@@ -61,7 +61,12 @@ function matters(finding: Finding, { events }: World, violation: Violation): boo
   const { rule, n, provenBy } = finding;
   if (provenBy !== undefined && (provenBy !== violation.law || n !== violation.n)) return false;
   if (OF_TIME.includes(rule)) return isAboutProgress(violation) || violation.law === "submission";
+  if (rule === "snapshot-saved-with-its-state") return crashesAfter(events, finding.servers[0], n);
   return isFelt(finding, events);
+}
+
+function crashesAfter(events: readonly TraceEvent[], server: NodeId, n: number): boolean {
+  return events.some((event) => event.kind === "crash" && event.server === server && event.n > n);
 }
 
 /** Laws that a leader's work breaks, rather than its election. */

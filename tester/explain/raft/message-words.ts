@@ -28,7 +28,7 @@ export const messageWordsIn = (world: World): MessageWords => ({
       return `${who} ${yes ? "would" : "wouldn't"} vote for ${whom}`;
     }
     if (request?.kind === "vote") {
-      return yes ? `${who} votes for ${whom}${inTerm}` : `${who} refuses ${whom} its vote${inTerm}`;
+      return yes ? `${who} votes for ${whom} in term ${request.term}` : `${who} refuses ${whom} its vote${inTerm}`;
     }
     if (request?.kind !== "append") return undefined;
     const end = request.prevLogIndex + request.entries.length;

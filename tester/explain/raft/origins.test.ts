@@ -16,7 +16,20 @@ test("what is wrong with the log, or happened in another term, hasn't made two l
   const violation = { ...stage.violation("one-leader-a-term"), n: stage.events.length - 2 };
   expect(originsOf(found, world, violation)).toEqual([found[2]]);
   expect(originsOf(found.slice(0, 2), world, violation)).toEqual([found[1]]);
-  expect(originsOf(found, world, { ...violation, law: "same-command-same-index" })).toEqual(found);
+  expect(originsOf(found, world, { ...violation, law: "leader" })).toEqual(found);
+});
+
+test("a second vote that made no second leader hasn't changed a log", () => {
+  const stage = new TraceBuilder();
+  stage.state(0, 2, "leader");
+  const oldVote: Finding = { ...finding("higher-term-adopted", 1), isOfItsVote: true };
+  const found = [
+    oldVote,
+    finding("one-vote-a-term", 1),
+    finding("higher-term-adopted", 2),
+    finding("own-term-commits", 2),
+  ];
+  expect(originsOf(found, new World(stage.events), stage.violation("same-command-same-index"))).toEqual(found.slice(2));
 });
 
 test("a rule that was broken in earlier terms too comes before one that wasn't", () => {

@@ -13,13 +13,22 @@ const OF_TERMS: readonly RuleName[] = [
   "snapshot-saved-with-its-state",
 ];
 
+/** Rules that keep a server from voting twice in a term. */
+const OF_ONE_VOTE: readonly RuleName[] = ["one-vote-a-term", "vote-kept-in-its-term", "vote-survives-a-crash"];
+
+/** A second vote does harm only through a second leader, and that would have ended the run before one of these laws broke. */
+const AFTER_ELECTIONS = [
+  "same-command-same-index",
+  "committed-by-a-majority",
+  "applied-in-order",
+  "linearizable",
+  "submission",
+];
+
 /** Rules that decide who leads a term. */
 const OF_REIGNS: readonly RuleName[] = [
   ...OF_TERMS,
-
-  "one-vote-a-term",
-  "vote-kept-in-its-term",
-  "vote-survives-a-crash",
+  ...OF_ONE_VOTE,
   "majority-elects",
   "stale-replies-ignored",
   "higher-term-adopted",
@@ -40,6 +49,9 @@ const ORIGINS: { readonly [law: string]: readonly RuleName[] } = {
  * there are any: in other terms the same mistake did no harm.
  */
 export function originsOf(found: readonly Finding[], { events }: World, { law, n }: Violation): Finding[] {
+  if (AFTER_ELECTIONS.includes(law))
+    return found.filter(({ rule, isOfItsVote }) => !isOfItsVote && !OF_ONE_VOTE.includes(rule));
+  if (law === "agreement" || law === "operation") return found.filter(({ rule }) => !OF_ONE_VOTE.includes(rule));
   const rules = ORIGINS[law];
   const possible = rules === undefined ? [...found] : found.filter(({ rule }) => rules.includes(rule));
   const last = events[Math.min(n, events.length - 1)];

@@ -7,7 +7,7 @@ import { rule, type Rule } from "../diagnosis";
 export const RULES = {
   // Elections
   "one-vote-a-term": rule("Raft §5.2, Figure 2 (RequestVote 2)", "a server votes for at most one candidate in a term"),
-  "vote-kept-in-its-term": rule("Raft §5.1, §5.2", "a server that steps down but stays in its term keeps its vote"),
+  "vote-kept-in-its-term": rule("Raft §5.1, §5.2", "a server keeps its vote for as long as it stays in its term"),
   "vote-survives-a-crash": rule(
     "Raft §5.2, Figure 2 (votedFor)",
     "a server's vote counts until its term is over, after a restart too: it is saved, read back, and looked at before the next vote",

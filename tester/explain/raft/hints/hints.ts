@@ -15,7 +15,6 @@ import type { World } from "../world";
 const DEMANDS: { readonly [demand in DemandName]?: RuleName } = {
   "index-of-start": "start-keeps-its-word",
   traffic: "sends-in-measure",
-  "snapshot-size": "snapshot-holds-the-service",
   "no-snapshot": "snapshot-when-asked-for",
 };
 

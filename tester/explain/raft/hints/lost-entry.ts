@@ -25,6 +25,7 @@ export function lostEntry(world: World, findings: Findings, { law, n }: Violatio
     .slice(first.n, n)
     .find((event) => event.kind === "crash" && !holders.includes(event.server));
   if (crashed?.kind !== "crash" || !wasSent(world, crashed.server, first)) return [];
+  if (hadSaved(world, crashed.server, first)) return [];
   const [name, lost] = [findings.name(first.server), findings.name(crashed.server)];
   const what = `${name} applies index ${index} when it is on the disk of ${holders.length} of ${world.servers} servers, and ${lost}, which has it in memory at most, crashes`;
   return [
@@ -50,6 +51,14 @@ function disksAt(world: World, until: number): ReadonlyMap<NodeId, Saved> {
 
 function has({ base, entries }: Saved, { index, command }: Apply): boolean {
   return entries[index - base - 1]?.command === command;
+}
+
+/** Then the server has cut the entry off again, which is another mistake. */
+function hadSaved(world: World, server: NodeId, apply: Apply): boolean {
+  return world.events.slice(0, apply.n).some((event) => {
+    const saved = event.kind === "save" && event.server === server ? world.read(event.state) : undefined;
+    return saved !== undefined && has(saved, apply);
+  });
 }
 
 /** Whether the entry was under way to a server, or its own: somebody may have counted its copy. */

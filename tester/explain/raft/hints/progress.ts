@@ -270,10 +270,12 @@ class ProgressHints {
       told = sent.reduce((most, { request }) => Math.max(most, commitIn(request)), told);
       this.starving(leader, follower, sent, matched);
       const isStored = follower.savesNothing || follower.disk === undefined || lastIndex(follower.disk) >= matched;
-      if (Math.min(known, matched) > follower.applied && isStored && !this.world.hasGaps) {
-        const what = `${this.name(follower.id)} has stored entries up to index ${matched}, was told that ${known} is committed, and has applied up to index ${follower.applied}`;
+      // After a restart, the service has what the snapshot covers.
+      const applied = Math.max(follower.applied, follower.booted?.base ?? 0);
+      if (Math.min(known, matched) > applied && isStored && !this.world.hasGaps) {
+        const what = `${this.name(follower.id)} has stored entries up to index ${matched}, was told that ${known} is committed, and has applied up to index ${applied}`;
         this.add("applied-once-in-order", this.violation, [follower.id], what);
-      } else if (matched > follower.applied && this.isSilentOn(leader, told, sent)) {
+      } else if (matched > applied && this.isSilentOn(leader, told, sent)) {
         const what = `${this.name(leader.id)} has applied up to index ${leader.applied}, and its messages never say more than leaderCommit ${told}`;
         this.add("commit-told-to-followers", this.violation, [leader.id, follower.id], what);
       }
@@ -398,6 +400,7 @@ function hasPrevious(log: Saved | undefined, { prevLogIndex, prevLogTerm }: Appe
 /** A follower refuses entries although it has the previous one. Returns the likely rule, and words for that entry. */
 function wrongRefusal({ disk, booted, incarnation }: Seen, request: AppendRequest): [RuleName, string] {
   const { prevLogIndex: prev } = request;
+  if (prev < (disk?.base ?? 0)) return ["positions-count-the-snapshot", "which its snapshot covers"];
   if (prev === 0) return ["previous-entry-checked", "before which there is none"];
   if (prev === disk?.base) return ["positions-count-the-snapshot", "the last one that its snapshot covers"];
   if (incarnation > 1 && hasPrevious(booted, request))

@@ -393,7 +393,9 @@ class Service {
       const now = this.world.server(send.to);
       const applied = events.find((each) => each.kind === "apply" && each.server === send.to && this.isOf(asked, each));
       const isStill = now.isLeader && now.isUp && now.term === delivery.before.term;
-      if (applied === undefined || !isStill || events.at(-1)!.atUs < applied.atUs + PATIENCE_US) continue;
+      if (applied === undefined || !isStill) continue;
+      // An earlier call of the same operation may have been answered, and this one have come only now.
+      if (events.at(-1)!.atUs < Math.max(applied.atUs, delivery.at.atUs) + PATIENCE_US) continue;
       const what = `${this.findings.name(send.to)} applies ${this.findings.name(clerk)}'s ${op} of ${JSON.stringify(value ?? key)}, but never answers ${this.findings.name(clerk)}'s request`;
       return this.add("answered-when-applied", applied, [send.to], what);
     }

@@ -6,7 +6,7 @@ import type { Evidence } from "./evidence";
 import { isInteger, scalarsIn } from "./json";
 import { endOf, type RaftRequest } from "../message";
 import type { Messages } from "./messages";
-import { answeredBy, NOTHING } from "./one-way";
+import { answeredBy, isNothing } from "./one-way";
 
 /** Share of a form's messages that a reading must explain: a wrong program may contradict it now and then. */
 const MOST = 0.8;
@@ -60,7 +60,7 @@ function candidatesIn(
   evidence: Evidence,
 ): ReadonlyMap<number, Candidate> {
   const replied = new Set(
-    events.flatMap((event) => (event.kind === "answer" && event.reply !== NOTHING ? [event.call] : [])),
+    events.flatMap((event) => (event.kind === "answer" && !isNothing(event.reply) ? [event.call] : [])),
   );
   /** By `leader follower`. */
   const sent = new Map<string, Unanswered>();

@@ -7,10 +7,13 @@ import { isObject, scalarsIn, valueAt } from "./json";
 
 /** Share of replies that must be empty. */
 const MOST = 0.9;
-/** What comes of a call whose handler returns nothing. */
-export const NOTHING = "null";
 /** No timer has this number. */
 const NO_TIMER = -1;
+
+/** Whether a reply is that of a handler which returns nothing. In Go, that is an empty struct. */
+export function isNothing(reply: string): boolean {
+  return reply === "null" || reply === "{}";
+}
 
 /** A path in answers, and the path in requests at which the same number stands. */
 interface Echo {
@@ -31,7 +34,7 @@ interface Answer {
  */
 export function withAnswers(events: readonly TraceEvent[], servers: number): readonly TraceEvent[] {
   const replies = events.filter((event) => event.kind === "answer" && event.server < servers && event.to < servers);
-  const empty = replies.filter((event) => event.kind === "answer" && event.reply === NOTHING);
+  const empty = replies.filter((event) => event.kind === "answer" && isNothing(event.reply));
   if (replies.length === 0 || empty.length < MOST * replies.length) return events;
   const { answered, formOf } = answersIn(events, servers);
   return answered.size === 0 ? events : answeredBy(events, answered, formOf);
@@ -49,7 +52,7 @@ export function answeredBy(
   const forms = new Set([...answered.values()].map(formOf));
   const empty = new Set(
     events.flatMap((event) => {
-      const isEmpty = event.kind === "answer" && event.reply === NOTHING && !answered.has(event.call);
+      const isEmpty = event.kind === "answer" && isNothing(event.reply) && !answered.has(event.call);
       return isEmpty && forms.has(formOf(event.call)) ? [event.call] : [];
     }),
   );

@@ -15,7 +15,7 @@ export const beginsAsFollower: Law = {
   name: "begins-as-follower",
   title: "A server begins as a follower",
   source: "Raft §5.2, Figure 2",
-  often: "a server saves its role and reads it back, or a server always leads.",
+  often: "a server doesn't save its term, or it saves its role and reads it back, or a server always leads.",
   kinds: ["boot", "state"],
   fold: ({ servers }) => {
     const incarnations = new Map<NodeId, number>();
@@ -31,7 +31,7 @@ export const beginsAsFollower: Law = {
       const name = nameOf(server, servers);
       return {
         servers: [server],
-        what: `${name} leads term ${term} again after a restart, without a new election.`,
+        what: `${name} leads term ${term} again after a restart.`,
         expected: `a later term than ${term}, which ${name} led before its crash`,
         got: `term ${term}, which it had led since ${secondsOf(reign.atUs)}`,
       };

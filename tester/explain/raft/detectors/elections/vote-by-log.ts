@@ -1,5 +1,5 @@
 /** A server gives its free vote exactly if the candidate's log is at least as up to date as its own (Raft §5.4.1). */
-import type { EventOf } from "../../../../engine/trace/event";
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { Findings } from "../../findings";
 import type { LogEnd } from "../../message";
 import { lastIndex, lastTerm, reachesAsFar, type Saved } from "../../saved-state";
@@ -12,6 +12,8 @@ import { voteCallOf, type DeliveredVoteCall } from "./vote-calls";
 export class VoteByLog extends Detector {
   /** Some server has refused a candidate for its log. So the program compares logs, but it may count positions wrongly. */
   private comparesLogs = false;
+  /** The last term that each server has entered on a timer. It stands in it, even if its requests haven't left yet. */
+  private readonly timedInto = new Map<NodeId, number>();
 
   constructor(
     findings: Findings,
@@ -28,6 +30,10 @@ export class VoteByLog extends Detector {
     const { yes, term } = scene.world.replyOf(answer);
     if (yes === true) this.checkGrant(answer, call, scene);
     if (yes === false && term === call.request.term) this.checkRefusal(answer, call, scene.now);
+  }
+
+  protected override onState({ server, term }: EventOf<"state">, { turn, before }: Scene): void {
+    if (turn.trigger.kind === "fire" && term > before.term) this.timedInto.set(server, term);
   }
 
   private checkGrant(answer: EventOf<"answer">, { request, delivery }: DeliveredVoteCall, { now, turn }: Scene): void {
@@ -48,7 +54,7 @@ export class VoteByLog extends Detector {
     const { log: end, term, candidate } = request;
     const { before, isMerged } = delivery;
     if (end === undefined || isMerged || before.isLeader) return;
-    if (this.votes.hasVoted(now.id, term) || now.stood.has(term)) return;
+    if (this.votes.hasVoted(now.id, term) || now.stood.has(term) || this.timedInto.get(now.id) === term) return;
     this.comparesLogs ||= before.disk !== undefined && !reachesAsFar(before.disk, end);
     const own = ownEnd(before.disk, now, end);
     if (own === undefined) return;

@@ -22,14 +22,21 @@ export class VoteCount extends Detector {
   /** By candidate and term: each server that may have voted for it, and whether the candidate surely knows that. */
   private readonly voters = new Map<NodeId, Map<number, Map<NodeId, boolean>>>();
   private readonly elected = new Map<NodeId, Elected>();
+  /** The latest term in which each server has saved a vote for itself. */
+  private readonly savedOwnVote = new Map<NodeId, number>();
 
   override begin({ turn: { trigger }, now, call, world }: Scene): void {
-    this.checkTakesOffice(now, trigger.atUs);
+    this.checkTakesOffice(now, trigger.atUs, world);
     if (trigger.kind === "boot") this.voters.delete(now.id);
     if (trigger.kind !== "return" || !isVoteCall(call) || !world.hasVotes || call.reply?.yes === false) return;
     const voters = this.votersOf(now.id, call.request.term);
     const isCertain = call.reply?.yes === true && trigger.atUs - call.send.atUs <= PROMPT_US;
     voters.set(call.send.to, isCertain || voters.get(call.send.to) === true);
+  }
+
+  protected override onSave(save: EventOf<"save">, { now, world }: Scene): void {
+    const saved = world.read(save.state);
+    if (saved?.votedFor === now.id) this.savedOwnVote.set(now.id, saved.term);
   }
 
   protected override onState(state: EventOf<"state">, scene: Scene): void {
@@ -60,13 +67,13 @@ export class VoteCount extends Detector {
     return voters;
   }
 
-  private checkTakesOffice(now: Seen, atUs: number): void {
+  private checkTakesOffice(now: Seen, atUs: number, world: World): void {
     const last = this.elected.get(now.id);
     if (last === undefined) return;
     const isOver = now.term !== last.term || now.incarnation !== last.incarnation || now.led.has(last.term);
     if (!isOver && atUs - last.at.atUs < TAKES_OFFICE_US) return;
     this.elected.delete(now.id);
-    if (isOver) return;
+    if (isOver || leadsLater(world, last)) return;
     const others = last.voters.filter((id) => id !== now.id).map((id) => this.name(id));
     const what = `${this.name(now.id)} has the votes of ${others.join(" and ")} and its own for term ${last.term}, which are a majority, and doesn't lead`;
     this.report("majority-elects", last.at, [now.id], what, { term: last.term });
@@ -74,7 +81,7 @@ export class VoteCount extends Detector {
 
   /** The majority needs the leader's own vote, so that vote must be on disk. */
   private checkOwnVoteSaved(state: EventOf<"state">, { id, disk }: Seen): void {
-    if (disk === undefined) return;
+    if (disk === undefined || this.savedOwnVote.get(id) === state.term) return;
     // The vote on a disk can't be read in a run in which nobody has asked for one.
     const isOwn = disk.votedFor === undefined || disk.votedFor === id;
     if (disk.term > state.term || (disk.term === state.term && isOwn)) return;
@@ -93,6 +100,13 @@ export class VoteCount extends Detector {
     const what = `${name} leads term ${term} by ${votes} ${votes === 1 ? "vote" : "votes"} of that term, of ${world.servers} servers`;
     this.report("majority-elects", state, [now.id], what, { term });
   }
+}
+
+/** A server that holds its lock can't say at once that it leads. */
+function leadsLater({ events }: World, { at, term }: Elected): boolean {
+  return events.some(
+    (each) => each.kind === "state" && each.server === at.server && each.isLeader && each.term === term,
+  );
 }
 
 /** Whether a server stands in this term, and hasn't given its vote to another since. */

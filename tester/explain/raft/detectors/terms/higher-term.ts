@@ -38,7 +38,7 @@ export class HigherTerm extends Detector {
     const mayStand = turn.trigger.kind === "fire" || now.stood.has(term) || asksForVotes(scene);
     if ((votedFor === now.id && mayStand) || this.asked.has(`${now.id} ${votedFor} ${term}`)) return;
     const what = `${this.name(now.id)} goes from term ${had.term} to term ${term}, and keeps its old vote for ${this.name(votedFor)}`;
-    this.report("higher-term-adopted", save, [now.id], what, { term });
+    this.report("higher-term-adopted", save, [now.id], what, { term, isOfItsVote: true });
   }
 
   override end(scene: Scene): void {

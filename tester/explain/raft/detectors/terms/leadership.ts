@@ -36,7 +36,8 @@ export class Leadership extends Detector {
     if (now.isLeader && !asksForVotes(scene)) {
       const what = `${leader}, learns of term ${now.term}, and goes on as its leader`;
       this.report("leader-steps-down", turn.trigger, [now.id], what, { term: now.term });
-    } else if (turn.trigger.kind === "fire" && asksForVotes(scene)) {
+    } else if (turn.trigger.kind === "fire" && asksForVotes(scene) && now.term === before.term + 1) {
+      // A term that is higher still came from a request that had waited for a lock.
       const what = `${leader}, stands for election in term ${now.term} on a timer of its own`;
       this.report("leader-leads-on", turn.trigger, [now.id], what, { term: now.term });
     }
