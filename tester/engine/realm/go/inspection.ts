@@ -18,10 +18,21 @@ interface Place {
   shape: Shape;
 }
 
+type Named = [name: string, place: Place];
+
+/** Where the fields and the log of a Raft lie, and the pointers that were followed to find them. */
+interface Places {
+  fields: Named[];
+  log: Place | undefined;
+  pointers: [at: number, target: number][];
+}
+
 /** Longest text that is told whole, and longest list. */
 const [TEXT_MAX, ITEMS_MAX] = [120, 100_000];
 
 const LOG = /^(raft)?(logs?|(log)?entries)$/i;
+
+const INTEGER = /^u?int\d*$/;
 
 const STRING: Shape = { kind: "string", size: 16 };
 const INT: Shape = { kind: "int", size: 8 };
@@ -30,7 +41,8 @@ export class Inspection {
   private readonly told = new Map<string, string>();
   private toldLog: string[] | undefined;
   private bytes: Buffer = Buffer.alloc(0);
-  private shape: Shape | undefined;
+  private logBytes: Buffer | undefined;
+  private known: Places | undefined;
 
   constructor(
     private readonly layout: Layout,
@@ -41,9 +53,8 @@ export class Inspection {
   changes(bytes: Buffer): string {
     this.bytes = bytes;
     try {
-      this.shape ??= JSON.parse(this.layout[3]) as Shape;
-      const fields = this.fieldsOf({ at: this.layout[0], shape: this.shape });
-      const changed = [...this.changedFields(fields), ...this.changedLog(fields)];
+      const { fields, log } = this.places();
+      const changed = [...this.changedFields(fields), ...this.changedLog(log)];
       return changed.length === 0 ? "" : `{${changed.join(",")}}`;
     } catch {
       // The layout and the memory are the submission's, and may be anything.
@@ -51,36 +62,56 @@ export class Inspection {
     }
   }
 
-  private changedFields(fields: readonly [string, Place][]): string[] {
-    return this.replica.fields.flatMap((name) => {
-      const found = fields.find(([own]) => own.toLowerCase() === name.toLowerCase());
-      const json = found && JSON.stringify(this.valueAt(found[1]));
+  /** The fields stay where they are until a pointer on the way to them changes. */
+  private places(): Places {
+    if (this.known?.pointers.every(([at, target]) => this.word(at) === target)) return this.known;
+    const pointers: Places["pointers"] = [];
+    const all = this.fieldsOf({ at: this.layout[0], shape: JSON.parse(this.layout[3]) as Shape }, pointers);
+    const fields = this.replica.fields.flatMap((name): Named[] => {
+      const found = all.find(([own]) => own.toLowerCase() === name.toLowerCase());
+      return found === undefined ? [] : [[name, found[1]]];
+    });
+    const log = all.find(([name, { shape }]) => LOG.test(name) && shape.kind === "slice")?.[1];
+    return (this.known = { fields, log, pointers });
+  }
+
+  private changedFields(fields: readonly Named[]): string[] {
+    return fields.flatMap(([name, place]) => {
+      const json = JSON.stringify(this.valueAt(place)) as string | undefined;
       if (json === undefined || this.told.get(name) === json) return [];
       this.told.set(name, json);
       return [`"${name}":${json}`];
     });
   }
 
-  private changedLog(fields: readonly [string, Place][]): string[] {
-    const log = fields.find(([name, { shape }]) => LOG.test(name) && shape.kind === "slice");
-    if (log === undefined) return [];
+  private changedLog(log: Place | undefined): string[] {
+    if (log === undefined || this.isLogAsBefore(log)) return [];
     const before = this.toldLog;
-    const entries = (this.toldLog = (this.valueAt(log[1]) as unknown[]).map((entry) => JSON.stringify(entry ?? null)));
+    const entries = (this.toldLog = (this.valueAt(log) as unknown[]).map((entry) => JSON.stringify(entry ?? null)));
     let kept = 0;
     while (kept < entries.length && entries[kept] === before?.[kept]) kept++;
     if (kept === entries.length && kept === before?.length) return [];
     return [`"${this.replica.log}":[${[kept, ...entries.slice(kept)].join(",")}]`];
   }
 
-  /** The fields of a struct, and then those of the structs in it. */
-  private fieldsOf({ at, shape }: Place): [string, Place][] {
-    if (shape.kind === "pointer" && shape.elem !== undefined && this.word(at) !== 0)
-      return this.fieldsOf({ at: this.word(at), shape: shape.elem });
-    const own = (shape.fields ?? []).map(([name, offset, of]): [string, Place] => [
-      name,
-      { at: at + offset, shape: of },
-    ]);
-    return [...own, ...own.flatMap(([, place]) => this.fieldsOf(place))];
+  /** Compares the log's bytes, which is far quicker than to read it. An entry behind a pointer may change unseen. */
+  private isLogAsBefore({ at, shape: { elem } }: Place): boolean {
+    if (elem === undefined || elem.kind === "pointer") return false;
+    const first = this.word(at);
+    const bytes = this.bytes.subarray(first, first + Math.min(this.word(at + 8), ITEMS_MAX) * elem.size);
+    if (this.logBytes?.equals(bytes)) return true;
+    this.logBytes = Buffer.from(bytes);
+    return false;
+  }
+
+  /** The fields of a struct, and then those of the structs in it. It notes the pointers to structs that it meets. */
+  private fieldsOf({ at, shape }: Place, pointers: Places["pointers"]): Named[] {
+    if (shape.kind === "pointer" && shape.elem?.fields !== undefined) {
+      pointers.push([at, this.word(at)]);
+      return this.word(at) === 0 ? [] : this.fieldsOf({ at: this.word(at), shape: shape.elem }, pointers);
+    }
+    const own = (shape.fields ?? []).map(([name, offset, of]): Named => [name, { at: at + offset, shape: of }]);
+    return [...own, ...own.flatMap(([, place]) => this.fieldsOf(place, pointers))];
   }
 
   private word(at: number): number {
@@ -90,8 +121,7 @@ export class Inspection {
   /** Returns undefined for what can't be shown. */
   private valueAt({ at, shape: { kind, size, elem, fields } }: Place): unknown {
     if (kind === "bool") return this.bytes[at] !== 0;
-    if (/^u?int\d*$/.test(kind))
-      return size === 8 ? Number(this.bytes.readBigInt64LE(at)) : this.bytes.readIntLE(at, size);
+    if (INTEGER.test(kind)) return size === 8 ? Number(this.bytes.readBigInt64LE(at)) : this.bytes.readIntLE(at, size);
     if (kind === "string") return this.textAt(this.word(at), this.word(at + 8));
     if (kind === "interface") return this.heldAt(at);
     if (fields !== undefined) return this.structAt(at, fields);
