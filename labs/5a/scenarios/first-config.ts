@@ -17,7 +17,7 @@ export default scenario(
     grade: 6,
     ...withGroups(1),
     network: reliable,
-    promises: ["crash"],
+    promises: ["crash", "restart"],
   },
   async (stage) => {
     const store = await Deployment.start(stage, [], ["G1"]);

@@ -18,7 +18,7 @@ export default scenario(
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,
-    promises: ["hold", "echo", "restart"],
+    promises: ["hold", "echo", "restart", "duplicate", "crash"],
   },
   async (stage) => {
     const { cluster } = stage;

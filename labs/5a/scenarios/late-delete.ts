@@ -5,6 +5,14 @@ import { lateSteps } from "../../shared/sharded/stories";
 /** Each delete arrives again after its move, and after the shard has moved on and come back. */
 export default scenario(
   "a late delete",
-  { points: 4, shows: ["service"], quick: 2, grade: 6, ...withGroups(2), network: reliable, promises: ["echo"] },
+  {
+    points: 4,
+    shows: ["service"],
+    quick: 2,
+    grade: 6,
+    ...withGroups(2),
+    network: reliable,
+    promises: ["echo", "duplicate"],
+  },
   async (stage) => lateSteps(await Deployment.start(stage, []), ["delete"]),
 );

@@ -15,7 +15,7 @@ export default scenario(
     grade: 12,
     ...withGroups(2),
     network: reliable,
-    promises: ["hold", "disconnect"],
+    promises: ["hold", "disconnect", "lose"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -13,7 +13,7 @@ export default scenario(
     grade: 12,
     ...withGroups(3),
     network: unreliable,
-    promises: ["lose"],
+    promises: ["lose", "delay"],
   },
   (stage) => clerksDuringMoves(stage, 5, 3),
 );

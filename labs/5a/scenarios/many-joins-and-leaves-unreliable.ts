@@ -15,7 +15,7 @@ export default scenario(
     grade: 12,
     ...withGroups(3),
     network: unreliable,
-    promises: ["lose", "crash"],
+    promises: ["lose", "crash", "delay", "restart"],
   },
   (stage) => joinsAndLeaves(stage, SOME_SHARDS),
 );

@@ -16,7 +16,7 @@ export default scenario(
     grade: 6,
     ...withGroups(9),
     network: reliable,
-    promises: ["crash"],
+    promises: ["crash", "restart"],
   },
   (stage) => joinsAndLeaves(stage),
 );

@@ -17,7 +17,7 @@ export default scenario(
     grade: 12,
     ...withGroups(2),
     network: reliable,
-    promises: ["crash within", "restart"],
+    promises: ["crash within", "restart", "crash"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -17,7 +17,7 @@ export default scenario(
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,
-    promises: ["crash within", "restart"],
+    promises: ["crash within", "restart", "crash"],
   },
   async (stage) => {
     const { cluster } = stage;

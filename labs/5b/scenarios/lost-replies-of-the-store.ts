@@ -8,7 +8,15 @@ import { losingWrites } from "../../shared/sharded/stories";
  */
 export default scenario(
   "the store's replies to the controller are lost",
-  { points: 16, shows: ["service"], quick: 2, grade: 6, ...withGroups(2), network: reliable, promises: ["hold"] },
+  {
+    points: 16,
+    shows: ["service"],
+    quick: 2,
+    grade: 6,
+    ...withGroups(2),
+    network: reliable,
+    promises: ["hold", "lose"],
+  },
   async (stage) => {
     const { cluster } = stage;
     const shard = cluster.dice.pick(ALL_SHARDS);

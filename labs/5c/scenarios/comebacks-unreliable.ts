@@ -16,7 +16,7 @@ export default scenario(
     grade: 12,
     ...withGroups(2),
     network: unreliable,
-    promises: ["lose", "disconnect", "restart"],
+    promises: ["lose", "disconnect", "restart", "delay", "crash"],
   },
   (stage) => interruptedChanges(stage, { rounds: 2, clerks: 0, comesBack: true }),
 );

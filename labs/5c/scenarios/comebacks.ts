@@ -16,7 +16,7 @@ export default scenario(
     grade: 6,
     ...withGroups(2),
     network: reliable,
-    promises: ["disconnect", "restart"],
+    promises: ["disconnect", "restart", "crash"],
   },
   (stage) => interruptedChanges(stage, { rounds: 3, clerks: 0, comesBack: true }),
 );

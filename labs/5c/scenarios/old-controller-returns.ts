@@ -16,7 +16,7 @@ export default scenario(
     grade: 6,
     ...withGroups(2),
     network: reliable,
-    promises: ["disconnect", "restart"],
+    promises: ["disconnect", "restart", "crash"],
   },
   async (stage) => {
     const { cluster } = stage;

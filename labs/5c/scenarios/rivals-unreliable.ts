@@ -16,7 +16,7 @@ export default scenario(
     grade: 12,
     ...withGroups(3),
     network: unreliable,
-    promises: ["lose"],
+    promises: ["lose", "delay"],
   },
   (stage) => rivals(stage, 3, 3),
 );

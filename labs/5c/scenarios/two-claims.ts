@@ -9,7 +9,15 @@ import { IN_FLIGHT_MS, STEER_MS } from "../../shared/sharded/stories";
  */
 export default scenario(
   "two claims of one number",
-  { points: 14, shows: ["service"], quick: 2, grade: 12, ...withGroups(3), network: reliable, promises: ["hold"] },
+  {
+    points: 14,
+    shows: ["service"],
+    quick: 2,
+    grade: 12,
+    ...withGroups(3),
+    network: reliable,
+    promises: ["hold", "lose"],
+  },
   async (stage) => {
     const { cluster } = stage;
     const shards = cluster.dice.sample(ALL_SHARDS, 2);
