@@ -60,7 +60,7 @@ export class Findings<Rule extends string = string> {
     { n, atUs }: Pick<TraceEvent, "n" | "atUs">,
     servers: NodeId[],
     what: string,
-    more: Pick<Finding, "index" | "term" | "isHint" | "provenBy" | "isMissed" | "earlier"> = {},
+    more: Pick<Finding, "index" | "term" | "isHint" | "provenBy" | "isMissed" | "isOfItsVote" | "earlier"> = {},
   ): void {
     const key = `${rule} ${servers[0]}`;
     const count = (this.counts.get(key) ?? 0) + 1;

@@ -24,8 +24,7 @@ export function lostEntry(world: World, findings: Findings, { law, n }: Violatio
   const crashed = world.events
     .slice(first.n, n)
     .find((event) => event.kind === "crash" && !holders.includes(event.server));
-  if (crashed?.kind !== "crash" || !wasSent(world, crashed.server, first)) return [];
-  if (hadSaved(world, crashed.server, first)) return [];
+  if (crashed?.kind !== "crash" || !mayHaveInMemory(world, crashed.server, first)) return [];
   const [name, lost] = [findings.name(first.server), findings.name(crashed.server)];
   const what = `${name} applies index ${index} when it is on the disk of ${holders.length} of ${world.servers} servers, and ${lost}, which has it in memory at most, crashes`;
   return [
@@ -51,6 +50,10 @@ function disksAt(world: World, until: number): ReadonlyMap<NodeId, Saved> {
 
 function has({ base, entries }: Saved, { index, command }: Apply): boolean {
   return entries[index - base - 1]?.command === command;
+}
+
+function mayHaveInMemory(world: World, server: NodeId, apply: Apply): boolean {
+  return wasSent(world, server, apply) && !hadSaved(world, server, apply);
 }
 
 /** Then the server has cut the entry off again, which is another mistake. */

@@ -291,11 +291,13 @@ function logIn(root: unknown, { path, entry, place, hasSentinel, baseTerm }: Log
   const first = firstIn(root, list, shift);
   const base = Math.max(0, isStanding ? first : first - 1);
   const sentinel = isStanding ? entryOf(list.items[0][1], entry)?.term : undefined;
-  const named = valueAt(root, baseTerm ?? UNKNOWN);
-  // A first entry of term 0 beside a field for the snapshot's term may never be looked at.
-  const isUnused = sentinel === undefined || (sentinel === 0 && isInteger(named));
-  const termBefore = base === 0 ? 0 : isUnused ? named : sentinel;
+  const termBefore = base === 0 ? 0 : termInUse(sentinel, valueAt(root, baseTerm ?? UNKNOWN));
   return isInteger(termBefore) ? { entries, base, baseTerm: termBefore } : undefined;
+}
+
+/** A first entry of term 0 beside a field for the snapshot's term may never be looked at. */
+function termInUse(ofSentinel: number | undefined, ofField: unknown): unknown {
+  return ofSentinel === undefined || (ofSentinel === 0 && isInteger(ofField)) ? ofField : ofSentinel;
 }
 
 /** The index of the log's first item. An empty object says nothing of it: the snapshot's own number does. */
