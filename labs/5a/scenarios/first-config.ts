@@ -1,8 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 
-const HEARTBEATS_MS = 1_000;
-
 /**
  * One controller publishes the first configuration while no group runs, and another one reads it. It answers MIT's
  * TestInitQuery5A.
@@ -26,6 +24,6 @@ export default scenario(
     await store.write("k");
     await store.readAll();
     // A get needs no entry, so the followers may hear of the put's commit only from a heartbeat.
-    await stage.cluster.sleep(HEARTBEATS_MS);
+    await stage.cluster.sleep(1_000);
   },
 );

@@ -30,7 +30,9 @@ async function failedBy(text: string): Promise<string> {
 test("the code that failed is kept, and compared with the edited code: unchanged, broken elsewhere", async () => {
   const impl = await failedBy(EVERYONE_LEADS);
   const same = await raftlab(["fixed", TOKEN, "--impl", impl]);
-  expect(same.stdout).toContain(`Unchanged.\n  ${TOKEN} still breaks the same law: A leader is elected by a majority.`);
+  expect(same.stdout).toContain(
+    `Unchanged.\n  ${TOKEN} still breaks the same law: A leader is elected by a\n  majority.`,
+  );
   expect(same.stdout).toContain("The code is the same as when it failed.");
   const file = join(impl, "answer.json");
   writeFileSync(join(impl, "raft.ts"), QUIET);
