@@ -56,6 +56,13 @@ test("compaction is a state that gets shorter with a snapshot", () => {
   expect(shows("compaction", saved(0, 90), saved(1, 95, "s"), saved(0, 10))).toBe(false);
 });
 
+test("a later save that is shorter is no compaction while it holds the first command", () => {
+  const before = [apply(0, 1, '"the first"'), saved(0, 95, "s")];
+  const holding = (state: string) => ({ ...saved(0, 92), state }) as TimedHappening;
+  expect(shows("compaction", ...before, holding('["the first","the second"]'))).toBe(false);
+  expect(shows("compaction", ...before, holding('["the second"]'))).toBe(true);
+});
+
 test("a service answers writes, with a failover in two terms", () => {
   const write = (operation: number): TimedHappening[] => [
     invoke(3, "put", "x", "1", operation),

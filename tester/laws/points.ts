@@ -70,17 +70,7 @@ export const POINTS = {
     source: "Raft §7",
     what: "No log got shorter in this run.",
     expected: "a server that saves a snapshot, and then or with it a shorter Raft state than before",
-    fold: () => {
-      const sizes = new Map<NodeId, number>();
-      const withSnapshot = new Set<NodeId>();
-      return (event) => {
-        if (event.kind !== "save") return false;
-        const before = sizes.get(event.server) ?? 0;
-        sizes.set(event.server, event.sizeBytes);
-        if (event.snapshot !== undefined) withSnapshot.add(event.server);
-        return withSnapshot.has(event.server) && event.sizeBytes < before;
-      };
-    },
+    fold: foldOfCompaction,
   },
   service: {
     source: "Raft §8",
@@ -141,4 +131,28 @@ class Writes {
     if (event.kind === "invoke" && isWrite(event)) this.open.add(event.operation);
     return event.kind === "ok" && this.open.delete(event.operation);
   }
+}
+
+/** A shorter command could stand in a saved state by chance. */
+const TELLING_LENGTH = 8;
+
+/**
+ * A state also gets shorter by a vote, or when a tail is cut off. So a save without a snapshot doesn't count while it plainly
+ * still holds the first command that its server has applied.
+ */
+function foldOfCompaction(): (event: TraceEvent) => boolean {
+  const sizes = new Map<NodeId, number>();
+  const withSnapshot = new Set<NodeId>();
+  const firstApplied = new Map<NodeId, string>();
+  return (event) => {
+    if (event.kind === "apply" && !firstApplied.has(event.server)) firstApplied.set(event.server, event.command);
+    if (event.kind !== "save") return false;
+    const { server, state, sizeBytes, snapshot } = event;
+    const isShorter = sizeBytes < (sizes.get(server) ?? 0);
+    sizes.set(server, sizeBytes);
+    if (snapshot !== undefined) withSnapshot.add(server);
+    if (!isShorter || !withSnapshot.has(server)) return false;
+    const first = firstApplied.get(server) ?? "";
+    return snapshot !== undefined || first.length < TELLING_LENGTH || !state.includes(first);
+  };
 }
