@@ -85,10 +85,15 @@ const ownTerms = bank(
 const LEADS = `    this.role = "leader";\n`;
 const NO_OP = `    this.role = "leader";\n    this.log.push({ term: this.currentTerm, command: null });\n    this.persist();\n`;
 
+const TAKES_OPERATION = `    const operation = msg.command as unknown as Operation;\n`;
+
 const noOps = bank(
   "raft-no-ops",
   "A new leader appends an entry with the command null.",
-  [{ find: LEADS, replace: NO_OP }],
+  [
+    { find: LEADS, replace: NO_OP },
+    { file: "server.ts", find: TAKES_OPERATION, replace: `    if (msg.command === null) return;\n${TAKES_OPERATION}` },
+  ],
   [
     {
       name: "no-no-ops",
