@@ -47,7 +47,11 @@ const jest = spawn(process.execPath, [...program, ...options], {
   stdio: ["ignore", "inherit", "inherit", "pipe"],
 });
 // Nobody waits for jest before the last verdict. A much lower priority would stall it on a busy machine.
-if (jest.pid !== undefined) setPriority(jest.pid, Math.min(getPriority() + 5, constants.priority.PRIORITY_LOW));
+try {
+  if (jest.pid !== undefined) setPriority(jest.pid, Math.min(getPriority() + 5, constants.priority.PRIORITY_LOW));
+} catch {
+  // A machine may forbid that. The first failure then comes a little later, and no verdict changes.
+}
 
 /* eslint-disable @typescript-eslint/no-require-imports -- jest starts while the tester loads */
 require("../../load-course");
