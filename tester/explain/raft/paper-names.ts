@@ -1,7 +1,6 @@
 /** Reads messages by the names of Figure 2, however their letters are cased: a program in Go writes `VoteGranted`. */
 import { fieldsOf } from "../../engine/trace/json-text";
-
-export type Fields = { [name: string]: unknown };
+import type { Fields } from "./reading/json";
 
 const OF_REQUESTS = ["term", "candidateId", "prevLogIndex", "entries", "leaderCommit"];
 const OF_REPLIES = ["voteGranted", "success"];

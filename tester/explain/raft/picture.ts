@@ -2,7 +2,8 @@
 import { methodName } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import { briefJson, inWords, logWords, type Gist, type Labelled, type Picture } from "../picture";
-import { paperFieldsOf, type Fields } from "./paper-names";
+import { paperFieldsOf } from "./paper-names";
+import type { Fields } from "./reading/json";
 import { raftServers, type RaftState } from "./server-tracker";
 
 export const picture: Picture<RaftState> = {

@@ -7,7 +7,8 @@ import { fieldsOf } from "../../engine/trace/json-text";
 import { BLANK_STATE, inferred } from "../server-state";
 import type { Entry, Known, Log, Role, ServerState } from "../server-state";
 import { Servers } from "../server-tracker";
-import { paperFieldsOf, withPaperNames, type Fields } from "./paper-names";
+import { paperFieldsOf, withPaperNames } from "./paper-names";
+import type { Fields } from "./reading/json";
 
 /** A server of Raft: Figure 2. */
 export interface RaftState extends ServerState {
