@@ -10,9 +10,16 @@ export const GO_REFERENCE = join(kitRoot(), "solutions-private", "go", "referenc
 
 export const HAS_GO = spawnSync("go", ["version"]).status === 0;
 
-/** @throws Error if a change doesn't apply exactly once */
 export function changedReference(changes: readonly GoChange[]): { name: string; text: string }[] {
-  const texts = new Map(filesIn(GO_REFERENCE).map(({ name, text }) => [name, text]));
+  return changed(filesIn(GO_REFERENCE), changes);
+}
+
+/** @throws Error if a change doesn't apply exactly once */
+export function changed(
+  files: readonly { name: string; text: string }[],
+  changes: readonly GoChange[],
+): { name: string; text: string }[] {
+  const texts = new Map(files.map(({ name, text }) => [name, text]));
   for (const [file, find, replace] of changes) {
     if (find === "") {
       texts.set(file, replace);
@@ -38,6 +45,7 @@ export function writeEdition(year: 2020 | 2022 | 2025, folder: string, changes: 
 }
 
 const COND_INSTALL = "\nfunc (rf *Raft) CondInstallSnapshot(int, int, []byte) bool { return true }\n";
+const PERSIST_BYTES = "func (rf *Raft) PersistBytes() int { return rf.persister.RaftStateSize() }\n";
 
 const EDITIONS: Record<number, (name: string, text: string) => { name: string; text: string }[]> = {
   2020: (name, text) => (name === "go.mod" ? [] : [{ name: `src/${name}`, text: text.replaceAll('"6.5840/', '"../') }]),
@@ -53,7 +61,7 @@ const EDITIONS: Record<number, (name: string, text: string) => { name: string; t
       )
       .replace('"6.5840/labrpc"', '"6.5840/labrpc"\n"6.5840/raftapi"\n"6.5840/tester1"')
       .replace("chan ApplyMsg) *Raft {", "chan ApplyMsg) raftapi.Raft {")
-      .replace("// Kill stops", "func (rf *Raft) PersistBytes() int { return 0 }\n// Kill stops");
+      .replace("// GetState returns", `${PERSIST_BYTES}\n$&`);
     return name.startsWith("kvraft/") ? [] : [{ name: `src/${name.replace("raft/", "raft1/")}`, text: newer }];
   },
 };

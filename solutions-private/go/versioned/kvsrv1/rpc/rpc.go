@@ -1,0 +1,45 @@
+// Package rpc has the messages of the versioned store, under the course's names.
+package rpc
+
+// Err is the outcome of a request.
+type Err string
+
+// The outcomes are untyped constants, as in the course.
+const (
+	OK         = "OK"
+	ErrNoKey   = "ErrNoKey"
+	ErrVersion = "ErrVersion"
+	// ErrMaybe comes only from a clerk: the put did its write once or not at all.
+	ErrMaybe = "ErrMaybe"
+	// ErrWrongLeader promises nothing: the request may still be carried out.
+	ErrWrongLeader = "ErrWrongLeader"
+	// ErrWrongGroup means that the group doesn't serve the key's shard, and has done nothing.
+	ErrWrongGroup = "ErrWrongGroup"
+)
+
+// Tversion counts the writes to one key.
+type Tversion uint64
+
+// GetArgs asks for one key.
+type GetArgs struct {
+	Key string
+}
+
+// GetReply has a value and a version only with OK.
+type GetReply struct {
+	Value   string
+	Version Tversion
+	Err     Err
+}
+
+// PutArgs names the version that the key must have now, or 0 to create the key.
+type PutArgs struct {
+	Key     string
+	Value   string
+	Version Tversion
+}
+
+// PutReply says whether this one attempt did the write.
+type PutReply struct {
+	Err Err
+}
