@@ -50,7 +50,6 @@ export async function replayLive(file: string, impl: string, write?: (suite: Sui
  * @throws UsageError if the submission isn't the one that ran
  */
 export async function debugLive(file: string, impl: string, choose: ChooseHandedEvent): Promise<number> {
-  process.env.TZ = "UTC";
   const { program } = headOf(file);
   const compiled = await compile(impl, program.role, program.protocol, true);
   if (!compiled.ok || compiled.program.hash !== program.hash)

@@ -29,7 +29,9 @@ function ownSources(): string[] {
 }
 
 test("the sources that run inside are known", () => {
-  const all = readdirSync(join(kitRoot(), INSIDE)).filter((name) => name.endsWith(".ts"));
+  const all = readdirSync(join(kitRoot(), INSIDE), { recursive: true, encoding: "utf8" }).filter((name) =>
+    name.endsWith(".ts"),
+  );
   const inside = all.filter((name) => !name.endsWith(".test.ts")).map((name) => `${INSIDE}/${name}`);
   expect(ownSources().sort()).toEqual(
     [

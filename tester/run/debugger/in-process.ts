@@ -45,7 +45,6 @@ export async function runInProcess(
   { choose, protocol }: { choose?: ChooseHandedEvent | undefined; protocol?: string | undefined } = {},
 ): Promise<SuiteResult> {
   const beganAtMs = performance.now();
-  process.env.TZ = "UTC";
   const suite: SuiteResult = { impl, problems: [], scenarios: [], isInterrupted: false, wallMs: 0 };
   const compiled = await compile(impl, labPart(scenario.lab).role, protocol ?? protocolOfLab(scenario.lab), true);
   if (!compiled.ok) return { ...suite, problems: compiled.problems };

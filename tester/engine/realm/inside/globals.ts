@@ -3,7 +3,7 @@ import { install, realm } from "./builtins";
 import { installBuffers } from "./buffers";
 import { installClone } from "./clone";
 import { installConsole } from "./console";
-import { installDate } from "./date";
+import { installDate } from "./date/date";
 import { installDice } from "./dice";
 import { installEs2024 } from "./es2024";
 import { installLocale } from "./locale";

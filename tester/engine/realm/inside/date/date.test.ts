@@ -1,5 +1,7 @@
-import { worthInChild } from "../child-realm.fixture";
-import { LoneServer, programOf, raftWith, worthOf } from "../lone-server.fixture";
+import { execFileSync } from "node:child_process";
+import fc from "fast-check";
+import { worthInChild } from "../../child-realm.fixture";
+import { LoneServer, programOf, raftWith, worthOf } from "../../lone-server.fixture";
 
 test("time begins at 2020-01-01T00:00Z and is whole milliseconds", async () => {
   expect(await worthOf("[Date.now(), new Date().toISOString(), typeof Date()]")).toEqual([
@@ -48,7 +50,25 @@ test("a text without a zone is in UTC, whatever the host's zone", async () => {
   expect(await worthInChild(code, { TZ: "America/New_York" })).toEqual([...texts.flatMap(() => [ms, ms]), 120]);
 });
 
-test("so is the text that an object stands for", async () => {
+test("texts of any form mean what V8 makes of them in UTC", async () => {
+  const pieces =
+    "2020|2020-03-08|-03|T02:30|:15|.5|Z| | |,|-|/|::|Mar|Sun|EST|GMT|pm|8|99|0|24:00|2:30|+0100|-05:00|(x)|(|+002020|Mar 8 2020 ";
+  const texts = fc
+    .array(fc.constantFrom(...pieces.split("|")), { minLength: 1, maxLength: 5 })
+    .map((all) => all.join(""));
+  const sample = fc.sample(texts, { seed: 1, numRuns: 2_000 });
+  const code = `${JSON.stringify(sample)}.map((text) => String(Date.parse(text)))`;
+  const inUtc = execFileSync(process.execPath, ["-p", `JSON.stringify(${code})`], {
+    env: { TZ: "UTC" },
+    encoding: "utf8",
+  });
+  const expected = JSON.parse(inUtc) as string[];
+  expect(expected.filter((ms) => ms !== "NaN").length).toBeGreaterThan(300);
+  const parsed = (await worthInChild(code, { TZ: "America/New_York" })) as unknown[];
+  expect(sample.filter((_, i) => parsed[i] !== expected[i])).toEqual([]);
+});
+
+test("the text that an object stands for is in UTC, too", async () => {
   const objects = `[["2020-03-08T02:30"], { [Symbol.toPrimitive]: () => "2020-03-08T02:30" }, new Number(7), new Date(7)]`;
   const ms = Date.UTC(2020, 2, 8, 2, 30);
   expect(await worthInChild(`${objects}.map((each) => +new Date(each))`, { TZ: "Asia/Tokyo" })).toEqual([ms, ms, 7, 7]);

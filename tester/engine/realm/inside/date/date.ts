@@ -11,29 +11,16 @@ import {
   timeOf,
   trunc,
   uncurry,
-} from "./builtins";
-import { dateNowMs, sinceBootMs } from "./clock";
+} from "../builtins";
+import { dateNowMs, sinceBootMs } from "../clock";
+import { parseDate } from "./date-text";
 
 const RealDate = Date;
-const { UTC, parse } = Date;
+const { UTC } = Date;
 const TO_PRIMITIVE = Symbol.toPrimitive;
 const toUTCString = uncurry<(date: Date) => string>(Date.prototype.toUTCString);
-const hostOffsetOf = uncurry<(date: Date) => number>(Date.prototype.getTimezoneOffset);
 const yearOf = uncurry<(date: Date) => number>(Date.prototype.getUTCFullYear);
 const setYearOf = uncurry<(date: Date, year: number) => number>(Date.prototype.setUTCFullYear);
-
-/** A text that means the same everywhere: an ISO day, or a time with the name or the offset of a zone. */
-const ABSOLUTE =
-  /^([+-]\d\d)?\d{4}(-\d\d){0,2}$|^[^(]*([\d\s](z|utc?|gmt|[ecmp][sd]t)(?![a-z])|:([\d.]+-|\d[^(]*(\+|\D-))\d)/i;
-
-/** The built-in reads a text without a zone in the host's. A script that plays a run may have any. */
-function parsed(text: string): number {
-  const ms = parse(text);
-  if (ms !== ms || hostOffsetOf(new RealDate(ms)) === 0 || execOf(ABSOLUTE, text) !== null) return ms;
-  // An ISO time takes only the Z, which would be lost at the end of a word.
-  const spelled = parse(text + " UTC");
-  return spelled === spelled ? spelled : parse(text + "Z");
-}
 
 /** Milliseconds of `new Date(year, month, …)`, whose parts are local time: here UTC. */
 function utcOf(parts: unknown[]): number {
@@ -60,7 +47,7 @@ function VirtualDate(this: unknown, ...args: unknown[]): unknown {
   if (new.target === undefined) return textOf(new RealDate(dateNowMs()));
   const given = args.length === 0 ? [dateNowMs()] : args.length === 1 ? args : [utcOf(args)];
   const value = primitiveOf(given[0]);
-  return construct(RealDate, [typeof value === "string" ? parsed(value) : value], new.target);
+  return construct(RealDate, [typeof value === "string" ? parseDate(value) : value], new.target);
 }
 
 /** Parts of a date that the built-in reads and writes in local time. */
@@ -129,7 +116,7 @@ export function installDate(): void {
   installUtcParts(prototype);
   installUtcTexts(prototype);
   install(VirtualDate, "now", dateNowMs);
-  install(VirtualDate, "parse", (text: string) => parsed(`${text}`));
+  install(VirtualDate, "parse", (text: string) => parseDate(`${text}`));
   install(VirtualDate, "UTC", UTC);
   defineProperty(VirtualDate, "name", { value: "Date", configurable: true });
   defineProperty(VirtualDate, "length", { value: 7, configurable: true });

@@ -1,0 +1,193 @@
+/**
+ * Reads a date from a text. The built-in would ask the host for its zone, so this follows V8's grammar (src/date/dateparser-inl.h)
+ * with UTC as the local zone.
+ */
+import { execOf, floor, indexOf, NumberBuiltin, slice, uncurry } from "../builtins";
+
+const { UTC } = Date;
+const lowerCaseOf = uncurry<(text: string) => string>(String.prototype.toLowerCase);
+
+/** The standard's form, as far as a text keeps to it. Nothing may follow a time. */
+const ISO_DAY = /^(\d{4}|(?!-0{6})[+-]\d{6})(?!\d)(?:-(0[1-9]|1[0-2])(?!\d)(?:-(0[1-9]|[12]\d|3[01])(?!\d)|-)?|-)?/;
+const ISO_TIME = /^t(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?(?:z|([+-])([01]\d|2[0-3]):?([0-5]\d))?$/;
+
+/** A number, a word, or one other character. */
+const TOKEN = /^(?:(\d+)|((?:(?!\s)[A-\uffff])+)|[^])/;
+const AFTER_TIME = /^(?:$|[\s+-]|z(?!(?!\s)[A-\uffff]))/;
+const ZONE = /^(?:z|utc?|gmt|([ecmp])([sd])t)$/;
+const MONTHS = " jan feb mar apr may jun jul aug sep oct nov dec";
+
+/** A text, and the parts of a date that it has given so far. A part that is missing is -1. */
+class Reader {
+  /** The numbers of the day, in the text's order. */
+  first = 1;
+  second = 1;
+  third = 1;
+  numbers = 0;
+  namedMonth = -1;
+  isIso = false;
+  /** The time of day, and how many of its four parts are settled. */
+  timeMs = 0;
+  hour = 0;
+  timeParts = 0;
+  halfDayHours = -1;
+  zoneSign = 1;
+  zoneHours = -1;
+  zoneMinutes = -1;
+  hasNumber = false;
+  isValid = true;
+
+  constructor(public rest: string) {}
+
+  take(pattern: RegExp): RegExpExecArray | null {
+    const found = execOf(pattern, this.rest);
+    if (found !== null) this.rest = slice(this.rest, found[0].length);
+    return found;
+  }
+
+  skip(sign: string): boolean {
+    if (slice(this.rest, 0, 1) !== sign) return false;
+    this.rest = slice(this.rest, 1);
+    return true;
+  }
+
+  addToDay(n: number): void {
+    if (this.numbers === 0) this.first = n;
+    else if (this.numbers === 1) this.second = n;
+    else this.third = n;
+    if (++this.numbers > 3) this.isValid = false;
+  }
+
+  addToTime(n: number): void {
+    if (this.timeParts === 0) this.hour = n;
+    else if (this.expects(n)) this.timeMs += n * (this.timeParts === 1 ? 60_000 : this.timeParts === 2 ? 1_000 : 1);
+    else this.isValid = false;
+    this.timeParts++;
+  }
+
+  expects(n: number): boolean {
+    return this.timeParts > 0 && this.timeParts < 4 && n < (this.timeParts === 3 ? 1_000 : 60);
+  }
+
+  setZone(sign: string | undefined, hours: number, minutes: number): void {
+    this.zoneSign = sign === "-" ? -1 : 1;
+    this.zoneHours = hours;
+    this.zoneMinutes = minutes;
+  }
+}
+
+const DIGITS = /^\d+/;
+
+const numberOf = (digits = "0"): number => NumberBuiltin(digits);
+const fractionMs = (digits = ""): number => NumberBuiltin(slice(digits + "000", 0, 3));
+
+function readIso(reader: Reader): void {
+  const day = reader.take(ISO_DAY);
+  if (day === null) return;
+  for (let i = 1; i <= 3; i++) if (day[i] !== undefined) reader.addToDay(numberOf(day[i]));
+  reader.hasNumber = true;
+  if (slice(day[0], -1) === "-") return;
+  const time = reader.take(ISO_TIME);
+  reader.isIso = reader.rest === "";
+  if (time === null) return;
+  for (let i = 1; i <= 3; i++) reader.addToTime(numberOf(time[i]));
+  reader.addToTime(fractionMs(time[4]));
+  reader.setZone(time[5], numberOf(time[6]), numberOf(time[7]));
+}
+
+function readNumber(reader: Reader, n: number): void {
+  reader.hasNumber = true;
+  if (reader.skip(":")) {
+    const isDouble = reader.skip(":");
+    if (isDouble && reader.timeParts > 0) reader.isValid = false;
+    reader.addToTime(n);
+    if (isDouble) reader.addToTime(0);
+    else reader.skip(".");
+  } else if (reader.skip(".") && reader.expects(n)) {
+    reader.addToTime(n);
+    const fraction = reader.take(DIGITS);
+    if (fraction === null) reader.isValid = false;
+    else if (reader.timeParts < 4) reader.addToTime(fractionMs(fraction[0]));
+    reader.timeParts = 4;
+  } else if (reader.zoneHours >= 0 && reader.zoneMinutes < 0 && n < 60) {
+    reader.zoneMinutes = n;
+  } else if (reader.expects(n)) {
+    reader.addToTime(n);
+    reader.timeParts = 4;
+    if (execOf(AFTER_TIME, reader.rest) === null) reader.isValid = false;
+  } else {
+    reader.addToDay(n);
+    reader.skip("-");
+  }
+}
+
+/** Unknown words may only come first, as the name of a weekday does. */
+function readWord(reader: Reader, word: string): void {
+  const month = word.length < 3 ? -1 : indexOf(MONTHS, " " + slice(word, 0, 3));
+  const zone = execOf(ZONE, word);
+  if ((word === "am" || word === "pm") && reader.timeParts > 0) {
+    reader.halfDayHours = word === "am" ? 0 : 12;
+  } else if (month >= 0) {
+    reader.namedMonth = month / 4 + 1;
+    reader.skip("-");
+  } else if (zone !== null && reader.hasNumber) {
+    reader.setZone("-", zone[1] === undefined ? 0 : indexOf("ecmp", zone[1]) + (zone[2] === "s" ? 5 : 4), 0);
+  } else if (reader.hasNumber || execOf(DIGITS, reader.rest) !== null) {
+    reader.isValid = false;
+  }
+}
+
+function readOffset(reader: Reader, sign: string): void {
+  const digits = reader.take(DIGITS)?.[0] ?? "";
+  const n = numberOf(digits);
+  if (slice(reader.rest, 0, 1) === ":") reader.setZone(sign, n, -1);
+  else if (digits.length === 0 || digits.length > 4) reader.isValid = false;
+  else if (digits.length <= 2) reader.setZone(sign, n, 0);
+  else reader.setZone(sign, floor(n / 100), n % 100);
+}
+
+function readToken(reader: Reader): void {
+  const found = reader.take(TOKEN)!;
+  const token = found[0];
+  const isSign = token === "+" || token === "-";
+  const isUtc = reader.zoneHours === 0 && reader.zoneMinutes === 0;
+  if (found[1] !== undefined) readNumber(reader, numberOf(token));
+  else if (found[2] !== undefined) readWord(reader, token);
+  else if (isSign && (isUtc || reader.timeParts > 0)) readOffset(reader, token);
+  else if ((isSign || token === ")") && reader.hasNumber) reader.isValid = false;
+  // Parentheses hold a comment, and they nest.
+  for (let depth = token === "(" ? 1 : 0; depth > 0 && reader.rest !== "";) {
+    const inner = reader.take(TOKEN)![0];
+    depth += inner === "(" ? 1 : inner === ")" ? -1 : 0;
+  }
+}
+
+/** A first number that can't be a day is the year. Otherwise the order is the American one. */
+function dayMs({ first, second, third, namedMonth, isIso }: Reader): number {
+  const isYearFirst = isIso || first < 1 || first > 31;
+  const year = isYearFirst ? first : namedMonth > 0 ? second : third;
+  const month = namedMonth > 0 ? namedMonth : isYearFirst ? second : first;
+  const day = namedMonth > 0 ? (isYearFirst ? second : first) : isYearFirst ? third : second;
+  if (month < 1 || month > 12 || day < 1 || day > 31) return NaN;
+  const century = isIso || year < 0 || year > 99 ? 0 : year < 50 ? 2000 : 1900;
+  // Date.UTC would add a century to a small year. The calendar repeats after 400 years.
+  const shift = year < 100 ? 400 : 0;
+  return UTC(century + year + shift, month - 1, day) - (shift / 400) * 146_097 * 86_400_000;
+}
+
+function timeOfDayMs({ hour, timeMs, halfDayHours }: Reader): number {
+  if (halfDayHours >= 0) return hour > 12 ? NaN : ((hour % 12) + halfDayHours) * 3_600_000 + timeMs;
+  return hour < 24 || (hour === 24 && timeMs === 0) ? hour * 3_600_000 + timeMs : NaN;
+}
+
+/** Returns the milliseconds since 1970, or NaN if the text is no date. */
+export function parseDate(text: string): number {
+  const reader = new Reader(lowerCaseOf(text));
+  readIso(reader);
+  while (reader.isValid && reader.rest !== "") readToken(reader);
+  if (!reader.isValid || reader.numbers === 0) return NaN;
+  const { zoneSign, zoneHours, zoneMinutes } = reader;
+  const offsetMinutes = zoneHours < 0 ? 0 : zoneSign * (zoneHours * 60 + (zoneMinutes < 0 ? 0 : zoneMinutes));
+  const ms = dayMs(reader) + timeOfDayMs(reader) - offsetMinutes * 60_000;
+  return ms < -8.64e15 || ms > 8.64e15 ? NaN : ms;
+}
