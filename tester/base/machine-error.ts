@@ -36,7 +36,7 @@ const UNNAMED = "what is written";
 
 /** What the machine refused, in one sentence that says what to do; `undefined` for an error that isn't the machine's. */
 export function machineSentence(error: unknown): string | undefined {
-  // By its name, as isUsageError does: each bundle has a class of its own.
+  // By its name, because each bundle has a class of its own.
   if (error instanceof Error && error.name === "MachineFault") return error.message;
   if (!isSystemError(error)) return undefined;
   const at = (error.syscall === "rename" ? error.dest : error.path) ?? UNNAMED;

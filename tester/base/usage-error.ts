@@ -1,11 +1,17 @@
+/** The commands come in two bundles, and each has a class of its own. So both carry this mark, and so do their subclasses. */
+const MARK = Symbol.for("raftlab.UsageError");
+
 /** Input that can't be understood: its message is one clear sentence that says what to do. Exit code 1. */
 export class UsageError extends Error {
   override readonly name: string = "UsageError";
+
+  get [MARK](): true {
+    return true;
+  }
 }
 
-/** By its name: the commands come in two bundles, and each has a class of its own. */
 export function isUsageError(error: unknown): error is UsageError {
-  return error instanceof Error && (error.name === "UsageError" || error.name === "FileError");
+  return error instanceof Error && MARK in error;
 }
 
 /** Edit distance (Levenshtein). */

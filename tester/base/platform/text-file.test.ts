@@ -30,3 +30,13 @@ test("a script sees the error's released name, and a command still prints it as 
   const error = new FileError("x");
   expect([error.name, isUsageError(error)]).toEqual(["FileError", true]);
 });
+
+test("any subclass of a usage error is one, also from another bundle", () => {
+  jest.isolateModules(() => {
+    const { UsageError } = jest.requireActual<typeof import("../usage-error")>("../usage-error");
+    class TableError extends UsageError {
+      override readonly name = "TableError";
+    }
+    expect([new TableError("x"), new Error("x")].map(isUsageError)).toEqual([true, false]);
+  });
+});
