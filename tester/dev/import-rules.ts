@@ -64,7 +64,7 @@ const LOADS_BUILT: Readonly<Record<string, OutputName>> = {
   "tester/build/installed/hand-over.ts": "course-kit.js",
 };
 
-/** These load code that is no part of the kit. No other file may compute what it imports. */
+/** These load code that is no part of the kit, or the whole kit from outside. No other file may compute what it imports. */
 const LOADS_FOREIGN: Readonly<Record<string, string>> = {
   "tester/base/platform/code-cache.ts": "whatever a cached module requires",
   "tester/base/platform/stack-writer.ts": "a module of Node's own",
@@ -72,6 +72,7 @@ const LOADS_FOREIGN: Readonly<Record<string, string>> = {
   "tester/build/kit-hashes.ts": "the course's settings",
   "tester/grade/course-code.ts": "the course's settings and labs",
   "tester/grade/settings.ts": "the course's settings",
+  "tester/run/library.ts": "the built raftlab/kit, for a script that has imported its source",
   "tester/run/own/script.ts": "the modules of Node that a student's scenario imports",
 };
 

@@ -2,6 +2,7 @@
  * The functions of raftlab/kit that scripts call. A script's entry hands in their code (cli/library/load-library.ts), so
  * labs, which import the kit, stay small and also load in a browser.
  */
+import { builtPath } from "../base/outputs";
 import { UsageError } from "../base/usage-error";
 import type { LabPart } from "../course/lab-part";
 import type { ScenarioDefinition } from "../course/scenario";
@@ -143,8 +144,21 @@ export function useLibrary(loader: () => Library): void {
   load = loader;
 }
 
+/** tsx follows the `paths` of tsconfig.json to this source, past the script's entry. The built raftlab/kit then stands in. */
+function builtKit(): Library {
+  const manifest = "raftlab/package.json";
+  let built: string;
+  try {
+    built = require.resolve(require.resolve(manifest).replace(/package\.json$/, builtPath("kit.js")));
+  } catch (cause) {
+    throw new UsageError("run, checkHistory and gradeClass are for scripts in a course folder or a built checkout.", {
+      cause,
+    });
+  }
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- loaded only when a script needs it
+  return require(built) as Library;
+}
+
 function library(): Library {
-  if (load === undefined)
-    throw new UsageError("run, checkHistory and gradeClass are for scripts in a course folder or a built checkout.");
-  return load();
+  return (load ?? builtKit)();
 }

@@ -31,6 +31,15 @@ test("the labs import only the kit and each other, and that needs nothing of Nod
   expect(Object.keys(inputs).filter((file) => /^tester\/(explain|report|history|grade|cli)\//.test(file))).toEqual([]);
 });
 
+test("a script whose runner resolves raftlab/kit to the source, as tsx does, can call run", async () => {
+  const contents = `import { run } from "raftlab/kit";
+    run(process.argv[2], "2a/lone-server/7").then(({ verdict }) => console.log(JSON.stringify(verdict)));`;
+  const alias = { "raftlab/kit": join(kitRoot(), "tester/kit.ts") };
+  const options = { bundle: true, write: false, platform: "node", alias } as const;
+  const [{ text }] = (await build({ ...options, stdin: { contents, resolveDir: kitRoot() } })).outputFiles;
+  expect(await printedBy("source.cjs", text, folderWith({ "raft.ts": LEADS }))).toBe("pass");
+});
+
 test("run plays tokens and a script's own scenarios, also when they are asked for at once", async () => {
   const script = `import { lab, law, reliable, run, scenario } from "raftlab/kit";
     const [impl] = process.argv.slice(2);
