@@ -12,6 +12,8 @@ export type TimedRun = RunOutcome & { wallMs: number };
 export interface MeasuredTest {
   test: Scenario;
   runs: readonly TimedRun[];
+  /** The time of its runs over that time without their random draws. */
+  drawing: number;
 }
 
 interface Spread {
@@ -21,7 +23,7 @@ interface Spread {
   count: number;
 }
 
-function spreadOf<T>(items: readonly T[], measure: (item: T) => number): Spread {
+export function spreadOf<T>(items: readonly T[], measure: (item: T) => number): Spread {
   const values = items.map(measure);
   return { min: Math.min(...values), median: medianOf(values)!, max: Math.max(...values), count: values.length };
 }
@@ -48,8 +50,8 @@ function targetsOf(measured: readonly MeasuredTest[]): object[] {
   });
 }
 
-/** The format also has fields for the parts of a run. Nothing measures those, so they are empty. */
-export function benchJson(impl: string, measured: readonly MeasuredTest[]): object {
+/** @param parts the figures of bench-parts.ts */
+export function benchJson(impl: string, measured: readonly MeasuredTest[], parts: object): object {
   const runs = measured.flatMap((each) => each.runs);
   const speed = {
     runsPerSecond: spreadOf(runs, ({ wallMs }) => 1_000 / wallMs),
@@ -58,6 +60,6 @@ export function benchJson(impl: string, measured: readonly MeasuredTest[]): obje
   };
   const machine = { node: process.versions.node, cpu: cpus().at(0)?.model ?? "?", cores: cpus().length };
   const figures = { speed, targets: targetsOf(measured), scenarios: measured.map(costOf) };
-  const unmeasured = { bootCpuMs: null, drawing: null, linearity: [], judging: [], page: [] };
-  return { format: "raftlab/bench/1", kit: kitVersion(), ...machine, impl, ...figures, ...unmeasured };
+  const drawing = spreadOf(measured, (each) => each.drawing);
+  return { format: "raftlab/bench/1", kit: kitVersion(), ...machine, impl, ...figures, drawing, ...parts };
 }

@@ -17,6 +17,7 @@ import { compile } from "../../tester/run/gate/compile";
 import { EXIT, type RunOutcome } from "../../tester/run/outcome";
 import { runOnce } from "../../tester/run/run";
 import { benchJson, type MeasuredTest, type TimedRun } from "./bench-json";
+import { drawingRatio, partsOf } from "./bench-parts";
 import { say } from "./commands";
 
 const SEEDS = 9;
@@ -42,12 +43,15 @@ function sayCost({ lab, name }: Scenario, runs: readonly Run[], note: string): v
   say(`${`${lab}/${name}`.padEnd(44)}${medianMs(runs)!.toFixed(1).padStart(8)} ms  ${note}`.trimEnd());
 }
 
-/** Makes the runs in this process, without audits or search. */
-async function measure(test: Scenario, impl: string): Promise<MeasuredTest> {
+async function programFor(test: Scenario, impl: string): Promise<LoadedProgram> {
   const { role, protocol } = labPart(test.lab);
   const compiled = await compile(impl, role, protocol);
   if (!compiled.ok) throw new UsageError(`${impl} doesn't compile for lab part ${test.lab}.`);
-  const program = new LoadedProgram(compiled.program);
+  return new LoadedProgram(compiled.program);
+}
+
+/** Makes the runs in this process, without audits or search. */
+async function measure(test: Scenario, program: LoadedProgram): Promise<TimedRun[]> {
   const runs: TimedRun[] = [];
   while (runs.length < SEEDS) {
     const beganAtMs = performance.now();
@@ -55,7 +59,7 @@ async function measure(test: Scenario, impl: string): Promise<MeasuredTest> {
     runs.push({ ...outcome, wallMs: performance.now() - beganAtMs });
   }
   sayCost(test, runs, noteOn(test, runs));
-  return { test, runs };
+  return runs;
 }
 
 /** Only the classic tests have a target. */
@@ -95,10 +99,19 @@ export async function bench({ only, impl, against, json }: BenchOptions): Promis
   const measured: MeasuredTest[] = [];
   for (const test of chooseScenarios(only)) {
     const folder = resolve(impl ?? referenceOf(test));
-    if (against === undefined) measured.push(await measure(test, folder));
-    else await compare(test, folder, against);
+    if (against !== undefined) {
+      await compare(test, folder, against);
+      continue;
+    }
+    const program = await programFor(test, folder);
+    const runs = await measure(test, program);
+    if (json !== undefined) measured.push({ test, runs, drawing: await drawingRatio(program, test) });
   }
-  if (json !== undefined && measured.length > 0)
-    writeAsked(json, jsonFile(benchJson(impl ?? join("solutions-private", "reference"), measured)));
+  if (json === undefined || measured.length === 0) return EXIT.pass;
+  // The parts are measured with a Raft, whichever tests were chosen.
+  const [ofRaft] = chooseScenarios(["2b"]);
+  const hasRaft = measured.some(({ test }) => /^[23]/.test(test.lab));
+  const parts = await partsOf(await programFor(ofRaft, resolve((hasRaft && impl) || referenceOf(ofRaft))));
+  writeAsked(json, jsonFile(benchJson(impl ?? join("solutions-private", "reference"), measured, parts)));
   return EXIT.pass;
 }

@@ -15,6 +15,7 @@ import { TRIAL_NAMES, tryCommand, type TrialName } from "./bank/try-command";
 import { writeClassTo } from "./classroom/main";
 import { buildAndRun, raftlab, RESULTS, run, runSuites, say, sayReplaced } from "./commands";
 import { demo } from "./demo/main";
+import { compareEngines, hashedRuns } from "./engines";
 import { DEFAULTS, type MutateOptions } from "./mutate/options";
 import { LISTS } from "./mutate/report";
 import { askOracle } from "./oracle/main";
@@ -167,6 +168,15 @@ function addTrials(tools: Command): void {
     .option("--skip <n>", "leave out the programs of a sample of this size", whole)
     .option("--plain", "leave out audits and search")
     .action(exitWith(findErrors));
+  tools
+    .command("engines")
+    .description("compare traces with QuickJS and other versions of Node")
+    .option("--runs <n>", "runs of each program (default: all)", whole)
+    .action(exitWith(({ runs = Infinity }: { runs?: number }) => compareEngines(runs)));
+  // `engines` starts this under each other Node.
+  tools
+    .command("hashed-runs <program> <count>", { hidden: true })
+    .action(async (name: string, count: string) => say(JSON.stringify(await hashedRuns(name, Number(count)))));
   tools.command("zoo").description("run the hostile programs in every sandbox").action(exitWith(runZoo));
   tools
     .command("systems")
@@ -240,9 +250,6 @@ function addOldNames(tools: Command): void {
     );
   replaced("pictures", 'the tool "reading"', writeReading);
   replaced("bench-site", "the playground's tests", () => runSuites("build/site\\.slow"));
-  replaced("engines", "the tests that compare traces across engines", () =>
-    runSuites("run/(quickjs|determinism)\\.|build/site\\.slow"),
-  ).option("--runs <n>");
   old("test-costs")
     .argument("[labs...]")
     .action(() => say("There is nothing to measure: a student's tests run in the order of their lab part."));

@@ -1,8 +1,4 @@
 /** Compares the laws with the specification over runs of the bank's wrong and correct programs, and prints what differs. */
-import { join } from "node:path";
-import { kitRoot } from "../../../tester/base/kit-root";
-import { progressOn } from "../../../tester/report/terminal/progress";
-import { kitIdentity } from "../../../tester/run/kit-identity";
 import { EXIT } from "../../../tester/run/outcome";
 import { sampleOf } from "../../../tester/grade/execute/verification";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
@@ -14,9 +10,9 @@ import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
 import { ownRunsOf } from "../bank/matrix/part";
 import { thousands } from "../bank/markdown";
-import { MatrixJournal } from "../bank/matrix/matrix-journal";
 import { aligned } from "../bank/matrix/table";
-import { RESULTS, say } from "../commands";
+import { resumed, writeReport } from "../bank/resumed";
+import { say } from "../commands";
 import { compare, SPECIFIED_LAWS } from "./comparison";
 import { schedulesOf, type Schedule } from "./model";
 import { staged } from "./staged";
@@ -64,28 +60,26 @@ class Judged {
   }
 }
 
-function rowOf(name: string, tallies: readonly Tally[]): string[] {
-  const sum = (of: (tally: Tally) => number): string => thousands(tallies.reduce((total, each) => total + of(each), 0));
-  return [name, sum(({ runs }) => runs), sum(({ failing }) => failing), sum(({ unsafe }) => unsafe)];
+function sumOf(tallies: readonly Tally[]): Tally {
+  const sum = (field: "runs" | "failing" | "unsafe"): number => tallies.reduce((total, each) => total + each[field], 0);
+  const differing = tallies.flatMap((tally) => tally.differing);
+  return { runs: sum("runs"), failing: sum("failing"), unsafe: sum("unsafe"), differing };
 }
 
-/** @param all for each program, its tallies in the tests and in the model's schedules @returns the exit code */
-function report(all: readonly Tally[][]): number {
+/** Prints the sums, and writes oracle.json. @param all each program's two tallies @returns the exit code */
+export function report(all: readonly Tally[][]): number {
+  const [tests, model] = [0, 1].map((i) => sumOf(all.map((tallies) => tallies[i])));
+  writeReport("oracle", { tests, model });
   const head = ["schedules", "runs", "fail", "by a law that is specified"];
-  const rows = ["the tests'", "the model's"].map((name, i) =>
-    rowOf(
-      name,
-      all.map((tallies) => tallies[i]),
-    ),
-  );
-  const differing = all.flat().flatMap((tally) => tally.differing);
-  say(...aligned([head, ...rows]), ...differing, `Judged differently: ${differing.length}.`);
+  const counts = ({ runs, failing, unsafe }: Tally): string[] => [runs, failing, unsafe].map(thousands);
+  const table = aligned([head, ["the tests'", ...counts(tests)], ["the model's", ...counts(model)]]);
+  const differing = [...tests.differing, ...model.differing];
+  say(...table, ...differing, `Judged differently: ${differing.length}.`);
   return differing.length === 0 ? EXIT.pass : EXIT.fail;
 }
 
 /** Judges so many runs of the tests, and the model's schedules. It resumes. @returns the exit code */
 export async function askOracle(count: number): Promise<number> {
-  const file = join(kitRoot(), RESULTS, `oracle-${kitIdentity().hash.slice(0, 12)}-${count}.jsonl`);
   const { mutants, variants } = bankOf("raft");
   const programs = [...variants, ...mutants];
   const runsWith = (seeds: number) =>
@@ -100,12 +94,5 @@ export async function askOracle(count: number): Promise<number> {
     if (own.some(({ lab }) => labPart(lab).role === "raft")) for (const schedule of played) await model.play(schedule);
     return [tests.tally, model.tally];
   };
-  const journal = new MatrixJournal<Tally[]>(file, false);
-  const progress = progressOn(process.stderr, "programs");
-  for (const [number, changed] of programs.entries()) {
-    progress.update(number, programs.length);
-    if (journal.get(changed.name) === undefined) journal.add(changed.name, await work(changed, number));
-  }
-  progress.clear();
-  return report(programs.map(({ name }) => journal.get(name)!));
+  return report(await resumed(`oracle-${count}`, programs, work));
 }

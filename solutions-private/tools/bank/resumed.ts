@@ -1,0 +1,31 @@
+/** Works through programs of the bank one by one, and writes a report. The same command goes on after an interrupt. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { kitRoot } from "../../../tester/base/kit-root";
+import { jsonFile } from "../../../tester/base/text/json";
+import { progressOn } from "../../../tester/report/terminal/progress";
+import { kitIdentity } from "../../../tester/run/kit-identity";
+import { RESULTS } from "../commands";
+import { MatrixJournal } from "./matrix/matrix-journal";
+
+const shortHash = (): string => kitIdentity().hash.slice(0, 12);
+
+/** Returns each program's result. @param name has the tool's name, and all that the results depend on besides the kit */
+export async function resumed<Program extends { name: string }, Result>(
+  name: string,
+  programs: readonly Program[],
+  work: (program: Program, number: number) => Promise<Result>,
+): Promise<Result[]> {
+  const journal = new MatrixJournal<Result>(join(kitRoot(), RESULTS, `${name}-${shortHash()}.jsonl`), false);
+  const progress = progressOn(process.stderr, "programs");
+  for (const [number, program] of programs.entries()) {
+    progress.update(number, programs.length);
+    if (journal.get(program.name) === undefined) journal.add(program.name, await work(program, number));
+  }
+  progress.clear();
+  return programs.map((program) => journal.get(program.name)!);
+}
+
+export function writeReport(tool: string, report: object): void {
+  writeFileSync(join(kitRoot(), RESULTS, `${tool}.json`), jsonFile({ kit: shortHash(), ...report }));
+}

@@ -1,0 +1,153 @@
+/** Measures the parts of a run for `npm run bench -- --json`: a boot, growing work, random draws, the checker and the page. */
+import { readFileSync } from "node:fs";
+import { Session } from "node:inspector/promises";
+import { join } from "node:path";
+import { kitRoot } from "../../tester/base/kit-root";
+import { findScenario } from "../../tester/course/registry";
+import type { Scenario } from "../../tester/course/scenario";
+import type { LoadedProgram } from "../../tester/engine/realm/realm";
+import type { Inspected } from "../../tester/engine/trace/inspected";
+import { accountOf } from "../../tester/explain/account";
+import { readHistory } from "../../tester/history/read/history";
+import { plainTexts } from "../../tester/history/read/key-value";
+import { check } from "../../tester/laws/linearizability/check";
+import { keyValue, keyValueInsight } from "../../tester/laws/linearizability/key-value";
+import { hasChromium, launchChromium } from "../../tester/report/chromium";
+import { pageParts } from "../../tester/report/page-parts";
+import { pageOfRun } from "../../tester/report/timeline/run-page";
+import type { RunOutcome } from "../../tester/run/outcome";
+import { runOnce } from "../../tester/run/run";
+import { spreadOf } from "./bench-json";
+
+function workload(body: Scenario["body"]): Scenario {
+  return { ...findScenario("2b", "basic-agreement")!, servers: 3, shows: [], body };
+}
+
+const idle = (seconds: number): Scenario => workload(({ cluster }) => cluster.sleep(seconds * 1_000));
+
+const commands = (count: number): Scenario =>
+  workload(async ({ demands }) => {
+    for (let i = 0; i < count; i++) await demands.agree("bench");
+  });
+
+/** Kinds of work, each with its least amount. */
+const WORKS = [
+  {
+    name: "idle cluster",
+    unit: "virtual second",
+    least: 6,
+    story: idle,
+    unitsOf: ({ stats }: RunOutcome) => stats.virtualUs / 1e6,
+  },
+  { name: "commands", unit: "message", least: 10, story: commands, unitsOf: ({ stats }: RunOutcome) => stats.rpcs * 2 },
+];
+
+async function sample(program: LoadedProgram, story: Scenario, count: number): Promise<RunOutcome[]> {
+  const runs: RunOutcome[] = [];
+  while (runs.length < count) runs.push((await runOnce(program, story, runs.length + 1, "")).outcome);
+  return runs;
+}
+
+/** Does each work in growing amounts. A `growth` of 1 means that a unit costs the same in the next larger amount. */
+async function linearityOf(program: LoadedProgram, bootMs: number, multiples: readonly number[]): Promise<object[]> {
+  const figures: object[] = [];
+  for (const { name, unit, least, story, unitsOf } of WORKS) {
+    const steps = [];
+    for (const times of multiples) {
+      const runs = await sample(program, story(least * times), 5);
+      const passed = runs.filter(({ verdict }) => verdict === "pass").length;
+      const perUnitUs = spreadOf(runs, (run) => (Math.max(0, run.cpuMs - bootMs) * 1_000) / unitsOf(run));
+      steps.push({ times, amount: least * times, passed, cpuMs: spreadOf(runs, ({ cpuMs }) => cpuMs), perUnitUs });
+    }
+    const medians = steps.map(({ perUnitUs }) => perUnitUs.median);
+    figures.push({ name, unit, steps, growth: medians.slice(1).map((us, i) => us / medians[i]) });
+  }
+  return figures;
+}
+
+/** The functions that make random words and their keys, in the host and in a realm. */
+const DRAWING = /^(drawBlock|keyOf|dice)\d*$/;
+
+/** Returns the time of a test's runs over that time without their draws, by a profile. */
+export async function drawingRatio(program: LoadedProgram, test: Scenario): Promise<number> {
+  const session = new Session();
+  session.connect();
+  await session.post("Profiler.enable");
+  await session.post("Profiler.start");
+  await sample(program, test, 4);
+  const { nodes } = (await session.post("Profiler.stop")).profile;
+  session.disconnect();
+  const byId = new Map(nodes.map((node) => [node.id, node]));
+  const hitsBelow = (id: number, leftOut?: RegExp): number => {
+    const { callFrame, hitCount = 0, children = [] } = byId.get(id)!;
+    if (leftOut?.test(callFrame.functionName)) return 0;
+    return children.reduce((sum, child) => sum + hitsBelow(child, leftOut), hitCount);
+  };
+  return hitsBelow(nodes[0].id) / hitsBelow(nodes[0].id, DRAWING);
+}
+
+/** Times the checker alone on one of Porcupine's histories. */
+function judgingOf(history: string): object {
+  const file = join(kitRoot(), "tester/history/read/samples", `${history}.txt`);
+  const { operations } = readHistory(readFileSync(file, "utf8"));
+  const plain = plainTexts(operations as Parameters<typeof plainTexts>[0])!;
+  const judge = () => check(keyValue, plain, undefined, keyValueInsight).kind;
+  const wallMs = spreadOf(Array.from({ length: 15 }), () => {
+    const beganAtMs = performance.now();
+    judge();
+    return performance.now() - beganAtMs;
+  });
+  return { history, operations: plain.length, verdict: judge(), targetMs: 5, wallMs };
+}
+
+/** Returns the longest time between two frames while the page scrolls through the whole run, ms. */
+const SCROLL = `(async () => {
+  const frame = document.getElementById("frame");
+  const next = () => new Promise((resolve) => requestAnimationFrame(resolve));
+  let [last, longest] = [await next(), 0];
+  for (let i = 0; i < 120; i++) {
+    frame.scrollTop = (frame.scrollHeight * i) / 120;
+    const now = await next();
+    [last, longest] = [now, Math.max(longest, now - last)];
+  }
+  return longest;
+})()`;
+
+/** Opens the timeline of an idle cluster. There are no figures without chromium. */
+async function pageFigures(program: LoadedProgram, seconds: number): Promise<object[]> {
+  if (!hasChromium) return [];
+  const states: Inspected[] = [];
+  const { outcome, trace } = await runOnce(program, idle(seconds), 1, "", { states });
+  const html = pageOfRun(
+    { account: accountOf(outcome), trace: trace.jsonl(), states },
+    "",
+    pageParts("timeline-page"),
+  )!;
+  const browser = await launchChromium();
+  try {
+    const page = await browser.newPage({ viewport: { width: 1440, height: 860 }, bypassCSP: true });
+    const openedMs = await page.evaluate<number>("performance.now()");
+    await page.setContent(html);
+    const mark = await page.waitForFunction(`performance.getEntriesByName("first picture")[0]?.startTime`);
+    return [
+      { figure: `size of ${trace.events.length} events, MB`, value: Buffer.byteLength(html) / 1e6, target: 5 },
+      { figure: "first picture, ms", value: Number(await mark.jsonValue()) - openedMs, target: 2_000 },
+      { figure: "longest frame while scrolling, ms", value: await page.evaluate(SCROLL), target: 100 },
+    ];
+  } finally {
+    await browser.close();
+  }
+}
+
+/** @param multiples of the least amount of each work @param pageSeconds 365 make about 50,000 events */
+export async function partsOf(raft: LoadedProgram, multiples = [1, 10, 100], pageSeconds = 365): Promise<object> {
+  const boots = await sample(
+    raft,
+    workload(() => Promise.resolve()),
+    50,
+  );
+  const bootCpuMs = spreadOf(boots, ({ cpuMs }) => cpuMs);
+  const linearity = await linearityOf(raft, bootCpuMs.median, multiples);
+  const judging = ["c10-ok", "c10-bad"].map(judgingOf);
+  return { bootCpuMs, linearity, judging, page: await pageFigures(raft, pageSeconds) };
+}
