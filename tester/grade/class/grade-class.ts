@@ -28,6 +28,7 @@ import type { ExecutorOptions } from "../execute/executor";
 import { contextFrom, withGradebook } from "./format-options";
 import { testClass, verified, type Testing } from "./class-tests";
 import { planFrom } from "./plan-options";
+import { choicesAmong } from "../folder/choice-texts";
 import { adjustmentsIn, HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
 import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
 import { noteOpenScope } from "./scope-note";
@@ -91,7 +92,7 @@ type CheckedInput = ReturnType<typeof checkedInput>;
 
 /** Reads all options and files, so that a mistake in one shows before anything is graded or written. @throws UsageError */
 function checkedInput(found: readonly HandedIn[], typed: GradeOptions, listener: Listener) {
-  const past = pastOf(typed.out, listener);
+  const past = pastOf(typed.out, listener, [...(typed.forget ?? []), ...Object.keys(choicesAmong(typed))]);
   const recall = new Recall(typed, past, listener);
   const assignment = assignmentFrom(recall.options.hunt);
   const salt = typed.salt ?? typed.env.RAFTLAB_SALT;

@@ -89,6 +89,15 @@ describe("the record", () => {
     expect(memoryIn(top)!.choices).toEqual({ safetyCap: "none" });
   });
 
+  test.each(["many", 5])("with the seeds %p opens only for a command that drops them", (seeds) => {
+    const stored = JSON.parse(memoryText(MEMORY, top)) as { choices: object };
+    writeFileSync(join(top, MEMORY_FILE), JSON.stringify({ ...stored, choices: { labs: "2a", seeds } }));
+    expect(() => memoryIn(top, ["labs"])).toThrow(
+      'invalid value for "seeds": name --seeds once more, or add --forget seeds.',
+    );
+    expect(memoryIn(top, ["seeds"])!.choices).toEqual({ labs: ["2a"], safetyCap: "none" });
+  });
+
   test("that is damaged is never taken for no record", () => {
     expect(memoryIn(top)).toBeUndefined();
     writeFileSync(join(top, MEMORY_FILE), "{");

@@ -30,9 +30,9 @@ export interface Past {
   isOfSubmission: IsOfSubmission;
 }
 
-/** Reads a folder, which need not exist, and changes nothing. @throws MachineFault */
-export function pastOf(out: string, listener: Listener): Past {
-  const recorded = memoryIn(out);
+/** Reads a folder, which need not exist, and changes nothing. @param dropped see {@link memoryIn} @throws MachineFault */
+export function pastOf(out: string, listener: Listener, dropped: readonly string[] = []): Past {
+  const recorded = memoryIn(out, dropped);
   const before = oldGradesIn(out, recorded !== undefined, listener);
   const isOfSubmission = submissionsEverIn(out, before);
   const written = listedOutputs(out) ?? unlistedOutputs(out, before, isOfSubmission);

@@ -5,9 +5,10 @@ import * as z from "zod";
 import { MachineFault } from "../../base/fault";
 import { withFile } from "../../base/machine-error";
 import { jsonFile, parsedJson } from "../../base/text/json";
+import { UsageError } from "../../base/usage-error";
 import { objectionIn } from "../result";
 import { CHOICES, textsOf, textsSchema, withValues } from "./choice-texts";
-import { FILE_CHOICES, type Choices, type Memory } from "./choices";
+import { FILE_CHOICES, optionOf, type Choices, type Memory } from "./choices";
 
 export const MEMORY_FILE = "grading.json";
 const FORMAT = "raftlab/grading/1";
@@ -15,7 +16,7 @@ const FORMAT = "raftlab/grading/1";
 const fileSchema = z.object({
   format: z.literal(FORMAT),
   /** Paths are absolute. */
-  choices: textsSchema,
+  choices: z.record(z.string(), z.unknown()),
   /** The same paths from the folder, with slashes: they hold if the folder has moved together with the files. */
   nearby: z.record(z.string(), z.string()),
   fromSettings: z.array(z.string()),
@@ -42,8 +43,28 @@ export function memoryText({ choices, fromSettings, salt, unnamed }: Memory, fol
   });
 }
 
-/** Returns what a folder has recorded, or undefined if it has no record. @throws MachineFault if the file is damaged */
-export function memoryIn(folder: string): Memory | undefined {
+/** Somebody may have edited the file, so each value is checked like a typed one. @throws UsageError */
+function storedChoices(texts: Record<string, unknown>, file: string, dropped: readonly string[]): Choices {
+  const choices: Choices = {};
+  for (const name of CHOICES) {
+    try {
+      Object.assign(choices, withValues(textsSchema.parse({ [name]: texts[name] })));
+    } catch (cause) {
+      if (dropped.includes(name)) continue;
+      const option = optionOf(name);
+      const advice = `name --${option} once more, or add --forget ${option}`;
+      throw new UsageError(`${file} has an invalid value for "${name}": ${advice}.`, { cause });
+    }
+  }
+  return choices;
+}
+
+/**
+ * Returns what a folder has recorded, or undefined if it has no record.
+ * @param dropped the choices that the command names or forgets, whose stored values may be invalid
+ * @throws MachineFault if the file is damaged, and UsageError if another value is invalid
+ */
+export function memoryIn(folder: string, dropped: readonly string[] = []): Memory | undefined {
   const file = join(folder, MEMORY_FILE);
   if (!existsSync(file)) return undefined;
   const read = fileSchema.safeParse(parsedJson(withFile(file, () => readFileSync(file, "utf8"))));
@@ -51,15 +72,16 @@ export function memoryIn(folder: string): Memory | undefined {
     throw new MachineFault(
       `${file} isn't what raftlab grade wrote (${objectionIn(read.error)}): remove it, and type all options of the grading once more.`,
     );
-  const { choices, nearby, fromSettings, salt, unnamed = [] } = read.data;
+  const { choices: texts, nearby, fromSettings, salt, unnamed = [] } = read.data;
+  const choices = storedChoices(texts, file, dropped);
   const found = FILE_CHOICES.flatMap((name) => {
     const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
     return path && existsSync(path) ? [[name, path]] : [];
   });
   // A folder of a kit without the safety cap keeps its way to count points, until the instructor follows the settings.
-  const isBeforeCap = choices.safetyCap === undefined;
+  const isBeforeCap = texts.safetyCap === undefined;
   return {
-    choices: { safetyCap: "none", ...withValues(choices), ...(Object.fromEntries(found) as Choices) },
+    choices: { safetyCap: "none", ...choices, ...(Object.fromEntries(found) as Choices) },
     fromSettings: CHOICES.filter((name) => fromSettings.includes(name) || (isBeforeCap && name === "safetyCap")),
     salt,
     unnamed: CHOICES.filter((name) => unnamed.includes(name)),
