@@ -48,4 +48,6 @@ test("walks names a listed test or an open file, and a misspelled name is refuse
     'In the field walks of labs/2a/lab.ts, "random-fault" is no open test of this lab part. Did you mean random-faults?',
   );
   expect(searching("secret")).toThrow('"secret" is no open test');
+  const searched = { other: 100 };
+  expect(() => withAdded({ ...part, searched, walks: searched }, files)).toThrow("In the field searched of");
 });

@@ -48,7 +48,9 @@ export function withAdded(part: LabPart, found: Found): LabPart {
   });
   // Students get lab.ts, so it can't name a hidden test.
   const openNames = [...listedNames(part), ...open.map(([name]) => name)];
-  checkNames(`the field walks of labs/${found.lab}/lab.ts`, "open test of this lab part", part.walks, openNames);
+  // `walks` also holds what was written under its old name, so that name comes first.
+  for (const field of ["searched", "walks"] as const)
+    checkNames(`the field ${field} of labs/${found.lab}/lab.ts`, "open test of this lab part", part[field], openNames);
   return {
     ...part,
     scenarios: { ...part.scenarios, ...Object.fromEntries([...open, ...hidden]) },

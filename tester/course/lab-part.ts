@@ -126,12 +126,9 @@ export function lab(definition: LabDefinition): LabPart {
 }
 
 /** Audits and walks must know what they may ask for. An audit of groups only reads. */
-function checkFollowUps(
-  owner: string,
-  { service, search, isAudited, searched, walks = searched }: LabDefinition,
-): void {
+function checkFollowUps(owner: string, { service, search, isAudited, searched, walks }: LabDefinition): void {
   if ((service === undefined ? search : service.walk) !== undefined) return;
-  const field = isAudited && !service?.interface.hasGroups ? "isAudited" : walks && "walks";
+  const field = isAudited && !service?.interface.hasGroups ? "isAudited" : walks ? "walks" : searched && "searched";
   if (field !== undefined) throw new UsageError(`In ${owner}, ${field} needs search, or a service with a walk.`);
 }
 
