@@ -55,9 +55,19 @@ test("a package has the parts and their licenses without their packages, or says
     "markdown-it",
   ]);
   rmSync(join(kit, "node_modules"), { recursive: true });
+  rmSync(join(kit, "package-lock.json"));
   expect(await siteParts(kit)).toEqual(built);
   rmSync(join(kit, ".raftlab"), { recursive: true });
   await expect(siteParts(kit)).rejects.toThrow("This raftlab lacks the site's parts.");
+});
+
+test("a checkout without the development packages uses fresh parts, and refuses stale ones", async () => {
+  const kit = toyCheckout();
+  const first = await pageOf(kit);
+  rmSync(join(kit, "node_modules"), { recursive: true });
+  expect(await pageOf(kit)).toEqual(first);
+  folderWith({ [PAGE]: "" }, kit);
+  await expect(siteParts(kit)).rejects.toThrow("older than their sources");
 });
 
 test("no part may know the course", async () => {

@@ -22,6 +22,8 @@ const FOR_WORKER = { esbuild: "esbuild-wasm/lib/browser.js" };
 
 const LANGUAGE_WORKER = "playground-language.js";
 
+const LOCK = "package-lock.json";
+
 /** The file with the hash of the sources that the parts were built from. */
 const BUILT_FROM = "built-from";
 
@@ -78,15 +80,17 @@ async function builtParts(kit: string, esbuildWasm: string): Promise<Map<string,
 
 /** The lock file stands for the packages. */
 function hashOfSources(kit: string): string {
-  const sources = ["package-lock.json", ...packedFiles(kit).filter((path) => path.startsWith("tester/"))];
+  const sources = [LOCK, ...packedFiles(kit).filter((path) => path.startsWith("tester/"))];
   return sha256(sources.flatMap((path) => [path, "\0", readFileSync(join(kit, path), "utf8"), "\0"]));
 }
 
-async function buildUnlessFresh(kit: string, esbuildWasm: string): Promise<void> {
+async function buildUnlessFresh(kit: string, esbuildWasm: string | undefined): Promise<void> {
   const folder = join(kit, SITE_PARTS);
   const hash = hashOfSources(kit);
   const isFresh = () => existsSync(join(folder, BUILT_FROM)) && readFileSync(join(folder, BUILT_FROM), "utf8") === hash;
   if (isFresh()) return;
+  if (esbuildWasm === undefined)
+    throw new UsageError(`The site's parts are missing or older than their sources. Run npm ci in ${kit} first.`);
   const parts = (await builtParts(kit, esbuildWasm)).set(BUILT_FROM, hash);
   const draft = `${folder}.${process.pid}`;
   for (const [path, contents] of parts) {
@@ -99,11 +103,11 @@ async function buildUnlessFresh(kit: string, esbuildWasm: string): Promise<void>
   renameSync(draft, folder);
 }
 
-/** Returns the parts of the kit in this folder. @throws UsageError if it has none, and can't build them */
+/** Returns the parts of the kit in this folder. @throws UsageError if they are missing or stale, and it can't build them */
 export async function siteParts(kit: string): Promise<SiteParts> {
   const folder = join(kit, SITE_PARTS);
-  const esbuildWasm = packageFolder("esbuild-wasm", kit);
-  if (esbuildWasm !== undefined) await buildUnlessFresh(kit, esbuildWasm);
+  // A package has no lock file, and its sources don't change.
+  if (existsSync(join(kit, LOCK))) await buildUnlessFresh(kit, packageFolder("esbuild-wasm", kit));
   else if (!existsSync(folder))
     throw new UsageError("This raftlab lacks the site's parts. Run npm ci in its checkout, and then pack it again.");
   const aliases = (modules: Record<string, string>) =>
