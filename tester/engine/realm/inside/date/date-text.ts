@@ -155,24 +155,36 @@ function readToken(reader: Reader): void {
   else if (found[2] !== undefined) readWord(reader, token);
   else if (isSign && (isUtc || reader.timeParts > 0)) readOffset(reader, token);
   else if ((isSign || token === ")") && reader.hasNumber) reader.isValid = false;
-  // Parentheses hold a comment, and they nest.
-  for (let depth = token === "(" ? 1 : 0; depth > 0 && reader.rest !== "";) {
-    const inner = reader.take(TOKEN)![0];
-    depth += inner === "(" ? 1 : inner === ")" ? -1 : 0;
+  else if (token === "(") skipComment(reader);
+}
+
+/** Parentheses hold a comment, and they nest. */
+function skipComment(reader: Reader): void {
+  for (let depth = 1; depth > 0 && reader.rest !== "";) {
+    const token = reader.take(TOKEN)![0];
+    depth += token === "(" ? 1 : token === ")" ? -1 : 0;
   }
 }
 
 /** A first number that can't be a day is the year. Otherwise the order is the American one. */
 function dayMs({ first, second, third, namedMonth, isIso }: Reader): number {
-  const isYearFirst = isIso || first < 1 || first > 31;
-  const year = isYearFirst ? first : namedMonth > 0 ? second : third;
-  const month = namedMonth > 0 ? namedMonth : isYearFirst ? second : first;
-  const day = namedMonth > 0 ? (isYearFirst ? second : first) : isYearFirst ? third : second;
+  if (isIso) return midnightMs(first, second, third);
+  const isYearFirst = first < 1 || first > 31;
+  if (namedMonth > 0)
+    return isYearFirst
+      ? midnightMs(fullYear(first), namedMonth, second)
+      : midnightMs(fullYear(second), namedMonth, first);
+  return isYearFirst ? midnightMs(fullYear(first), second, third) : midnightMs(fullYear(third), first, second);
+}
+
+function fullYear(year: number): number {
+  return year < 0 || year > 99 ? year : year + (year < 50 ? 2000 : 1900);
+}
+
+function midnightMs(year: number, month: number, day: number): number {
   if (month < 1 || month > 12 || day < 1 || day > 31) return NaN;
-  const century = isIso || year < 0 || year > 99 ? 0 : year < 50 ? 2000 : 1900;
-  // Date.UTC would add a century to a small year. The calendar repeats after 400 years.
-  const shift = year < 100 ? 400 : 0;
-  return UTC(century + year + shift, month - 1, day) - (shift / 400) * 146_097 * 86_400_000;
+  // Date.UTC would add a century to a small year. The calendar repeats after 400 years, which have 146,097 days.
+  return year >= 0 && year < 100 ? UTC(year + 400, month - 1, day) - 146_097 * 86_400_000 : UTC(year, month - 1, day);
 }
 
 function timeOfDayMs({ hour, timeMs, halfDayHours }: Reader): number {
