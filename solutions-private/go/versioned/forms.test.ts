@@ -3,6 +3,8 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { writeRepository, YEARS } from "./forms.fixture";
+import { RIGHT_FORMS } from "./right-forms";
+import { WRONG_FORMS } from "./wrong-forms";
 
 const scratch = mkdtempSync(join(tmpdir(), "raftlab-go-versioned-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
@@ -14,4 +16,12 @@ test.each(YEARS)("the edition of %i has Kill only if its tester calls it", (year
   for (const file of ["raft1/raft.go", "kvsrv1/server.go", "kvraft1/server.go", "shardkv1/shardgrp/server.go"]) {
     expect(readFileSync(join(folder, "src", file), "utf8").includes(") Kill()")).toBe(year === 2025);
   }
+});
+
+test.each([...WRONG_FORMS, ...RIGHT_FORMS])("$name applies to both editions", ({ changes }) => {
+  for (const year of YEARS) expect(() => writeRepository(year, newFolder(), changes)).not.toThrow();
+});
+
+test("each lab part has wrong forms", () => {
+  expect([...new Set(WRONG_FORMS.map(({ lab }) => lab))]).toEqual(["1a", "1b", "4a", "4b", "4c", "5a", "5b", "5c"]);
 });

@@ -1,0 +1,241 @@
+/** Wrong forms of the reference, each kept as its changes. Each breaks a rule of the Go course's handouts. They are model-written. */
+import type { GoChange, WrongForm } from "../wrong-forms";
+import {
+  controller,
+  finder,
+  group,
+  importing,
+  lock,
+  replica,
+  rsm,
+  shard,
+  shardClerk,
+  storeClerk,
+  table,
+} from "./form-files";
+
+interface ExplainedForm extends WrongForm {
+  /** The bug, in one sentence. */
+  sin: string;
+}
+
+const OF_THE_STORE: readonly ExplainedForm[] = [
+  {
+    name: "refused-retry-is-certain",
+    lab: "1a",
+    sin: "The clerk says ErrVersion after a retry too, although its first attempt has done the write.",
+    changes: [storeClerk("return rpc.ErrMaybe", "return rpc.ErrVersion")],
+  },
+  {
+    name: "reply-is-reused",
+    lab: "1a",
+    sin: "The clerk decodes every get into one reply, and gob sends no empty value, so a get shows the value of the one before.",
+    changes: [
+      storeClerk("\tserver string\n}", "\tserver string\n\tlast rpc.GetReply\n}"),
+      storeClerk("var reply rpc.GetReply", "reply := &ck.last"),
+      storeClerk(`"KVServer.Get", &args, &reply`, `"KVServer.Get", &args, reply`),
+    ],
+  },
+];
+
+/** The lock believes the result of its put, and doesn't look for its own id. */
+function trusting(condition: string): GoChange[] {
+  return [
+    lock("\t\tcase lk.id:\n\t\t\tlk.heldVersion = version\n\t\t\treturn\n", ""),
+    lock(
+      "lk.ck.Put(lk.name, lk.id, version)",
+      `if err := lk.ck.Put(lk.name, lk.id, version); ${condition} {
+        lk.heldVersion = version + 1
+        return
+      }`,
+    ),
+  ];
+}
+
+const OF_THE_LOCK: readonly ExplainedForm[] = [
+  {
+    name: "lock-without-an-owner",
+    lab: "1b",
+    sin: 'The key says only "locked", so after ErrMaybe a client takes the lock for its own while another one holds it.',
+    changes: [lock("kvtest.RandValue(16)", `"locked"`), ...trusting("err == rpc.OK || err == rpc.ErrMaybe")],
+  },
+  {
+    name: "lock-waits-for-itself",
+    lab: "1b",
+    sin: "Acquire goes on only after OK, so after ErrMaybe it waits forever for the lock that it holds.",
+    changes: trusting("err == rpc.OK"),
+  },
+];
+
+const OF_THE_LAYER: readonly ExplainedForm[] = [
+  {
+    name: "ids-from-a-counter",
+    lab: "4a",
+    sin: "Ids come from a counter in memory, so after a restart a Submit takes the result of an old entry.",
+    changes: [
+      rsm(`"math/rand"`, `"sync/atomic"`),
+      rsm("\tmu sync.Mutex\n", "\tsubmits atomic.Int64\n\tmu sync.Mutex\n"),
+      rsm("rand.Int63()", "rsm.submits.Add(1)"),
+    ],
+  },
+  {
+    name: "channel-without-a-reader",
+    lab: "4a",
+    sin: "A Submit that gives up leaves its unbuffered channel behind, and the server stops applying when that entry commits.",
+    changes: [rsm("make(chan any, 1)", "make(chan any)"), rsm("\tdefer rsm.removeWaiter(op.Id)\n", "")],
+  },
+];
+
+const LOCKED = "\tkv.mu.Lock()\n\tdefer kv.mu.Unlock()\n";
+
+const OF_THE_REPLICAS: readonly ExplainedForm[] = [
+  {
+    name: "wrong-leader-is-no-doubt",
+    lab: "4b",
+    sin: "The clerk counts only lost messages as doubt, so it says ErrVersion for a write that a deposed leader has started.",
+    changes: [
+      finder("for asked := range f.servers {", "lost := 0\n\tfor range f.servers {"),
+      finder("Attempts: asked + 1}\n\t\t}", "Attempts: lost + 1}\n\t\t}\n\t\tif !ok {\n\t\t\tlost++\n\t\t}"),
+      finder("Attempts: len(f.servers)", "Attempts: lost"),
+    ],
+  },
+  {
+    name: "lock-held-across-submit",
+    lab: "4b",
+    sin: "A handler holds the server's mutex while it waits in Submit, and DoOp needs that mutex.",
+    changes: [
+      importing(replica, "sync"),
+      replica("\tkeys table.Table\n", "\tkeys table.Table\n\tmu sync.Mutex\n"),
+      replica("\terr, result := ", `${LOCKED}\terr, result := `),
+      replica("\tswitch args := ", `${LOCKED}\tswitch args := `),
+    ],
+  },
+  {
+    name: "unregistered-request",
+    lab: "4b",
+    sin: "The type of a get isn't registered with labgob, so Raft can neither save nor send its entry.",
+    changes: [replica("\tlabgob.Register(rpc.GetArgs{})\n", "")],
+  },
+];
+
+const OF_SNAPSHOTS: readonly ExplainedForm[] = [
+  {
+    name: "lower-case-field-in-the-snapshot",
+    lab: "4c",
+    sin: "A key's version is a lower-case field, so every key comes back from a snapshot with version 0.",
+    changes: [
+      table("\tVersion rpc.Tversion", "\tversion rpc.Tversion"),
+      table("Version: row.Version", "Version: row.version"),
+      table("!= row.Version", "!= row.version"),
+    ],
+  },
+  {
+    name: "store-is-emptied-after-the-restore",
+    lab: "4c",
+    sin: "The server makes its map after MakeRSM, which has already restored the snapshot.",
+    changes: [replica("maxraftstate, kv)\n", "maxraftstate, kv)\n\tkv.keys.Rows = map[string]table.Row{}\n")],
+  },
+  {
+    name: "only-the-leader-takes-snapshots",
+    lab: "4c",
+    sin: "Only a leader takes snapshots, so the log of a follower that keeps up grows forever.",
+    changes: [rsm("if rsm.maxraftstate != -1", "if _, leads := rsm.rf.GetState(); leads && rsm.maxraftstate != -1")],
+  },
+];
+
+const OF_MOVES: readonly ExplainedForm[] = [
+  {
+    name: "delete-thaws",
+    lab: "5a",
+    sin: "A delete also ends the freeze, so the old owner serves an empty shard to a clerk with the old configuration.",
+    changes: [shard("Phase: absent", "Phase: serving")],
+  },
+  {
+    name: "delete-is-stale",
+    lab: "5a",
+    sin: "A delete with the freeze's number is refused as old, so the keys stay forever.",
+    changes: [shard("DeleteShardReply {\n\tif args.Num < s.Num", "DeleteShardReply {\n\tif args.Num <= s.Num")],
+  },
+  {
+    name: "map-shared-with-the-log",
+    lab: "5a",
+    sin: "An install moves the keys out of its request's map, which is still part of Raft's log, so a restart loses them.",
+    changes: [
+      group("labgob.Register(shardrpc.InstallShardArgs{})", "labgob.Register(Arrival{})"),
+      group(
+        "submit(kv, *args, shardrpc.InstallShardReply",
+        "submit(kv, Arrival{args.Shard, args.Num, table.Decode[table.Table](args.State).Rows}, shardrpc.InstallShardReply",
+      ),
+      group("case shardrpc.InstallShardArgs:", "case Arrival:"),
+      shard("install(args shardrpc.InstallShardArgs)", "install(args Arrival)"),
+      shard(
+        "Keys: table.Decode[table.Table](args.State)}",
+        `Keys: table.Table{Rows: map[string]table.Row{}}}
+        for key, row := range args.Rows {
+          s.Keys.Rows[key] = row
+          delete(args.Rows, key)
+        }`,
+      ),
+      shard(
+        "// install changes",
+        `type Arrival struct {
+          Shard shardcfg.Tshid
+          Num shardcfg.Tnum
+          Rows map[string]table.Row
+        }
+
+        // install changes`,
+      ),
+    ],
+  },
+  {
+    name: "clerk-stays-with-a-dead-group",
+    lab: "5a",
+    sin: "The clerk reads the configuration again only after ErrWrongGroup, so it waits forever for a group that has left.",
+    changes: [shardClerk("\t}\n\tck.config = nil\n", "\t\tck.config = nil\n\t}\n")],
+  },
+];
+
+const READ_BACK = "claimed, _ = sck.read(nextKey)\n\treturn claimed.String() == next.String()";
+
+const OF_CONTROLLERS: readonly ExplainedForm[] = [
+  {
+    name: "maybe-is-a-defeat",
+    lab: "5b",
+    sin: "The controller takes ErrMaybe from its claim for a defeat, so the claim stands and the change isn't made.",
+    changes: [controller(READ_BACK, "return false")],
+  },
+  {
+    name: "gives-up-on-a-group",
+    lab: "5b",
+    sin: "The controller skips a move after five rounds without an answer, and publishes an owner that lacks the shard.",
+    changes: [
+      controller("\tfor {\n", "\tfor round := 0; round < 5; round++ {\n"),
+      controller("\t\t\treturn false\n\t\t}\n\t}\n", "\t\t\treturn false\n\t\t}\n\t}\n\treturn false\n"),
+    ],
+  },
+  {
+    name: "maybe-is-a-victory",
+    lab: "5c",
+    sin: "The controller takes ErrMaybe from its claim for a victory, so two configurations move shards with one number.",
+    changes: [controller(READ_BACK, "return true")],
+  },
+  {
+    name: "late-controller-publishes",
+    lab: "5c",
+    sin: "The controller reads the version anew before it publishes, so a late one brings an old configuration back.",
+    changes: [
+      controller("\tsck.write(configKey, next,", "\t_, version = sck.read(configKey)\n\tsck.write(configKey, next,"),
+    ],
+  },
+];
+
+export const WRONG_FORMS: readonly ExplainedForm[] = [
+  ...OF_THE_STORE,
+  ...OF_THE_LOCK,
+  ...OF_THE_LAYER,
+  ...OF_THE_REPLICAS,
+  ...OF_SNAPSHOTS,
+  ...OF_MOVES,
+  ...OF_CONTROLLERS,
+];
