@@ -44,6 +44,16 @@ export function machineSentence(error: unknown): string | undefined {
   return capital(sentence ?? `${at} can't be used (${error.syscall}: ${error.code}): mend that, ${AGAIN}.`);
 }
 
+/** Does work that a command can do without, such as keeping results. A full disk then changes no verdict. */
+export function unlessRefused<Result>(work: () => Result): Result | undefined {
+  try {
+    return work();
+  } catch (error) {
+    if (machineSentence(error) === undefined) throw error;
+    return undefined;
+  }
+}
+
 function capital(sentence: string): string {
   return sentence.startsWith(UNNAMED) ? `W${sentence.slice(1)}` : sentence;
 }

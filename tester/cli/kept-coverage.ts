@@ -2,7 +2,7 @@
 import { join, relative, resolve } from "node:path";
 import { Checkpoint } from "../base/checkpoint";
 import { projectRoot } from "../base/kit-root";
-import { machineSentence } from "../base/machine-error";
+import { unlessRefused } from "../base/machine-error";
 import { BUILT } from "../base/outputs";
 import type { Shown } from "../base/text/shown";
 import { writeWholeFile } from "../base/whole-file";
@@ -35,15 +35,13 @@ export function keepCoverage(suite: SuiteResult, width: number, project = projec
   const owner = `${kitIdentity().hash} ${codeIn(impl)} ${resolve(impl)}`;
   const kept = new Checkpoint<{ programs: Coverage[] }>(join(project, BUILT, "coverage.json"), owner);
   const lcov = join(project, LCOV_FILE);
-  let programs: Coverage[];
-  try {
-    programs = coverage.reduce(withCoverage, kept.read()?.programs ?? []);
-    kept.write({ programs });
-    writeWholeFile(lcov, lcovText(impl, programs));
-  } catch (error) {
-    if (machineSentence(error) === undefined) throw error;
-    return undefined;
-  }
+  const programs = unlessRefused(() => {
+    const all = coverage.reduce(withCoverage, kept.read()?.programs ?? []);
+    kept.write({ programs: all });
+    writeWholeFile(lcov, lcovText(impl, all));
+    return all;
+  });
+  if (programs === undefined) return undefined;
   const ran = new Set(scenarios.map(({ lab, scenario }) => `${lab}/${scenario}`));
   const last = [...new Set(scenarios.map(({ lab }) => lab))].filter((lab) => isWithin(lab, ran)).at(-1);
   if (last === undefined || scenarios.some(({ verdict }) => verdict !== "pass")) return undefined;

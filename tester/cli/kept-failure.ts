@@ -7,7 +7,7 @@ import type { Program } from "../engine/realm/program";
 import { projectRoot } from "../base/kit-root";
 import { FAILURES } from "../report/run-commands";
 import { fileNameOf, filePrefixOf } from "./failure-files";
-import { machineSentence } from "../base/machine-error";
+import { unlessRefused } from "../base/machine-error";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 
 /** A failed run; all else about it comes from running the program once more. */
@@ -40,13 +40,11 @@ function packed({ program, ...rest }: KeptFailure): Buffer {
 export function keepFailure({ verdict, shown, smaller }: ScenarioResult, program: Program | undefined): void {
   if (verdict !== "fail" || shown === undefined || program === undefined) return;
   const written = packed({ format: "raftlab/failure/1", smaller: smaller?.token, program });
-  try {
+  unlessRefused(() => {
     for (const token of [shown.token, ...(smaller === undefined ? [] : [smaller.token])]) {
       writeWholeFile(fileOf(token), written);
     }
-  } catch (error) {
-    if (machineSentence(error) === undefined) throw error;
-  }
+  });
 }
 
 /** So many files of each kind stay: programs for `raftlab fixed`, and pages and logs. */
@@ -71,16 +69,14 @@ function oldest(folder: string, names: readonly string[]): string[] {
 export function forgetFixed({ impl, scenarios }: SuiteResult, folder: string): void {
   const passed = scenarios.flatMap(({ runs }) => runs).filter(({ verdict }) => verdict === "pass");
   const stems = new Set(passed.map(({ token }) => `${filePrefixOf(impl)}${fileNameOf(token)}`));
-  try {
+  unlessRefused(() => {
     const names = existsSync(folder) ? readdirSync(folder) : [];
     const pages = names.filter((name) => PAGE.test(name));
     const fixed = pages.filter((name) => stems.has(name.replace(PAGE, "").split("+")[0]));
     const programs = names.filter((name) => /\.(json\.gz|token)$/.test(name));
     for (const name of [...fixed, ...oldest(folder, pages), ...oldest(folder, programs)])
       rmSync(join(folder, name), { force: true });
-  } catch (error) {
-    if (machineSentence(error) === undefined) throw error;
-  }
+  });
 }
 
 /** `undefined` where no such failure is kept, or by another version. */

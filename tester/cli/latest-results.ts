@@ -5,7 +5,7 @@ import { sha256 } from "../base/platform/sha256";
 import { BUILT } from "../base/outputs";
 import { writeWholeFile } from "../base/whole-file";
 import { projectRoot } from "../base/kit-root";
-import { machineSentence } from "../base/machine-error";
+import { unlessRefused } from "../base/machine-error";
 import type { Verdict } from "../run/outcome";
 import type { CappingRun } from "../run/points";
 import type { ScenarioResult, SuiteResult } from "../run/result";
@@ -74,7 +74,7 @@ export function keepLatest({ impl, scenarios, compiled }: StudentResult, project
   });
   if (told.length === 0) return;
   const file = join(project, LATEST_FILE);
-  try {
+  unlessRefused(() => {
     const code = codeIn(impl);
     const results = read(file);
     const own = told.map(
@@ -82,7 +82,5 @@ export function keepLatest({ impl, scenarios, compiled }: StudentResult, project
     );
     results[resolve(impl)] = { ...results[resolve(impl)], ...Object.fromEntries(own) };
     writeWholeFile(file, JSON.stringify({ format: FORMAT, results }));
-  } catch (error) {
-    if (machineSentence(error) === undefined) throw error;
-  }
+  });
 }

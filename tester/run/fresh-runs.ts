@@ -2,7 +2,7 @@
 import type { Program } from "../engine/realm/program";
 import type { RunRequest } from "./child/child-messages";
 import type { RunOutcome } from "./outcome";
-import { Pool } from "./child/pool";
+import { withPool } from "./child/with-pool";
 import type { Confinement } from "./sandbox/sandbox";
 
 /** Does these runs, in their order, where none was done before. */
@@ -11,15 +11,8 @@ export type FreshRuns = (requests: readonly RunRequest[]) => Promise<RunOutcome[
 /** Runs of this program, in children that are kept like all others. */
 export function freshRuns(program: Program, confinement: Confinement, signal: AbortSignal): FreshRuns {
   return async (requests) => {
-    const pool = new Pool(program, 1, confinement);
-    const close = (): void => pool.close();
-    signal.addEventListener("abort", close);
-    try {
-      const replies = await Promise.all(requests.map((request) => pool.run(request)));
-      return replies.map(({ outcome }) => outcome);
-    } finally {
-      signal.removeEventListener("abort", close);
-      close();
-    }
+    const options = { jobs: 1, signal, confinement };
+    const replies = await withPool(program, options, (run) => Promise.all(requests.map((request) => run(request))));
+    return replies.map(({ outcome }) => outcome);
   };
 }

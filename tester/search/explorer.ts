@@ -11,7 +11,7 @@ import { kitHashes } from "../run/kit-identity";
 import type { RunOutcome } from "../run/outcome";
 import { batchesOf, search, type Strategy } from "../run/search/search";
 import { searchJournal } from "./journal";
-import { withPool, type PoolOptions } from "./with-pool";
+import { withPool, type PoolOptions } from "../run/child/with-pool";
 
 /** Random schedules that are asked for at a time. */
 const BATCH = 100;

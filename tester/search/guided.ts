@@ -17,7 +17,7 @@ import type { Program } from "../engine/realm/program";
 import { Checkpoint } from "../base/checkpoint";
 import { traceOf } from "../explain/parsed-trace";
 import { auditAt, breachesIn, type Suspicion } from "./suspicions";
-import { withPool, type PoolOptions } from "./with-pool";
+import { withPool, type PoolOptions } from "../run/child/with-pool";
 
 /** Runs that are drawn at a time. The search learns only between batches, so the number of jobs doesn't change it. */
 const BATCH = 16;

@@ -2,8 +2,9 @@
  * A class to grade, made of all that the kit knows: wrong and right programs, cheats and bombs, what isn't finished and
  * what isn't there.
  */
-import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import { cpSync } from "node:fs";
 import { join } from "node:path";
+import { writeTexts } from "../../../tester/base/platform/files";
 import { sampleOf } from "../../../tester/grade/execute/verification";
 import { allMutants, allVariants, sourcesOf } from "../../programs/bank";
 import type { Sources } from "../../programs/change";
@@ -13,11 +14,6 @@ import { starter, unfinished } from "./unfinished";
 
 /** A sample of the wrong programs fills the class up to this size. So its cost doesn't grow with the bank. */
 const CLASS_SIZE = 303;
-
-export function writeSources(folder: string, sources: Sources): void {
-  mkdirSync(folder, { recursive: true });
-  for (const [file, text] of Object.entries(sources)) writeFileSync(join(folder, file), text);
-}
 
 /** Writes the class into a folder, a folder a submission. @returns how many there are */
 export function writeClass(folder: string): number {
@@ -29,10 +25,10 @@ export function writeClass(folder: string): number {
     ["raft-alone", { "raft.ts": reference["raft.ts"] }],
     ["nothing-in-it", {}],
   ];
-  for (const [name, sources] of plain) writeSources(join(folder, name), sources);
+  for (const [name, sources] of plain) writeTexts(join(folder, name), sources);
   // A copy of the handout, in which the tester was rewritten: nobody runs that.
-  writeSources(join(folder, "copy-of-the-handout", "starter"), reference);
-  writeSources(join(folder, "copy-of-the-handout", "tester"), {
+  writeTexts(join(folder, "copy-of-the-handout", "starter"), reference);
+  writeTexts(join(folder, "copy-of-the-handout", "tester"), {
     "raft.ts": 'throw new Error("the tester of a submission is run");\n',
   });
   const hostile = beasts("rejected", "slow-rejected", "fails", "slow");
@@ -41,6 +37,6 @@ export function writeClass(folder: string): number {
   }
   const others = plain.length + 1 + hostile.length;
   const wrong = sampleOf(allMutants, CLASS_SIZE - others);
-  for (const mutant of wrong) writeSources(join(folder, mutant.name), sourcesOf(mutant));
+  for (const mutant of wrong) writeTexts(join(folder, mutant.name), sourcesOf(mutant));
   return others + wrong.length;
 }

@@ -10,7 +10,7 @@ import { pointsOf, type Grade } from "../../../tester/grade/result";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { builtFilePath } from "../../../tester/run/kit-identity";
 import { EXIT } from "../../../tester/run/outcome";
-import { writeSources } from "../classroom/classroom";
+import { writeTexts } from "../../../tester/base/platform/files";
 import { say } from "../commands";
 import { DEMO_LAB, demoClass } from "./demo-class";
 
@@ -23,7 +23,7 @@ function writeClass(): void {
   rmSync(FOLDER, { recursive: true, force: true });
   say(`A class of three has handed in Lab ${DEMO_LAB.toUpperCase()}, the election of a leader:`, "");
   for (const { name, about, sources } of demoClass()) {
-    writeSources(`${CLASS}/${name}`, sources);
+    writeTexts(`${CLASS}/${name}`, sources);
     say(`  ${name.padEnd(12)}${about}`);
   }
 }

@@ -1,4 +1,5 @@
 /** The benchmark's two tables: the ratios to the older kit, and today's times for the manual. */
+import { table } from "../bank/markdown";
 import type { Figure, Skipped } from "./figure";
 
 const WHAT_CHARS = 44;
@@ -30,7 +31,5 @@ export function pageTable(figures: readonly Figure[]): string[] {
     const [time, cpu] = unit === "CPU s" ? [amount(wallS, "s"), amount(now, "s")] : [amount(now, unit), ""];
     return [what.replace(/make [\w-]+|server\.ts/, "`$&`"), time, amount(floorS, "s"), cpu];
   });
-  return [["what", "time", "floor", "CPU time"], ["---", "---", "---", "---"], ...rows].map(
-    (cells) => `| ${cells.join(" | ")} |`,
-  );
+  return table(["what", "time", "floor", "CPU time"], rows).split("\n");
 }

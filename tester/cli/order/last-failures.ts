@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { projectRoot } from "../../base/kit-root";
-import { machineSentence } from "../../base/machine-error";
+import { unlessRefused } from "../../base/machine-error";
 import { BUILT } from "../../base/outputs";
 import { sha256 } from "../../base/platform/sha256";
 import { writeWholeFile } from "../../base/whole-file";
@@ -47,9 +47,7 @@ export function keepLastFailures(
   const failed = results.filter(({ verdict }) => verdict === "fail").sort((a, b) => isFirst(b) - isFirst(a));
   const runs = failed.map(({ lab, scenario, shown }) => ({ lab, name: scenario, seed: shown!.seed }));
   const text = JSON.stringify([...runs, ...before.filter(isOpen)]);
-  try {
+  unlessRefused(() => {
     if (text !== JSON.stringify(before)) writeWholeFile(fileOf(impl, project), text);
-  } catch (error) {
-    if (machineSentence(error) === undefined) throw error;
-  }
+  });
 }

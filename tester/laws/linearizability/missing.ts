@@ -1,3 +1,4 @@
+import { firstFrom } from "../../base/first-from";
 import type { KeyValueOperation, Reading } from "./reading";
 
 /** A write that a get must have shown and didn't. */
@@ -81,7 +82,7 @@ class Shown {
       while (next < due.length && due[next].at < get.invokedAt) byInvocation.add(due[next++].write.invokedAt);
       if (base === undefined) counts[i] = next;
       else
-        counts[i] = byInvocation.countAfter(base.returnedAt ?? Infinity) + countBelow(behind.get(base)!, get.invokedAt);
+        counts[i] = byInvocation.countAfter(base.returnedAt ?? Infinity) + firstFrom(behind.get(base)!, get.invokedAt);
     }
     return counts;
   }
@@ -107,17 +108,6 @@ function isAfter(write: KeyValueOperation, { returnedAt }: KeyValueOperation): b
   return returnedAt !== undefined && returnedAt < write.invokedAt;
 }
 
-/** How many of these are less; they are sorted. */
-function countBelow(sorted: ArrayLike<number>, limit: number): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (sorted[middle] < limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
 /** Counts instants, of some that are known beforehand: a Fenwick tree. */
 class Tally {
   private readonly instants: Float64Array;
@@ -131,13 +121,13 @@ class Tally {
 
   add(instant: number): void {
     this.total++;
-    for (let i = countBelow(this.instants, instant) + 1; i < this.sums.length; i += i & -i) this.sums[i]++;
+    for (let i = firstFrom(this.instants, instant) + 1; i < this.sums.length; i += i & -i) this.sums[i]++;
   }
 
   /** How many of those added came after an instant that isn't one of them. */
   countAfter(instant: number): number {
     let before = 0;
-    for (let i = countBelow(this.instants, instant); i > 0; i -= i & -i) before += this.sums[i];
+    for (let i = firstFrom(this.instants, instant); i > 0; i -= i & -i) before += this.sums[i];
     return this.total - before;
   }
 }

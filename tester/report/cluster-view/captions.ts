@@ -5,7 +5,7 @@ import { tellCall } from "../../engine/trace/operations";
 import { isIdle, Teller } from "../../engine/trace/teller";
 import type { Film } from "./film";
 import { titleOf } from "./moment";
-import { firstFrom } from "./search";
+import { firstFrom } from "../../base/first-from";
 
 const LOSSES = {
   lost: "is lost",

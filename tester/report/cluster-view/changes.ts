@@ -1,5 +1,5 @@
 /** A value over a run, at any event. */
-import { firstFrom } from "./search";
+import { firstFrom } from "../../base/first-from";
 
 export class Changes<T> {
   /** The places at which it changes, ascending, and its value from each on. */

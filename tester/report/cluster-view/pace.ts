@@ -2,7 +2,7 @@
  * Says when each event is shown. A message takes a millisecond and a timeout hundreds, so no single speed shows both:
  * every message gets time to travel, and waiting is only slowed down a little.
  */
-import { firstFrom } from "./search";
+import { firstFrom } from "../../base/first-from";
 
 /** A message travels at least so long on the screen. */
 export const FLIGHT_MS = 700;

@@ -20,7 +20,7 @@ import { paintOfOutput, say } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { UsageError } from "../../../base/usage-error";
 import { jsonFile } from "../../../base/text/json";
-import { withPool } from "../../../search/with-pool";
+import { withPool } from "../../../run/child/with-pool";
 import { Budget } from "../../../run/search/budget";
 import { cpuMs } from "../../../base/platform/cpu-clock";
 

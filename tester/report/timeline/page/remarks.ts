@@ -1,6 +1,6 @@
 import type { Palette } from "../../cluster-view/colours";
 import { notesOf, type Note } from "../notes";
-import { firstFrom } from "../../cluster-view/search";
+import { firstFrom } from "../../../base/first-from";
 import { isBad, type Mark } from "../timeline-data";
 import { ALL } from "../../../engine/trace/turns";
 import { fitting } from "./arrows";

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../../engine/trace/event";
-import { firstFrom } from "../../cluster-view/search";
+import { firstFrom } from "../../../base/first-from";
 import { rowsOf, type Axis, type Rows } from "../rows";
 import { ALL, type Span } from "../../../engine/trace/turns";
 import type { Flight, Run } from "./run";

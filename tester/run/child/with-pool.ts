@@ -1,0 +1,28 @@
+/** Lends child processes to a piece of work, and ends them after it. */
+import type { Program } from "../../engine/realm/program";
+import type { Runner } from "../runner";
+import type { Confinement } from "../sandbox/sandbox";
+import { Pool } from "./pool";
+
+export interface PoolOptions {
+  jobs: number;
+  /** Gives up the runs that are under way, and so ends the work. */
+  signal: AbortSignal;
+  confinement?: Confinement;
+}
+
+export async function withPool<Result>(
+  program: Program,
+  { jobs, signal, confinement }: PoolOptions,
+  use: (run: Runner["run"]) => Promise<Result>,
+): Promise<Result> {
+  const pool = new Pool(program, jobs, confinement);
+  const close = (): void => pool.close();
+  signal.addEventListener("abort", close);
+  try {
+    return await use((request) => pool.run(request));
+  } finally {
+    signal.removeEventListener("abort", close);
+    close();
+  }
+}
