@@ -197,9 +197,6 @@ const EXAMPLES: [string][] = [
   [`${"y".repeat(31)}👍 INSIDE`],
 ];
 
-/** Each run of the suite draws other texts. */
-const RUNS = { examples: EXAMPLES, numRuns: 30 };
-
 test.each(Object.entries(TEXTS))("%s", (_, output) => {
   fc.assert(
     fc.property(anyNasty, (text) => {
@@ -207,14 +204,14 @@ test.each(Object.entries(TEXTS))("%s", (_, output) => {
       expect(obeyed(written)).toEqual([]);
       expect(leastIndent(written)).toBeGreaterThanOrEqual(HANGING);
     }),
-    RUNS,
+    { examples: EXAMPLES },
   );
 });
 
 test.each(Object.entries(PAGES))("%s", (_, output) => {
   fc.assert(
     fc.property(anyNasty, (text) => expect(obeyed(output(text), { isMarkup: true })).toEqual([])),
-    RUNS,
+    { examples: EXAMPLES, numRuns: 50 },
   );
 });
 
@@ -231,14 +228,14 @@ test.each(FORMAT_NAMES)("%s", (name) => {
           expect(leastIndent(written)).toBeGreaterThanOrEqual(HANGING);
       }
     }),
-    RUNS,
+    { examples: EXAMPLES },
   );
 });
 
 test("grades.csv", () => {
   fc.assert(
     fc.property(anyNasty, (text) => expect(obeyed(gradesCsv([gradeOf(text)]), { isMarkup: true })).toEqual([])),
-    RUNS,
+    { examples: EXAMPLES },
   );
 });
 
@@ -255,6 +252,6 @@ test("Perfetto's file", () => {
       const file = perfettoOf(eventsOf(text), "2a/x/7", outcomeOf(text).violation);
       expect(textsIn(file).flatMap((each) => obeyed(each))).toEqual([]);
     }),
-    RUNS,
+    { examples: EXAMPLES },
   );
 });

@@ -39,7 +39,7 @@ const ELSEWHERE: Circumstances = {
 const GOSSIP: RunSet = {
   impl: "tester/run/determinism/gossip",
   scenarios: ["2a/initial-election", "2a/lossy-network", "2b/basic-agreement"],
-  seeds: "1..1",
+  seeds: "1..2",
 };
 
 /** It elects, commits and recovers, under other engines. every-scenario.slow.test.ts has its other circumstances. */

@@ -1,5 +1,5 @@
 /**
- * The references pass every scenario, crashes and clerks included. A run is the same in another process, which has made other runs
+ * The references pass every scenario, with its audits and walks. A run is the same in another process, which has made other runs
  * before it. CI repeats a sample.
  */
 import { existsSync } from "node:fs";
@@ -51,18 +51,15 @@ const checked = new Set<string>();
     trace: "never" as const,
   }));
   try {
-    const outcomes = await Promise.all(runs.map(async (run) => (await first.run(run)).outcome));
+    const replies = await Promise.all(runs.map((run) => first.run({ ...run, followsUp: true })));
+    const outcomes = replies.map(({ outcome }) => outcome);
     expect(outcomes.filter(({ verdict }) => verdict !== "pass")).toEqual([]);
     expect(new Set(outcomes.map(({ traceHash }) => traceHash)).size).toBe(runs.length);
 
-    // Audits and walks take most of a test's time, so only the repeated runs have them.
+    // The hash is that of a test's own run, so the second time needs no audits and no walks.
     for (const i of sampleOf([...runs.keys()], ONE_IN).reverse()) {
       const { token, traceHash } = outcomes[i];
-      expect((await second.run({ ...runs[i], followsUp: true })).outcome).toMatchObject({
-        verdict: "pass",
-        token,
-        traceHash,
-      });
+      expect((await second.run(runs[i])).outcome).toMatchObject({ verdict: "pass", token, traceHash });
     }
   } finally {
     first.close();
