@@ -6,6 +6,7 @@ export { myScenario, type MySettings } from "./course/own-scenario";
 export { law, type LawContext, type LawData, type LawFinding, type LawHandlers } from "./course/lab-law";
 export { lab, worth, type LabDefinition, type LabPart } from "./course/lab-part";
 export type { LabScope } from "./course/scope";
+export type { ServiceTables } from "./submission/language-list";
 export { service, type Service, type ServiceDefinition } from "./course/service";
 export type { ServiceModel } from "./laws/service-model";
 export { keyValueLaw } from "./laws/key-value-law";

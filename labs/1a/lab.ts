@@ -1,5 +1,7 @@
 /** Lab 1A: what the kit knows of this lab part. */
 import { lab, service } from "raftlab/kit";
+import { SINGLE_STORE_IN_GO } from "../shared/go/store";
+import { askedOnce, BEYOND } from "../shared/go-labs";
 import {
   clerksReportTheReply,
   formsOf,
@@ -22,7 +24,12 @@ import raceUnreliable from "./scenarios/race-unreliable";
 
 export default lab({
   title: "a store with versions",
-  service: service({ ...SINGLE_STORE, name: "single-store", model: versionsAreLinearizable() }),
+  service: service({
+    ...SINGLE_STORE,
+    name: "single-store",
+    model: versionsAreLinearizable(),
+    languages: { go: SINGLE_STORE_IN_GO },
+  }),
   isElective: true,
   laws: [messagesKeepTheirForm(formsOf("Store")), clerksReportTheReply("Store"), oneOkAVersion("Store"), operationsEnd],
   gaps: ["starter/versioned/store.ts", "starter/versioned/clerk.ts"],
@@ -37,5 +44,11 @@ export default lab({
     "server-away": serverAway,
     unreliable,
     "race-unreliable": raceUnreliable,
+  },
+  scopes: {
+    "go-labs": {
+      beyond: { "late-messages": BEYOND.repeats },
+      scenarios: { "late-messages-asked-once": askedOnce(lateMessages, 12) },
+    },
   },
 });

@@ -1,5 +1,6 @@
 /** Lab 1B: what the kit knows of this lab part. */
 import { lab, service } from "raftlab/kit";
+import { STORE_WITH_LOCKS_IN_GO } from "../shared/go/store";
 import { LOCK_OPERATIONS, oneHolder, onlyGetAndPut } from "../shared/lock/laws";
 import { formsOf, messagesKeepTheirForm } from "../shared/versioned/laws";
 import { oneOkAVersion } from "../shared/versioned/one-ok";
@@ -23,6 +24,7 @@ export default lab({
     name: "store-with-locks",
     otherClients: { user: { file: "versioned/lock-user.ts", className: "LockUser", operations: LOCK_OPERATIONS } },
     model: oneHolder,
+    languages: { go: STORE_WITH_LOCKS_IN_GO },
   }),
   isElective: true,
   laws: [messagesKeepTheirForm(formsOf("Store")), onlyGetAndPut("Store"), oneOkAVersion("Store"), operationsEnd],

@@ -1,6 +1,8 @@
 /** Lab 4A: what the kit knows of this lab part. */
 import { lab, service } from "raftlab/kit";
 import { oneOrder, ownResults, SUBMIT } from "../shared/counter/laws";
+import { COUNTER_IN_GO } from "../shared/go/counter";
+import { BEYOND, GO_LABS_SERVERS } from "../shared/go-labs";
 import { inOwnWords, nobodyWaitsInVain, operationsEnd } from "../shared/versioned/progress";
 import basic from "./scenarios/basic";
 import concurrent from "./scenarios/concurrent";
@@ -29,6 +31,7 @@ const counter = service({
   tellsLayers: true,
   model: oneOrder,
   walk: { read: ["look"], write: (unique) => ["increment", unique] },
+  languages: { go: COUNTER_IN_GO },
 });
 
 const allGetResults = inOwnWords("has kept the lead", {
@@ -36,12 +39,17 @@ const allGetResults = inOwnWords("has kept the lead", {
   what: "A healthy leader has sent submits away with ErrWrongLeader.",
 });
 
+const allReturn = inOwnWords("after the heal", {
+  title: "A deposed leader ends its submits",
+  what: "Submits still wait at a leader whose entries another leader has replaced.",
+});
+
 export default lab({
   title: "the state machine layer",
   service: counter,
   isElective: true,
   isAudited: true,
-  laws: [ownResults, allGetResults, nobodyWaitsInVain(SUBMIT), operationsEnd],
+  laws: [ownResults, allGetResults, allReturn, nobodyWaitsInVain(SUBMIT), operationsEnd],
   standsOn: ["2c"],
   gaps: ["starter/versioned/rsm.ts"],
   scenarios: {
@@ -57,5 +65,11 @@ export default lab({
     shutdown,
     unreliable,
     "random-faults": randomFaults,
+  },
+  scopes: {
+    "go-labs": {
+      servers: GO_LABS_SERVERS,
+      beyond: { "lone-server": BEYOND.loneServer, shutdown: BEYOND.kill },
+    },
   },
 });

@@ -1,5 +1,6 @@
 /** Lab 4B: what the kit knows of this lab part. */
 import { lab } from "raftlab/kit";
+import { askedOnce, BEYOND, GO_LABS_SERVICE } from "../shared/go-labs";
 import { REPLICATED } from "../shared/replicated/service";
 import basic from "./scenarios/basic";
 import anyKey from "./scenarios/any-key";
@@ -50,5 +51,17 @@ export default lab({
     lock,
     "random-faults": randomFaults,
     kill,
+  },
+  scopes: {
+    "go-labs": {
+      ...GO_LABS_SERVICE,
+      beyond: {
+        "no-leader": "it sets no limit on how often a client asks.",
+        lock: "it tests the lock only on the single server.",
+        "random-faults": BEYOND.repeats,
+        kill: BEYOND.kill,
+      },
+      scenarios: { "random-faults-asked-once": askedOnce(randomFaults, 8) },
+    },
   },
 });

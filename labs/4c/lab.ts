@@ -1,5 +1,6 @@
 /** Lab 4C: what the kit knows of this lab part. */
 import { lab } from "raftlab/kit";
+import { GO_LABS_SERVICE } from "../shared/go-labs";
 import { REPLICATED } from "../shared/replicated/service";
 import restart from "./scenarios/restart";
 import snapshotRpc from "./scenarios/snapshot-rpc";
@@ -36,5 +37,11 @@ export default lab({
     "unreliable-recover-partition": unreliableRecoverPartition,
     "unreliable-recover-partition-linearizable": unreliableRecoverPartitionLinearizable,
     "crashes-around-saves": crashesAroundSaves,
+  },
+  scopes: {
+    "go-labs": {
+      ...GO_LABS_SERVICE,
+      beyond: { "many-clerks": "it lets a replicated server remember its clients." },
+    },
   },
 });

@@ -1,5 +1,6 @@
 /** Lab 5A: what the kit knows of this lab part. */
 import { lab } from "raftlab/kit";
+import { BEYOND, GO_LABS_SERVICE } from "../shared/go-labs";
 import { SHARDED } from "../shared/sharded/service";
 import firstConfig from "./scenarios/first-config";
 import oneGroup from "./scenarios/one-group";
@@ -29,6 +30,10 @@ import leaderCutOff from "./scenarios/leader-cut-off";
 import restartWithinAMove from "./scenarios/restart-within-a-move";
 import randomFaults from "./scenarios/random-faults";
 import kill from "./scenarios/kill";
+import oldSteps from "./scenarios/old-steps";
+import oldStepsAfterSnapshots from "./scenarios/old-steps-after-snapshots";
+
+const REPEATS = "before its part B, a group has to refuse only the steps of older configurations.";
 
 export default lab({
   ...SHARDED,
@@ -64,5 +69,18 @@ export default lab({
     "restart-within-a-move": restartWithinAMove,
     "random-faults": randomFaults,
     kill,
+  },
+  scopes: {
+    "go-labs": {
+      ...GO_LABS_SERVICE,
+      beyond: {
+        "late-freeze": REPEATS,
+        "late-install": REPEATS,
+        "late-delete": REPEATS,
+        "late-steps-after-snapshots": REPEATS,
+        kill: BEYOND.kill,
+      },
+      scenarios: { "old-steps": oldSteps, "old-steps-after-snapshots": oldStepsAfterSnapshots },
+    },
   },
 });

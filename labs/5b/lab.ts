@@ -1,5 +1,6 @@
 /** Lab 5B: what the kit knows of this lab part. */
 import { lab } from "raftlab/kit";
+import { GO_LABS_SERVICE } from "../shared/go-labs";
 import { SHARDED } from "../shared/sharded/service";
 import groupsDown from "./scenarios/groups-down";
 import nothingToFinish from "./scenarios/nothing-to-finish";
@@ -23,4 +24,5 @@ export default lab({
     "crashes-in-a-row": crashesInARow,
     "lost-replies-of-the-store": lostRepliesOfTheStore,
   },
+  scopes: { "go-labs": GO_LABS_SERVICE },
 });

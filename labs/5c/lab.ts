@@ -1,5 +1,6 @@
 /** Lab 5C: what the kit knows of this lab part. */
 import { lab } from "raftlab/kit";
+import { GO_LABS_SERVICE } from "../shared/go-labs";
 import { SHARDED } from "../shared/sharded/service";
 import rivals from "./scenarios/rivals";
 import rivalsUnreliable from "./scenarios/rivals-unreliable";
@@ -12,6 +13,7 @@ import comebacksWithClerks from "./scenarios/comebacks-with-clerks";
 import comebacksWithClerksUnreliable from "./scenarios/comebacks-with-clerks-unreliable";
 import overtakenAtEachMessage from "./scenarios/overtaken-at-each-message";
 import lappedAtEachMessage from "./scenarios/lapped-at-each-message";
+import oldControllerFindsItsChangeDone from "./scenarios/old-controller-finds-its-change-done";
 
 export default lab({
   ...SHARDED,
@@ -29,5 +31,14 @@ export default lab({
     "comebacks-with-clerks-unreliable": comebacksWithClerksUnreliable,
     "overtaken-at-each-message": overtakenAtEachMessage,
     "lapped-at-each-message": lappedAtEachMessage,
+  },
+  scopes: {
+    "go-labs": {
+      ...GO_LABS_SERVICE,
+      beyond: {
+        "old-controller-returns": "the groups that an old controller calls are all running when it comes back.",
+      },
+      scenarios: { "old-controller-finds-its-change-done": oldControllerFindsItsChangeDone },
+    },
   },
 });

@@ -4,6 +4,9 @@ import type { ScenarioDefinition } from "raftlab/kit";
 /** The course has only clusters of these sizes. */
 export const GO_LABS_SERVERS = [3, 5, 7];
 
+/** The scope of a service's lab part, before it names any tests. The course's network never repeats a client's request. */
+export const GO_LABS_SERVICE = { servers: GO_LABS_SERVERS, walksGoBeyond: true };
+
 /** Why a test goes beyond the course. */
 export const BEYOND = {
   loneServer: "its clusters have at least three servers.",

@@ -37,6 +37,11 @@ export interface LawContext {
   nameOf: (node: NodeId) => string;
   /** Its groups of servers. There are none if all servers form one cluster of replicas. */
   groups: readonly Group[];
+  /**
+   * The submission is in a language whose students design the service's messages. A law about messages must then stay silent
+   * where it can't read them.
+   */
+  hasOwnMessages?: true | undefined;
 }
 
 /** What a law reports about the event that breaks it. */
@@ -92,7 +97,8 @@ export function law(title: string, data: LawData, watch: (run: LawContext) => La
   handlersFor(contextOf(3, []));
   const { source = "", often = "", isSafety } = data;
   const fold: Law["fold"] = (run) => {
-    if (!contexts.has(run)) contexts.set(run, contextOf(run.servers, groupsIn(run)));
+    if (!contexts.has(run))
+      contexts.set(run, { ...contextOf(run.servers, groupsIn(run)), hasOwnMessages: run.facts.hasOwnMessages });
     const handlers = handlersFor(contexts.get(run)!);
     return (event) => look(owner, handlers, event);
   };

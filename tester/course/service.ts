@@ -10,6 +10,7 @@ import type {
 } from "../engine/realm/entries";
 import type { Law } from "../laws/law";
 import { linearizableAs, type ServiceModel } from "../laws/service-model";
+import type { ServiceTables } from "../submission/language-list";
 import {
   checkDefinition,
   checkValue,
@@ -72,6 +73,8 @@ export interface ServiceDefinition<State> {
   model: ServiceModel<State> | Law;
   /** Allows `raftlab search` in the lab parts of this service. */
   walk?: Walk;
+  /** For each language beside TypeScript in which students may write it, the table of its names there. */
+  languages?: ServiceTables;
 }
 
 /** A service that lab parts can name. */
@@ -106,6 +109,7 @@ const FIELDS: Readonly<Record<keyof ServiceDefinition<Json>, Rule>> = {
   outlastsFaults: optional({ wanted: "true or false", fits: (value) => typeof value === "boolean" }),
   model: OBJECT,
   walk: optional(OBJECT),
+  languages: optional(OBJECT),
 };
 
 const CLASS = {
@@ -154,6 +158,7 @@ export function service<State>(definition: ServiceDefinition<State>): Service {
     otherClients: otherClients && Object.fromEntries(clients),
     neverTwice,
     tellsLayers,
+    languages: definition.languages,
   };
   return {
     interface: { name, server, clerk, operations: withDefaults(owner, definition.operations), ...others },

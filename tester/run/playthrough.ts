@@ -58,7 +58,7 @@ export function firstEvent(
     service,
   }: Pick<Scenario, "lab" | "name" | "shows" | "snapshotEvery" | "maxRaftState" | "role" | "groups" | "service">,
   { seed, edits, servers }: Pick<EventOf<"run">, "seed" | "edits" | "servers">,
-  { protocol, isHunt }: Bootable["program"],
+  { protocol, isHunt, hasOwnMessages }: Bootable["program"],
 ): Happening {
   // In the order in which the trace's hash takes them.
   return {
@@ -78,6 +78,7 @@ export function firstEvent(
       isHunt,
       groups: layoutOf({ servers, groups, service }),
       tellsLayers: service?.tellsLayers,
+      hasOwnMessages,
     },
   };
 }
@@ -218,6 +219,7 @@ export class Playthrough {
       realm: () => around(this.newRealm(), trace),
       watch,
       role,
+      hasOwnMessages: loaded.program.hasOwnMessages,
       unreachableMaxMs: unreachableMaxMs(role),
       differences: protocolOf(loaded.program.protocol).differences,
       voting: protocolOf(loaded.program.protocol).voting,

@@ -1,6 +1,11 @@
 import { reliable, scenario } from "raftlab/kit";
 import { allCountAlike, increment, strand, submitAt } from "../../shared/counter/stories";
 
+const SUBMITS = 20;
+
+/** No law limits the wait of a program with messages of its own. Its course allows 1 s here, and a timeout may add to that. */
+const RETURN_MS = 5_000;
+
 /**
  * A leader that is cut off takes twenty submits. The new leader fills only one of their indices, and all of them must
  * return. It answers MIT's TestLeaderPartition4A.
@@ -22,9 +27,15 @@ export default scenario(
     const [stranded, free] = await clients.several(2);
     await increment(stage, free);
     const leader = await strand(stage, stranded, free);
-    submitAt(stage, stranded, leader, 20);
+    const replies = cluster.capture({ from: leader, to: stranded.id });
+    submitAt(stage, stranded, leader, SUBMITS);
     await increment(stage, free);
     cluster.heal();
+    if (cluster.hasOwnMessages) {
+      await cluster.waitUpTo(RETURN_MS, () => replies.seen.length >= SUBMITS);
+      const expected = `all ${SUBMITS} submits at ${cluster.name(leader)} return within ${RETURN_MS} ms after the heal`;
+      stage.demands.that(replies.seen.length >= SUBMITS, expected, `${replies.seen.length} returned`);
+    }
     await clients.answered(stranded);
     await allCountAlike(stage, free);
   },

@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { lateSteps, untilSnapshots } from "../../shared/sharded/stories";
+import { lateSteps, restartFromSnapshots } from "../../shared/sharded/stories";
 
 /** Old steps arrive at groups that have restarted from a snapshot, so only that snapshot knows the numbers. */
 export default scenario(
@@ -17,9 +17,6 @@ export default scenario(
   },
   async (stage) => {
     const store = await Deployment.start(stage, []);
-    await lateSteps(store, ["freeze", "install", "delete"], async (key) => {
-      await untilSnapshots(store, key);
-      await store.restart(store.ownerOf(key));
-    });
+    await lateSteps(store, ["freeze", "install", "delete"], (key) => restartFromSnapshots(store, key));
   },
 );

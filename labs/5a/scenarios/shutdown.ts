@@ -27,6 +27,7 @@ export default scenario(
     await outage(store, "G3");
     await store.restart(...store.names);
     await store.readAll(unaware);
-    stage.demands.noSnapshot();
+    // Only our handout forbids a group to take snapshots without a limit.
+    if (!stage.cluster.hasOwnMessages) stage.demands.noSnapshot();
   },
 );

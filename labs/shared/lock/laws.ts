@@ -1,5 +1,5 @@
 /** What a lock can be asked, and its laws. */
-import { lawOnHistory, show, type Operation } from "../versioned/history";
+import { lawOnHistory, lawOnMessages, show, type Operation } from "../versioned/history";
 
 const NAMED = { takes: { name: "string" }, isWrite: true };
 
@@ -40,7 +40,7 @@ export const oneHolder = lawOnHistory("A lock has one holder", (history) => {
 
 /** The store knows nothing of locks. */
 export function onlyGetAndPut(server: string): ReturnType<typeof lawOnHistory> {
-  return lawOnHistory("A lock uses only get and put", (history) => ({
+  return lawOnMessages("A lock uses only get and put", (history) => ({
     sent({ operation, method }) {
       if (operation === undefined || !isOnLock(operation) || [`${server}.get`, `${server}.put`].includes(method))
         return undefined;

@@ -1,5 +1,6 @@
 /** The replicated store of Labs 4B and 4C, and its laws. */
 import { service, type LabDefinition } from "raftlab/kit";
+import { REPLICATED_STORE_IN_GO } from "../go/store";
 import { LOCK_OPERATIONS, oneHolder, onlyGetAndPut } from "../lock/laws";
 import { clerksReportTheReply, formsOf, messagesKeepTheirForm, versionsAreLinearizable } from "../versioned/laws";
 import { oneOkAVersion } from "../versioned/one-ok";
@@ -26,6 +27,7 @@ const replicated = service({
   model: versionsAreLinearizable(),
   // A walk knows no versions, so each of its writes creates a key.
   walk: { read: ["get", "k0"], write: (unique) => ["put", unique, unique, 0] },
+  languages: { go: REPLICATED_STORE_IN_GO },
 });
 
 /** What the two lab parts have in common. */

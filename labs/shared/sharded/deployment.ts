@@ -18,6 +18,9 @@ import {
 const STORE_GROUP = "store";
 const GROUP_SIZE = 3;
 
+/** The operations of a controller that may publish a configuration. */
+const CHANGES = ["initConfig", "changeConfigTo", "initController"];
+
 /** Longer than any run. */
 const FOREVER_MS = 4_000_000;
 
@@ -44,6 +47,10 @@ export class Deployment {
   /** The steps of moves that were answered with OK. */
   private readonly steps = new Set<string>();
   private operations = 0;
+  /** Queries the configuration if the program has messages of its own, because the tester can't read it from these. */
+  private observer: Clerk | undefined;
+  /** A controller's operation has ended since the observer's last query. */
+  private isOutdated = false;
 
   private constructor(
     readonly stage: ScenarioContext,
@@ -60,6 +67,7 @@ export class Deployment {
    */
   static async start(stage: ScenarioContext, shards = ALL_SHARDS, off: readonly string[] = []): Promise<Deployment> {
     const store = new Deployment(stage, await stage.clients.other("controller"));
+    if (stage.cluster.hasOwnMessages) store.observer = await stage.clients.other("controller");
     store.switchOff(...off);
     await store.ask(store.controller, "initConfig", store.moving({}));
     // A clerk may read the configuration as soon as it is made.
@@ -108,11 +116,28 @@ export class Deployment {
   async begin<Result = Json>(client: Clerk, op: string, ...args: Json[]): Promise<Result> {
     const result = await client.ask<Result>(op, ...args);
     this.operations++;
+    this.isOutdated ||= CHANGES.includes(op);
     return result;
   }
 
   /** Demands that these clients get their answers. The time begins anew after each step of a move and each operation. */
   answered(...clients: Clerk[]): Promise<void> {
+    const answered = this.demandAnswers(clients);
+    return this.observer === undefined ? answered : answered.then(() => this.observe(this.observer!));
+  }
+
+  private async observe(observer: Clerk): Promise<void> {
+    // The operations that have just ended note that only now.
+    await this.stage.cluster.waitUpTo(1, () => false);
+    if (!this.isOutdated || observer.open !== undefined) return;
+    this.isOutdated = false;
+    const queried = observer.ask<Config>("query");
+    await this.demandAnswers([observer]);
+    const config = await queried;
+    if (config.num > this.config.num) this.config = config;
+  }
+
+  private demandAnswers(clients: readonly Clerk[]): Promise<void> {
     const by = [STORE_GROUP, ...this.names].filter((name) => !this.off.has(name));
     return this.stage.groups.answer(clients, { by, steps: () => this.steps.size + this.operations });
   }
@@ -236,7 +261,8 @@ export class Deployment {
   private note(request: Message): void {
     const { key, value, shard, num } = bodyOf(request);
     if (request.method.endsWith("Shard")) this.steps.add(JSON.stringify([request.method, shard, num]));
-    const config = request.method === "Store.put" && key === CONFIG_KEY ? parsed(value) : undefined;
+    const isPublishing = request.method === "Store.put" && key === CONFIG_KEY && !this.stage.cluster.hasOwnMessages;
+    const config = isPublishing ? parsed(value) : undefined;
     if (config?.num === this.config.num + 1 && Array.isArray(config.shards))
       this.config = { num: config.num, shards: config.shards, groups: config.groups! };
   }

@@ -1,8 +1,9 @@
 /** What every controller owes, judged by its messages and by when it returns. */
 import type { LawFinding, NodeId } from "raftlab/kit";
-import { fieldsOf, lawOnHistory, show, type History, type Line, type Operation } from "../versioned/history";
+import { fieldsOf, lawOnMessages, show, type History, type Line, type Operation } from "../versioned/history";
 import { ALL_SHARDS, textOf, type Config } from "./config";
 import { differenceOf } from "./laws-of-groups";
+import { isChange, queriesCountUp, queriesShowChanges } from "./laws-of-queries";
 import { answerTo, movesIn, type Moves, type Publication, type Step } from "./moves";
 
 const configOf = ({ args }: Operation): Config => args[0] as Config;
@@ -31,7 +32,7 @@ function storeLines(history: History): Line[] {
   ]);
 }
 
-export const oneConfigANumber = lawOnHistory("Shards move for only one configuration of each number", (history) => {
+export const oneConfigANumber = lawOnMessages("Shards move for only one configuration of each number", (history) => {
   const moves = movesIn(history);
   const fits = (config: Config, { verb, shard, num, group }: Step): boolean => {
     const [from, to] = [moves.published(num - 1)?.shards[shard], config.shards[shard]];
@@ -95,7 +96,7 @@ function needless(history: History, step: Step): LawFinding {
   return moves.about(step.shard, finding, [moves.lineOf(step)]);
 }
 
-export const stepsComeInOrder = lawOnHistory(
+export const stepsComeInOrder = lawOnMessages(
   "A shard is frozen, then installed, and only then deleted or published",
   (history) => {
     const moves = movesIn(history);
@@ -154,25 +155,29 @@ function onPublication(
   return { what, expected: `number ${last + 1}`, got: `number ${config!.num}`, ...evidence };
 }
 
-export const numbersCountUp = lawOnHistory("One configuration is published for each number, in order", (history) => ({
-  answered(call) {
-    const all = call.method === "Store.put" ? movesIn(history).publications : [];
-    return all.at(-1)?.call === call ? onPublication(history, all.at(-1)!, all.at(-2)) : undefined;
-  },
-  ended({ op, client, began, result }) {
-    if (op !== "query") return undefined;
-    const moves = movesIn(history);
-    const all = moves.publications;
-    const current = all.filter((_, i) => (all[i + 1]?.call.answers[0].n ?? Infinity) > began.n);
-    if (current.some(({ config }) => textOf(config) === textOf(result))) return undefined;
-    return {
-      what: `${history.run.nameOf(client)}'s query returns something that wasn't published while it ran.`,
-      expected: `configuration ${String(current.at(-1)?.config?.num)}`,
-      got: show(fieldsOf(result), 200),
-      ...history.evidence(all.map((each) => moves.lineOfPublication(each))),
-    };
-  },
-}));
+export const numbersCountUp = lawOnMessages(
+  "One configuration is published for each number, in order",
+  (history) => ({
+    answered(call) {
+      const all = call.method === "Store.put" ? movesIn(history).publications : [];
+      return all.at(-1)?.call === call ? onPublication(history, all.at(-1)!, all.at(-2)) : undefined;
+    },
+    ended({ op, client, began, result }) {
+      if (op !== "query") return undefined;
+      const moves = movesIn(history);
+      const all = moves.publications;
+      const current = all.filter((_, i) => (all[i + 1]?.call.answers[0].n ?? Infinity) > began.n);
+      if (current.some(({ config }) => textOf(config) === textOf(result))) return undefined;
+      return {
+        what: `${history.run.nameOf(client)}'s query returns something that wasn't published while it ran.`,
+        expected: `configuration ${String(current.at(-1)?.config?.num)}`,
+        got: show(fieldsOf(result), 200),
+        ...history.evidence(all.map((each) => moves.lineOfPublication(each))),
+      };
+    },
+  }),
+  queriesCountUp,
+);
 
 /** Judges the moments at which controllers return. */
 class Returns {
@@ -241,14 +246,14 @@ class Returns {
   }
 }
 
-function isChange({ op }: Operation): boolean {
-  return op === "initConfig" || op === "changeConfigTo" || op === "initController";
-}
-
-export const changesAreFinished = lawOnHistory("A controller returns when its change is finished", (history) => {
-  const returns = new Returns(history);
-  return {
-    crash: ({ server, n }) => void returns.crashes.set(server, n),
-    ended: (operation) => (isChange(operation) ? returns.judge(operation) : undefined),
-  };
-});
+export const changesAreFinished = lawOnMessages(
+  "A controller returns when its change is finished",
+  (history) => {
+    const returns = new Returns(history);
+    return {
+      crash: ({ server, n }) => void returns.crashes.set(server, n),
+      ended: (operation) => (isChange(operation) ? returns.judge(operation) : undefined),
+    };
+  },
+  queriesShowChanges,
+);

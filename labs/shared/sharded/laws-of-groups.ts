@@ -1,6 +1,6 @@
 /** What every group owes, judged by its answers. */
 import type { LawFinding, NodeId } from "raftlab/kit";
-import { lawOnHistory, show, showResult, type Answer, type Call, type History } from "../versioned/history";
+import { lawOnMessages, show, showResult, type Answer, type Call, type History } from "../versioned/history";
 import { FIRST_GROUP, shardOf } from "./config";
 import { answerTo, movesIn, whereabouts, type Moves, type Step } from "./moves";
 
@@ -21,7 +21,7 @@ function frozenBy(moves: Moves, shard: number, group: string): { step: Step; ans
   return step && { step, answer: moves.firstOk(shard, { verb: "freeze", group, num: step.num })! };
 }
 
-export const onlyOwnersAnswer = lawOnHistory("A group answers only for the shards that it serves", (history) => ({
+export const onlyOwnersAnswer = lawOnMessages("A group answers only for the shards that it serves", (history) => ({
   answered(call, answer) {
     if (!isOnKey(call) || !RESULTS.includes(answer.reply.status)) return undefined;
     const moves = movesIn(history);
@@ -104,7 +104,7 @@ function onWrite(history: History, put: Call, { server }: Answer): LawFinding | 
   return moves.about(shard, { what, ...difference }, [history.lineOfCall(put)]);
 }
 
-export const freezesReturnEverything = lawOnHistory("A freeze returns every write to its shard", (history) => ({
+export const freezesReturnEverything = lawOnMessages("A freeze returns every write to its shard", (history) => ({
   answered(call, answer) {
     if (answer.reply.status !== "OK") return undefined;
     if (call.method === "ShardServer.put") return onWrite(history, call, answer);
@@ -113,7 +113,7 @@ export const freezesReturnEverything = lawOnHistory("A freeze returns every writ
   },
 }));
 
-export const oldNumbersAreStale = lawOnHistory("A group refuses old numbers, and only those", (history) => ({
+export const oldNumbersAreStale = lawOnMessages("A group refuses old numbers, and only those", (history) => ({
   answered(call, answer) {
     const moves = movesIn(history);
     const step = moves.stepOf(call);
@@ -139,7 +139,7 @@ export const oldNumbersAreStale = lawOnHistory("A group refuses old numbers, and
   },
 }));
 
-export const changesGoThroughTheLog = lawOnHistory("A group answers a change after it has applied it", (history) => {
+export const changesGoThroughTheLog = lawOnMessages("A group answers a change after it has applied it", (history) => {
   /** The last event at which each server got something from its log or its disk. */
   const appliedAt = new Map<NodeId, number>();
   const note = ({ server, n }: { server: NodeId; n: number }): undefined => void appliedAt.set(server, n);

@@ -136,17 +136,18 @@ export class Moves {
     return { ...finding, ...this.history.evidence(this.story(shard), kept) };
   }
 
-  /** Reads the calls that are new. Each has passed the law about the form of messages. */
+  /** Reads the calls that are new. If a program has messages of its own, it reads only the steps that have our fields. */
   private current(): this {
     for (; this.read < this.history.sent.length; this.read++) {
       const call = this.history.sent[this.read];
       const { method, args } = call;
       const verb = VERBS.get(method);
-      if (verb !== undefined) {
-        const step = { verb, shard: args.shard as number, num: args.num as number, group: this.groupOf(call.to), call };
+      if (verb !== undefined && typeof args.shard === "number" && typeof args.num === "number") {
+        const step = { verb, shard: args.shard, num: args.num, group: this.groupOf(call.to), call };
         this.steps.set(call, step);
         listAt(this.ofShard, step.shard).push(step);
       }
+      if (this.history.run.hasOwnMessages) continue;
       if (method === "ShardServer.put") listAt(this.puts, shardOf(args.key as string)).push(call);
       if (method === "Store.put" && args.key === CONFIG_KEY) this.configPuts.push({ config: parsed(args.value), call });
     }
@@ -167,9 +168,14 @@ export function movesIn(history: History): Moves {
   return known.get(history)!;
 }
 
+function lastQueried({ operations }: History): Config | undefined {
+  return operations.filter(({ op, ended }) => op === "query" && ended !== undefined).at(-1)?.result as
+    Config | undefined;
+}
+
 export const whereabouts: Whereabouts = (history, key) => {
   const moves = movesIn(history);
-  const [shard, config] = [shardOf(key), moves.published()];
+  const [shard, config] = [shardOf(key), history.run.hasOwnMessages ? lastQueried(history) : moves.published()];
   const owner = config === undefined ? "" : `, which configuration ${config.num} gives to ${config.shards[shard]}`;
   return { sentence: ` The key is in shard ${shard}${owner}.`, lines: moves.story(shard) };
 };

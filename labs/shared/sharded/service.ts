@@ -1,5 +1,6 @@
 /** The sharded store of Labs 5A to 5C, and its laws. */
 import { service, type LabDefinition } from "raftlab/kit";
+import { SHARDED_STORE_IN_GO } from "../go/sharded";
 import { fieldsOf } from "../versioned/history";
 import {
   clerksReportTheReply,
@@ -48,6 +49,7 @@ const sharded = service({
   tellsLayers: true,
   outlastsFaults: true,
   model: versionsAreLinearizable(whereabouts),
+  languages: { go: SHARDED_STORE_IN_GO },
 });
 
 const MOVE = { shard: (shard: unknown) => isCount(shard) && (shard as number) < SHARDS, num: isCount };

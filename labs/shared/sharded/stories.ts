@@ -78,11 +78,13 @@ export async function untilSnapshots(store: Deployment, key: string): Promise<vo
  * A shard goes to G2, comes back, and goes there again, with a write at each stop. After each move, all earlier steps of
  * these kinds arrive once more at every server of their group.
  * @param before is called with a key of a group before old steps arrive there
+ * @param isOnlyOlder the steps of the latest move don't arrive again
  */
 export async function lateSteps(
   store: Deployment,
   verbs: readonly Verb[],
   before?: (key: string) => Promise<void>,
+  isOnlyOlder = false,
 ): Promise<void> {
   const { cluster } = store.stage;
   const [shard, atFirst, atSecond] = cluster.dice.sample(ALL_SHARDS, 3);
@@ -93,14 +95,21 @@ export async function lateSteps(
     where: ({ method }) => verbs.some((verb) => METHODS[verb] === method),
   });
   for (const owner of ["G2", FIRST_GROUP, "G2"]) {
+    const older = [...seen];
     await store.change(store.moving({ [shard]: owner }));
     await store.write(keyIn(shard));
     for (const each of before === undefined ? [] : [atFirst, atSecond]) await before!(keyIn(each));
     for (const group of store.names) await store.leader(group);
-    await cluster.deliverAgain(toAllServers(store, seen), { thenWaitMs: 200 });
+    await cluster.deliverAgain(toAllServers(store, isOnlyOlder ? older : seen), { thenWaitMs: 200 });
     await store.write(keyIn(shard));
   }
   await store.readAll();
+}
+
+/** Restarts the group of a key from snapshots, so that only these know the numbers. */
+export async function restartFromSnapshots(store: Deployment, key: string): Promise<void> {
+  await untilSnapshots(store, key);
+  await store.restart(store.ownerOf(key));
 }
 
 /** Returns each different request once for each server of its group, because any of them may lead by now. */

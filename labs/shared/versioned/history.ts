@@ -246,6 +246,17 @@ export class History {
 
 const histories = new WeakMap<LawContext, History>();
 
+/**
+ * Defines a law that relies on the messages of our handout. A program with messages of its own gets `otherwise`, or no law.
+ */
+export function lawOnMessages(
+  title: string,
+  watch: (history: History) => Watcher,
+  otherwise: (history: History) => Watcher = () => ({}),
+): ReturnType<typeof law> {
+  return lawOnHistory(title, (history) => (history.run.hasOwnMessages ? otherwise : watch)(history));
+}
+
 /** Defines a law about the history. */
 export function lawOnHistory(
   title: string,

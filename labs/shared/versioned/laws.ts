@@ -1,6 +1,6 @@
 /** The laws of every versioned store: single, replicated or sharded. */
 import type { LawFinding } from "raftlab/kit";
-import { fieldsOf, lawOnHistory, show, showResult } from "./history";
+import { fieldsOf, lawOnHistory, lawOnMessages, show, showResult } from "./history";
 import type { Call, Fields, History, Line, Operation } from "./history";
 import { Register, type Objection } from "./register";
 import { Restores } from "./restores";
@@ -36,7 +36,7 @@ export function formsOf(server: string, ...refusals: string[]): Record<string, F
 export function messagesKeepTheirForm(forms: Readonly<Record<string, Form>>): ReturnType<typeof lawOnHistory> {
   const wrongIn = (fields: Fields, form: Form["args"]): string | undefined =>
     Object.keys(form).find((name) => !form[name](fields[name]));
-  return lawOnHistory("Messages have the form of the handout", ({ run }) => ({
+  return lawOnMessages("Messages have the form of the handout", ({ run }) => ({
     sent({ client, method, args }) {
       const wrong = Object.hasOwn(forms, method) ? wrongIn(args, forms[method].args) : undefined;
       if (wrong === undefined) return undefined;
@@ -132,7 +132,8 @@ export function clerksReportTheReply(server: string, whereabouts = NOWHERE): Ret
   return lawOnHistory("A clerk reports what a server has answered", (history) => ({
     ended(operation) {
       const attempts = isOnKey(operation) ? attemptsOf(operation, server) : undefined;
-      const objection = attempts && objectionToReport(operation, attempts);
+      const judge = history.run.hasOwnMessages ? objectionToOwnReport : objectionToReport;
+      const objection = attempts && judge(operation, attempts);
       if (objection === undefined) return undefined;
       const { sentence, lines } = whereabouts(history, operation.args[0] as string);
       const kept = [...history.linesOfCalls(attempts!), history.lineOf(operation)];
@@ -165,6 +166,29 @@ function objectionToReport({ op, args, result }: Operation, attempts: readonly C
   if (result === "OK" || !attempts.some(({ answers }) => answers.some(({ reply }) => reply.status === "OK")))
     return undefined;
   return { what: "one of its attempts had done the write.", expected: "ErrMaybe" };
+}
+
+/** The results that an application may get, by operation. */
+const RESULTS: Readonly<Record<string, readonly unknown[]>> = {
+  get: ["OK", "ErrNoKey"],
+  put: ["OK", "ErrNoKey", "ErrVersion", "ErrMaybe"],
+};
+
+/**
+ * A clerk with messages of its own may rewrite values, and may ask in ways that no law can read. So this objects only to a result
+ * that doesn't exist, and to an ErrMaybe for which the put's readable attempts leave no reason.
+ */
+function objectionToOwnReport(operation: Operation, attempts: readonly Call[]): LawFinding | undefined {
+  const { op, result, calls } = operation;
+  const { status = result } = fieldsOf(result);
+  if (!RESULTS[op].includes(status))
+    return { what: "that is no result for an application.", expected: `one of ${RESULTS[op].join(", ")}` };
+  const isQuery = ({ method }: Call): boolean => method.endsWith(".get");
+  const [only] = attempts;
+  const isAlone = attempts.length === 1 && calls.every((call) => call === only || isQuery(call));
+  const isRefused =
+    isAlone && only.isReturned && ["ErrVersion", "ErrNoKey"].includes(only.answers[0].reply.status as string);
+  return result === "ErrMaybe" && isRefused ? objectionToMaybe(attempts, true) : undefined;
 }
 
 function objectionToMaybe(attempts: readonly Call[], wasRefused: boolean): LawFinding | undefined {

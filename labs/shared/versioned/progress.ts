@@ -1,6 +1,6 @@
 /** Laws about waiting: what a late operation was waiting for, and how long a handler may wait without the lead. */
 import { law, SETTLE_MS, type EventOf, type LawFinding, type NodeId } from "raftlab/kit";
-import { lawOnHistory, show, type History, type Line, type Operation } from "./history";
+import { lawOnHistory, show, type Answer, type History, type Line, type Operation } from "./history";
 
 /** A stuck client repeats a few calls. A failure shows the last so many different ones. */
 const LAST_CALLS = 3;
@@ -22,6 +22,10 @@ function putsBehind(history: History, { calls }: Operation): Line[] {
   return [history.lineOfCall(write), ...history.linesOfCalls(later).slice(-2)];
 }
 
+function isRead(answer: Answer | undefined): boolean {
+  return answer?.reply.status === "OK" && answer.reply.version !== undefined;
+}
+
 /** Describes an operation that is late. The scenario's demand decides that it is. */
 export const operationsEnd = lawOnHistory(
   "Every operation ends in time",
@@ -31,7 +35,7 @@ export const operationsEnd = lawOnHistory(
       if (operation === undefined) return undefined;
       const { client, calls } = operation;
       // A client that polls gets many answers, and only the last one says what it is waiting for.
-      const isPolling = calls.filter(({ answers }) => answers[0]?.reply.version !== undefined).length > 1;
+      const isPolling = calls.filter(({ answers }) => isRead(answers[0])).length > 1;
       const polls = history.linesOfCalls(calls.filter(({ isReturned }) => isReturned)).slice(-1);
       const lines = isPolling ? [...putsBehind(history, operation), ...polls] : stuckLines(history, operation);
       return {
@@ -87,46 +91,51 @@ class Handlers {
   }
 }
 
-/** A handler of these methods returns soon if its server doesn't lead, has lost the lead, or is killed. */
+/** A handler of these methods returns soon if its server doesn't lead, has lost the lead, or is killed. Only our handouts set this limit. */
 export function nobodyWaitsInVain(...methods: string[]): ReturnType<typeof law> {
-  return law("A server without the lead lets nobody wait", { isSafety: false }, ({ servers, nameOf }) => {
-    const all = Array.from({ length: servers }, () => new Handlers());
-    const requests = new Map<number, EventOf<"send">>();
-    const forget = ({ server }: { server: NodeId }): undefined =>
-      void (server < servers && (all[server] = new Handlers()));
-    const look = (server: NodeId, atUs: number): LawFinding | undefined => {
-      const { request, hopeless } = all[server]?.overdue(atUs) ?? {};
-      if (request === undefined || hopeless === undefined) return undefined;
-      const asked = `${nameOf(request.server)}'s ${request.method}(${show(JSON.parse(request.args), 60)})`;
-      return {
-        what: `${nameOf(server)} ${hopeless.why} at ${(hopeless.sinceUs / 1e6).toFixed(3)} s, but ${asked} still waits there.`,
-        servers: [server],
-        expected: `ErrWrongLeader or a result within ${SETTLE_MS} ms`,
-        got: `nothing after ${Math.round((atUs - hopeless.sinceUs) / 1_000)} ms`,
+  return law(
+    "A server without the lead lets nobody wait",
+    { isSafety: false },
+    ({ servers, nameOf, hasOwnMessages }) => {
+      if (hasOwnMessages) return {};
+      const all = Array.from({ length: servers }, () => new Handlers());
+      const requests = new Map<number, EventOf<"send">>();
+      const forget = ({ server }: { server: NodeId }): undefined =>
+        void (server < servers && (all[server] = new Handlers()));
+      const look = (server: NodeId, atUs: number): LawFinding | undefined => {
+        const { request, hopeless } = all[server]?.overdue(atUs) ?? {};
+        if (request === undefined || hopeless === undefined) return undefined;
+        const asked = `${nameOf(request.server)}'s ${request.method}(${show(JSON.parse(request.args), 60)})`;
+        return {
+          what: `${nameOf(server)} ${hopeless.why} at ${(hopeless.sinceUs / 1e6).toFixed(3)} s, but ${asked} still waits there.`,
+          servers: [server],
+          expected: `ErrWrongLeader or a result within ${SETTLE_MS} ms`,
+          got: `nothing after ${Math.round((atUs - hopeless.sinceUs) / 1_000)} ms`,
+        };
       };
-    };
-    return {
-      send: (event) => void (methods.includes(event.method) && requests.set(event.call, event)),
-      deliver({ server, call, copy, atUs }) {
-        const request = copy === 0 ? requests.get(call) : undefined;
-        if (request !== undefined) all[server].pending.set(call, { request });
-        if (request !== undefined && all[server].leadsTerm === undefined)
-          all[server].giveUp("got a request without being the leader", atUs);
-        return look(server, atUs);
-      },
-      answer: ({ server, call }) => void all[server].pending.delete(call),
-      state({ server, term, isLeader, atUs }) {
-        const { leadsTerm } = all[server];
-        all[server].leadsTerm = isLeader ? term : undefined;
-        return leadsTerm === undefined ? undefined : all[server].giveUp(`lost the lead of term ${leadsTerm}`, atUs);
-      },
-      kill: ({ server, atUs }) => all[server].giveUp("was killed", atUs),
-      pause: ({ server }) => void (all[server].isPaused = true),
-      resume: ({ server, atUs }) => all[server].resume(atUs),
-      boot: forget,
-      crash: forget,
-      fire: ({ server, atUs }) => look(server, atUs),
-      end: ({ atUs }) => all.map((_, server) => look(server, atUs)).find((found) => found !== undefined),
-    };
-  });
+      return {
+        send: (event) => void (methods.includes(event.method) && requests.set(event.call, event)),
+        deliver({ server, call, copy, atUs }) {
+          const request = copy === 0 ? requests.get(call) : undefined;
+          if (request !== undefined) all[server].pending.set(call, { request });
+          if (request !== undefined && all[server].leadsTerm === undefined)
+            all[server].giveUp("got a request without being the leader", atUs);
+          return look(server, atUs);
+        },
+        answer: ({ server, call }) => void all[server].pending.delete(call),
+        state({ server, term, isLeader, atUs }) {
+          const { leadsTerm } = all[server];
+          all[server].leadsTerm = isLeader ? term : undefined;
+          return leadsTerm === undefined ? undefined : all[server].giveUp(`lost the lead of term ${leadsTerm}`, atUs);
+        },
+        kill: ({ server, atUs }) => all[server].giveUp("was killed", atUs),
+        pause: ({ server }) => void (all[server].isPaused = true),
+        resume: ({ server, atUs }) => all[server].resume(atUs),
+        boot: forget,
+        crash: forget,
+        fire: ({ server, atUs }) => look(server, atUs),
+        end: ({ atUs }) => all.map((_, server) => look(server, atUs)).find((found) => found !== undefined),
+      };
+    },
+  );
 }

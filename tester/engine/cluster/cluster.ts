@@ -69,6 +69,7 @@ export interface ClusterOptions extends ClusterSetting {
   role: Role;
   /** What clerks can be asked, if the role is a service. */
   service?: ServiceInterface | undefined;
+  hasOwnMessages?: true | undefined;
   unreachableMaxMs: number;
   /** The ways in which less is demanded of the protocol than of Raft. */
   differences?: Differences | undefined;
@@ -381,6 +382,10 @@ export class ClusterEngine implements Cluster {
 
   get hasService(): boolean {
     return this.options.service !== undefined;
+  }
+
+  get hasOwnMessages(): boolean {
+    return this.options.hasOwnMessages === true;
   }
 
   get isLossy(): boolean {

@@ -176,7 +176,7 @@ export class Host implements Nodes {
   }
 
   private async bootProcess(process: Process, told: Omit<Boot, "servers" | "dice">, among?: Group): Promise<void> {
-    const { randomness, servers, realm, record } = this.options;
+    const { randomness, servers, groups, realm, record } = this.options;
     const incarnation = ++process.incarnation;
     process.realm = realm();
     record({
@@ -187,7 +187,7 @@ export class Host implements Nodes {
     });
     const group = among && { name: among.name, first: among.servers[0], size: among.servers.length };
     const dice = randomness.dice(process.id, incarnation);
-    const boot: Boot = { ...told, servers, group, dice, isInspected: this.options.inspected && true };
+    const boot: Boot = { ...told, servers, group, groups, dice, isInspected: this.options.inspected && true };
     await this.turn(process, ["boot", JSON.stringify(boot)]);
   }
 

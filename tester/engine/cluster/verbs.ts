@@ -119,6 +119,8 @@ export interface ClusterView {
   readonly bytes: number;
   /** Whether the network loses messages at random. */
   readonly isLossy: boolean;
+  /** The submission is in a language whose students design the service's messages. A scenario may not be able to read them. */
+  readonly hasOwnMessages: boolean;
   /** Random choices that follow from the seed. A scenario must not use any others. */
   readonly dice: ScenarioDice;
 

@@ -71,10 +71,10 @@ const METHODS_KEPT = 64;
 export class EffectChecker {
   private readonly methods = new Set<string>();
 
-  /** `replica` and `servers` name the classes that can be called. */
+  /** `replica` and `servers` name the classes that can be called. A program with messages of its own may call "any". */
   constructor(
     private readonly replica: string,
-    private readonly servers: readonly string[] = [USUAL_SERVER],
+    private readonly servers: readonly string[] | "any" = [USUAL_SERVER],
   ) {}
 
   /** Returns copies of the first `count` effects. The first malformed one ends the list, as a misuse. */
@@ -131,7 +131,8 @@ export class EffectChecker {
   private method(field: unknown): string {
     const name = text(field);
     if (this.methods.has(name)) return name;
-    if (!isMethod(name, this.replica, this.servers)) throw new Malformed("call a method that has no such name");
+    const servers = this.servers === "any" ? (/^\w+(?=\.)/.exec(name) ?? []) : this.servers;
+    if (!isMethod(name, this.replica, servers)) throw new Malformed("call a method that has no such name");
     if (this.methods.size < METHODS_KEPT) this.methods.add(name);
     return name;
   }

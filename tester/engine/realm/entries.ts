@@ -70,6 +70,7 @@ export interface ServiceInterface {
   hasGroups?: true | undefined;
   neverTwice?: readonly string[] | undefined;
   tellsLayers?: true | undefined;
+  languages?: Readonly<Record<string, unknown>> | undefined;
 }
 
 /** The classes of a service's servers, by the names under which a compiled submission exports their modules. */

@@ -6,7 +6,7 @@
  */
 
 import type { Dice } from "../sim/random";
-import type { JsonText, Thrown } from "../trace/event";
+import type { Group, JsonText, Thrown } from "../trace/event";
 import type { MethodCall } from "../trace/replica-methods";
 
 /** What a fresh realm is told when it boots (as JSON, field of the `boot` event). */
@@ -19,6 +19,8 @@ export interface Boot {
   me: number;
   /** In a run with groups: the server's own group, and for a clerk the first one. `first` is the number of its first server. */
   group?: { name: string; first: number; size: number } | undefined;
+  /** All groups of the run. */
+  groups?: readonly Group[] | undefined;
   /** Which of the service's other servers or other clients this is. */
   runs?: string | undefined;
   /** What `Math.random` and `crypto` draw from: a function of (seed, node, incarnation). */
@@ -118,6 +120,8 @@ export interface Bootable {
     readonly protocol: string;
     /** It is an exercise in finding a bug: nobody explains its failures. */
     readonly isHunt?: true | undefined;
+    /** As in `Program`. */
+    readonly hasOwnMessages?: true | undefined;
     /** The branches that its realms note. */
     readonly branches?: readonly unknown[] | undefined;
   };

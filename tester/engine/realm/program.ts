@@ -48,6 +48,8 @@ export interface Program extends Code {
   files: string[];
   /** SHA-256 of these files, names and contents, hex. */
   hash: string;
+  /** Its clients and servers may talk in ways that the lab's handout doesn't fix. */
+  hasOwnMessages?: true | undefined;
   /** Its student hunts the bug in it. */
   isHunt?: true | undefined;
 }

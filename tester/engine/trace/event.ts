@@ -44,6 +44,8 @@ interface RunFacts {
   groups?: readonly Group[] | undefined;
   /** A failure says whether the replica or the service above it is at fault. */
   tellsLayers?: true | undefined;
+  /** The program's clients and servers may talk in ways that the lab's handout doesn't fix. */
+  hasOwnMessages?: true | undefined;
 }
 
 /** Which half of a call a message is. */

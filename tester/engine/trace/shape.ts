@@ -69,6 +69,7 @@ const FIELDS: { readonly [K in Happening["kind"]]: Readonly<Record<string, Fits>
         isHunt: optional(flag),
         groups: optional(listOf(group)),
         tellsLayers: optional(flag),
+        hasOwnMessages: optional(flag),
       }),
   },
   step: { text, owns: optional(owns) },

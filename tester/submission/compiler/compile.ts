@@ -216,7 +216,7 @@ export async function compile(
     });
     const outputs = result.outputFiles;
     const modules = outputs.find(({ path }) => path.endsWith(".js"))!.text;
-    const service = role === "raft" ? undefined : role;
+    const service = role === "raft" ? undefined : { ...role, languages: undefined };
     const map = outputs.find(({ path }) => path.endsWith(".map"))!.text;
     const isSecret = [...files.values()].some(isLent);
     const script = isDebugged

@@ -22,14 +22,19 @@ export function declaredIn(files: readonly SubmittedFile[]): Set<string> {
 
 export class CourseFiles {
   /** All words of the submission. */
-  private readonly words: ReadonlySet<string>;
+  private readonly words = new Set<string>();
 
   /** `kitFile` returns the text of a file in the kit's module, by its path. */
   constructor(
     files: readonly SubmittedFile[],
     private readonly kitFile: (path: string) => string,
   ) {
-    this.words = new Set(files.flatMap(({ text }) => tokensOf(text).map((token) => token.text)));
+    this.noteWords(files);
+  }
+
+  /** These files may use the course's names, too. */
+  noteWords(files: readonly SubmittedFile[]): void {
+    for (const { text } of files) for (const token of tokensOf(text)) this.words.add(token.text);
   }
 
   /** Returns the kit's persister, unless the submission has its own. In 2020 it shares its slices with the caller. */
@@ -39,14 +44,22 @@ export class CourseFiles {
     return [added(into, "persister", source, (name) => !into.declared.has(name))];
   }
 
+  /** Returns the kit's copy of one of the course's packages, with the prefix by which it must import the others. */
+  standIn(folder: string, path: string, prefix: string): SubmittedFile {
+    const text = this.kitFile(path).replace(/"raftlab\//g, `"${prefix}`);
+    return { name: `${folder}/stand-in-${ADDED}`, text: `//go:build go1.21\n\n${text}` };
+  }
+
   /** Returns the rest of the package tester1. */
   tester(into: CoursePackage): SubmittedFile[] {
     const isWanted = (name: string): boolean => !into.declared.has(name);
-    return ["annotations", "names"].map((file) => added(into, file, this.kitFile(`tester1/${file}.go`), isWanted));
+    return ["annotations", "names", "clients"].map((file) =>
+      added(into, file, this.kitFile(`tester1/${file}.go`), isWanted),
+    );
   }
 
-  /** Returns those of the course's other names in raft or kvraft that the submission uses and doesn't declare. */
-  names(into: CoursePackage, of: "raft" | "kvraft"): SubmittedFile[] {
+  /** Returns those of the course's other names in a package that the submission uses and doesn't declare. */
+  names(into: CoursePackage, of: string): SubmittedFile[] {
     const source = this.kitFile(`${of}/names.go`);
     const isWanted = (name: string): boolean => this.words.has(name) && !into.declared.has(name);
     const isNeeded = declarationsIn(tokensOf(source)).some(({ name }) => isWanted(name));

@@ -12,9 +12,27 @@ const NAMES: Readonly<Record<string, { provided: string; missing: string }>> = {
       IraftServer raftServer newRaftServer TesterProxy newTesterProxy CheckLogsArgs CheckLogsReply IngestLogArgs IngestLogReply ApplyErrArgs ApplyErrReply`,
   },
   kvraft: {
-    provided: "randstring makeSeed random_handles ncpu_once electionTimeout linearizabilityCheckTimeout NextValue t0",
+    provided:
+      "randstring makeSeed random_handles ncpu_once electionTimeout linearizabilityCheckTimeout NextValue t0 Gid",
     missing: `config make_config OpLog checkClntAppends checkConcurrentAppends partitioner run_client
-      spawn_clients_and_wait GenericTest GenericTestLinearizability GenericTestSpeed`,
+      spawn_clients_and_wait GenericTest GenericTestLinearizability GenericTestSpeed Test MakeTest`,
+  },
+  kvsrv: { provided: "", missing: "TestKV MakeTestKV" },
+  rsm: {
+    provided: "Inc IncRep IncRep.N Dec Null NullRep NSRV NSEC Gid",
+    missing: `Test makeTest Leader rsmSrv makeRsmSrv newRSMSrv NewRSMSrv IRSMServer rsmServer newRSMServer RSMproxy newRSMproxy
+      SubmitArgs SubmitReply GetCounterArgs GetCounterReply`,
+  },
+  shardkv: { provided: "", missing: "Test MakeTest MakeTestMaxRaft MakeTestLeases" },
+  kvtest1: {
+    provided: `ElectionTimeout RandValue MakeKeys IKVClerk IKVClerk.Get IKVClerk.Put TestClerk TestClerk.IKVClerk TestClerk.Clnt`,
+    missing: "TestClerk.Cfg IClerkMaker Test MakeTest ClntRes Fclnt EntryV EntryN OpLog Get Put",
+  },
+  shardcfg: {
+    provided: `Tshid Tnum NShards NumFirst Gid1 Key2Shard ShardConfig MakeShardConfig FromString ShardConfig.Num ShardConfig.Shards
+      ShardConfig.Groups ShardConfig.String ShardConfig.Copy ShardConfig.GidServers ShardConfig.IsMember`,
+    missing: `ShardConfig.Rebalance ShardConfig.Join ShardConfig.Leave ShardConfig.JoinBalance ShardConfig.LeaveBalance
+      ShardConfig.CheckConfig`,
   },
   labgob: {
     provided: `LabEncoder NewEncoder LabEncoder.Encode LabEncoder.EncodeValue LabDecoder NewDecoder LabDecoder.Decode Register
@@ -32,7 +50,7 @@ const NAMES: Readonly<Record<string, { provided: string; missing: string }>> = {
     missing: "Raft.Kill",
   },
   tester1: {
-    provided: `${PERSISTER} Tgid GRP0 IService ServerName Randstring MaxRaftState UseRaftStateMachine
+    provided: `${PERSISTER} Tgid GRP0 IService ServerName Randstring MaxRaftState UseRaftStateMachine Clnt Clnt.Call TesterClnt
       COLOR_INFO COLOR_NEUTRAL COLOR_SUCCESS COLOR_FAILURE COLOR_FAULT COLOR_USER TAG_CHECKER TAG_PARTITION TAG_INFO
       Annotate AnnotatePoint AnnotatePointColor AnnotateInterval AnnotateIntervalColor AnnotateContinuous
       AnnotateContinuousColor AnnotateContinuousEnd AnnotateInfo AnnotateInfoInterval PostAnnotatorInfoInterval
@@ -40,16 +58,21 @@ const NAMES: Readonly<Record<string, { provided: string; missing: string }>> = {
       AnnotateCheckerFailureBeforeExit AnnotateTest AnnotateConnection AnnotateTwoPartitions AnnotateClearFailure
       AnnotateShutdown AnnotateShutdownAll AnnotateRestart AnnotateRestartAll GetAnnotateTimestamp GetAnnotatorTimestamp
       GetAnnotationFinalized SetAnnotationFinalized`,
-    missing: `Config MakeConfig Groups ServerGrp Server Clnt Clnts FstartServer Annotation FinalizeAnnotations CheckerBegin
-      Continuous FrameworkInfo InitDaemon DaemonClnt DaemonSrv TesterClnt TesterRPC InitArgs InitReply ForwardArgs ForwardReply
+    missing: `Config MakeConfig Groups ServerGrp Server Clnts FstartServer Annotation FinalizeAnnotations CheckerBegin
+      Continuous FrameworkInfo InitDaemon DaemonClnt DaemonSrv TesterRPC InitArgs InitReply ForwardArgs ForwardReply
       MemSizeArgs MemSizeReply StateSizeArgs StateSizeReply CheckpointPersisterArgs CheckpointPersisterReply
       GetAnnotatorTimestampArgs GetAnnotatorTimestampReply PostAnnotatorPointArgs PostAnnotatorPointReply
-      PostAnnotatorInfoIntervalArgs PostAnnotatorInfoIntervalReply`,
+      PostAnnotatorInfoIntervalArgs PostAnnotatorInfoIntervalReply Clnt.ConnectAll Clnt.ConnectTo Clnt.Disconnect Clnt.DisconnectAll`,
   },
 };
 
-/** The folder raft1 holds the package raft, and the package tester lies in tester1. */
-const OTHER_NAMES: Readonly<Record<string, string>> = { raft1: "raft", tester: "tester1" };
+/** Most folders since 2025 have the name of their package, with a 1 after it. */
+const OTHER_NAMES: Readonly<Record<string, string>> = {
+  raft1: "raft",
+  kvraft1: "kvraft",
+  tester: "tester1",
+  kvtest: "kvtest1",
+};
 
 /** Returns the course's names in a package, which is given by its name or its folder's. A member is written `Type.Member`. */
 export function courseNamesIn(pkg: string): { provided: string[]; missing: string[] } {

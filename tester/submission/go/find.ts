@@ -1,6 +1,6 @@
 /** Finds a Raft in Go in what was handed in. A repository may hold drafts and backups beside the real package. */
 import { existsSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, join, resolve, sep } from "node:path";
 import { few } from "../../base/text/few";
 import { showName } from "../file-name";
 import { FolderTree } from "../folder-tree";
@@ -9,7 +9,7 @@ import type { Place } from "../taken";
 import { byName, Refusal, Unreadable, type Item, type Path, type Tree } from "../tree";
 import { isSourceName, mayBeIncluded } from "./constraints";
 import { GO_MOD } from "./module";
-import { RAFT_FOLDERS } from "./packages";
+import { RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
 import { packageOf, tokensOf } from "./tokens";
 
 export const RAFT_FILE = "raft.go";
@@ -31,6 +31,8 @@ export interface GoPlace {
   raft: Path;
   /** The other folders with a raft.go. */
   others: Path[];
+  /** It has only services, and `raft` is where that package would lie. */
+  lacksRaft?: true;
 }
 
 /** Lists each folder of a tree once. */
@@ -60,8 +62,8 @@ export class Folders {
   }
 }
 
-/** Returns the folders with a raft.go, the nearest to `top` first. */
-function raftFolders(folders: Folders, top: Path): Path[] {
+/** Returns the folders in which a package may lie, the nearest to `top` first. */
+function foldersBelow(folders: Folders, top: Path): Path[] {
   const isLikely = ({ name }: Item): number => Number(name === "src" || RAFT_FOLDERS.includes(name));
   const queue = [top];
   // The queue grows while this goes through it.
@@ -74,7 +76,7 @@ function raftFolders(folders: Folders, top: Path): Path[] {
     const wanted = inner.filter((item, i) => queue.length + i < FOLDERS_MAX || isLikely(item));
     queue.push(...wanted.map(({ name }) => [...folder, name]));
   }
-  return queue.filter((folder) => folders.has(folder, RAFT_FILE));
+  return queue;
 }
 
 function rootOf(folders: Folders, top: Path, raft: Path): Path {
@@ -117,10 +119,21 @@ function meritsOf(folders: Folders, top: Path, raft: Path): number[] {
 /** Returns the place of the raft.go that is most likely the real one, if there is any. */
 export function findGo(tree: Tree, top: Path): GoPlace | undefined {
   const folders = new Folders(tree);
-  const found = raftFolders(folders, top);
-  if (found.length === 0) return undefined;
+  const all = foldersBelow(folders, top);
+  const found = all.filter((folder) => folders.has(folder, RAFT_FILE));
+  if (found.length === 0) return withoutRaft(folders, top, all);
   const raft = found.length === 1 ? found[0] : bestOf(folders, top, found.slice(0, COMPARED_MAX));
   return { root: rootOf(folders, top, raft), raft, others: found.filter((folder) => folder !== raft) };
+}
+
+/** The course's first lab needs no Raft, and an instructor may lend one for the others. */
+function withoutRaft(folders: Folders, top: Path, all: readonly Path[]): GoPlace | undefined {
+  const isService = (folder: Path): boolean =>
+    SERVICE_FOLDERS.includes(folder.at(-1)!) && folders.items(folder).some(({ name }) => isSourceName(name));
+  const service = all.slice(1).find(isService);
+  if (service === undefined) return undefined;
+  const raft = [...service.slice(0, -1), RAFT_FOLDERS[0]];
+  return { root: rootOf(folders, top, raft), raft, others: [], lacksRaft: true };
 }
 
 function bestOf(folders: Folders, top: Path, found: readonly Path[]): Path {
@@ -146,11 +159,13 @@ export function isOnlyChoice(note: string): boolean {
 /** Returns the folder of the module in what was handed in. */
 export function placeOfGo(tree: Tree): Place | undefined {
   const go = findGo(tree, []);
-  return go && { folder: go.root, notes: [choiceOf(go)] };
+  return go && { folder: go.root, notes: go.lacksRaft ? [] : [choiceOf(go)] };
 }
 
 /** A package may import those beside it. But a draft that somebody names is run alone, and not the real package for it. */
 export function moduleAround(folder: string): string | undefined {
+  const service = SERVICE_FOLDERS.find((name) => resolve(folder).split(sep).join("/").endsWith(`/${name}`));
+  if (service !== undefined) return join(folder, ...service.split("/").map(() => ".."));
   const parent = join(folder, "..");
   const isInModule = [GO_MOD, "labrpc"].some((name) => existsSync(join(parent, name)));
   if (!isInModule || !existsSync(join(folder, RAFT_FILE))) return undefined;

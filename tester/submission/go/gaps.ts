@@ -4,7 +4,7 @@ import type { SubmittedFile } from "../taken";
 import { aliasOf, importsOf, packageOf, tokensOf } from "./tokens";
 
 /** The course's packages for which the kit has no stand-in, by the last step of their paths. */
-const OTHER_PACKAGES = /(^|\/)(models1?|porcupine|kvtest1|kvsrv1(\/rpc)?|tester1\/\w+)$/;
+const OTHER_PACKAGES = /(^|\/)(models1?|porcupine|tester1\/\w+)$/;
 
 /** Returns the sentence for a gap. `what` completes "raftlab …". */
 export function gapSentence(what: string): string {

@@ -15,7 +15,7 @@ function taken(files: Record<string, string>): string[] {
 const WORLD = { kitFile: () => "package tester", isStandard: (path: string) => path === "fmt" };
 
 function problemsOf(source: string): unknown {
-  return planOf([{ name: "raft/raft.go", text: source }], false, WORLD).problems;
+  return planOf([{ name: "raft/raft.go", text: source }], "raft", WORLD).problems;
 }
 
 test("a course's repository gives its own packages, and none of the course's files", () => {
@@ -67,7 +67,7 @@ test("an import cycle is the student's error", () => {
     { name: "raft/raft.go", text: 'package raft\nimport "6.824/debug"' },
     { name: "debug/debug.go", text: 'package debug\nimport "6.824/raft"' },
   ];
-  expect(planOf(files, false, WORLD).problems).toEqual([
+  expect(planOf(files, "raft", WORLD).problems).toEqual([
     { file: "debug/debug.go", line: 2, text: 'imports "6.824/raft", and Go allows no import cycle' },
   ]);
 });

@@ -5,6 +5,9 @@ import { hasCourseFields, PERSISTER_FILE } from "./persister";
 /** The course's packages that the kit replaces. */
 const STAND_INS: readonly string[] = ["labrpc", "labgob"];
 
+/** The one outside module that many solutions import. The kit has a stand-in for it, too. */
+const UUID = "github.com/google/uuid";
+
 /** From 2025 on the persister lies here. The kit brings the rest of this package. */
 export const TESTER_FOLDER = "tester1";
 
@@ -13,6 +16,35 @@ export const RAFT_FOLDERS: readonly string[] = ["raft1", "raft"];
 
 /** The folder of Lab 3's package, up to 2024. */
 export const KV_FOLDER = "kvraft";
+
+/** The folders that the editions from 2025 on leave to students, beside that of Raft. */
+export const SERVICE_FOLDERS: readonly string[] = [
+  "kvsrv1",
+  "kvsrv1/lock",
+  "kvraft1/rsm",
+  "kvraft1",
+  "shardkv1/shardgrp",
+  "shardkv1/shardctrler",
+  "shardkv1",
+];
+
+/** The course's helpers for its tests. The kit takes nothing of this folder. */
+export const HELPERS_FOLDER = "kvtest1";
+
+/** The kit's file for each of the course's packages that is compiled with a submission, unless that has its own copy. */
+export const GIVEN_FILES: ReadonlyMap<string, string> = new Map([
+  [HELPERS_FOLDER, "kvtest1/kvtest.go"],
+  ["kvsrv1/rpc", "kvsrv1/rpc/rpc.go"],
+  ["shardkv1/shardcfg", "shardkv1/shardcfg/shardcfg.go"],
+  ["shardkv1/shardgrp/shardrpc", "shardkv1/shardgrp/shardrpc/shardrpc.go"],
+]);
+
+/** The kit's folder with the names that the course's tester declares in each of these packages. */
+export const NAMES_FOLDERS: ReadonlyMap<string, string> = new Map([
+  [KV_FOLDER, "kvraft"],
+  ["kvraft1", "kvraft"],
+  ["kvraft1/rsm", "rsm"],
+]);
 
 /** The course gives it to students, who may add to it. */
 export const API_FOLDER = "raftapi";
@@ -29,6 +61,7 @@ export function moduleIn(goMod: string | undefined): string | undefined {
 export function importedBy(path: string, from: string, module: string | undefined): Imported {
   const name = posix.basename(path);
   if (STAND_INS.includes(name) || name === TESTER_FOLDER || path === "encoding/gob") return { kind: "stand-in", name };
+  if (path === UUID) return { kind: "stand-in", name };
   if (path.startsWith(".")) return { kind: "own", folder: posix.join(from, path) };
   if (module !== undefined && path.startsWith(`${module}/`))
     return { kind: "own", folder: path.slice(module.length + 1) };
@@ -41,5 +74,6 @@ export function importedBy(path: string, from: string, module: string | undefine
 export function isTheCourses(name: string, source: string): boolean {
   if (name === PERSISTER_FILE) return /\btype Persister struct\b/.test(source) && !hasCourseFields(source);
   if (name === "config.go" || name === "test.go") return /"testing"/.test(source);
-  return (name === "server.go" || name === "proxy.go") && /\btype (rfsrv|Rfproxy|TesterProxy) struct\b/.test(source);
+  const isHarness = /\btype (rfsrv|Rfproxy|TesterProxy|rsmSrv|RSMproxy) struct\b/.test(source);
+  return (name === "server.go" || name === "proxy.go") && isHarness;
 }

@@ -4,11 +4,13 @@ import type { Problem } from "../compiler/problem";
 import type { SubmittedFile } from "../taken";
 import { watchedChannels } from "./constructors";
 import { ADDED, CourseFiles, declaredIn, type CoursePackage } from "./course-files";
+import { editionOf, raftFolderIn, type Edition } from "./edition";
 import { embedPatternsIn, isEmbedded } from "./embeds";
 import { isCoursePackage, lacksSnapshots } from "./gaps";
 import { lookingFunctions, loopsIn } from "./loops";
+import { COURSE_PREFIX, mainFile, serviceFiles } from "./main-package";
 import { foldersFor, GO_MOD, languageIn } from "./module";
-import { API_FOLDER, importedBy, KV_FOLDER, moduleIn, TESTER_FOLDER } from "./packages";
+import { API_FOLDER, GIVEN_FILES, importedBy, KV_FOLDER, moduleIn, NAMES_FOLDERS, TESTER_FOLDER } from "./packages";
 import { PERSISTER_GLUE, persisterChanges } from "./persister";
 import { expectedTypes } from "./registrations";
 import {
@@ -21,6 +23,7 @@ import {
   startedNames,
   type Change,
 } from "./rewrite";
+import type { GoService } from "./service-table";
 import { importsOf, packageOf, tokensOf, type Token } from "./tokens";
 
 export interface GoPackage {
@@ -71,6 +74,7 @@ class Planner {
   readonly plan: GoPlan;
   private readonly goMod: string | undefined;
   private readonly raft: string;
+  private readonly edition: Edition;
   /** The names that go statements start, in any package. */
   private readonly started: ReadonlySet<string>;
   /** The functions that look at the clock or at shared state. */
@@ -84,9 +88,9 @@ class Planner {
     private readonly world: GoWorld,
   ) {
     const goMod = files.find(({ name }) => name === GO_MOD);
-    const folders = files.filter(({ name }) => name.endsWith("/raft.go")).map(({ name }) => posix.dirname(name));
     this.course = new CourseFiles(files, (path) => world.kitFile(path));
-    this.raft = folders.find((folder) => /(^|\/)raft1?$/.test(folder)) ?? folders[0];
+    this.raft = raftFolderIn(files);
+    this.edition = editionOf(files);
     const tokens = files.filter(({ name }) => name.endsWith(".go")).map(({ text }) => tokensOf(text));
     this.started = new Set(tokens.flatMap(startedNames));
     this.looking = lookingFunctions(tokens);
@@ -95,24 +99,18 @@ class Planner {
     this.plan = { packages: [], standard: [], language, used: goMod ? [goMod] : [], loops: {}, problems: [] };
   }
 
-  /** From 2025 on, ApplyMsg and the persister lie outside of the student's package. */
-  private get hasApi(): boolean {
-    return this.filesIn(this.raft).some(({ text }) => /"[^"\n]*\/tester1"/.test(text));
-  }
-
-  /** The edition of 2020 has relative imports, and no snapshots in its ApplyMsg. */
-  private get is2020(): boolean {
-    const has = (pattern: RegExp): boolean => this.files.some(({ text }) => pattern.test(text));
-    return !this.hasApi && (has(/"\.\.\/labrpc"/) || !has(/\bSnapshotValid\b/));
-  }
-
   /** Returns the folder of one of the course's other packages. */
   private besideRaft(name: string): string {
     return posix.join(posix.dirname(this.raft), name);
   }
 
+  /** Undoes {@link besideRaft}. */
+  private fromRaft(folder: string): string {
+    return posix.relative(`/${posix.dirname(this.raft)}`, `/${folder}`);
+  }
+
   private get persisterFolder(): string {
-    return this.hasApi ? this.besideRaft(TESTER_FOLDER) : this.raft;
+    return this.edition === 2025 ? this.besideRaft(TESTER_FOLDER) : this.raft;
   }
 
   private filesIn(folder: string): SubmittedFile[] {
@@ -120,40 +118,67 @@ class Planner {
   }
 
   addRaft(): void {
+    if (!this.addNeeded(this.raft)) return;
     this.plan.lacksSnapshots = lacksSnapshots(this.filesIn(this.raft));
-    this.addPackage(this.raft);
     const isVariadic = this.filesIn(this.raft).some(({ text }) => /^func\s+Make\s*\([^)]*\.\.\.[\w*]/m.test(text));
     const make = isVariadic ? "realm.Variadic(raft.Make)" : "raft.Make";
     this.addMain([], `realm.Raft(${make}, disk.RaftlabPersister(), boot)`);
   }
 
-  addService(): void {
+  addKeyValue(): void {
     const folder = this.besideRaft(KV_FOLDER);
-    if (this.hasApi) return void (this.plan.gap = "can't take Labs 3A and 3B in the editions from 2025 on");
-    if (this.filesIn(folder).length === 0) return this.refuse(`There is no package ${KV_FOLDER} beside ${this.raft}.`);
-    this.addPackage(this.raft);
-    this.addPackage(folder);
+    if (!this.addNeeded(this.raft) || !this.addNeeded(folder)) return;
     const server = "realm.KVServer(kvraft.StartKVServer(boot.Peers, boot.Me, disk.RaftlabPersister(), boot.Limit))";
     const clerk = "realm.NewClerk = func(ends []*labrpc.ClientEnd) realm.Clerk { return kvraft.MakeClerk(ends) }";
     this.addMain([`kvraft "submission/${folder}"`, '"raftlab/labrpc"'], server, clerk);
   }
 
-  private refuse(text: string): void {
-    this.plan.problems.push({ text });
+  addService(table: GoService): void {
+    const declares = (folder: string, name: string): boolean =>
+      declaredIn(this.filesIn(this.besideRaft(folder))).has(name);
+    const files = serviceFiles(table, declares);
+    this.course.noteWords(files);
+    this.plan.packages.push({ path: "main", files: files.map((file) => this.withImports(file)) });
+  }
+
+  /** Adds a package that the lab can't do without. Returns whether the submission has it. */
+  private addNeeded(folder: string): boolean {
+    const isThere = this.filesIn(folder).length > 0 || GIVEN_FILES.has(this.fromRaft(folder));
+    if (isThere || folder === this.persisterFolder) this.addPackage(folder);
+    else if (!this.begun.has(folder)) this.plan.problems.push({ text: `The submission has no package ${folder}.` });
+    this.begun.add(folder);
+    return isThere;
   }
 
   private addMain(imports: readonly string[], server: string, more = ""): void {
     const raft = `"submission/${this.raft}"`;
     const all = ['"raftlab/realm"', `raft ${raft}`, `disk "submission/${this.persisterFolder}"`, ...imports];
-    const init = `realm.NewServer = func(boot realm.Boot) any { return ${server} }\n${more}`;
-    const text = `//go:build go1.21\npackage main\nimport (${all.join(";")})\nvar _ = raft.Make\nfunc init() {\n${init}\n}\nfunc main() {}\n`;
-    this.plan.packages.push({ path: "main", files: [{ name: ADDED, text }] });
+    const init = `_ = raft.Make\nrealm.NewServer = func(boot realm.Boot) any { return ${server} }\n${more}`;
+    this.plan.packages.push({ path: "main", files: [mainFile(all, init)] });
+  }
+
+  /** Returns one of the kit's own files, and adds the packages that it imports. */
+  private withImports({ name, text }: SubmittedFile): SubmittedFile {
+    const changes = importsOf(tokensOf(text)).flatMap((token) => {
+      const path = token.text.slice(1, -1);
+      if (this.world.isStandard(path)) this.plan.standard.push(path);
+      if (!path.startsWith(COURSE_PREFIX)) return [];
+      const folder = this.besideRaft(path.slice(COURSE_PREFIX.length));
+      this.addNeeded(folder);
+      return [replaced(token, `"submission/${folder}"`)];
+    });
+    return { name, text: changed(text, changes) };
   }
 
   private addPackage(folder: string): void {
     if (this.begun.has(folder)) return;
     this.begun.add(folder);
     const own = this.filesIn(folder);
+    const given = own.length === 0 ? GIVEN_FILES.get(this.fromRaft(folder)) : undefined;
+    if (given !== undefined) {
+      const files = [this.withImports(this.course.standIn(folder, given, COURSE_PREFIX))];
+      return void this.plan.packages.push({ path: `submission/${folder}`, files });
+    }
     const declared = declaredIn(own);
     const loops = { count: 0 };
     const files = own.map(({ name, text }) => ({
@@ -191,11 +216,11 @@ class Planner {
 
   private courseFiles(into: CoursePackage): SubmittedFile[] {
     const { course } = this;
+    const names = into.folder === this.raft ? "raft" : NAMES_FOLDERS.get(this.fromRaft(into.folder));
     return [
-      ...(into.folder === this.persisterFolder ? course.persister(into, this.is2020) : []),
+      ...(into.folder === this.persisterFolder ? course.persister(into, this.edition === 2020) : []),
       ...(into.folder === this.besideRaft(TESTER_FOLDER) ? course.tester(into) : []),
-      ...(into.folder === this.raft ? course.names(into, "raft") : []),
-      ...(into.folder === this.besideRaft(KV_FOLDER) ? course.names(into, "kvraft") : []),
+      ...(names === undefined ? [] : course.names(into, names)),
     ];
   }
 
@@ -234,7 +259,9 @@ class Planner {
       this.plan.standard.push(path);
       return [];
     }
-    const folder = foldersFor(path, posix.dirname(file), this.goMod).find((each) => this.filesIn(each).length > 0);
+    const folder = foldersFor(path, posix.dirname(file), this.goMod).find(
+      (each) => this.filesIn(each).length > 0 || GIVEN_FILES.has(this.fromRaft(each)),
+    );
     if (folder !== undefined) {
       this.addPackage(folder);
       // Only a package whose imports lead here is still unfinished.
@@ -274,10 +301,13 @@ ${standIns.join("\n")}
 `;
 }
 
-/** Plans the build for Lab 2, or with `isService` for Lab 3. */
-export function planOf(files: readonly SubmittedFile[], isService: boolean, world: GoWorld): GoPlan {
-  const planner = new Planner(files, isService, world);
-  if (isService) planner.addService();
-  else planner.addRaft();
+/** Raft alone, the key/value service of the editions up to 2024, or a service that has a table. */
+export type GoTarget = "raft" | "kv" | GoService;
+
+export function planOf(files: readonly SubmittedFile[], target: GoTarget, world: GoWorld): GoPlan {
+  const planner = new Planner(files, target !== "raft", world);
+  if (target === "raft") planner.addRaft();
+  else if (target === "kv") planner.addKeyValue();
+  else planner.addService(target);
   return { ...planner.plan, standard: [...new Set(planner.plan.standard)].sort() };
 }

@@ -12,8 +12,8 @@ const ABOUT_OTHER_THINGS = ["tester/build/build.ts", "tester/engine/sim/chacha.t
 const NAMES_GO =
   /\bGo\b(?! (on|to|back|beyond|labs)\b)|\b(is|[iI]n)Go\b|\bgo(?!On|To|Back)[A-Z]|\bGO_(?!LABS)|_GO\b|\/go[/"]|\.go\b(?!\()|(= |\[)"go"|[gG]oroutine/;
 
-test("only Go's folders and the list of languages name Go, or import it", () => {
-  const sources = ["tester", "labs", "starter"]
+test("only the labs, Go's folders and the list of languages name Go, or import it", () => {
+  const sources = ["tester", "starter"]
     .flatMap((folder) => sourcesUnder(kitRoot(), folder))
     .filter((file) => !/\/go\/|\.(test|fixture)\.ts$/.test(file) && !ABOUT_OTHER_THINGS.includes(file));
   expect(sources.filter((file) => NAMES_GO.test(readFileSync(join(kitRoot(), file), "utf8")))).toEqual([LIST]);

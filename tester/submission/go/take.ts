@@ -1,4 +1,4 @@
-/** Takes the files of a Raft in Go: its package, the package of Lab 3, and all that they import or embed. */
+/** Takes the files of a Raft in Go: its package, the packages of the services, and all that they import or embed. */
 import { posix } from "node:path";
 import { isPortable, showName } from "../file-name";
 import { bytesIn, FILE_BYTES_MAX, sourceText } from "../source-text";
@@ -9,7 +9,7 @@ import { isSourceName, mayBeIncluded } from "./constraints";
 import { embedPatternsIn, isEmbedded } from "./embeds";
 import { Folders, RAFT_FILE, type GoPlace } from "./find";
 import { foldersFor, GO_MOD } from "./module";
-import { isTheCourses, KV_FOLDER, TESTER_FOLDER } from "./packages";
+import { HELPERS_FOLDER, isTheCourses, KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS, TESTER_FOLDER } from "./packages";
 import { hasCourseFields, PERSISTER_FILE } from "./persister";
 import { importsOf, packageOf, tokensOf } from "./tokens";
 
@@ -39,18 +39,32 @@ class GoTaking {
     if (this.goMod === undefined) this.notes.push(NO_MODULE);
     else this.add(GO_MOD, this.goMod);
     const folder = raft.slice(root.length).join("/");
+    const beside = (name: string): string => posix.join(posix.dirname(folder), name);
+    this.seen.add(beside(HELPERS_FOLDER));
     this.takePackage(folder);
-    if (!this.files.some(({ name }) => posix.basename(name) === RAFT_FILE))
+    if (!this.place.lacksRaft && !this.files.some(({ name }) => posix.basename(name) === RAFT_FILE))
       throw new Refusal(
         `${RAFT_FILE} can't be taken: it is in the package main, or its build constraint leaves it out.`,
       );
-    this.takePersister(posix.join(folder === "" ? "" : posix.dirname(folder), TESTER_FOLDER).split("/"));
+    this.takePersister(beside(TESTER_FOLDER).split("/"));
     this.isNeeded = false;
-    const beside = (name: string): string => posix.join(posix.dirname(folder), name);
     // Beside the raft1 of a newer edition, raft and kvraft are left over from an older one.
     const isLeftOver = posix.basename(folder) === "raft1" && this.isFolder(beside("raft").split("/"));
     if (!isLeftOver) this.takePackage(beside(KV_FOLDER));
+    if (posix.basename(folder) === RAFT_FOLDERS[0]) for (const name of SERVICE_FOLDERS) this.takeService(beside(name));
     return { files: this.files.sort(byName), ignored: this.ignored.sort(), notes: this.notes };
+  }
+
+  /** A package that goes beyond a limit is left out whole, so that the other labs keep their grades. */
+  private takeService(folder: string): void {
+    const count = this.files.length;
+    try {
+      this.takePackage(folder);
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+      this.files.length = count;
+      this.notes.push(`The package ${folder} is left out. ${error.message}`);
+    }
   }
 
   /** Paths start at the root. */

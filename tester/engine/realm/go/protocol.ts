@@ -1,6 +1,7 @@
 /** What crosses between the host and a Go module: a kind, up to three numbers, and some texts. inside/ has the other side. */
 import { parametersOf } from "../../trace/method-calls";
 import type { MethodCall } from "../../trace/replica-methods";
+import type { ServerClass, ServiceInterface } from "../entries";
 import type { Boot, EventIn } from "../mailbox";
 import type { Field } from "../wire";
 
@@ -18,6 +19,8 @@ const EVENTS = [
   "dump",
   "slow",
   "method",
+  "node",
+  "ask",
 ] as const;
 
 /** One call of the module's `step`. */
@@ -49,7 +52,21 @@ export function bootStep({
   return step("server", [servers, me, role === "raft" ? snapshotEvery : maxRaftState], state, snapshot);
 }
 
-/** @throws Error for an operation that Lab 3 doesn't have */
+/** Boots a server or a client of a service that has a table. Its last text is a `Node` of inside/service/service.go. */
+export function nodeStep(boot: Boot, service: ServiceInterface): Step {
+  const { me, runs, maxRaftState, state = "", snapshot = "" } = boot;
+  const serverOf = (name: string | undefined): ServerClass => service.otherServers?.[name ?? ""] ?? service.server;
+  const { groups: all = [{ name: "", servers: [...Array(boot.servers).keys()], runs: undefined }] } = boot;
+  const groups = all.map(({ name, servers, runs }) => {
+    const { className, isPlain } = serverOf(runs);
+    return { name, class: className, size: servers.length, isPlain };
+  });
+  const group = all.findIndex(({ servers }) => servers.includes(me));
+  const { className } = me < 0 ? (service.otherClients?.[runs ?? ""] ?? service.clerk) : serverOf(runs);
+  const node = { class: className, groups, group, me: all[group]?.servers.indexOf(me) ?? -1, limit: maxRaftState };
+  return step("node", [maxRaftState], state, snapshot, JSON.stringify(node));
+}
+
 export function stepOf(event: Exclude<EventIn, ["boot", ...unknown[]]>): Step {
   switch (event[0]) {
     case "request":
@@ -71,7 +88,7 @@ export function stepOf(event: Exclude<EventIn, ["boot", ...unknown[]]>): Step {
     case "operation":
       return step("operation", [event[1]], event[2], event[3], event[4] ?? "");
     case "ask":
-      throw new Error(`a clerk in Go has no operation ${event[2]}`);
+      return step("ask", [event[1]], exported(event[2]), event[3]);
     default:
       return methodStep(event);
   }
@@ -80,7 +97,11 @@ export function stepOf(event: Exclude<EventIn, ["boot", ...unknown[]]>): Step {
 /** Calls a method that the course's tester doesn't know. Its name begins with a capital, and each argument crosses as JSON. */
 function methodStep([name, ...args]: MethodCall): Step {
   const texts = parametersOf(name).map(([, type], i) => (type === "Json" ? `${args[i]}` : JSON.stringify(args[i])));
-  return step("method", [texts.length], name[0].toUpperCase() + name.slice(1), ...texts);
+  return step("method", [texts.length], exported(name), ...texts);
+}
+
+function exported(name: string): string {
+  return name[0].toUpperCase() + name.slice(1);
 }
 
 /** An effect as the module tells it. Nothing of it is checked yet. */

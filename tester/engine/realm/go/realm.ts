@@ -13,7 +13,7 @@ import { Inspection, type Layout } from "./inspection";
 import { Instances, type Instance } from "./instances";
 import { LoggedLines, PrintAllowance } from "./prints";
 import type { GoProgram } from "./program";
-import { bootStep, DUMP, EFFECTS, LAST_ROUND_US, stepOf, type Step, type Told } from "./protocol";
+import { bootStep, DUMP, EFFECTS, LAST_ROUND_US, nodeStep, stepOf, type Step, type Told } from "./protocol";
 import { crashOf, deadlockOf, stackOverflow } from "./stacks";
 import { wasm } from "./web-assembly";
 
@@ -44,8 +44,8 @@ export class LoadedGo implements Bootable {
     );
     if (foreign !== undefined) throw new Error(`it imports ${foreign.module}.${foreign.name} from outside`);
     this.instances = new Instances(module);
-    const { replica, service } = program;
-    this.checker = new EffectChecker(replica.className, service && [service.server.className]);
+    const { replica, service, hasOwnMessages } = program;
+    this.checker = new EffectChecker(replica.className, hasOwnMessages ? "any" : service && [service.server.className]);
   }
 
   realm(): Mailbox {
@@ -140,7 +140,8 @@ class GoRealm implements Mailbox, World {
     this.skewNs = this.draw(4).readUInt32LE() % SKEW_MAX_NS;
     this.instance = this.loaded.instances.take(this);
     this.instance.initialize();
-    this.run(bootStep(boot));
+    const { service, hasOwnMessages } = this.loaded.program;
+    this.run(hasOwnMessages ? nodeStep(boot, service!) : bootStep(boot));
   }
 
   private run(step: Step): void {

@@ -56,6 +56,7 @@ function lackingName({ file, line, text }: CompileError, { files, isOnLinux }: F
   // The build has the student's own persister then, as their laptop does.
   if (name.startsWith("Persister.") && files.some((each) => hasCourseFields(each.text))) return undefined;
   const missing = `lacks ${pkg}.${name}, which ${file}:${line} uses`;
+  if (pkg === "uuid") return `${missing} and that module may provide`;
   if (isCourseName(pkg, name)) return `${missing} and the course provides`;
   return pkg === "syscall" && isOnLinux(name) ? `${missing} and Linux provides` : undefined;
 }

@@ -13,9 +13,11 @@ import type { GoProgram } from "../../../engine/realm/go/program";
 import { showProblem, type Compiled, type Problem } from "../../compiler/problem";
 import { sealOf } from "../../compiler/seal";
 import { isIncluded } from "../constraints";
+import { editionOf, targetOf } from "../edition";
 import { functionsIn, plainSymbol } from "../functions";
 import { gapSentence } from "../gaps";
-import { planOf, type GoPackage, type GoPlan, type GoWorld } from "../plan";
+import { planOf, type GoPackage, type GoPlan, type GoTarget, type GoWorld } from "../plan";
+import { withoutOptional } from "../service-table";
 import type { BuildOrder, ToolEnd, Workshop } from "../../language";
 import type { SubmittedFile } from "../../taken";
 import { byName } from "../../tree";
@@ -43,29 +45,43 @@ interface Site {
  */
 export async function buildGo(
   taken: readonly SubmittedFile[],
+  order: BuildOrder,
+  workshop: Workshop,
+): Promise<Compiled> {
+  if (order.protocol.replica.className !== "Raft")
+    throw new KitGap(gapSentence("takes Go only for the labs about Raft"));
+  const go = await toolchain();
+  const files = taken.filter((file) => !file.name.endsWith(".go") || isIncluded(file.text, go.minor));
+  const found = targetOf(order.role, editionOf(files));
+  if ("gap" in found) throw new KitGap(gapSentence(found.gap));
+  const whole = await buildTarget(files, found.target, order, workshop);
+  const needed = typeof found.target === "string" ? undefined : withoutOptional(found.target);
+  return whole.ok || needed === undefined ? whole : buildTarget(files, needed, order, workshop);
+}
+
+async function buildTarget(
+  files: readonly SubmittedFile[],
+  target: GoTarget,
   { role: demanded, protocol: { name, replica }, environment }: BuildOrder,
   workshop: Workshop,
 ): Promise<Compiled> {
-  const service = demanded === "raft" ? undefined : demanded;
-  const role = service?.name ?? "raft";
-  if (replica.className !== "Raft" || (role !== "raft" && role !== "kv"))
-    throw new KitGap(gapSentence("takes Go only for Labs 2 and 3"));
   const go = await toolchain();
-  const files = taken.filter((file) => !file.name.endsWith(".go") || isIncluded(file.text, go.minor));
-  const plan = planOf(files, role !== "raft", worldOf(go));
+  const plan = planOf(files, target, worldOf(go));
   if (plan.gap !== undefined) throw new KitGap(gapSentence(plan.gap));
   if (plan.problems.length > 0) return { ok: false, problems: plan.problems };
   const packages = await compiledPackages(go, plan.standard);
   const key = sealOf([{ name: go.version, contents: JSON.stringify([packages, plan.packages, plan.language]) }]);
   const kept = workshop.isOwn ? keptModule(key) : undefined;
-  const plain = (): GoPlan => planOf(files, role !== "raft", { ...worldOf(go), isPlain: true });
+  const plain = (): GoPlan => planOf(files, target, { ...worldOf(go), isPlain: true });
   const module = kept ?? (await inScratchFolder((scratch) => built(plan, plain, packages, { go, scratch, workshop })));
   if (Array.isArray(module)) return { ok: false, problems: module };
   if (workshop.isOwn && kept === undefined) keepModule(key, module);
   const inGo = { version: go.version, loops: plan.loops, lacksSnapshots: plan.lacksSnapshots, environment };
   const { script, functions, texts } = noting(module, plan);
   const code = { script, map: NO_MAP, texts, go: { ...inGo, functions } };
-  const program: GoProgram = { role, protocol: name, replica, service, ...code, ...identityOf(plan) };
+  const service = demanded === "raft" ? undefined : demanded;
+  const serving = { role: service?.name ?? "raft", service, hasOwnMessages: typeof target === "object" || undefined };
+  const program: GoProgram = { ...serving, protocol: name, replica, ...code, ...identityOf(plan) };
   return { ok: true, program };
 }
 

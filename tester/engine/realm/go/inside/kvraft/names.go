@@ -11,6 +11,7 @@ import (
 )
 
 const (
+	Gid                         = 0
 	electionTimeout             = raftlabTime.Second
 	linearizabilityCheckTimeout = raftlabTime.Second
 )

@@ -22,6 +22,20 @@ const (
 // ClientEnd is one server, as another server or a clerk sees it.
 type ClientEnd struct{ to int }
 
+// GroupSizes has the number of servers in each group of the run.
+var GroupSizes []int
+
+// EndOf returns a server of a group, or nil if the run has no such server.
+func EndOf(group, server int) *ClientEnd {
+	if group < 0 || group >= len(GroupSizes) || server < 0 || server >= GroupSizes[group] {
+		return nil
+	}
+	for _, size := range GroupSizes[:group] {
+		server += size
+	}
+	return &ClientEnd{server}
+}
+
 // Ends returns the ends of a cluster.
 func Ends(servers int) []*ClientEnd {
 	ends := make([]*ClientEnd, servers)
@@ -41,6 +55,10 @@ var (
 // Call sends a request and waits. It returns false if no reply comes.
 func (e *ClientEnd) Call(method string, args any, reply any) bool {
 	request := encoded(reflect.ValueOf(args))
+	method, isListed := toLab(method, e.to)
+	if isListed {
+		request = translated(request, reflect.TypeOf(args), submission)
+	}
 	settled := make(chan string, 1)
 	mu.Lock()
 	lastCall++
@@ -50,6 +68,9 @@ func (e *ClientEnd) Call(method string, args any, reply any) bool {
 	json := <-settled
 	if json == "" {
 		return false
+	}
+	if isListed {
+		json = translated(json, reflect.TypeOf(reply), lab)
 	}
 	must(codec.Decode(json, "", reflect.ValueOf(reply)))
 	return true
@@ -96,6 +117,7 @@ func handlerOf(method string) (handler reflect.Value, is bool) {
 
 // Serve handles one request, and answers it when the handler returns.
 func Serve(request int, method, json string) {
+	method, isListed := fromLab(method)
 	handler, is := handlerOf(method)
 	if !is {
 		host.Tell(host.Misuse, `called "`+method+`", but there is no such handler. `+
@@ -103,9 +125,15 @@ func Serve(request int, method, json string) {
 		return
 	}
 	args, reply := reflect.New(handler.Type().In(0)), reflect.New(handler.Type().In(1).Elem())
+	if isListed {
+		json = translated(json, args.Type(), lab)
+	}
 	must(codec.Decode(json, "", args))
 	handler.Call([]reflect.Value{args.Elem(), reply})
-	host.Emit(host.Answer, request, 0, 0, encoded(reply), "")
+	if json = encoded(reply); isListed {
+		json = translated(json, reply.Type(), submission)
+	}
+	host.Emit(host.Answer, request, 0, 0, json, "")
 }
 
 // Marshall returns a value as labgob writes it.

@@ -133,7 +133,7 @@ func commandOf(json string) any {
 }
 
 func jsonOf(command any) string {
-	if text, is := command.(string); is && NewClerk == nil && strings.HasPrefix(text, otherJSON) {
+	if text, is := command.(string); is && NewClerk == nil && Ask == nil && strings.HasPrefix(text, otherJSON) {
 		return text[len(otherJSON):]
 	}
 	json, err := codec.EncodeAny(nil, command)

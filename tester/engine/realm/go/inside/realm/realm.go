@@ -26,6 +26,8 @@ const (
 	dump
 	slow
 	method
+	bootNode
+	ask
 )
 
 // An endless recursion ends at this size, in bytes.
@@ -100,6 +102,12 @@ func handle(kind int32, a, b, c int) {
 		boot(func() { server = NewServer(Boot{labrpc.Ends(a), b, c}) })
 	case bootClerk:
 		boot(func() { clerk = NewClerk(labrpc.Ends(a)) })
+	case bootNode:
+		disk.bootState, disk.bootSnapshot, hasLimit = host.Text(0), host.Text(1), a > 0
+		told := host.Text(2)
+		boot(func() { server = BootNode(told) })
+	case ask:
+		go answer(a, host.Text(0), host.Text(1))
 	case request:
 		name, args := host.Text(0), host.Text(1)
 		go func() {

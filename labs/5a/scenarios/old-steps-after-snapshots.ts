@@ -1,0 +1,22 @@
+import { reliable, scenario } from "raftlab/kit";
+import { Deployment, withGroups } from "../../shared/sharded/deployment";
+import { lateSteps, restartFromSnapshots } from "../../shared/sharded/stories";
+
+/** The steps of a shard's earlier moves arrive at groups that have restarted from a snapshot. */
+export default scenario(
+  "steps of older configurations after a restart from snapshots",
+  {
+    points: 5,
+    shows: ["service", "compaction"],
+    quick: 2,
+    grade: 6,
+    ...withGroups(2),
+    network: reliable,
+    maxRaftState: 1_000,
+    promises: ["echo", "restart", "crash", "duplicate"],
+  },
+  async (stage) => {
+    const store = await Deployment.start(stage, []);
+    await lateSteps(store, ["freeze", "install", "delete"], (key) => restartFromSnapshots(store, key), true);
+  },
+);

@@ -1,0 +1,30 @@
+import { reliable, scenario } from "raftlab/kit";
+import { Deployment, withGroups } from "../../shared/sharded/deployment";
+import { hangingChange, SOME_SHARDS } from "../../shared/sharded/stories";
+
+/** A new controller finishes a join, and a clerk writes. Then the old controller is let back, and its call must return. */
+export default scenario(
+  "the old controller finds its change done",
+  {
+    points: 8,
+    shows: ["service"],
+    quick: 2,
+    grade: 6,
+    ...withGroups(2),
+    network: reliable,
+    promises: ["disconnect", "restart", "crash"],
+  },
+  async (stage) => {
+    const { cluster } = stage;
+    const store = await Deployment.start(stage, SOME_SHARDS);
+    const old = store.controller;
+    await hangingChange(store, store.among("G1", "G2"), "G2");
+    cluster.disconnect(old.id);
+    await store.switchOn("G2");
+    await store.newController();
+    for (const key of store.keys) await store.write(key);
+    cluster.reconnect(old.id);
+    await store.answered(old);
+    await store.readAll();
+  },
+);

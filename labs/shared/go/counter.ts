@@ -1,0 +1,152 @@
+/** The counter of starter/versioned/counter.ts in Go, on the package rsm of MIT's labs of 2025 and 2026. */
+import type { GoTable } from "./store";
+
+const SERVER = `
+import (
+	"encoding/json"
+	"slices"
+	"raftlab/labrpc"
+	"raftlab/realm"
+	"raftlab/service"
+	"course/kvraft1/rsm"
+	"course/kvsrv1/rpc"
+	tester "course/tester1"
+)
+
+type Increment struct{ ID string }
+
+type Counted struct {
+	ID    string
+	Count int
+}
+
+type SubmitReply struct {
+	Status    string
+	Result    map[string]any
+	CountHere int
+}
+
+type LookArgs struct{}
+type LookReply struct{ IDs []string }
+
+type CounterServer struct {
+	layer *rsm.RSM
+	ids   []string
+}
+
+func newCounterServer(peers []*labrpc.ClientEnd, me int, persister *tester.Persister, maxraftstate int) []any {
+	// The course's counter registers the same, and a layer may count on that.
+	realm.Expect([]any{rsm.Op{}, rsm.Inc{}, rsm.IncRep{}, rsm.Null{}, rsm.NullRep{}, rsm.Dec{}, Increment{}, Counted{}})
+	s := new(CounterServer)
+	s.layer = service.Call(rsm.MakeRSM, peers, me, persister, maxraftstate, s).(*rsm.RSM)
+	return []any{s, s.layer.Raft()}
+}
+
+// A layer may add requests of its own, such as a no-op.
+func (s *CounterServer) DoOp(request any) any {
+	increment, is := request.(Increment)
+	if !is {
+		return rsm.NullRep{}
+	}
+	s.ids = append(s.ids, increment.ID)
+	return Counted{increment.ID, len(s.ids)}
+}
+
+func (s *CounterServer) Snapshot() []byte {
+	snapshot, _ := json.Marshal(s.ids)
+	return snapshot
+}
+
+func (s *CounterServer) Restore(snapshot []byte) { json.Unmarshal(snapshot, &s.ids) }
+
+// The course's tester takes every error for a refusal.
+func (s *CounterServer) Submit(request *Increment, reply *SubmitReply) {
+	err, result := s.layer.Submit(*request)
+	reply.Status, reply.CountHere = "ErrWrongLeader", len(s.ids)
+	if err == rpc.OK {
+		reply.Status = "OK"
+	}
+	if counted, is := result.(Counted); is && err == rpc.OK {
+		reply.Result = map[string]any{"id": counted.ID, "count": counted.Count}
+	}
+}
+
+func (s *CounterServer) Look(_ *LookArgs, reply *LookReply) { reply.IDs = slices.Clone(s.ids) }
+`;
+
+const CLERK = `
+import (
+	"strconv"
+	"time"
+	"raftlab/labrpc"
+	"raftlab/service"
+)
+
+const pause = 50 * time.Millisecond
+
+type counterClerk struct {
+	servers []*labrpc.ClientEnd
+	leader  int
+}
+
+func newCounterClerk() *counterClerk { return &counterClerk{servers: labrpc.Ends(service.Self.Groups[0].Size)} }
+
+func (c *counterClerk) submit(server int, id string) (reply SubmitReply, isAnswered bool) {
+	isAnswered = c.servers[server].Call("CounterServer.Submit", &Increment{id}, &reply)
+	return reply, isAnswered
+}
+
+func (c *counterClerk) Increment(label string) any {
+	for attempt := 1; ; attempt++ {
+		if reply, _ := c.submit(c.leader, label+"."+strconv.Itoa(attempt)); reply.Status == "OK" {
+			return reply.Result["count"]
+		}
+		c.moveOn()
+	}
+}
+
+func (c *counterClerk) SubmitAt(server int, ids []string) {
+	answers, isHeard := make(chan bool), false
+	for _, id := range ids {
+		go func(id string) {
+			_, isAnswered := c.submit(server, id)
+			answers <- isAnswered
+		}(id)
+	}
+	for range ids {
+		isHeard = <-answers || isHeard
+	}
+	if !isHeard {
+		c.AwaitCount(server, 0)
+	}
+}
+
+func (c *counterClerk) AwaitCount(server, count int) {
+	for {
+		var reply LookReply
+		if c.servers[server].Call("CounterServer.Look", &LookArgs{}, &reply) && len(reply.IDs) >= count {
+			return
+		}
+		time.Sleep(pause)
+	}
+}
+
+func (c *counterClerk) Look() {
+	for !c.servers[c.leader].Call("CounterServer.Look", &LookArgs{}, &LookReply{}) {
+		c.moveOn()
+	}
+}
+
+func (c *counterClerk) moveOn() {
+	if c.leader = (c.leader + 1) % len(c.servers); c.leader == 0 {
+		time.Sleep(pause)
+	}
+}
+`;
+
+export const COUNTER_IN_GO: GoTable = {
+  receiver: "CounterServer",
+  methods: { Submit: "submit", Look: "look" },
+  fields: { ID: "id", IDs: "ids", Status: "status", Result: "result", CountHere: "countHere" },
+  classes: { CounterServer: { source: SERVER }, CounterClerk: { source: CLERK } },
+};

@@ -1,0 +1,129 @@
+/** The names of the versioned stores in MIT's Go labs of 2025 and 2026, and the clients that drive a student's clerk and lock. */
+import type { ServiceTables } from "raftlab/kit";
+
+export type GoTable = NonNullable<ServiceTables["go"]>;
+
+/** The messages that all three stores have. */
+export const STORE_MESSAGES = {
+  receiver: "KVServer",
+  methods: { Get: "get", Put: "put" },
+  fields: { Key: "key", Value: "value", Version: "version", Err: "status" },
+};
+
+/** A clerk's results, by the constants of the student's package rpc. */
+const RESULTS = ["OK", "ErrNoKey", "ErrVersion", "ErrMaybe"];
+
+/**
+ * Returns the class of a clerk.
+ * @param imports the packages that `made` names, beside `service` and `tester`
+ * @param made an expression that makes the student's clerk on the client `clnt`
+ */
+export function clerkClass(name: string, imports: string, made: string): { source: string } {
+  const source = `
+import (
+	"fmt"
+	"raftlab/service"
+	"course/kvsrv1/rpc"
+	kvtest "course/kvtest1"
+	tester "course/tester1"
+	${imports}
+)
+
+type clerk struct{ inner kvtest.TestClerk }
+
+func new${name}() *clerk { return newClerk() }
+
+func newClerk() *clerk {
+	clnt := new(tester.Clnt)
+	return &clerk{kvtest.TestClerk{IKVClerk: ${made}.(kvtest.IKVClerk), Clnt: clnt}}
+}
+
+func serversOf(group int) (names []string) {
+	for i := 0; i < service.Self.Groups[group].Size; i++ {
+		names = append(names, tester.ServerName(tester.Tgid(group), i))
+	}
+	return names
+}
+
+func statusOf(err rpc.Err) string {
+	switch {
+	${RESULTS.map((result) => `case err == rpc.${result}: return "${result}"`).join("\n")}
+	}
+	return fmt.Sprint(err)
+}
+
+func (c *clerk) Get(key string) map[string]any {
+	value, version, err := c.inner.Get(key)
+	if err != rpc.OK {
+		return map[string]any{"status": statusOf(err)}
+	}
+	return map[string]any{"status": "OK", "value": value, "version": version}
+}
+
+func (c *clerk) Put(key, value string, version rpc.Tversion) string {
+	return statusOf(c.inner.Put(key, value, version))
+}
+`;
+  return { source };
+}
+
+/** Returns the class of a client that has one lock for each name. The table must also have a {@link clerkClass}. */
+function lockUserClass(name: string): { source: string } {
+  const source = `
+import (
+	"raftlab/service"
+	"course/kvsrv1/lock"
+)
+
+type lockUser struct {
+	clerk *clerk
+	locks map[string]*lock.Lock
+}
+
+func new${name}() *lockUser { return &lockUser{newClerk(), map[string]*lock.Lock{}} }
+
+func (u *lockUser) Acquire(name string) { u.lockOf(name).Acquire() }
+func (u *lockUser) Release(name string) { u.lockOf(name).Release() }
+
+func (u *lockUser) lockOf(name string) *lock.Lock {
+	if u.locks[name] == nil {
+		u.locks[name] = service.Call(lock.MakeLock, &u.clerk.inner, name).(*lock.Lock)
+	}
+	return u.locks[name]
+}
+`;
+  return { source };
+}
+
+export const STORE_CLASS = { package: "kvsrv1", constructors: ["StartKVServer"] };
+
+export const SINGLE_STORE_IN_GO: GoTable = {
+  ...STORE_MESSAGES,
+  classes: {
+    Store: STORE_CLASS,
+    StoreClerk: clerkClass(
+      "StoreClerk",
+      'kvsrv "course/kvsrv1"',
+      "service.Call(kvsrv.MakeClerk, clnt, serversOf(0)[0])",
+    ),
+  },
+};
+
+export const STORE_WITH_LOCKS_IN_GO: GoTable = {
+  ...STORE_MESSAGES,
+  classes: { ...SINGLE_STORE_IN_GO.classes, LockUser: lockUserClass("LockUser") },
+};
+
+export const REPLICATED_STORE_IN_GO: GoTable = {
+  ...STORE_MESSAGES,
+  classes: {
+    // The tester of 2026 calls NewServer.
+    ReplicatedStore: { package: "kvraft1", constructors: ["NewServer", "StartKVServer"] },
+    ReplicatedClerk: clerkClass(
+      "ReplicatedClerk",
+      'kvraft "course/kvraft1"',
+      "service.Call(kvraft.MakeClerk, clnt, serversOf(0))",
+    ),
+    ReplicatedLockUser: { ...lockUserClass("ReplicatedLockUser"), isOptional: true },
+  },
+};

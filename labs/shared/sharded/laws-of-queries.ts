@@ -1,0 +1,124 @@
+/**
+ * The laws of controllers whose messages are their own design. The tester can't see how they store a configuration, so these
+ * laws go by the results of queries. Each is a form of a law in laws-of-controllers.ts.
+ */
+import type { LawFinding, NodeId } from "raftlab/kit";
+import { fieldsOf, show, type History, type Line, type Operation, type Watcher } from "../versioned/history";
+import { ALL_SHARDS, textOf, type Config } from "./config";
+import { movesIn } from "./moves";
+
+export function isChange({ op }: Operation): boolean {
+  return op === "initConfig" || op === "changeConfigTo" || op === "initController";
+}
+
+const numberOf = ({ args }: Operation): number => (args[0] as Config).num;
+const resultOf = ({ result }: Operation): Config => result as Config;
+
+/** `C0's changeConfigTo with number 2 returns` */
+function lineOf({ run }: History, operation: Operation): Line {
+  const { client, op, args, began, ended } = operation;
+  const given = args.length > 0 ? ` with number ${numberOf(operation)}` : "";
+  const found = op === "query" && ended ? ` configuration ${show(fieldsOf(operation.result).num)}` : "";
+  return { ...(ended ?? began), text: `${run.nameOf(client)}'s ${op}${given} ${ended ? "returns" : "begins"}${found}` };
+}
+
+/** Shows these operations, and the latest writes of controllers to the store. */
+function evidenceOf(history: History, ...kept: Operation[]): Pick<LawFinding, "evidence" | "evidenceAt"> {
+  const changes = history.operations.filter(isChange).slice(-3);
+  const writes = changes.flatMap(({ calls }) => calls.filter(({ method }) => method === "Store.put").slice(-4));
+  const lines = [...changes.map((each) => lineOf(history, each)), ...history.linesOfCalls(writes)];
+  return history.evidence(
+    lines,
+    kept.map((each) => lineOf(history, each)),
+  );
+}
+
+/** A query returns a proposed configuration, never an older one than an earlier query did, and one for each number. */
+export function queriesCountUp(history: History): Watcher {
+  const earlier: Operation[] = [];
+  return {
+    ended(query) {
+      if (query.op !== "query") return undefined;
+      const returns = `${history.run.nameOf(query.client)}'s query returns`;
+      const config = fieldsOf(query.result) as Config;
+      if (!movesIn(history).isProposed(config)) {
+        const what = `${returns} something that no controller was given.`;
+        return { what, got: show(query.result, 200), ...evidenceOf(history, query) };
+      }
+      const newer = earlier.find((each) => resultOf(each).num > config.num && each.ended!.n < query.began.n);
+      const rival = earlier.find((each) => resultOf(each).num === config.num && textOf(each.result) !== textOf(config));
+      earlier.push(query);
+      if (rival !== undefined)
+        return { what: `${returns} a second configuration ${config.num}.`, ...evidenceOf(history, rival, query) };
+      if (newer === undefined) return undefined;
+      const what = `${returns} configuration ${config.num}, but an earlier query returned ${resultOf(newer).num}.`;
+      return { what, ...evidenceOf(history, newer, query) };
+    },
+  };
+}
+
+/** Decides which configuration a controller owes when it returns. */
+class Duties {
+  /** The event at which each client booted. */
+  readonly boots = new Map<NodeId, number>();
+
+  constructor(private readonly history: History) {}
+
+  /** Returns the number that must be published once this operation has ended, or 0. */
+  owedBy(operation: Operation): number {
+    const others = this.history.operations.filter((each) => each !== operation && isChange(each));
+    if (others.some((other) => this.mayInterfere(other, operation, others))) return 0;
+    if (operation.op === "initController") return this.begunBefore(operation);
+    return this.isSuperseded(operation, others) ? 0 : numberOf(operation);
+  }
+
+  /** Another controller may be at work, or may have left a claim that no recovery has seen since. */
+  private mayInterfere(other: Operation, operation: Operation, all: readonly Operation[]): boolean {
+    if ((other.ended?.n ?? Infinity) < operation.began.n) return false;
+    const arrivals = other.calls.flatMap(({ answers, delivered }) => [...answers, ...delivered]);
+    const lastSeen = arrivals.reduce((last, { n }) => Math.max(last, n), other.began.n);
+    const isRecovery = ({ op, began, ended }: Operation): boolean =>
+      op === "initController" && began.n > lastSeen && ended !== undefined && ended.n < operation.began.n;
+    return operation.op === "initController" ? lastSeen > operation.began.n : !all.some(isRecovery);
+  }
+
+  /** A controller may stand down for good once a newer one has started. */
+  private isSuperseded({ client }: Operation, others: readonly Operation[]): boolean {
+    const starts = others.filter(({ op }) => op === "initController");
+    const ownStart = starts.filter((each) => each.client === client).at(-1)?.began.n ?? this.boots.get(client)!;
+    return starts.some((each) => each.client !== client && (each.ended?.n ?? Infinity) > ownStart);
+  }
+
+  /** Returns the highest proposed number for which a step was sent before an operation began. */
+  private begunBefore({ began }: Operation): number {
+    const moves = movesIn(this.history);
+    const steps = ALL_SHARDS.flatMap((shard) => moves.stepsOf(shard)).filter(({ call }) => call.sent.n < began.n);
+    const isOwn = ({ num, call }: (typeof steps)[number]): boolean =>
+      call.operation?.op === "changeConfigTo" && numberOf(call.operation) === num;
+    return steps.filter(isOwn).reduce((highest, { num }) => Math.max(highest, num), 0);
+  }
+}
+
+/** When a controller has returned and had no rival, queries show its change. */
+export function queriesShowChanges(history: History): Watcher {
+  const duties = new Duties(history);
+  const owed: { operation: Operation; num: number }[] = [];
+  return {
+    boot: ({ server, n }) => void duties.boots.set(server, n),
+    ended(operation) {
+      if (isChange(operation)) owed.push({ operation, num: duties.owedBy(operation) });
+      if (operation.op !== "query") return undefined;
+      const { num } = resultOf(operation);
+      const unmet = owed.find((each) => each.num > num && each.operation.ended!.n < operation.began.n);
+      if (unmet === undefined) return undefined;
+      const { client, op } = unmet.operation;
+      return {
+        what: `${history.run.nameOf(client)}'s ${op} has returned, but configuration ${unmet.num} isn't published.`,
+        servers: [client],
+        expected: `a later query returns configuration ${unmet.num}`,
+        got: `configuration ${num}`,
+        ...evidenceOf(history, unmet.operation, operation),
+      };
+    },
+  };
+}

@@ -1,0 +1,21 @@
+package codec
+
+// Renamed returns the JSON of a struct with other names for its own fields. Their values stay as they are.
+func Renamed(json string, nameOf func(string) string) string {
+	s := scanner{json}
+	if !s.take("{") {
+		return json
+	}
+	out := append(make([]byte, 0, len(json)+8), '{')
+	for s.more('}') {
+		if len(out) > 1 {
+			out = append(out, ',')
+		}
+		out = Quote(out, nameOf(s.text()))
+		from := s.rest
+		s.expect(':')
+		s.skip()
+		out = append(out, from[:len(from)-len(s.rest)]...)
+	}
+	return string(append(out, '}'))
+}

@@ -1,0 +1,70 @@
+package labrpc
+
+import (
+	"reflect"
+	"strconv"
+	"strings"
+
+	"raftlab/codec"
+)
+
+// Pairs lists names of the submission's, each with the lab's name for the same thing.
+type Pairs [][2]string
+
+const submission, lab = 0, 1
+
+func (pairs Pairs) other(side int, name string) (string, bool) {
+	for _, pair := range pairs {
+		if pair[side] == name {
+			return pair[1-side], true
+		}
+	}
+	return name, false
+}
+
+// Names says how a service's messages stand in a trace, so that the lab's scenarios and laws can read them.
+// A call that it doesn't list, and a field that it doesn't list, keep the submission's names.
+var Names struct {
+	// The type of the submission's servers, such as KVServer.
+	Receiver        string
+	Methods, Fields Pairs
+	// The lab's name for the class of each server of the run.
+	Classes []string
+}
+
+// NameOf returns a server's name in the trace.
+func NameOf(end *ClientEnd) string {
+	return "S" + strconv.Itoa(end.to)
+}
+
+// toLab returns the lab's name for a call to a server, if it has one.
+func toLab(method string, to int) (string, bool) {
+	receiver, name, _ := strings.Cut(method, ".")
+	if name, is := Names.Methods.other(submission, name); is && receiver == Names.Receiver {
+		return Names.Classes[to] + "." + name, true
+	}
+	return method, false
+}
+
+// fromLab undoes toLab. The lab's names start with a lower-case letter, which no handler's does.
+func fromLab(method string) (string, bool) {
+	_, name, _ := strings.Cut(method, ".")
+	if name, is := Names.Methods.other(lab, name); is {
+		return Names.Receiver + "." + name, true
+	}
+	return method, false
+}
+
+// translated renames the fields of a message from one side's names to the other's. The keys of a map are data, and stay.
+func translated(json string, typ reflect.Type, from int) string {
+	for typ != nil && typ.Kind() == reflect.Pointer {
+		typ = typ.Elem()
+	}
+	if typ == nil || typ.Kind() != reflect.Struct {
+		return json
+	}
+	return codec.Renamed(json, func(field string) string {
+		name, _ := Names.Fields.other(from, field)
+		return name
+	})
+}

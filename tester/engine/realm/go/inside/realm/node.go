@@ -1,0 +1,35 @@
+package realm
+
+import "raftlab/host"
+
+// The package service sets these two, in a program whose lab has a table.
+var (
+	// BootNode makes a server or a client, and returns what Kill goes to.
+	BootNode func(told string) any
+	// Ask runs a client's operation.
+	Ask func(name, args string) string
+)
+
+func answer(number int, name, args string) {
+	<-ready
+	if result := Ask(name, args); result != "" {
+		host.Emit(host.DoneWithValue, number, 0, 0, result, "")
+	} else {
+		host.Emit(host.Done, number, 0, 0, "", "")
+	}
+}
+
+// IsRaft reports whether a value has the methods that every edition's Raft has.
+func IsRaft(value any) bool {
+	_, is := value.(peer)
+	return is
+}
+
+// Hold takes the Raft below a service.
+func Hold(made any) {
+	if made == nil || !isWatching {
+		host.Tell(host.Breach, "the server's constructor must call raft.Make, and return that Raft among its services")
+		return
+	}
+	adopt(made)
+}

@@ -1,0 +1,179 @@
+// Package service runs the servers and clients of a lab's service. The lab's table says which ones there are, and the build
+// writes it into the package main (submission/go/main-package.ts).
+package service
+
+import (
+	"encoding/json"
+	"reflect"
+	"slices"
+	"strconv"
+
+	"raftlab/host"
+	"raftlab/labrpc"
+	"raftlab/realm"
+)
+
+// Node is what a server or a client knows of its run. ../../protocol.ts writes it.
+type Node struct {
+	// The lab's name for its class.
+	Class string
+	// All servers of the run, in their order. A run without groups has one.
+	Groups []Group
+	// A server's group, its number there, and its maxraftstate. A client's number is -1.
+	Group, Me, Limit int
+}
+
+// Group is a row of servers of one class.
+type Group struct {
+	Name, Class string
+	Size        int
+	// Its servers hold no Raft.
+	IsPlain bool
+}
+
+// Self is the node that runs here.
+var Self Node
+
+// Constructor is the function that makes the nodes of a class.
+type Constructor struct {
+	Class    string
+	Function any
+}
+
+// Run makes the realm boot these classes. A server's constructor chooses its arguments among the given ones.
+func Run(constructors []Constructor, serverArguments func(Node) []any) {
+	realm.Ask = ask
+	realm.BootNode = func(told string) any {
+		learn(told)
+		at := slices.IndexFunc(constructors, func(each Constructor) bool { return each.Class == Self.Class })
+		switch {
+		case at < 0:
+			host.Tell(host.Breach, "this test needs a package that is missing, or that doesn't compile")
+		case Self.Me >= 0:
+			return offer(Call(constructors[at].Function, serverArguments(Self)...))
+		default:
+			client = reflect.ValueOf(Call(constructors[at].Function))
+		}
+		return nil
+	}
+}
+
+func learn(told string) {
+	must(json.Unmarshal([]byte(told), &Self))
+	for _, group := range Self.Groups {
+		labrpc.GroupSizes = append(labrpc.GroupSizes, group.Size)
+		labrpc.Names.Classes = append(labrpc.Names.Classes, slices.Repeat([]string{group.Class}, group.Size)...)
+	}
+}
+
+// Peers returns the servers of this server's group.
+func Peers() []*labrpc.ClientEnd {
+	ends := make([]*labrpc.ClientEnd, Self.Groups[Self.Group].Size)
+	for i := range ends {
+		ends[i] = labrpc.EndOf(Self.Group, i)
+	}
+	return ends
+}
+
+// Call calls a function of the submission, and returns its first result. Editions differ in the order and the number of the
+// parameters, so each one takes the first unused value of its type, or else a zero.
+func Call(function any, values ...any) any {
+	callee := reflect.ValueOf(function)
+	count := callee.Type().NumIn()
+	if callee.Type().IsVariadic() {
+		count--
+	}
+	args := make([]reflect.Value, count)
+	for i := range args {
+		args[i] = take(values, callee.Type().In(i))
+	}
+	if results := callee.Call(args); len(results) > 0 {
+		return results[0].Interface()
+	}
+	return nil
+}
+
+func take(values []any, typ reflect.Type) reflect.Value {
+	for i, value := range values {
+		if value != nil && reflect.TypeOf(value).AssignableTo(typ) {
+			values[i] = nil
+			return reflect.ValueOf(value)
+		}
+	}
+	return reflect.Zero(typ)
+}
+
+// receivers are the parts of one server. Kill goes to each part that has it.
+type receivers []interface{ Kill() }
+
+func (all receivers) Kill() {
+	for _, each := range all {
+		each.Kill()
+	}
+}
+
+// offer takes the list that a server's constructor returns, and lets others call each of its values by the name of its type.
+func offer(made any) any {
+	var mortal receivers
+	var raft any
+	for _, each := range elementsOf(made) {
+		name := reflect.Indirect(reflect.ValueOf(each)).Type().Name()
+		labrpc.Offer(name, each)
+		if realm.IsRaft(each) && (raft == nil || name == "Raft") {
+			raft = each
+		}
+		if part, is := each.(interface{ Kill() }); is {
+			mortal = append(mortal, part)
+		}
+	}
+	if !Self.Groups[Self.Group].IsPlain {
+		realm.Hold(raft)
+	}
+	// Since 2026 the course kills a server by ending its process.
+	if _, is := raft.(interface{ Kill() }); !is {
+		return nil
+	}
+	return mortal
+}
+
+func elementsOf(made any) (elements []any) {
+	list := reflect.ValueOf(made)
+	if list.Kind() != reflect.Slice {
+		list = reflect.ValueOf([]any{made})
+	}
+	for i := range list.Len() {
+		if each := list.Index(i).Interface(); each != nil && reflect.Indirect(reflect.ValueOf(each)).IsValid() {
+			elements = append(elements, each)
+		}
+	}
+	return elements
+}
+
+var client reflect.Value
+
+// ask calls the client's method of this name with a list of arguments in JSON, and returns its result in JSON, or "" for none.
+func ask(name, list string) string {
+	method := client.MethodByName(name)
+	if !method.IsValid() {
+		panic("the lab's client has no method " + strconv.Quote(name))
+	}
+	args, pointers := make([]reflect.Value, method.Type().NumIn()), []any{}
+	for i := range args {
+		pointer := reflect.New(method.Type().In(i))
+		args[i], pointers = pointer.Elem(), append(pointers, pointer.Interface())
+	}
+	must(json.Unmarshal([]byte(list), &pointers))
+	results := method.Call(args)
+	if len(results) == 0 {
+		return ""
+	}
+	text, err := json.Marshal(results[0].Interface())
+	must(err)
+	return string(text)
+}
+
+func must(err error) {
+	if err != nil {
+		panic(err)
+	}
+}

@@ -1,0 +1,48 @@
+/** Writes the package main, which ties a submission's constructors to the realm. */
+import type { SubmittedFile } from "../taken";
+import { ADDED } from "./course-files";
+import type { GoClass, GoService } from "./service-table";
+
+/** The kit's own files import the course's packages by this prefix and their folders. */
+export const COURSE_PREFIX = "course/";
+
+/** The first line lets a file use generics, whatever go.mod says. */
+const HEAD = "//go:build go1.21\npackage main\n";
+
+/** `imports` are lines of an import block, and `init` statements. */
+export function mainFile(imports: readonly string[], init: string): SubmittedFile {
+  return { name: ADDED, text: `${HEAD}import (${imports.join(";")})\nfunc init() {\n${init}\n}\nfunc main() {}\n` };
+}
+
+function pairsOf(names: Readonly<Record<string, string>>): string {
+  const pairs = Object.entries(names).map((pair) => `{${pair.map((name) => JSON.stringify(name)).join(", ")}}`);
+  return `labrpc.Pairs{${pairs.join(", ")}}`;
+}
+
+function classFile(name: string, each: GoClass, declares: Declares): SubmittedFile {
+  const file = `${name}-${ADDED}`;
+  if ("source" in each) return { name: file, text: HEAD + each.source };
+  const constructor = each.constructors.find((one) => declares(each.package, one)) ?? each.constructors.at(-1);
+  return {
+    name: file,
+    text: `${HEAD}import it "${COURSE_PREFIX}${each.package}"\nvar new${name} = it.${constructor}\n`,
+  };
+}
+
+/** Whether the submission's package in a folder declares a name. */
+type Declares = (folder: string, name: string) => boolean;
+
+/** Returns the files for a service that has a table. */
+export function serviceFiles({ classes, receiver, methods, fields }: GoService, declares: Declares): SubmittedFile[] {
+  const constructors = Object.keys(classes).map((name) => `{Class: "${name}", Function: new${name}}`);
+  const init = `labrpc.Names.Receiver = ${JSON.stringify(receiver)}
+labrpc.Names.Methods, labrpc.Names.Fields = ${pairsOf(methods)}, ${pairsOf(fields)}
+service.Run([]service.Constructor{${constructors.join(", ")}}, func(self service.Node) []any {
+  tester.MaxRaftState = self.Limit
+  return []any{service.Peers(), tester.Tgid(self.Group), tester.RaftlabPersister(), self.Me, self.Limit}
+})`;
+  return [
+    ...Object.entries(classes).map(([name, each]) => classFile(name, each, declares)),
+    mainFile(['"raftlab/labrpc"', '"raftlab/service"', `tester "${COURSE_PREFIX}tester1"`], init),
+  ];
+}
