@@ -109,6 +109,12 @@ class Planner {
     return posix.relative(`/${posix.dirname(this.raft)}`, `/${folder}`);
   }
 
+  /** A service of 2025 returns its Raft as something that the tester can kill. */
+  private get apiStandIn(): string {
+    const hasKill = this.isService && [...declaredIn(this.filesIn(this.raft))].some((name) => name.endsWith(".Kill"));
+    return hasKill ? `${API_FOLDER}/killable` : API_FOLDER;
+  }
+
   private get persisterFolder(): string {
     return this.edition === 2025 ? this.besideRaft(TESTER_FOLDER) : this.raft;
   }
@@ -269,7 +275,8 @@ class Planner {
         this.plan.problems.push({ file, line: token.line, text: `imports "${path}", and Go allows no import cycle` });
       return [replaced(token, `"submission/${folder}"`)];
     }
-    if (imported.kind === "own" && imported.folder === API_FOLDER) return [replaced(token, `"raftlab/${API_FOLDER}"`)];
+    if (imported.kind === "own" && imported.folder === API_FOLDER)
+      return [replaced(token, `"raftlab/${this.apiStandIn}"`)];
     const why = imported.kind === "own" ? ", which is not there" : `; ${RULE}`;
     if (imported.kind === "own" && isCoursePackage(imported.folder))
       this.plan.gap ??= `lacks the course's package ${imported.folder}, which ${file}:${token.line} imports`;
