@@ -87,6 +87,12 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
     .filter(({ n }) => n <= violation.n)
     .slice(0, 1);
   const about = "Layer: this law is about the service";
+  // Such programs usually have several bugs, and the laws that would name the service's own are silent.
+  if (broken.length > 0 && (events[0] as EventOf<"run">).facts.hasOwnMessages)
+    return {
+      ...plain,
+      layer: `${about}. A rule of ${below} was broken too, which may be unrelated: run its own labs.`,
+    };
   if (broken.length > 0) return { ...plain, broken, layer: `${about}, but ${below} broke a rule first.` };
   const last = events[violation.n];
   const isLate = last?.kind === "unmet" && last.demand === "operation";

@@ -3,25 +3,52 @@ package tester
 import (
 	"fmt"
 	"math/rand/v2"
+	"reflect"
 	"time"
 
 	"raftlab/labrpc"
 )
 
-// Clnt is a client's way to the servers. It has a field, so that two pointers to it differ.
-type Clnt struct{ _ byte }
+// Clnt is a client's way to the servers.
+type Clnt struct {
+	// The number of ErrWrongGroup replies since the last result.
+	refusals int
+}
 
 // TesterClnt is a server's way to the tester of 2026. Only the course's own code uses it.
 type TesterClnt struct{}
 
 // Call sends a request to the server of a name, and waits. It returns false if no reply comes.
-func (*Clnt) Call(server, method string, args any, reply any) bool {
+func (clnt *Clnt) Call(server, method string, args any, reply any) bool {
 	if end := labrpc.EndOf(raftlabPlaceOf(server)); end != nil {
-		return end.Call(method, args, reply)
+		isAnswered := end.Call(method, args, reply)
+		if isAnswered {
+			clnt.raftlabPace(reply)
+		}
+		return isAnswered
 	}
 	// In the course, a name that no server has is like a server that is down.
 	time.Sleep(time.Duration(1+rand.IntN(100)) * time.Millisecond)
 	return false
+}
+
+// After so many refusals in a row, each reply takes a millisecond longer than the one before, up to the second number.
+const raftlabQuickRefusals, raftlabDelayMax = 20, 100
+
+// raftlabPace slows down a clerk that asks for a frozen shard without a pause. Each of its requests adds an entry to a log, and
+// a trace holds every save of that log, so a wait of some seconds would fill the tester's memory.
+func (clnt *Clnt) raftlabPace(reply any) {
+	fields := reflect.Indirect(reflect.ValueOf(reply))
+	if fields.Kind() != reflect.Struct {
+		return
+	}
+	switch fields.FieldByName("Err").String() {
+	case "ErrWrongGroup":
+		clnt.refusals++
+		time.Sleep(time.Duration(min(clnt.refusals-raftlabQuickRefusals, raftlabDelayMax)) * time.Millisecond)
+	case "OK", "ErrNoKey", "ErrVersion":
+		clnt.refusals = 0
+	}
 }
 
 // RaftlabNameOf returns a server's name in the trace, such as S4. It returns any other text as it is.
