@@ -1,0 +1,120 @@
+/** The laws that judge a controller by queries, because its messages are its own design. */
+import { ALL_SHARDS, keyIn, type Config } from "../../../labs/shared/sharded/config";
+import { changesAreFinished, numbersCountUp } from "../../../labs/shared/sharded/laws-of-controllers";
+import { METHODS, whereabouts } from "../../../labs/shared/sharded/moves";
+import { versionsAreLinearizable } from "../../../labs/shared/versioned/laws";
+import type { Json } from "../../../tester/api";
+import { C0, C1, C2, G1, Script, STORE } from "./script.fixture";
+
+function config(num: number, owner: string): Config {
+  return { num, shards: ALL_SHARDS.map(() => owner), groups: { G1: ["S1"], G2: ["S2"] } };
+}
+
+const [FIRST, SECOND, RIVAL, THIRD] = [config(1, "G1"), config(2, "G2"), config(2, "G1"), config(3, "G1")];
+const OK = { status: "OK" };
+
+/** C0 and C1 are controllers, and C2 queries. */
+class Story extends Script {
+  constructor() {
+    super();
+    this.begin(C0, "initConfig", FIRST).end(C0);
+  }
+
+  propose(client: number, next: Config): this {
+    return this.begin(client, "changeConfigTo", next);
+  }
+
+  recover(client: number): this {
+    return this.begin(client, "initController").end(client);
+  }
+
+  freeze(client: number, args: Json = { shard: 0, num: 2 }): this {
+    return this.call(client, G1, METHODS.freeze, args, OK);
+  }
+
+  query(result: Json): this {
+    return this.begin(C2, "query").end(C2, result);
+  }
+}
+
+const proposed = (): Story => new Story().propose(C0, SECOND);
+
+describe("queries count up", () => {
+  test.each([
+    ["in order, and repeated", proposed().query(FIRST).query(SECOND).query(SECOND)],
+    ["with a gap", proposed().end(C0).propose(C0, THIRD).query(FIRST).query(THIRD)],
+    ["out of order while they overlap", proposed().begin(C1, "query").query(SECOND).end(C1, FIRST)],
+    ["with the groups in another order", proposed().query({ ...SECOND, groups: { G2: ["S2"], G1: ["S1"] } })],
+    ["with anything under the handout's key", proposed().call(C0, STORE, "Store.put", { key: "config" }, OK)],
+  ])("they may come %s", (_, story) => {
+    expect(story.breachOf(numbersCountUp)).toBeUndefined();
+  });
+
+  test.each([
+    ["something that no controller was given.", proposed().query(RIVAL)],
+    ["something that no controller was given.", proposed().query(null)],
+    ["something that no controller was given.", new Story().query(SECOND).propose(C0, SECOND)],
+    ["a second configuration 2.", proposed().propose(C1, RIVAL).query(SECOND).query(RIVAL)],
+    ["configuration 1, but an earlier query returned 2.", proposed().query(SECOND).query(FIRST)],
+  ])("a query returns %s", (what, story) => {
+    expect(story.breachOf(numbersCountUp)?.what).toBe(`C2's query returns ${what}`);
+  });
+
+  test("a failure shows both queries, and the write between them", () => {
+    const write = { key: "mine", value: "old", version: 2 };
+    const story = proposed().query(SECOND).call(C0, STORE, "Store.put", write, OK).query(FIRST);
+    expect(story.breachOf(numbersCountUp)?.evidence?.map((line) => line.replace(/^\S+ s +/, ""))).toEqual([
+      "C0's initConfig with number 1 returns",
+      "C0's changeConfigTo with number 2 begins",
+      "C2's query returns configuration 2",
+      'C0 in changeConfigTo: put("mine", "old", 2) → OK',
+      "C2's query returns configuration 1",
+    ]);
+  });
+});
+
+describe("queries show changes", () => {
+  test.each([
+    ["it has published", proposed().end(C0).query(SECOND)],
+    ["it hasn't returned", proposed().query(FIRST)],
+    ["the query began before it returned", proposed().begin(C2, "query").end(C0).end(C2, FIRST)],
+    ["a rival is at work", proposed().propose(C1, RIVAL).end(C0).query(FIRST)],
+    ["a rival has left a claim that nobody has recovered", proposed().propose(C1, RIVAL).end(C1).query(FIRST)],
+    ["a newer one has started", new Story().recover(C1).propose(C0, SECOND).end(C0).query(FIRST)],
+    ["it recovers a change that has sent no step", proposed().recover(C1).query(FIRST)],
+    [
+      "it recovers steps that no law can read",
+      proposed()
+        .freeze(C0, { Shards: [0], num: 2 })
+        .recover(C1)
+        .query(FIRST),
+    ],
+    ["it recovers steps with other numbers", proposed().freeze(C0, { shard: 0, num: 7 }).recover(C1).query(FIRST)],
+    [
+      "the old one still works during its recovery",
+      proposed().freeze(C0).begin(C1, "initController").freeze(C0).end(C1).query(FIRST),
+    ],
+  ])("a controller owes nothing more if %s", (_, story) => {
+    expect(story.breachOf(changesAreFinished)).toBeUndefined();
+  });
+
+  test.each([
+    ["C0's changeConfigTo", proposed().end(C0)],
+    ["C0's changeConfigTo", new Story().recover(C1).recover(C0).propose(C0, SECOND).end(C0)],
+    ["C1's changeConfigTo", proposed().recover(C1).propose(C1, RIVAL).end(C1)],
+    ["C1's initController", proposed().freeze(C0).recover(C1)],
+  ])("%s must publish", (who, story) => {
+    expect(story.query(FIRST).breachOf(changesAreFinished)).toMatchObject({
+      what: `${who} has returned, but configuration 2 isn't published.`,
+      got: "configuration 1",
+    });
+  });
+});
+
+test("a failure says where the last query has put a key", () => {
+  const story = proposed().end(C0).query(FIRST).query(SECOND);
+  story.begin(C1, "get", keyIn(4)).end(C1, { status: "OK", value: "made up", version: 1 });
+  expect(story.breachOf(versionsAreLinearizable(whereabouts))?.what).toMatch(
+    / The key is in shard 4, which configuration 2 gives to G2\.$/,
+  );
+});

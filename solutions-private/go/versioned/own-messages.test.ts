@@ -1,0 +1,97 @@
+/** A law that relies on our handout is silent about a program with messages of its own. The rest of it still holds. */
+import { onlyGetAndPut } from "../../../labs/shared/lock/laws";
+import { keyIn } from "../../../labs/shared/sharded/config";
+import { oneConfigANumber, stepsComeInOrder } from "../../../labs/shared/sharded/laws-of-controllers";
+import {
+  changesGoThroughTheLog,
+  freezesReturnEverything,
+  oldNumbersAreStale,
+  onlyOwnersAnswer,
+} from "../../../labs/shared/sharded/laws-of-groups";
+import { METHODS } from "../../../labs/shared/sharded/moves";
+import { clerksReportTheReply, formsOf, messagesKeepTheirForm } from "../../../labs/shared/versioned/laws";
+import { oneOkAVersion } from "../../../labs/shared/versioned/one-ok";
+import { nobodyWaitsInVain } from "../../../labs/shared/versioned/progress";
+import type { Json } from "../../../tester/api";
+import { C0, G1, G2, Script, STORE } from "./script.fixture";
+
+const KEY = keyIn(0);
+const PUT = { key: KEY, value: "v", version: 0 };
+const [OK, REFUSED] = [{ status: "OK" }, { status: "ErrVersion" }];
+const [MOVE, FROZEN] = [
+  { shard: 0, num: 2 },
+  { ...OK, data: [] },
+];
+
+const sends = (to: number, method: string, args: Json, reply?: Json): Script =>
+  new Script().call(C0, to, method, args, reply);
+const twice = (to: number, method: string, args: Json): Script =>
+  sends(to, method, args, OK).call(C0, to, method, args, OK);
+const putting = (): Script => new Script().begin(C0, "put", KEY, "v", 0);
+const attempt = (reply?: Json, script = putting()): Script => script.call(C0, STORE, "Store.put", PUT, reply);
+
+function aLongWait(): Script {
+  const script = sends(G1, "ShardServer.put", PUT);
+  for (let timer = 1; timer < 20; timer++) script.add({ kind: "fire", server: G1, timer });
+  return script;
+}
+
+test.each([
+  { law: messagesKeepTheirForm(formsOf("Store")), script: sends(STORE, "Store.get", { Name: KEY }) },
+  { law: onlyGetAndPut("Store"), script: new Script().begin(C0, "acquire", KEY).call(C0, STORE, "KVServer.Wait", {}) },
+  { law: oneOkAVersion("ShardServer"), script: twice(G1, "ShardServer.put", PUT) },
+  { law: nobodyWaitsInVain("ShardServer.put"), script: aLongWait() },
+  { law: onlyOwnersAnswer, script: sends(G2, "ShardServer.put", PUT, OK) },
+  { law: changesGoThroughTheLog, script: sends(G1, "ShardServer.put", PUT, OK) },
+  {
+    law: freezesReturnEverything,
+    script: sends(G1, "ShardServer.put", PUT, OK).call(C0, G1, METHODS.freeze, MOVE, FROZEN),
+  },
+  { law: oldNumbersAreStale, script: sends(G1, METHODS.freeze, MOVE, { status: "ErrStale" }) },
+  { law: oneConfigANumber, script: sends(G1, METHODS.freeze, MOVE, FROZEN) },
+  { law: stepsComeInOrder, script: sends(G1, METHODS.delete, MOVE, OK) },
+])("only the handout demands: $law.title", ({ law, script }) => {
+  expect(script.breachOf(law, "handout")?.title).toBe(law.title);
+  expect(script.breachOf(law, "own")).toBeUndefined();
+});
+
+test("the single store accepts a version once, if its puts can be read", () => {
+  expect(twice(STORE, "Store.put", PUT).breachOf(oneOkAVersion("Store"))?.what).toMatch(/^S0 accepts a second put/);
+  expect(twice(STORE, "Store.put", { Request: PUT }).breachOf(oneOkAVersion("Store"))).toBeUndefined();
+});
+
+describe("a clerk with messages of its own", () => {
+  const law = clerksReportTheReply("Store");
+
+  test.each([
+    [
+      "rewrite a value",
+      putting()
+        .call(C0, STORE, "Store.put", { ...PUT, value: "id:v" }, OK)
+        .end(C0, "OK"),
+    ],
+    ["use another method", putting().call(C0, STORE, "KVServer.Do", PUT, OK).end(C0, "OK")],
+    ["doubt after another method", attempt(REFUSED, putting().call(C0, STORE, "KVServer.Do", PUT)).end(C0, "ErrMaybe")],
+    ["doubt after silence", attempt().end(C0, "ErrMaybe")],
+    ["doubt after an error of its own", attempt({ status: "ErrTimeout" }).end(C0, "ErrMaybe")],
+  ])("may %s", (_, script) => {
+    expect(script.breachOf(law, "handout")).toBeDefined();
+    expect(script.breachOf(law, "own")).toBeUndefined();
+  });
+
+  test("may doubt after a retry", () => {
+    expect(attempt(REFUSED, attempt()).end(C0, "ErrMaybe").breachOf(law)).toBeUndefined();
+  });
+
+  test.each([
+    ["its only attempt was refused", attempt(REFUSED).end(C0, "ErrMaybe")],
+    [
+      "its only attempt was refused",
+      attempt(REFUSED, putting().call(C0, STORE, "Store.get", { key: "config" }, OK)).end(C0, "ErrMaybe"),
+    ],
+    ["that is no result for an application", attempt().end(C0, "ErrWrongLeader")],
+    ["that is no result for an application", new Script().begin(C0, "get", KEY).end(C0, { status: "ErrMaybe" })],
+  ])("is wrong if %s", (why, script) => {
+    expect(script.breachOf(law)?.what).toContain(`, but ${why}`);
+  });
+});
