@@ -27,7 +27,10 @@ export default scenario(
     await store.change(store.moving(Object.fromEntries(moved.map((shard) => [shard, "G2"]))));
     await untilSnapshots(store, keyIn(0));
     await cluster.sleep(SETTLE_MS);
-    const why = `G1 has one small key left, and it has deleted shards 1 to 6 for configuration 2`;
+    // No law has checked the deletes of a program with messages of its own.
+    const why = cluster.hasOwnMessages
+      ? "G1 has one small key left, because configuration 2 gives shards 1 to 6 to G2"
+      : "G1 has one small key left, and it has deleted shards 1 to 6 for configuration 2";
     if (cluster.mark("the shards have moved", store.config.num === 2))
       stage.groups.demands("G1").smallSnapshot(VALUE_BYTES, why);
     await store.readAll();

@@ -22,10 +22,10 @@ function lineOf({ run }: History, operation: Operation): Line {
   return { ...(ended ?? began), text: `${run.nameOf(client)}'s ${op}${given} ${ended ? "returns" : "begins"}${found}` };
 }
 
-/** Shows these operations, and the latest writes of controllers to the store. */
+/** Shows these operations, and the latest that controllers did. A write may come from an operation that began long ago. */
 function evidenceOf(history: History, ...kept: Operation[]): Pick<LawFinding, "evidence" | "evidenceAt"> {
-  const changes = history.operations.filter(isChange).slice(-3);
-  const writes = changes.flatMap(({ calls }) => calls.filter(({ method }) => method === "Store.put").slice(-4));
+  const changes = history.operations.filter(isChange);
+  const writes = changes.flatMap(({ calls }) => calls.filter(({ method }) => method === "Store.put"));
   const lines = [...changes.map((each) => lineOf(history, each)), ...history.linesOfCalls(writes)];
   return history.evidence(
     lines,

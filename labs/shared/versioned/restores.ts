@@ -4,6 +4,9 @@ import type { Line, Watcher } from "./history";
 
 const SHOWN_MAX = 40;
 
+/** A snapshot in Go names its first value twice: once for its type, and then for its data. */
+const TYPE_BEFORE_DATA = /^\{("[^"]*":)"(?:[^"\\]|\\.)*",(?=\1)/;
+
 export class Restores {
   private readonly saved = new Map<NodeId, string>();
   private readonly last = new Map<NodeId, Line>();
@@ -24,7 +27,8 @@ export class Restores {
   }
 
   private note(moment: Omit<Line, "text">, server: NodeId, deed: string, snapshot = ""): undefined {
-    const start = snapshot.length > SHOWN_MAX ? `${snapshot.slice(0, SHOWN_MAX)}…` : snapshot;
+    const data = snapshot.replace(TYPE_BEFORE_DATA, "{");
+    const start = data.length > SHOWN_MAX ? `${data.slice(0, SHOWN_MAX)}…` : data;
     if (snapshot !== "") this.last.set(server, { ...moment, text: `${this.run.nameOf(server)} ${deed} ${start}` });
   }
 }

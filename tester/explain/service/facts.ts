@@ -126,7 +126,7 @@ function timeSpent(run: ServiceRun): string | undefined {
   return `On average, the clerk took ${send} ms to send the request that succeeded. The server took ${apply} ms to apply an entry, and ${answer} ms more to answer.`;
 }
 
-/** Names the part that takes the most room in the largest snapshot that a server has now. */
+/** Names the part that takes the most room in the largest snapshot that a server has now, if it has several. */
 function largestField(run: ServiceRun): string | undefined {
   const saves = run.events.filter((event): event is EventOf<"save"> => event.kind === "save" && !!event.snapshot);
   const newest = [...new Map(saves.map((save) => [save.server, save])).values()];
@@ -136,7 +136,7 @@ function largestField(run: ServiceRun): string | undefined {
     size: JSON.stringify(value).length,
   }));
   const [largest] = sizes.sort((a, b) => b.size - a.size);
-  if (largest === undefined || !snapshot.startsWith("{")) return undefined;
+  if (sizes.length < 2 || !snapshot.startsWith("{")) return undefined;
   return `In ${run.name(server)}'s snapshot, ${brief(JSON.stringify(largest.name), 24)} takes ${largest.size} of ${snapshot.length} characters.`;
 }
 
