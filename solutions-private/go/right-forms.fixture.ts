@@ -1,6 +1,6 @@
 /** Correct forms of the reference in Go that lean on what the course provides. Each combines several, to save builds. */
 import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { courseNamesIn } from "../../tester/submission/go/course-names";
 import { GO_REFERENCE } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";
@@ -13,31 +13,35 @@ const [SERVER, CLIENT] = ["kvraft/server.go", "kvraft/client.go"];
 const textOf = (name: string): string => readFileSync(join(dirname(GO_REFERENCE), "stand-ins", name), "utf8");
 const newFile = (name: string, text: string): GoChange => [name, "", text];
 
-const TYPE = /^(Persister|(GetState|Start)(Args|Reply)|Lab\w+|ClientEnd|Raft|ApplyMsg|Tgid|IService)$/;
+/** Adds a file of stand-ins/ under another name. */
+export const standInFile = (name: string, source: string): GoChange => newFile(name, textOf(source));
 
-/** Returns a file that compiles only if the kit has each name that it lists for these packages. The first is the file's own. */
-function usesOfNames(...[own, ...others]: string[]): GoChange {
+const TYPE =
+  /^(Persister|(GetState|Start)(Args|Reply)|Lab\w+|ClientEnd|Raft|ApplyMsg|T(gid|shid|num)|IService|\w*(Clnt|Clerk)|(Inc|Dec|Null)(Rep)?|ShardConfig)$/;
+
+/** Returns a file that compiles only if the kit has each name that it lists for these folders. The first is the file's own. */
+export function usesOfNames(...[own, ...others]: string[]): GoChange {
   // The form of 2025 has its own persister, with fewer methods.
   const isWanted = (name: string): boolean => own !== "raft1" || !name.includes("Persister");
-  const uses = [own, ...others].flatMap((pkg) =>
-    courseNamesIn(pkg)
+  const uses = [own, ...others].flatMap((folder) =>
+    courseNamesIn(basename(folder))
       .provided.filter(isWanted)
       .map((name) => {
         const [first, member] = name.split(".");
-        const named = pkg === own ? first : `${pkg}.${first}`;
+        const named = folder === own ? first : `${basename(folder)}.${first}`;
         if (member !== undefined) return `func _(value ${named}) { _ = value.${member} }`;
         return TYPE.test(name) ? `var _ ${named}` : `var _ = ${named}`;
       }),
   );
-  const imports = others.map((pkg) => `import ${pkg} "6.5840/${pkg}"`);
-  const name = own.replace("raft1", "raft");
-  return newFile(`${name}/names.go`, [`package ${name}`, ...imports, ...uses].join("\n"));
+  const imports = others.map((folder) => `import ${basename(folder)} "6.5840/${folder}"`);
+  const head = `package ${basename(own).replace(/1$/, "")}`;
+  return newFile(`${own.replace(/^raft1$/, "raft")}/names.go`, [head, ...imports, ...uses].join("\n"));
 }
 
 /** Prints the result of each check in stand-ins/checks.go. */
 export function checks(isOf2020: boolean): GoChange[] {
   return [
-    newFile("raft/checks.go", textOf("checks.go")),
+    standInFile("raft/checks.go", "checks.go"),
     [RAFT, "\trf.readPersist()\n", `rf.begin(applyCh, ${isOf2020})\nrf.readPersist()\n`],
     [LOG, '"Raft.AppendEntries", &args, &reply) {', '"Raft.AppendEntries", &args, &reply) {\ncheckSilence(reply)'],
   ];
@@ -125,8 +129,8 @@ export const OF_2024: GoChange[] = [
 
 /** It has its own persister.go, and passes snapshots up in one of the ways of stand-ins/messages.go. */
 export const HOME_MADE_SNAPSHOTS: GoChange[] = [
-  newFile("raft/persister.go", textOf("persister.go")),
-  newFile("raft/messages.go", textOf("messages.go")),
+  standInFile("raft/persister.go", "persister.go"),
+  standInFile("raft/messages.go", "messages.go"),
   [SNAPSHOT, ".Save(", ".SaveBoth("],
   [
     RAFT,

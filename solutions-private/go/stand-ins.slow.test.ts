@@ -14,6 +14,7 @@ import { runOnce, type Run } from "../../tester/run/run";
 import { HAS_GO, writeEdition, writeForm } from "./forms.fixture";
 import { comparedWithGob } from "./like-gob.fixture";
 import { checks, HIDES_A_NO_OP, HOME_MADE_SNAPSHOTS, OF_2024, OF_2025 } from "./right-forms.fixture";
+import { writeChecks } from "./versioned/stand-ins.fixture";
 import { WRONG_FORMS } from "./wrong-forms";
 
 const withGo = HAS_GO ? test : test.skip;
@@ -41,10 +42,11 @@ async function printedBy(program: Program, test: string): Promise<string[]> {
   return [...new Set(trace.events.flatMap((event) => (event.kind === "log" ? event.text : [])))];
 }
 
-/** Each line of the list names its check. */
-function expectEveryLine(printed: readonly string[]): void {
+/** Each line of the list under a heading names its check. */
+function expectEveryLine(heading: string, printed: readonly string[]): void {
   const page = readFileSync(join(kitRoot(), "docs", "internals", "go-stand-ins.md"), "utf8");
-  const lines = [...page.matchAll(/^\| `([a-z-]+)` +\|/gm)].map(([, name]) => `line ${name} true`);
+  const section = page.split("\n## ").find((each) => each.startsWith(`${heading}\n`))!;
+  const lines = [...section.matchAll(/^\| `([a-z-]+)` +\|/gm)].map(([, name]) => `line ${name} true`);
   expect(printed.filter((line) => line.startsWith("line ")).sort()).toEqual(lines.sort());
 }
 
@@ -56,7 +58,14 @@ withGo("labgob copies random values of random types as gob does", async () => {
 
 withGo("a program of 2024 may lean on every name and behavior of the course", async () => {
   const program = await built(writeForm(OF_2024, newFolder()), "3b");
-  expectEveryLine(await printedBy(program, "3b/snapshot-recover-one-client"));
+  expectEveryLine("Raft and the service up to 2024", await printedBy(program, "3b/snapshot-recover-one-client"));
+});
+
+withGo("the services of 2026 may lean on every name and behavior of the course", async () => {
+  const [folder, printed] = [writeChecks(newFolder()), [] as string[]];
+  for (const test of ["1b/basic", "4a/basic", "5a/delete"])
+    printed.push(...(await printedBy(await built(folder, test.split("/")[0]), test)));
+  expectEveryLine("The services from 2025 on", printed);
 });
 
 (HAS_GO ? longTest : test.skip)("a program of 2020 finds the behavior of its edition", async () => {

@@ -23,7 +23,7 @@ const NAMES: Readonly<Record<string, { provided: string; missing: string }>> = {
     missing: `Test makeTest Leader rsmSrv makeRsmSrv newRSMSrv NewRSMSrv IRSMServer rsmServer newRSMServer RSMproxy newRSMproxy
       SubmitArgs SubmitReply GetCounterArgs GetCounterReply`,
   },
-  shardkv: { provided: "", missing: "Test MakeTest MakeTestMaxRaft MakeTestLeases" },
+  shardkv: { provided: "Controler NSRV INTERGRPDELAY", missing: "Test MakeTest MakeTestMaxRaft MakeTestLeases" },
   kvtest1: {
     provided: `ElectionTimeout RandValue MakeKeys IKVClerk IKVClerk.Get IKVClerk.Put TestClerk TestClerk.IKVClerk TestClerk.Clnt`,
     missing: "TestClerk.Cfg IClerkMaker Test MakeTest ClntRes Fclnt EntryV EntryN OpLog Get Put",
@@ -70,6 +70,7 @@ const NAMES: Readonly<Record<string, { provided: string; missing: string }>> = {
 const OTHER_NAMES: Readonly<Record<string, string>> = {
   raft1: "raft",
   kvraft1: "kvraft",
+  shardkv1: "shardkv",
   tester: "tester1",
   kvtest: "kvtest1",
 };

@@ -44,6 +44,7 @@ export const NAMES_FOLDERS: ReadonlyMap<string, string> = new Map([
   [KV_FOLDER, "kvraft"],
   ["kvraft1", "kvraft"],
   ["kvraft1/rsm", "rsm"],
+  ["shardkv1", "shardkv1"],
 ]);
 
 /** The course gives it to students, who may add to it. */
