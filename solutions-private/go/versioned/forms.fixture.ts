@@ -9,7 +9,9 @@ import type { GoChange } from "../wrong-forms";
 const REFERENCE = join(kitRoot(), "solutions-private", "go", "versioned");
 
 export const YEARS = [2025, 2026] as const;
-type Year = (typeof YEARS)[number];
+export type Year = (typeof YEARS)[number];
+
+export const LAB_PARTS = ["1a", "1b", "4a", "4b", "4c", "5a", "5b", "5c"];
 
 const SERVICES = "[]tester.IService";
 const RAFT_KILL = `// Kill stops the peer.

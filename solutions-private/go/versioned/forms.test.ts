@@ -2,7 +2,8 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { writeRepository, YEARS } from "./forms.fixture";
+import { findScenario, labPart } from "../../../tester/course/registry";
+import { LAB_PARTS, writeRepository, YEARS } from "./forms.fixture";
 import { RIGHT_FORMS } from "./right-forms";
 import { WRONG_FORMS } from "./wrong-forms";
 
@@ -23,5 +24,11 @@ test.each([...WRONG_FORMS, ...RIGHT_FORMS])("$name applies to both editions", ({
 });
 
 test("each lab part has wrong forms", () => {
-  expect([...new Set(WRONG_FORMS.map(({ lab }) => lab))]).toEqual(["1a", "1b", "4a", "4b", "4c", "5a", "5b", "5c"]);
+  expect([...new Set(WRONG_FORMS.map(({ lab }) => lab))]).toEqual(LAB_PARTS);
+});
+
+test.each(WRONG_FORMS)("a test of the Go course's own scope catches $name", ({ lab, caughtBy }) => {
+  const [part, name] = caughtBy.token.split("/");
+  expect([part, findScenario(part, name) !== undefined]).toEqual([lab, true]);
+  expect(Object.keys(labPart(lab).scopes?.["go-labs"]?.beyond ?? {})).not.toContain(name);
 });

@@ -17,19 +17,26 @@ import {
 interface ExplainedForm extends WrongForm {
   /** The bug, in one sentence. */
   sin: string;
+  /** A run of the quick tier that fails in the edition of 2025, and the law that it breaks. */
+  caughtBy: { token: string; law: string };
 }
+
+const VERSIONS = "each-key-has-one-history-of-versions";
+const PROGRESS = "every-operation-ends-in-time";
 
 const OF_THE_STORE: readonly ExplainedForm[] = [
   {
     name: "refused-retry-is-certain",
     lab: "1a",
     sin: "The clerk says ErrVersion after a retry too, although its first attempt has done the write.",
+    caughtBy: { token: "1a/lost-reply/1", law: VERSIONS },
     changes: [storeClerk("return rpc.ErrMaybe", "return rpc.ErrVersion")],
   },
   {
     name: "reply-is-reused",
     lab: "1a",
     sin: "The clerk decodes every get into one reply, and gob sends no empty value, so a get shows the value of the one before.",
+    caughtBy: { token: "1a/any-key/1", law: VERSIONS },
     changes: [
       storeClerk("\tserver string\n}", "\tserver string\n\tlast rpc.GetReply\n}"),
       storeClerk("var reply rpc.GetReply", "reply := &ck.last"),
@@ -57,12 +64,14 @@ const OF_THE_LOCK: readonly ExplainedForm[] = [
     name: "lock-without-an-owner",
     lab: "1b",
     sin: 'The key says only "locked", so after ErrMaybe a client takes the lock for its own while another one holds it.',
+    caughtBy: { token: "1b/many-clients-unreliable/1", law: "a-lock-has-one-holder" },
     changes: [lock("kvtest.RandValue(16)", `"locked"`), ...trusting("err == rpc.OK || err == rpc.ErrMaybe")],
   },
   {
     name: "lock-waits-for-itself",
     lab: "1b",
     sin: "Acquire goes on only after OK, so after ErrMaybe it waits forever for the lock that it holds.",
+    caughtBy: { token: "1b/lost-reply-of-acquire/1", law: PROGRESS },
     changes: trusting("err == rpc.OK"),
   },
 ];
@@ -72,6 +81,7 @@ const OF_THE_LAYER: readonly ExplainedForm[] = [
     name: "ids-from-a-counter",
     lab: "4a",
     sin: "Ids come from a counter in memory, so after a restart a Submit takes the result of an old entry.",
+    caughtBy: { token: "4a/restart-replay/1", law: "a-submit-returns-the-result-of-its-own-request" },
     changes: [
       rsm(`"math/rand"`, `"sync/atomic"`),
       rsm("\tmu sync.Mutex\n", "\tsubmits atomic.Int64\n\tmu sync.Mutex\n"),
@@ -82,6 +92,7 @@ const OF_THE_LAYER: readonly ExplainedForm[] = [
     name: "channel-without-a-reader",
     lab: "4a",
     sin: "A Submit that gives up leaves its unbuffered channel behind, and the server stops applying when that entry commits.",
+    caughtBy: { token: "4a/followers-refuse/1", law: PROGRESS },
     changes: [rsm("make(chan any, 1)", "make(chan any)"), rsm("\tdefer rsm.removeWaiter(op.Id)\n", "")],
   },
 ];
@@ -93,6 +104,7 @@ const OF_THE_REPLICAS: readonly ExplainedForm[] = [
     name: "wrong-leader-is-no-doubt",
     lab: "4b",
     sin: "The clerk counts only lost messages as doubt, so it says ErrVersion for a write that a deposed leader has started.",
+    caughtBy: { token: "4b/deposed-with-a-write/1", law: VERSIONS },
     changes: [
       finder("for asked := range f.servers {", "lost := 0\n\tfor range f.servers {"),
       finder("Attempts: asked + 1}\n\t\t}", "Attempts: lost + 1}\n\t\t}\n\t\tif !ok {\n\t\t\tlost++\n\t\t}"),
@@ -103,6 +115,7 @@ const OF_THE_REPLICAS: readonly ExplainedForm[] = [
     name: "lock-held-across-submit",
     lab: "4b",
     sin: "A handler holds the server's mutex while it waits in Submit, and DoOp needs that mutex.",
+    caughtBy: { token: "4b/basic/1", law: PROGRESS },
     changes: [
       importing(replica, "sync"),
       replica("\tkeys table.Table\n", "\tkeys table.Table\n\tmu sync.Mutex\n"),
@@ -114,6 +127,7 @@ const OF_THE_REPLICAS: readonly ExplainedForm[] = [
     name: "unregistered-request",
     lab: "4b",
     sin: "The type of a get isn't registered with labgob, so Raft can neither save nor send its entry.",
+    caughtBy: { token: "4b/basic/1", law: "exception" },
     changes: [replica("\tlabgob.Register(rpc.GetArgs{})\n", "")],
   },
 ];
@@ -123,6 +137,7 @@ const OF_SNAPSHOTS: readonly ExplainedForm[] = [
     name: "lower-case-field-in-the-snapshot",
     lab: "4c",
     sin: "A key's version is a lower-case field, so every key comes back from a snapshot with version 0.",
+    caughtBy: { token: "4c/restart/1", law: VERSIONS },
     changes: [
       table("\tVersion rpc.Tversion", "\tversion rpc.Tversion"),
       table("Version: row.Version", "Version: row.version"),
@@ -133,12 +148,14 @@ const OF_SNAPSHOTS: readonly ExplainedForm[] = [
     name: "store-is-emptied-after-the-restore",
     lab: "4c",
     sin: "The server makes its map after MakeRSM, which has already restored the snapshot.",
+    caughtBy: { token: "4c/restart/1", law: VERSIONS },
     changes: [replica("maxraftstate, kv)\n", "maxraftstate, kv)\n\tkv.keys.Rows = map[string]table.Row{}\n")],
   },
   {
     name: "only-the-leader-takes-snapshots",
     lab: "4c",
     sin: "Only a leader takes snapshots, so the log of a follower that keeps up grows forever.",
+    caughtBy: { token: "4c/snapshot-size/1", law: "log-size" },
     changes: [rsm("if rsm.maxraftstate != -1", "if _, leads := rsm.rf.GetState(); leads && rsm.maxraftstate != -1")],
   },
 ];
@@ -148,18 +165,21 @@ const OF_MOVES: readonly ExplainedForm[] = [
     name: "delete-thaws",
     lab: "5a",
     sin: "A delete also ends the freeze, so the old owner serves an empty shard to a clerk with the old configuration.",
+    caughtBy: { token: "5a/join-leave/1", law: VERSIONS },
     changes: [shard("Phase: absent", "Phase: serving")],
   },
   {
     name: "delete-is-stale",
     lab: "5a",
     sin: "A delete with the freeze's number is refused as old, so the keys stay forever.",
+    caughtBy: { token: "5a/delete/1", law: "snapshot-size" },
     changes: [shard("DeleteShardReply {\n\tif args.Num < s.Num", "DeleteShardReply {\n\tif args.Num <= s.Num")],
   },
   {
     name: "map-shared-with-the-log",
     lab: "5a",
     sin: "An install moves the keys out of its request's map, which is still part of Raft's log, so a restart loses them.",
+    caughtBy: { token: "5a/shutdown/1", law: "state-machine-safety" },
     changes: [
       group("labgob.Register(shardrpc.InstallShardArgs{})", "labgob.Register(Arrival{})"),
       group(
@@ -192,6 +212,7 @@ const OF_MOVES: readonly ExplainedForm[] = [
     name: "clerk-stays-with-a-dead-group",
     lab: "5a",
     sin: "The clerk reads the configuration again only after ErrWrongGroup, so it waits forever for a group that has left.",
+    caughtBy: { token: "5a/join-leave/1", law: PROGRESS },
     changes: [shardClerk("\t}\n\tck.config = nil\n", "\t\tck.config = nil\n\t}\n")],
   },
 ];
@@ -203,12 +224,14 @@ const OF_CONTROLLERS: readonly ExplainedForm[] = [
     name: "maybe-is-a-defeat",
     lab: "5b",
     sin: "The controller takes ErrMaybe from its claim for a defeat, so the claim stands and the change isn't made.",
+    caughtBy: { token: "5b/lost-replies-of-the-store/1", law: "a-controller-returns-when-its-change-is-finished" },
     changes: [controller(READ_BACK, "return false")],
   },
   {
     name: "gives-up-on-a-group",
     lab: "5b",
     sin: "The controller skips a move after five rounds without an answer, and publishes an owner that lacks the shard.",
+    caughtBy: { token: "5b/groups-down/1", law: PROGRESS },
     changes: [
       controller("\tfor {\n", "\tfor round := 0; round < 5; round++ {\n"),
       controller("\t\t\treturn false\n\t\t}\n\t}\n", "\t\t\treturn false\n\t\t}\n\t}\n\treturn false\n"),
@@ -218,12 +241,14 @@ const OF_CONTROLLERS: readonly ExplainedForm[] = [
     name: "maybe-is-a-victory",
     lab: "5c",
     sin: "The controller takes ErrMaybe from its claim for a victory, so two configurations move shards with one number.",
+    caughtBy: { token: "5c/two-claims/1", law: PROGRESS },
     changes: [controller(READ_BACK, "return true")],
   },
   {
     name: "late-controller-publishes",
     lab: "5c",
     sin: "The controller reads the version anew before it publishes, so a late one brings an old configuration back.",
+    caughtBy: { token: "5c/lapped-at-each-message/1", law: "one-configuration-is-published-for-each-number-in-order" },
     changes: [
       controller("\tsck.write(configKey, next,", "\t_, version = sck.read(configKey)\n\tsck.write(configKey, next,"),
     ],

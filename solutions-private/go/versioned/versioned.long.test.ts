@@ -1,0 +1,37 @@
+import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
+import { raftlab } from "../../../tester/cli/command.fixture";
+import { HAS_GO } from "../forms.fixture";
+import type { GoChange } from "../wrong-forms";
+import { LAB_PARTS, writeRepository, YEARS, type Year } from "./forms.fixture";
+import { RIGHT_FORMS } from "./right-forms";
+import { outcomeOf } from "./runs.fixture";
+import { WRONG_FORMS } from "./wrong-forms";
+
+const withGo = HAS_GO ? test : test.skip;
+if (!HAS_GO) process.stdout.write("skipped: no Go\n");
+
+function expectPass(year: Year, lab: string, changes: readonly GoChange[] = []): Promise<void> {
+  return inScratchFolder(async (folder) => {
+    const impl = writeRepository(year, folder, changes);
+    const { stdout, stderr, code } = await raftlab(["test", lab, "--impl", impl, "--first", "--no-shrink"]);
+    expect([code, stdout + stderr]).toEqual([
+      0,
+      expect.stringContaining(`Lab ${lab.toUpperCase()}: 100 of 100 points`),
+    ]);
+  });
+}
+
+withGo.each(YEARS.flatMap((year) => LAB_PARTS.map((lab) => [year, lab] as const)))(
+  "the edition of %i passes %s",
+  (year, lab) => expectPass(year, lab),
+);
+
+withGo.each(WRONG_FORMS)("$name is caught by its token", async ({ caughtBy, changes }) => {
+  const { verdict, violation } = await outcomeOf(2025, caughtBy.token, changes);
+  expect([verdict, violation?.law]).toEqual(["fail", caughtBy.law]);
+});
+
+// The forms take turns at the editions.
+withGo.each(
+  RIGHT_FORMS.flatMap((form, i) => form.labs.map((lab) => ({ ...form, lab, year: YEARS[i % YEARS.length] }))),
+)("$name passes $lab", ({ year, lab, changes }) => expectPass(year, lab, changes));

@@ -1,0 +1,28 @@
+/** One run of each service in Go. versioned.long.test.ts has the rest. */
+import { HAS_GO } from "../forms.fixture";
+import { outcomeOf } from "./runs.fixture";
+import { WRONG_FORMS } from "./wrong-forms";
+
+const withGo = HAS_GO ? test : test.skip;
+if (!HAS_GO) process.stdout.write("skipped: no Go\n");
+
+withGo.each([
+  [2026, "1a/lost-reply/1"],
+  [2025, "1b/lost-reply-of-acquire/1"],
+  [2025, "4a/leader-partition/1"],
+  [2026, "4c/restart/1"],
+  [2025, "5b/lost-replies-of-the-store/1"],
+] as const)("the edition of %i passes %s", async (year, token) => {
+  const { verdict, violation } = await outcomeOf(year, token);
+  expect([verdict, violation]).toEqual(["pass", undefined]);
+});
+
+withGo.each([
+  [2025, "store-is-emptied-after-the-restore", /S\d boots with the snapshot \{"value":\{"Rows":/],
+  [2026, "late-controller-publishes", /C5 in changeConfigTo: put\("config", \{"Num":8.* → OK/],
+] as const)("in the edition of %i, the failure of %s shows its cause", async (year, name, cause) => {
+  const { caughtBy, changes } = WRONG_FORMS.find((form) => form.name === name)!;
+  const { violation } = await outcomeOf(year, caughtBy.token, changes);
+  expect(violation?.law).toBe(caughtBy.law);
+  expect(violation?.evidence?.join("\n")).toMatch(cause);
+});
