@@ -52,7 +52,8 @@ help:
 	@echo 'Variables:'
 	@sed -n 's/^#   \([A-Z]*=.*\)/  \1/p' Makefile
 
-$(PARTS:%=test-%): test-%: build
+# Another course may have other numbers for these labs. Then raftlab says which part is meant.
+$(addprefix test-,$(sort $(PARTS) 3 3a 3b 3c 3d 4 4a 4b)): test-%: build
 	@$(RAFTLAB) test $* --variables
 
 test-mine: build ## run your own tests, those in my-tests/

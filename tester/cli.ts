@@ -464,8 +464,8 @@ function addListCommand(raftlab: Command): void {
     .description("list the scenarios, with points and seeds")
     .argument("[what...]", "lab parts and scenarios; all by default")
     .option("--impl <path>", `list the tests for this submission: in ${LANGUAGE_NAMES}, fewer may count`)
-    .action((what: string[]) => {
-      process.exitCode = load.list().list(what);
+    .action((what: string[], { impl }: { impl?: string }) => {
+      process.exitCode = load.list().list(what, impl);
     });
 }
 

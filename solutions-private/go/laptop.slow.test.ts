@@ -42,7 +42,7 @@ withGo("a name of the course and a lab of a newer edition are gaps in the kit", 
     /^raftlab lacks raft\.make_config, .* in the kit/,
   );
   await expect(built(writeEdition(2025, newFolder()))).rejects.toThrow(
-    /^raftlab can't take Labs 3A and 3B .* in the kit/,
+    /^raftlab takes Lab 3 in Go only in the editions up to 2024/,
   );
 });
 

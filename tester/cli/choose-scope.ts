@@ -1,16 +1,15 @@
 /** Chooses the scope of a command from its submission, and the tests that go beyond that scope. */
-import { existsSync, realpathSync } from "node:fs";
 import { UsageError } from "../base/usage-error";
 import type { Scenario } from "../course/choose-tests";
 import { currentCourse } from "../course/course";
 import { testsBeyond, useScope } from "../course/registry";
-import { collectSubmission } from "../grade/intake/submission";
 import type { Scope } from "../settings";
 import { languageOfFiles } from "../submission/languages";
+import { filesAt } from "./course-numbers";
 import type { SubmissionAsked } from "./submission";
 
 function scopeOfLanguage(impl: string): Scope | undefined {
-  return existsSync(impl) ? languageOfFiles(collectSubmission(realpathSync(impl)).files)?.course.scope : undefined;
+  return languageOfFiles(filesAt(impl))?.course.scope;
 }
 
 /** Call it before any test is chosen. A graded submission keeps the scope of its grade, which is the course's. */

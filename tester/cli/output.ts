@@ -29,6 +29,9 @@ import { paintOfOutput, print, sayAside, takeAsides } from "./say";
 import { jsonFile } from "../base/text/json";
 import { rowsOf } from "../report/terminal/rows";
 import { firstGapIn } from "./order/unwritten";
+import { isTakenBy } from "../course/editions";
+import type { CourseEdition } from "../submission/language";
+import { editionAt } from "./course-numbers";
 import { SuiteOutput } from "./suite-output";
 import { withAccounts } from "../explain/explain";
 
@@ -45,6 +48,7 @@ const MAKES_LINE = line`make: *** [Makefile:56: test-2a] Error 1`;
 /** A report to this process's standard output, with a progress line if that is a terminal. A failure fits on `screen`. */
 export function terminalReport(impl: string, choice: ReportChoice, screen?: Screen): SuiteOutput {
   const width = widthOf(process.stdout, process.env);
+  const edition = editionAt(impl);
   return new SuiteOutput({
     write: print,
     impl,
@@ -56,7 +60,8 @@ export function terminalReport(impl: string, choice: ReportChoice, screen?: Scre
       gapIn: (lab) => firstGapIn(impl, lab),
     }),
     testCount: (lab) => scenariosOf(lab).length,
-    after: nextLab,
+    after: (lab) => nextLab(lab, edition),
+    numbers: edition?.numbers,
     hiddenPoints: pointsElsewhere,
     beyond: (lab) => testsBeyond(lab).map(({ name }) => name),
     isOnline,
@@ -76,10 +81,10 @@ export function printMarks({ scenarios }: SuiteResult): void {
   print(line`\n${marksText(scenarios, paintOfOutput(), widthOf(process.stdout, process.env))}\n`);
 }
 
-/** The lab part after one, of those about the same protocol. */
-function nextLab(lab: string): string | undefined {
+/** The lab part after one, of those about the same protocol that the edition can take. */
+function nextLab(lab: string, edition: CourseEdition | undefined): string | undefined {
   const own = (electiveLabs().includes(lab) ? allLabsAbout : labsAbout)(protocolOfLab(lab));
-  return own[own.indexOf(lab) + 1];
+  return own.slice(own.indexOf(lab) + 1).find((each) => isTakenBy(edition, each));
 }
 
 /** A verdict doesn't hang on its picture. */

@@ -5,6 +5,7 @@ import type { Branch, Program } from "../engine/realm/program";
 import type { TraceEvent } from "../engine/trace/event";
 import type { Scope } from "../settings";
 import type { Compiled } from "./compiler/problem";
+import type { Loan } from "./lent";
 import type { Place, SubmittedFile, Taken } from "./taken";
 import type { Path, Tree } from "./tree";
 
@@ -21,6 +22,8 @@ interface Finding {
   folderAround(folder: string): string | undefined;
   /** Whether a note on the files tells their owner nothing new. */
   isRoutine(note: string): boolean;
+  /** Reads the file or folder of `--replica`. Returns undefined if it isn't in this language. @throws UsageError */
+  loanAt(path: string): Loan | undefined;
 }
 
 /** The program that a lab part needs. */
@@ -96,10 +99,23 @@ interface Inspecting {
   oftenRunsAway: string;
 }
 
+/** The edition of the language's course for which a submission was written. */
+export interface CourseEdition {
+  /** `2025 and 2026` */
+  years: string;
+  /** The course's own name for each lab part that has another one here: `3A` for `2a`. */
+  numbers: Readonly<Record<string, string | undefined>>;
+  /** Says which of the course's labs have no tests here. */
+  untaken: string;
+  /** Returns why it can't take a lab part with this role and these tests. It needs no build. */
+  gapIn(lab: string, role: RoleInterface, tests: readonly { snapshotEvery?: number | undefined }[]): string | undefined;
+}
+
 export interface Language<Id extends string = string> extends Finding, Building, Running, Inspecting {
   /** The stored name of its part of a program and of its version in grades. It also names its option and folder in a bundle. */
   id: Id;
   name: string;
   /** The course that its students usually take. Their commands have its scope, unless the settings name one. */
   course: { scope: Scope; title: string };
+  editionOf(files: readonly SubmittedFile[]): CourseEdition;
 }

@@ -16,6 +16,20 @@ export interface LentFile extends SubmittedFile {
   members: readonly string[];
 }
 
+/** The replica that a course lends to its students' services. */
+export interface Loan {
+  /** It completes "the course's …". */
+  title: string;
+  /** The file or folder that holds it in a bundle, and its files there. */
+  bundled: { path: string; files: SubmittedFile[] };
+  /** Returns a submission's files with this replica in place of its own, or undefined if its language or edition differs. */
+  into(files: readonly SubmittedFile[]): SubmittedFile[] | undefined;
+}
+
+export function asLent(text: string): string {
+  return MARK + text.replace(/^\ufeff/, "");
+}
+
 export function isLent(text: string): boolean {
   return text.startsWith(MARK);
 }

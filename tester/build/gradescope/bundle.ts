@@ -6,13 +6,12 @@ import { builtPath, outputsOf, packagesFor } from "../../base/outputs";
 import { kitVersion } from "../../run/kit-identity";
 import { insideFiles } from "../inside-files";
 import { LANGUAGES, type ByLanguage } from "../../submission/languages";
+import type { Loan } from "../../submission/lent";
 import { BUNDLED_NODE, withNode } from "./node";
 import { shippedPath } from "../bundling";
 import { LICENSES, licenseSection } from "../licenses";
 import { kitLock, manifestFiles, runtimeManifests } from "../runtime-lock";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
-
-const REPLICA = "replica.ts";
 
 const SCRIPTS = ["setup.sh", "run_autograder"];
 const PROGRAMS = [
@@ -25,8 +24,8 @@ export interface BundleOptions {
   /** Arguments of `raftlab grade-one`, without folder and files. */
   args: readonly string[];
   salt?: string | undefined;
-  /** The text of the file for `--replica`. */
-  replica?: string | undefined;
+  /** The file or folder for `--replica`. */
+  replica?: Loan["bundled"] | undefined;
   /** The folders of the compilers for Linux that go into the bundle. */
   compilers?: ByLanguage<string>;
 }
@@ -60,12 +59,12 @@ function filesOf(kit: string, { args, salt, compilers = {}, replica }: BundleOpt
   const texts: Record<string, string> = {
     ...manifestFiles(withNode(runtime)),
     "node-version": `${BUNDLED_NODE}\n`,
-    options: [...args, ...(replica === undefined ? [] : ["--replica", `source/${REPLICA}`])]
+    options: [...args, ...(replica === undefined ? [] : ["--replica", `source/${replica.path}`])]
       .map((word) => `${word}\n`)
       .join(""),
     ...(salt === undefined ? {} : { salt }),
-    ...(replica === undefined ? {} : { [REPLICA]: replica }),
   };
+  for (const { name, text } of replica?.files ?? []) texts[name] = text;
   for (const [name, text] of Object.entries(texts)) files.set(name, Buffer.from(text));
   return files;
 }

@@ -15,7 +15,7 @@ import { scenariosOf } from "../../course/registry";
 import type { LabPlan } from "../../grade/plan";
 import { planFrom } from "../../grade/class/plan-options";
 import { replicaFrom } from "../../grade/class/replica-option";
-import { LANGUAGES, type ByLanguage } from "../../submission/languages";
+import { languageOfFiles, LANGUAGES, type ByLanguage } from "../../submission/languages";
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 import { printer } from "./grade/printer";
@@ -69,12 +69,11 @@ function forGradescope(zip: string, options: BundleOptions): number {
   const labs = plan.labs.map(({ lab }) => lab);
   const hasHiddenTests = plan.labs.some(({ tests }) => tests.some(({ isHidden }) => isHidden));
   const args = argsFrom(options, salt, hasHiddenTests);
-  const bytes = gradescopeBundle(kitRoot(), {
-    args,
-    salt,
-    compilers: options,
-    replica: replicaFrom(options.replica, plan)?.text,
-  });
+  const replica = replicaFrom(options.replica, plan)?.bundled;
+  const language = languageOfFiles(replica?.files ?? []);
+  if (language !== undefined && options[language.id] === undefined)
+    throw new UsageError(`--replica names a Raft in ${language.name}, so the bundle needs --${language.id}, too.`);
+  const bytes = gradescopeBundle(kitRoot(), { args, salt, compilers: options, replica });
   writeWhole(zip, bytes);
   const hidden = line`${salt === undefined ? "" : ", with hidden seeds"}${hasHiddenTests ? ", with hidden tests" : ""}`;
   const size = Math.round(bytes.length / 1_024);

@@ -71,7 +71,7 @@ const CREDIT = "all: every seed must pass; fraction: the share of the seeds that
 
 const SAFETY_CAP = "the most points of a lab part that breaks a law of safety, or none (default: raftlab.config.ts)";
 
-const REPLICA = "run the students' services on this raft.ts in place of their own; they never see it";
+const REPLICA = "run the students' services on this Raft, a file or a package's folder; they never see it";
 
 const SALT = "draw hidden seeds from what raftlab salt prints (or from RAFTLAB_SALT in the environment)";
 

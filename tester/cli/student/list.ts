@@ -1,10 +1,14 @@
 /** `raftlab list`: the scenarios, with points and seeds. */
-import { hung } from "../../report/terminal/fitted";
+import { DEFAULT_IMPL } from "../../report/run-commands";
+import { labTitle } from "../../report/terminal/test-lines";
+import { fitted, hung } from "../../report/terminal/fitted";
 import { widthOf } from "../../report/terminal/width";
-import { labNames, scenariosOf, testsBeyond } from "../../course/registry";
+import { isTakenBy } from "../../course/editions";
+import { allLabsAbout, defaultProtocol, labNames, scenariosOf, testsBeyond } from "../../course/registry";
 import { DEFAULT_SEEDS } from "../../course/tiers";
-import { aligned, joined, line, padded, paragraph, shownLine, type Shown } from "../../base/text/shown";
+import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { chooseScenarios, type Scenario } from "../../course/choose-tests";
+import { checkLabsTaken, editionAt } from "../course-numbers";
 import { say } from "../say";
 
 /** A name that is longer than this has a line of its own. */
@@ -37,14 +41,19 @@ function table(scenarios: readonly Scenario[], width: number): Shown[] {
 }
 
 /** `raftlab list [labs…|lab/scenario…]`: the scenarios, their points, servers and seeds (quick/grade). */
-export function list(what: readonly string[]): number {
-  const chosen = chooseScenarios(what.length === 0 ? labNames() : what);
+export function list(what: readonly string[], impl = DEFAULT_IMPL): number {
+  const edition = editionAt(impl);
+  if (edition !== undefined) checkLabsTaken(what, impl, edition);
+  const all = edition === undefined ? labNames() : allLabsAbout(defaultProtocol());
+  const chosen = chooseScenarios(what.length === 0 ? all.filter((lab) => isTakenBy(edition, lab)) : what);
   const width = widthOf(process.stdout, process.env);
   for (const [i, lab] of [...new Set(chosen.map((each) => each.lab))].entries()) {
     if (i > 0) say(line``);
+    if (edition !== undefined) say(labTitle(lab, edition.numbers));
     const own = chosen.filter((each) => each.lab === lab);
     const isWhole = scenariosOf(lab).every((each) => own.includes(each));
     for (const each of table([...new Set([...own, ...(isWhole ? testsBeyond(lab) : [])])], width)) say(each);
   }
+  if (edition !== undefined && what.length === 0) say(fitted(line`\n${shown(edition.untaken)}`, width));
   return 0;
 }

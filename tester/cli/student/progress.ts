@@ -6,7 +6,9 @@ import { protocolOf } from "../../protocols/protocols";
 import {
   courseSafetyCap,
   defaultLabs,
+  defaultProtocol,
   labPart,
+  labsAbout,
   labNames,
   pointsElsewhere,
   protocolOfLab,
@@ -15,10 +17,12 @@ import {
 import { fitted } from "../../report/terminal/fitted";
 import type { Paint } from "../../report/terminal/paint";
 import { hiddenLines } from "../../report/terminal/summary";
-import { labName } from "../../report/terminal/test-lines";
+import { labName, labTitle, type Numbers } from "../../report/terminal/test-lines";
 import { widthOf } from "../../report/terminal/width";
 import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { chooseProtocol, labsFor } from "../choose";
+import { isTakenBy } from "../../course/editions";
+import { editionAt } from "../course-numbers";
 import { checkImpl, starterFor } from "../submission";
 import { latestResults } from "../latest-results";
 import { CurrentPrograms } from "../order/current-programs";
@@ -82,12 +86,13 @@ function rowLine({ lab, earned, points, failed, notStarted, isRun, isOld }: Row,
 }
 
 /** What to do next: the first lab part without all points. */
-function nextLine(rows: readonly Row[], protocol: string | undefined): Shown {
+function nextLine(rows: readonly Row[], protocol: string | undefined, numbers: Numbers | undefined): Shown {
   const next = rows.find(({ earned, points }) => earned < points);
   if (next === undefined) return line`All labs are done.`;
   const name = shownLine(next.lab);
   const isOther = protocol !== undefined && protocol !== protocolOfLab(next.lab);
   const variable = isOther ? line` PROTOCOL=${shownLine(protocol)}` : "";
+  if (numbers !== undefined) return line`Next: ${labTitle(next.lab, numbers)}. Read your course's handout.`;
   return line`Next: make test-${name}${variable}. What to build: labs/${name}/README.md`;
 }
 
@@ -103,7 +108,9 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
   const spokenIn = (lab: string): string => asked ?? protocolOfLab(lab);
   const given = checkImpl(impl, asked);
   const paint = paintOfOutput();
-  const labs = asked === undefined ? labNames() : labsFor(asked);
+  const edition = editionAt(given);
+  const usual = edition === undefined ? labNames() : labsAbout(defaultProtocol());
+  const labs = (asked === undefined ? usual : labsFor(asked)).filter((lab) => isTakenBy(edition, lab));
   const programs = new CurrentPrograms();
   const all = await Promise.all(
     labsInOrder(labs, asked).map((lab) => {
@@ -122,6 +129,6 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
     return protocols.length === 1 ? own : [paint.strong(shownLine(protocolOf(protocol).title ?? protocol)), ...own];
   });
   const hidden = rows.flatMap(({ lab }) => hiddenLines(lab, pointsElsewhere(lab)));
-  say(fitted(paragraph([...lines, line``, ...hidden, nextLine(rows, asked)]), width));
+  say(fitted(paragraph([...lines, line``, ...hidden, nextLine(rows, asked, edition?.numbers)]), width));
   return EXIT.pass;
 }

@@ -5,6 +5,9 @@ import { exitCodeOf } from "../../run/verdict";
 import { shown, type Shown } from "../../base/text/shown";
 import { chooseSeed, chooseSeeds, protocolFor } from "../choose";
 import { beyondIn } from "../choose-scope";
+import { checkLabsTaken, editionAt } from "../course-numbers";
+import { isTakenBy } from "../../course/editions";
+import { defaultLabs } from "../../course/registry";
 import { filterScenarios, type Scenario } from "../../course/choose-tests";
 import { chooseTests, isMine } from "../own/own-files";
 import { testMine } from "../own/test-mine";
@@ -77,8 +80,11 @@ function howToRun({ jobs, keepGoing = false, first, all, verbose, json, shrink }
 }
 
 /** The tests that the arguments and the options name. @throws UsageError */
-export function testsAskedFor(what: readonly string[], { name, beyond }: TestOptions): Scenario[] {
-  const named = beyond ? beyondIn(chooseTests(what)) : chooseTests(what);
+export function testsAskedFor(what: readonly string[], { name, beyond, impl }: TestOptions): Scenario[] {
+  const edition = editionAt(impl);
+  if (edition !== undefined) checkLabsTaken(what, impl, edition);
+  const tests = chooseTests(what.length > 0 ? what : defaultLabs().filter((lab) => isTakenBy(edition, lab)));
+  const named = beyond ? beyondIn(tests) : tests;
   return name === undefined ? named : filterScenarios(named, name);
 }
 

@@ -31,7 +31,7 @@ import { planFrom } from "./plan-options";
 import { choicesAmong } from "../folder/choice-texts";
 import { adjustmentsIn, HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
 import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
-import { noteOpenScope } from "./scope-note";
+import { noteEditions, noteOpenScope, noteOwnReplicas } from "./language-notes";
 import { assignmentFrom } from "../hunt/assignment";
 import { Recall, type MemoryAsked } from "../folder/recall";
 import { Publication, tellComparison } from "./publication";
@@ -140,13 +140,16 @@ async function gradeInto(input: CheckedInput, copies: Copies, testing: Testing):
   const { submissions, options, past, assignment, plan, late, roster, shard, wanted, compared } = input;
   const { out, verify: sample } = options;
   const { listener } = testing;
-  const protocol = protocolBuiltIn(plan.labs.map(({ lab }) => lab));
+  const labs = plan.labs.map(({ lab }) => lab);
+  const protocol = protocolBuiltIn(labs);
   const all = withDialects(candidatesOf(submissions, copies.path, protocol, input.lent), roster, submissions);
   const part = await withVersions(shardOf(all, shard), past.before?.provenance?.kit);
   const settings = courseSettings();
   const of = shard.of === 1 ? undefined : `${shard.number}/${shard.of}`;
   const provenance = provenanceOf(all, plan, graderKit(part), { late, shard: of, settings, hunt: assignment.hunt });
   tellReasons(input, provenance, listener);
+  noteEditions(all, labs, listener);
+  noteOwnReplicas(all, listener);
   noteOpenScope(all, listener);
   // A first grading that is interrupted must be continued in the same way. Later the record changes with the grades.
   if (!hasGrades(out)) writeWholeFile(join(out, MEMORY_FILE), memoryText(wanted.memory, out));

@@ -5,18 +5,25 @@ import { labPart, protocolOfLab } from "../../course/registry";
 import { protocolOf } from "../../protocols/protocols";
 import { specifiersIn } from "../../submission/imports";
 import { FILE_BYTES_MAX } from "../../submission/source-text";
-import type { LentFile } from "../../submission/lent";
+import { languageOfFiles, LANGUAGES } from "../../submission/languages";
+import { withLent, type Loan } from "../../submission/lent";
 import type { Plan } from "../plan";
 
-/** Returns the file that takes the place of each student's, or undefined if none was named. @throws UsageError */
-export function replicaFrom(path: string | undefined, { labs }: Plan): LentFile | undefined {
+const BUNDLED = "replica.ts";
+
+/** Returns the replica that takes the place of each student's, or undefined if none was named. @throws UsageError */
+export function replicaFrom(path: string | undefined, { labs }: Plan): Loan | undefined {
   if (path === undefined) return undefined;
   const own = labs.find(({ lab }) => labPart(lab).role === "raft");
   if (own !== undefined)
     throw new UsageError(
       `Lab ${own.lab} tests the student's own replica, so --replica can't go with it. Name other lab parts in --labs.`,
     );
-  const { file, className } = protocolOf(protocolOfLab(labs[0].lab)).replica;
+  return LANGUAGES.flatMap((language) => language.loanAt(path) ?? []).at(0) ?? inTypeScript(path, labs[0].lab);
+}
+
+function inTypeScript(path: string, lab: string): Loan {
+  const { file, className } = protocolOf(protocolOfLab(lab)).replica;
   const text = typedText(path, FILE_BYTES_MAX);
   if (!new RegExp(`\\bexport\\b[^;]*\\b${className}\\b`).test(text))
     throw new UsageError(`--replica takes a file like ${file}, but ${path} exports no class ${className}.`);
@@ -24,5 +31,10 @@ export function replicaFrom(path: string | undefined, { labs }: Plan): LentFile 
   if (imported !== undefined) throw new UsageError(`--replica takes a single file, but ${path} imports "${imported}".`);
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- slow to load, and needed only here
   const { publicMembers } = require("./public-members") as typeof import("./public-members");
-  return { name: file, text, members: publicMembers(text, className) };
+  const lent = { name: file, text, members: publicMembers(text, className) };
+  return {
+    title: file,
+    bundled: { path: BUNDLED, files: [{ name: BUNDLED, text }] },
+    into: (files) => (languageOfFiles(files) === undefined ? withLent(files, lent) : undefined),
+  };
 }

@@ -1,4 +1,5 @@
 /** Fills in the options of `raftlab grade` from what the folder remembers, and says so. */
+import { existsSync } from "node:fs";
 import { isAbsolute, relative } from "node:path";
 import { DateTime, type Zone } from "luxon";
 import { CHOICES, choicesAmong, textsOf } from "./choice-texts";
@@ -139,7 +140,7 @@ export class Recall<T extends MemoryAsked> {
   private checkFiles(): void {
     for (const name of FILE_CHOICES) {
       const file = this.remembered[name];
-      if (file === undefined || isFile(file)) continue;
+      if (file === undefined || (name === "replica" ? existsSync(file) : isFile(file))) continue;
       throw new UsageError(
         `${this.typed.out} was graded with --${name} ${file}, and that file isn't there: name it once more, or add --forget ${name} to grade without it.`,
       );

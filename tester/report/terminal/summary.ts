@@ -12,7 +12,7 @@ import { testCommand } from "../run-commands";
 import { fitted } from "./fitted";
 import { clipped } from "./rows";
 import { WIDTH } from "./width";
-import { labName } from "./test-lines";
+import { labName, labTitle, type Numbers } from "./test-lines";
 import type { Paint } from "./paint";
 
 /** Points of one lab, of the scenarios that were run. */
@@ -33,6 +33,8 @@ export interface SummaryOptions {
   first?: ScenarioResult | undefined;
   /** The lab part after one that has all points; `undefined` after the last. */
   after?: ((lab: string) => string | undefined) | undefined;
+  /** Present if the student follows another course's handout. */
+  numbers?: Numbers | undefined;
   /** The points of a lab part's hidden tests, which a handout doesn't have. */
   hiddenPoints?: ((lab: string) => number) | undefined;
   /** The names of a lab part's tests that go beyond the course. */
@@ -91,7 +93,7 @@ function isWhole({ lab, points }: LabScore, { hiddenPoints }: SummaryOptions): b
 
 /** What to do next: run the first failure's test alone, or build the next lab part. */
 function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: SummaryOptions): Shown[] {
-  const { first, impl, after } = options;
+  const { first, impl, after, numbers } = options;
   if (first?.verdict === "not-started") return [];
   if (first !== undefined && (suite.scenarios.length === 1 || isBeyond(first, options))) return [];
   if (first !== undefined) {
@@ -102,7 +104,9 @@ function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: Sum
   const isDone =
     last !== undefined && isWhole(last, options) && scores.every(({ earned, points }) => earned === points);
   const next = isDone ? after?.(last.lab) : undefined;
-  return next === undefined ? [] : [line`Next: Lab ${labName(next)}. Read labs/${shownLine(next)}/README.md.`];
+  if (next === undefined) return [];
+  const handout = numbers === undefined ? line`labs/${shownLine(next)}/README.md` : line`your course's handout`;
+  return [line`Next: ${labTitle(next, numbers)}. Read ${handout}.`];
 }
 
 function countedOf({ scenarios }: SuiteResult, options: SummaryOptions): ScenarioResult[] {

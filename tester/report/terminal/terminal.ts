@@ -156,7 +156,7 @@ export class TerminalReport {
       return this.print(passedCount(passed, paint));
     }
     const rows = this.freeRows() - rowsOf(below, this.width) - below.length;
-    this.paragraph(paragraph(passedTable(passed, rows, paint)));
+    this.paragraph(paragraph(passedTable(passed, rows, paint, this.options.numbers)));
   }
 
   /** A test beyond the course is chosen only if no other test of its lab part fails. */
@@ -184,7 +184,7 @@ export class TerminalReport {
 
   private passed(result: ScenarioResult): void {
     const { paint, verbose } = this.options;
-    if (this.tabled !== result.lab) this.paragraph(paint.faint(tableHead(result.lab)));
+    if (this.tabled !== result.lab) this.paragraph(paint.faint(tableHead(result.lab, this.options.numbers)));
     this.tabled = result.lab;
     const isLogged = verbose && result.shown !== undefined && result.trace !== undefined;
     const logs = isLogged ? printedIn(traceOf(result.shown!, result.trace!)) : [];
@@ -209,7 +209,9 @@ export class TerminalReport {
 
   /** Prints a failure's heading, and returns its rows. */
   private head({ title, lab, shown: run }: ExplainedResult): number {
-    const head = clipped([line`FAILED  ${shownLine(title)} (Lab ${labName(lab)}, seed ${run!.seed})`], 3, this.width);
+    const number = this.options.numbers?.[lab];
+    const part = line`Lab ${labName(lab)}${number === undefined ? "" : line`, your Lab ${shownLine(number)}`}`;
+    const head = clipped([line`FAILED  ${shownLine(title)} (${part}, seed ${run!.seed})`], 3, this.width);
     this.told.add(run!.token);
     this.tabled = undefined;
     this.paragraph(paragraph(head.map(this.options.paint.bad)));

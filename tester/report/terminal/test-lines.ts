@@ -4,6 +4,7 @@ import { counted } from "../../base/text/counted";
 import type { ScenarioResult } from "../../run/result";
 import { aligned, cutShown, fixed, joined, line, padded, shown, shownLine, type Shown } from "../../base/text/shown";
 import { secondsOf } from "../../engine/trace/event";
+import type { CourseEdition } from "../../submission/language";
 import { fitted } from "./fitted";
 import type { Paint } from "./paint";
 import { WIDTH } from "./width";
@@ -23,10 +24,19 @@ export function labName(lab: string): Shown {
   return shownLine(lab.toUpperCase());
 }
 
+/** The numbers that a student's own course gives to lab parts. */
+export type Numbers = CourseEdition["numbers"];
+
+/** `Lab 2A`, or `Lab 2A (your Lab 3A)`. */
+export function labTitle(lab: string, numbers?: Numbers): Shown {
+  const number = numbers?.[lab];
+  return line`Lab ${labName(lab)}${number === undefined ? "" : line` (your Lab ${shownLine(number)})`}`;
+}
+
 /** The head of a lab part's table. The numbers below it are those of the first seed's run. */
-export function tableHead(lab: string): Shown {
+export function tableHead(lab: string, numbers?: Numbers): Shown {
   const names = NUMBERS.map(([name, width]) => aligned(line`${name}`, width));
-  return line`${padded(line`Lab ${labName(lab)}`, TITLE_WIDTH + 8)}${joined(names, "")}`;
+  return line`${padded(labTitle(lab, numbers), TITLE_WIDTH + 8)}${joined(names, "")}`;
 }
 
 /** `Passed  initial election      3.1 s    58    16840       0` */
@@ -39,12 +49,17 @@ export function passedLine({ title, runs }: ScenarioResult, paint: Paint): Shown
 }
 
 /** Returns a lab part's table in at most `rows` lines, and in at least two. The last line counts the tests that don't fit. */
-export function passedTable(results: readonly ScenarioResult[], rows: number, paint: Paint): Shown[] {
+export function passedTable(
+  results: readonly ScenarioResult[],
+  rows: number,
+  paint: Paint,
+  numbers?: Numbers,
+): Shown[] {
   const listed = results.length < rows ? results : results.slice(0, Math.max(0, rows - 2));
   const left = results.length - listed.length;
   const more = line`${paint.good(line`Passed`)}  ${counted(left, "more test")}. ALL=1 or --all shows all.`;
   const lines = listed.map((result) => passedLine(result, paint));
-  return [paint.faint(tableHead(results[0].lab)), ...lines, ...(left === 0 ? [] : [more])];
+  return [paint.faint(tableHead(results[0].lab, numbers)), ...lines, ...(left === 0 ? [] : [more])];
 }
 
 /** `Passed  22 tests of Lab 2A` */

@@ -2,20 +2,23 @@
 import { posix } from "node:path";
 import type { RoleInterface } from "../../engine/realm/entries";
 import type { SubmittedFile } from "../taken";
-import { RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
+import { KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
 import type { GoTarget } from "./plan";
 import type { GoService } from "./service-table";
 
 /** The first year of each run of editions that have the same packages. */
 export type Edition = 2020 | 2021 | 2025;
 
+export const YEARS: Readonly<Record<Edition, string>> = { 2020: "2020", 2021: "2021 to 2024", 2025: "2025 and 2026" };
+
 /** Returns the folder of Raft. In a submission without one, it is where that folder would be. */
 export function raftFolderIn(files: readonly SubmittedFile[]): string {
   const folders = files.map(({ name }) => posix.dirname(name));
   const rafts = folders.filter((_, i) => files[i].name.endsWith("/raft.go"));
-  const service = folders.find((folder) => SERVICE_FOLDERS.includes(posix.basename(folder))) ?? "";
+  const service = folders.find((folder) => SERVICE_FOLDERS.includes(posix.basename(folder)));
+  const older = service === undefined ? folders.find((folder) => posix.basename(folder) === KV_FOLDER) : undefined;
   const usual = rafts.find((folder) => RAFT_FOLDERS.includes(posix.basename(folder)));
-  return usual ?? rafts[0] ?? posix.join(posix.dirname(service), RAFT_FOLDERS[0]);
+  return usual ?? rafts[0] ?? posix.join(posix.dirname(service ?? older ?? ""), RAFT_FOLDERS[older ? 1 : 0]);
 }
 
 export function editionOf(files: readonly SubmittedFile[]): Edition {
@@ -23,17 +26,29 @@ export function editionOf(files: readonly SubmittedFile[]): Edition {
   const folder = raftFolderIn(files);
   const raft = files.filter(({ name }) => posix.dirname(name) === folder);
   // From 2025 on, the persister lies outside of the student's package.
-  if (raft.length === 0 || has(/"[^"\n]*\/tester1"/, raft)) return 2025;
+  if (has(/"[^"\n]*\/tester1"/, raft)) return 2025;
+  // Without a Raft that tells, the name of its folder does.
+  if (posix.basename(folder) === RAFT_FOLDERS[0] && !has(/\bApplyMsg\b/, raft)) return 2025;
   // The edition of 2020 has relative imports, and no snapshots in its ApplyMsg.
-  return has(/"\.\.\/labrpc"/) || !has(/\bSnapshotValid\b/) ? 2020 : 2021;
+  return has(/"\.\.\/labrpc"/) || (raft.length > 0 && !has(/\bSnapshotValid\b/)) ? 2020 : 2021;
 }
 
-/** Returns what to build for a role, or why this edition can't take it. The reason completes "raftlab …". */
+/** The labs of the editions up to 2024 that the kit has no tests for. */
+export const OLDER_LABS =
+  "raftlab doesn't take MapReduce, the single key/value server of 2024, or the shard labs before 2025.";
+
+/** Returns what to build for a role, or the sentences that say why this edition has no grade for it. */
 export function targetOf(role: RoleInterface, edition: Edition): { target: GoTarget } | { gap: string } {
   if (role === "raft") return { target: role };
   const table = role.languages?.go as GoService | undefined;
-  if (table !== undefined)
-    return edition === 2025 ? { target: table } : { gap: "takes this lab in Go only in the editions from 2025 on" };
-  if (role.name !== "kv") return { gap: "doesn't take this lab in Go" };
-  return edition === 2025 ? { gap: "can't take Labs 3A and 3B in the editions from 2025 on" } : { target: "kv" };
+  if (table === undefined && role.name !== "kv")
+    return { gap: "raftlab doesn't take this lab in Go, so there is no grade." };
+  if (edition === 2025)
+    return table !== undefined
+      ? { target: table }
+      : {
+          gap: "raftlab takes Lab 3 in Go only in the editions up to 2024, so there is no grade. Since 2025, the course's Lab 3 is Lab 2 here.",
+        };
+  if (table === undefined) return { target: "kv" };
+  return { gap: `This lab part needs an edition of the Go labs from 2025 on, so there is no grade. ${OLDER_LABS}` };
 }

@@ -9,7 +9,7 @@ import type { Place } from "../taken";
 import { byName, Refusal, Unreadable, type Item, type Path, type Tree } from "../tree";
 import { isSourceName, mayBeIncluded } from "./constraints";
 import { GO_MOD } from "./module";
-import { RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
+import { KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
 import { packageOf, tokensOf } from "./tokens";
 
 export const RAFT_FILE = "raft.go";
@@ -128,12 +128,13 @@ export function findGo(tree: Tree, top: Path): GoPlace | undefined {
 
 /** The course's first lab needs no Raft, and an instructor may lend one for the others. */
 function withoutRaft(folders: Folders, top: Path, all: readonly Path[]): GoPlace | undefined {
-  const isService = (folder: Path): boolean =>
-    SERVICE_FOLDERS.includes(folder.at(-1)!) && folders.items(folder).some(({ name }) => isSourceName(name));
-  const service = all.slice(1).find(isService);
+  const packages = all.slice(1).filter((folder) => folders.items(folder).some(({ name }) => isSourceName(name)));
+  const newer = packages.find((folder) => SERVICE_FOLDERS.includes(folder.at(-1)!));
+  const service = newer ?? packages.find((folder) => folder.at(-1) === KV_FOLDER);
   if (service === undefined) return undefined;
-  const raft = [...service.slice(0, -1), RAFT_FOLDERS[0]];
-  return { root: rootOf(folders, top, raft), raft, others: [], lacksRaft: true };
+  const parent = service.slice(0, -1);
+  const raft = [...parent, RAFT_FOLDERS[newer === undefined ? 1 : 0]];
+  return { root: rootOf(folders, top, parent), raft, others: [], lacksRaft: true };
 }
 
 function bestOf(folders: Folders, top: Path, found: readonly Path[]): Path {

@@ -7,7 +7,9 @@ import { buildGo } from "./build/build";
 import { gapInLab } from "./build/lab-gaps";
 import { toolchain } from "./build/toolchain";
 import { GO_CONTROL_FILES } from "./control";
+import { courseEditionOf } from "./course-edition";
 import { findGo, isOnlyChoice, moduleAround, placeOfGo, RAFT_FILE } from "./find";
+import { loanAt } from "./loan";
 import { GO_PROGRAMS, releaseAt } from "./release";
 import { takeGo } from "./take";
 
@@ -15,6 +17,7 @@ export const go: Language<"go"> = {
   id: "go",
   name: "Go",
   course: { scope: "go-labs", title: "MIT's Go labs" },
+  editionOf: courseEditionOf,
 
   ending: ".go",
   entryFile: RAFT_FILE,
@@ -25,6 +28,7 @@ export const go: Language<"go"> = {
   },
   folderAround: moduleAround,
   isRoutine: isOnlyChoice,
+  loanAt,
 
   version: async () => (await toolchain()).version,
   build: buildGo,

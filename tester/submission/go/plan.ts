@@ -1,7 +1,9 @@
 /** Plans the build of a Go submission: its packages in the order of their imports, with the files that the kit adds. */
 import { posix } from "node:path";
 import type { Problem } from "../compiler/problem";
+import { isLent } from "../lent";
 import type { SubmittedFile } from "../taken";
+import { MINOR_MIN } from "./constraints";
 import { watchedChannels } from "./constructors";
 import { ADDED, CourseFiles, declaredIn, type CoursePackage } from "./course-files";
 import { editionOf, raftFolderIn, type Edition } from "./edition";
@@ -67,6 +69,9 @@ const REFUSED = /^\s*(\/\/go:(?:linkname|wasmimport|wasmexport|cgo_\w+))\b/;
 
 /** The text of a loop is cut to this. */
 const LOOP_MAX = 100;
+
+/** A student's go.mod must not change what the course's own Raft means. Its lines keep their numbers. */
+const LENT_HEAD = `//go:build go1.${MINOR_MIN}\n//line :1:1\n`;
 
 const COUNTERS = { computes: "raftlabCompute", polls: "raftlabPoll" } as const;
 
@@ -189,7 +194,7 @@ class Planner {
     const loops = { count: 0 };
     const files = own.map(({ name, text }) => ({
       name,
-      text: this.rewritten(name, text.replace(/^\ufeff/, ""), loops, declared),
+      text: (isLent(text) ? LENT_HEAD : "") + this.rewritten(name, text.replace(/^\ufeff/, ""), loops, declared),
     }));
     const name = own.length === 0 ? "tester" : packageOf(tokensOf(own[0].text.replace(/^\ufeff/, ""))) || "raft";
     const glue = glueOf(name, this.world.isPlain ? undefined : loops.count);
@@ -241,7 +246,7 @@ class Planner {
     const imports = importsOf(tokens).flatMap((path) => this.importChanges(file, path));
     if (this.world.isPlain) return changed(source, imports);
     const counts = loopsIn(tokens, this.looking).map(({ start, kind }) => {
-      this.plan.loops[`${file}:${start.line}`] = lines[start.line - 1].trim().slice(0, LOOP_MAX);
+      if (!isLent(source)) this.plan.loops[`${file}:${start.line}`] = lines[start.line - 1].trim().slice(0, LOOP_MAX);
       const call = kind === "counted" ? "raftlabTurn();" : `${COUNTERS[kind]}(${loops.count++});`;
       return replaced(start, start.text === "goto" ? `${call} goto ` : `{ ${call}`);
     });

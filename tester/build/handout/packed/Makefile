@@ -39,7 +39,8 @@ help: ## show this list
 	@echo 'Variables:'
 	@sed -n 's/^#   \([A-Z]*=.*\)/  \1/p' Makefile
 
-$(PARTS:%=test-%): test-%: $(INSTALLED)
+# Another course may have other numbers for these labs. Then raftlab says which part is meant.
+$(addprefix test-,$(sort $(PARTS) 3 3a 3b 3c 3d 4 4a 4b)): test-%: $(INSTALLED)
 	@$(RAFTLAB) test $* --variables
 
 $(PARTS:%=watch-%): watch-%: $(INSTALLED)

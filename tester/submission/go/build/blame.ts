@@ -2,8 +2,10 @@
 import { ADDED } from "../course-files";
 import { isCourseName } from "../course-names";
 import { gapSentence, missingIn } from "../gaps";
+import { RAFT_FOLDERS } from "../packages";
 import { hasCourseFields } from "../persister";
 import type { Problem } from "../../compiler/problem";
+import { isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
 
 /** One error of the compiler's. `file` may be one that the kit has added. */
@@ -36,8 +38,21 @@ function isAdded({ file }: CompileError): boolean {
 
 /** Returns the sentence for the first error that the kit has caused, if there is one. */
 export function gapAmong(errors: readonly CompileError[], build: FailedBuild): string | undefined {
+  const misfit = errors.map((error) => misfitOf(error, build)).find((each) => each !== undefined);
+  if (misfit !== undefined)
+    return `The course's Raft doesn't build with this code (${misfit}), so there is no grade. Tell your instructor.`;
   const gap = errors.map((error) => gapOf(error, build)).find((each) => each !== undefined);
   return gap && gapSentence(gap);
+}
+
+/** Says where a lent Raft and the submission don't fit. The compiler's words may quote that Raft, so only a name is kept. */
+function misfitOf({ file, line, text }: CompileError, { files }: FailedBuild): string | undefined {
+  const source = files.find(({ name }) => name === file)?.text;
+  if (source === undefined || !files.some((each) => isLent(each.text))) return undefined;
+  const missing = missingIn(text, source);
+  if (!isLent(source) && !RAFT_FOLDERS.includes(missing?.pkg ?? "")) return undefined;
+  const name = missing?.name ?? /\(missing method (\w+)\)/.exec(text)?.[1];
+  return name === undefined ? `an error at ${file}:${line}` : `${file}:${line} needs ${name}, which is missing`;
 }
 
 function gapOf(error: CompileError, build: FailedBuild): string | undefined {

@@ -19,6 +19,7 @@ import { gapSentence } from "../gaps";
 import { planOf, type GoPackage, type GoPlan, type GoTarget, type GoWorld } from "../plan";
 import { withoutOptional } from "../service-table";
 import type { BuildOrder, ToolEnd, Workshop } from "../../language";
+import { isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
 import { byName } from "../../tree";
 import { errorsIn, gapAmong, problemsAmong, type CompileError } from "./blame";
@@ -53,7 +54,7 @@ export async function buildGo(
   const go = await toolchain();
   const files = taken.filter((file) => !file.name.endsWith(".go") || isIncluded(file.text, go.minor));
   const found = targetOf(order.role, editionOf(files));
-  if ("gap" in found) throw new KitGap(gapSentence(found.gap));
+  if ("gap" in found) throw new KitGap(found.gap);
   const whole = await buildTarget(files, found.target, order, workshop);
   const needed = typeof found.target === "string" ? undefined : withoutOptional(found.target);
   return whole.ok || needed === undefined ? whole : buildTarget(files, needed, order, workshop);
@@ -87,7 +88,7 @@ async function buildTarget(
 
 /** Makes the module note which of the submission's functions run. */
 function noting(module: Buffer, { used }: GoPlan): Pick<Program, "script" | "texts"> & { functions: Branch[] } {
-  const files = used.filter(({ name }) => name.endsWith(".go"));
+  const files = used.filter(({ name, text }) => name.endsWith(".go") && !isLent(text));
   const found = files.flatMap(functionsIn);
   const numbers = new Map(found.map(({ symbol }, number) => [symbol, number]));
   return {

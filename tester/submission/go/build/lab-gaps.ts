@@ -2,13 +2,15 @@
 import type { GoProgram } from "../../../engine/realm/go/program";
 import { gapSentence } from "../gaps";
 
+type Tests = readonly { snapshotEvery?: number | undefined }[];
+
 /** Returns why this lab part has no grade, or undefined if the program can take it. */
-export function gapInLab(
-  { go, role }: GoProgram,
-  lab: string,
-  tests: readonly { snapshotEvery?: number | undefined }[],
-): string | undefined {
-  if (!go.lacksSnapshots || role !== "raft") return undefined;
+export function gapInLab({ go, role }: GoProgram, lab: string, tests: Tests): string | undefined {
+  return go.lacksSnapshots && role === "raft" ? gapWithoutSnapshots(lab, tests) : undefined;
+}
+
+/** The same for a Raft that has no Snapshot. */
+export function gapWithoutSnapshots(lab: string, tests: Tests): string | undefined {
   if (tests.every(({ snapshotEvery }) => snapshotEvery === undefined)) return undefined;
   return gapSentence(`can't take Lab ${lab.toUpperCase()} in the edition of 2020, whose Raft has no Snapshot`);
 }

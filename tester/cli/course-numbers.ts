@@ -1,0 +1,45 @@
+/** Helps a student in another language, whose course counts the labs in its own way and may lack some of ours. */
+import { existsSync, realpathSync } from "node:fs";
+import { UsageError } from "../base/usage-error";
+import { gapOfEdition } from "../course/editions";
+import { labNames } from "../course/registry";
+import { collectSubmission, type SubmittedFile } from "../grade/intake/submission";
+import { quoted } from "../report/run-commands";
+import type { CourseEdition } from "../submission/language";
+import { languageOfFiles, LANGUAGES } from "../submission/languages";
+
+/** Returns the files of the submission at a typed path, which may name only one of its packages. */
+export function filesAt(impl: string | undefined): SubmittedFile[] {
+  if (impl === undefined || !existsSync(impl)) return [];
+  const real = realpathSync(impl);
+  return collectSubmission(LANGUAGES.flatMap((language) => language.folderAround(real) ?? []).at(0) ?? real).files;
+}
+
+/** Returns undefined for TypeScript. */
+export function editionAt(impl: string | undefined): CourseEdition | undefined {
+  const files = filesAt(impl);
+  return languageOfFiles(files)?.editionOf(files);
+}
+
+/** Returns the parts that a word names, if `nameOf` gives their names: one part, or all parts of a lab. */
+function partsCalled(word: string, nameOf: (lab: string) => string | undefined): string[] {
+  return labNames().filter((lab) => [nameOf(lab), nameOf(lab)?.replace(/(?<=\d)[a-z]$/, "")].includes(word));
+}
+
+/**
+ * Stops a command that names a lab which the edition can't take at all.
+ * @throws UsageError that names the command for the course's lab of that number, if there is one
+ */
+export function checkLabsTaken(what: readonly string[], impl: string, edition: CourseEdition): void {
+  for (const word of what.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.split("/")[0].trim())) {
+    const gaps = partsCalled(word, (lab) => lab).map((lab) => gapOfEdition(edition, lab));
+    if (gaps.includes(undefined)) continue;
+    const meant = partsCalled(word, (lab) => edition.numbers[lab]?.toLowerCase());
+    const here = meant.length > 1 ? meant[0].slice(0, -1) : meant.at(0);
+    if (here !== undefined)
+      throw new UsageError(
+        `Your course's Lab ${word.toUpperCase()} is Lab ${here.toUpperCase()} here. Run: make test-${here} IMPL=${quoted(impl)}`,
+      );
+    if (gaps[0] !== undefined) throw new UsageError(gaps[0]);
+  }
+}

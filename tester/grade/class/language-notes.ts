@@ -1,0 +1,53 @@
+/** Tells an instructor what to expect of a class with submissions in another language than TypeScript. */
+import { groupBy } from "../../base/group-by";
+import { counted } from "../../base/text/counted";
+import { few } from "../../base/text/few";
+import { joined, line, shown, type Shown } from "../../base/text/shown";
+import { isTakenBy } from "../../course/editions";
+import { currentScope } from "../../course/registry";
+import { showName } from "../../submission/file-name";
+import { languageOfFiles } from "../../submission/languages";
+import { filesIn, languageIn } from "../../submission/sources";
+import type { Candidate } from "../intake/candidate";
+import { keepsOwnReplica } from "../intake/candidates";
+import type { Listener } from "../listener";
+
+/** So many submissions are named. */
+const NAMED_MAX = 5;
+
+function listOf(labs: readonly string[]): string {
+  return labs.join(", ").toUpperCase();
+}
+
+/** Says which of the lab parts each edition in the class can take. */
+export function noteEditions(candidates: readonly Candidate[], labs: readonly string[], listener: Listener): void {
+  const notes = candidates.flatMap(({ impl }) => {
+    const files = filesIn(impl);
+    const language = languageOfFiles(files);
+    if (language === undefined) return [];
+    const edition = language.editionOf(files);
+    const left = labs.filter((lab) => !isTakenBy(edition, lab));
+    const taken = labs.filter((lab) => !left.includes(lab));
+    const takes = `raftlab takes ${listOf(taken) || "none of these lab parts"}.`;
+    return `in ${language.name} of ${edition.years}: ${takes}${left.length === 0 ? "" : ` No grade for ${listOf(left)}.`}`;
+  });
+  for (const [note, same] of groupBy(notes.sort(), (each) => each))
+    listener.note(line`${counted(same.length, "submission")} ${shown(note)}`);
+}
+
+/** Names the submissions that the Raft of `--replica` doesn't fit. */
+export function noteOwnReplicas(candidates: readonly Candidate[], listener: Listener): void {
+  const names: Shown[] = candidates.filter(keepsOwnReplica).map(({ name }) => showName(name));
+  if (names.length === 0) return;
+  const listed = joined(few(names, NAMED_MAX), ", ");
+  listener.note(line`--replica has another language or edition than these, which run on their own Raft: ${listed}.`);
+}
+
+/** Warns if no scope is chosen. */
+export function noteOpenScope(candidates: readonly Candidate[], listener: Listener): void {
+  const other = currentScope() === "auto" ? candidates.find(({ impl }) => languageIn(impl) !== undefined) : undefined;
+  if (other === undefined) return;
+  const { title, scope } = languageIn(other.impl)!.course;
+  listener.note(line`These grades also count tests that go beyond ${shown(title)}.`);
+  listener.note(line`To choose, set scope to "${shown(scope)}" or "all" in raftlab.config.ts.`);
+}

@@ -1,0 +1,32 @@
+/** The course's own numbers for the lab parts, and the parts that each of its editions can take. */
+import { posix } from "node:path";
+import type { CourseEdition } from "../language";
+import type { SubmittedFile } from "../taken";
+import { gapWithoutSnapshots } from "./build/lab-gaps";
+import { editionOf, OLDER_LABS, raftFolderIn, targetOf, YEARS } from "./edition";
+import { lacksSnapshots } from "./gaps";
+
+const RAFT_AS_LAB_3 = { "2a": "3A", "2b": "3B", "2c": "3C", "2d": "3D" };
+const IN_2024 = { ...RAFT_AS_LAB_3, "3a": "4A", "3b": "4B" };
+const SINCE_2025 = { ...RAFT_AS_LAB_3, "1a": "2", "1b": "2" };
+
+/** The code of 2024 is that of 2023. Only its comments differ: "Your code here (3A)". */
+function callsRaftLab3(raft: readonly SubmittedFile[]): boolean {
+  const count = (pattern: RegExp): number => raft.flatMap(({ text }) => text.match(pattern) ?? []).length;
+  return count(/\b3[A-D]\b/g) > count(/\b2[A-D]\b/g) && raft.some(({ text }) => text.includes('"6.5840/'));
+}
+
+export function courseEditionOf(files: readonly SubmittedFile[]): CourseEdition {
+  const [edition, folder] = [editionOf(files), raftFolderIn(files)];
+  const raft = files.filter(({ name }) => posix.dirname(name) === folder);
+  return {
+    years: YEARS[edition],
+    numbers: edition === 2025 ? SINCE_2025 : callsRaftLab3(raft) ? IN_2024 : {},
+    untaken: edition === 2025 ? "raftlab doesn't take MapReduce, your Lab 1." : OLDER_LABS,
+    gapIn(lab, role, tests) {
+      const found = targetOf(role, edition);
+      if ("gap" in found) return found.gap;
+      return role === "raft" && edition === 2020 && lacksSnapshots(raft) ? gapWithoutSnapshots(lab, tests) : undefined;
+    },
+  };
+}

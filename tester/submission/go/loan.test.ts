@@ -1,0 +1,84 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { replicaFrom } from "../../grade/class/replica-option";
+import { noteEditions, noteOwnReplicas } from "../../grade/class/language-notes";
+import { candidateOf } from "../../grade/intake/candidates";
+import { stage } from "../../grade/intake/staging";
+import { noListener } from "../../grade/listener";
+import type { Plan } from "../../grade/plan";
+import { isLent } from "../lent";
+import { filesIn } from "../sources";
+import { gapAmong } from "./build/blame";
+import { planOf } from "./plan";
+
+// It would load TypeScript's compiler.
+jest.mock("../../grade/class/public-members", () => ({ publicMembers: () => [] }));
+
+const RAFT = 'package raft\nimport "6.5840/tester1"\nfunc Make() {\nfor secret() {}\n}';
+const LENDER = { "raft.go": RAFT, "log.go": "//go:build linux\npackage raft", "raft_test.go": "package raft" };
+const SERVICE = { "src/kvraft1/server.go": "package kvraft" };
+const OLDER = { "raft/raft.go": "package raft\ntype ApplyMsg struct{ SnapshotValid bool }" };
+
+let root: string;
+beforeEach(() => (root = mkdtempSync(join(tmpdir(), "loan-"))));
+afterEach(() => rmSync(root, { recursive: true }));
+
+function written(files: Record<string, string>): string {
+  const folder = mkdtempSync(join(root, "in-"));
+  stage(
+    Object.entries(files).map(([name, text]) => ({ name, text })),
+    folder,
+  );
+  return folder;
+}
+
+const loanOf = (path: string) => replicaFrom(path, { labs: [{ lab: "4b" }] } as unknown as Plan);
+
+function candidate(files: Record<string, string>, lender = written(LENDER)) {
+  return candidateOf("ada", written(files), mkdtempSync(join(root, "out-")), undefined, loanOf(lender));
+}
+
+test.each([
+  ["no Raft", {}],
+  ["a Raft that doesn't compile", { "src/raft1/raft.go": "<<<<<<< HEAD", "src/raft1/own.go": "package raft" }],
+])("the course's package takes the place of %s", (_, raft) => {
+  const files = filesIn(candidate({ ...SERVICE, ...raft }).impl);
+  expect(files.map(({ name, text }) => [name, isLent(text)])).toEqual([
+    ["kvraft1/server.go", false],
+    ["raft1/log.go", true],
+    ["raft1/raft.go", true],
+  ]);
+});
+
+test("another language or edition keeps its own Raft, and the instructor hears what each edition can take", () => {
+  const typeScript = join(written({ "raft.ts": "export class Raft {}" }), "raft.ts");
+  const all = [candidate({ "raft.ts": "" }), candidate(OLDER), candidate(SERVICE, typeScript)];
+  expect(all.flatMap(({ impl }) => filesIn(impl)).filter(({ text }) => isLent(text))).toEqual([]);
+  const notes: string[] = [];
+  const listener = { ...noListener, note: (text: string) => void notes.push(text) };
+  noteEditions(all, ["3a", "4b", "5a"], listener);
+  noteOwnReplicas(all, listener);
+  expect(notes).toEqual([
+    "1 submission in Go of 2021 to 2024: raftlab takes 3A. No grade for 4B, 5A.",
+    "1 submission in Go of 2025 and 2026: raftlab takes 4B, 5A. No grade for 3A.",
+    expect.stringMatching(/run on their own Raft: ada, ada, ada\.$/),
+  ]);
+});
+
+test("neither an endless loop nor the compiler quotes the course's Raft, and a misfit has no grade", () => {
+  const files = filesIn(candidate(SERVICE).impl);
+  expect(planOf(files, "raft", { kitFile: () => "package tester", isStandard: () => false }).loops).toEqual({});
+  const gapOf = (file: string, text: string) => gapAmong([{ file, line: 4, text }], { files, isOnLinux: () => false });
+  expect(gapOf("raft1/raft.go", "cannot use secret() as bool")).toMatch(/code \(an error at raft1\/raft.go:4\), so/);
+  expect(gapOf("kvraft1/server.go", "undefined: raft.Debug")).toMatch(/needs Debug, .* no grade/);
+  expect(gapOf("kvraft1/server.go", "undefined: typo")).toBeUndefined();
+});
+
+test.each([
+  [{ "log.go": "package raft" }, "has none"],
+  [{ "raft.go": "package raft" }, "no function Make"],
+  [{ "raft.go": RAFT.replace("tester1", "debug") }, 'imports "6.5840/debug"'],
+])("--replica refuses %j", (files, words) => {
+  expect(() => loanOf(written(files))).toThrow(words);
+});

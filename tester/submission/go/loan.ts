@@ -1,0 +1,77 @@
+/** Reads the course's own Raft in Go, and puts it into a submission in place of the student's package. */
+import { statSync } from "node:fs";
+import { posix } from "node:path";
+import { typedText } from "../../base/typed-path";
+import { UsageError } from "../../base/usage-error";
+import { FolderTree } from "../folder-tree";
+import { asLent, type Loan } from "../lent";
+import { MemoryTree } from "../memory-tree";
+import { FILE_BYTES_MAX } from "../source-text";
+import type { SubmittedFile } from "../taken";
+import { byName, Refusal, type Tree } from "../tree";
+import { editionOf, raftFolderIn, YEARS, type Edition } from "./edition";
+import { Folders, RAFT_FILE } from "./find";
+import { API_FOLDER, importedBy } from "./packages";
+import { takeGo } from "./take";
+import { importsOf, tokensOf } from "./tokens";
+
+/** The package's name, and its folder in a bundle. */
+const [PACKAGE, BUNDLED] = ["raft", "replica"];
+
+/** `path` is a .go file, or the folder of the package. @throws UsageError */
+export function loanAt(path: string): Loan | undefined {
+  const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
+  if (!isFolder && !path.endsWith(".go")) return undefined;
+  const tree = isFolder ? new FolderTree(path) : new MemoryTree({ [RAFT_FILE]: typedText(path, FILE_BYTES_MAX) });
+  const raft = packageIn(tree, path);
+  for (const file of raft) checkImports(file, path);
+  const edition = editionOf(raft);
+  return {
+    title: `Raft in Go for ${YEARS[edition]}`,
+    bundled: { path: BUNDLED, files: raft.map((file) => movedTo(BUNDLED, file)) },
+    into: (files) => withRaft(files, raft, edition),
+  };
+}
+
+/** Takes the package by the rules for a submission, so the course's tests and tester stay out. */
+function packageIn(tree: Tree, path: string): SubmittedFile[] {
+  if (!new Folders(tree).has([], RAFT_FILE))
+    throw new UsageError(`--replica takes a file, or the folder that has ${RAFT_FILE} in it, but ${path} has none.`);
+  try {
+    const { files } = takeGo(tree, { root: [], raft: [], others: [] });
+    const raft = files.filter(({ name }) => posix.dirname(name) === PACKAGE);
+    if (raft.some(({ text }) => /^func\s+Make\s*\(/m.test(text))) return raft;
+    throw new Refusal(`It has no function Make in a package ${PACKAGE}.`);
+  } catch (error) {
+    throw error instanceof Refusal ? new UsageError(`--replica can't take ${path}. ${error.message}`) : error;
+  }
+}
+
+/** Nothing but the package goes into a submission. */
+function checkImports({ text }: SubmittedFile, path: string): void {
+  for (const token of importsOf(tokensOf(text))) {
+    const imported = importedBy(token.text.slice(1, -1), PACKAGE, undefined);
+    const isOther = imported.kind === "outside" || (imported.kind === "own" && imported.folder !== API_FOLDER);
+    if (isOther || token.text === '"embed"')
+      throw new UsageError(`--replica takes a single package, but ${path} imports ${token.text}.`);
+  }
+}
+
+function movedTo(folder: string, { name, text }: SubmittedFile): SubmittedFile {
+  return { name: `${folder}/${posix.basename(name)}`, text };
+}
+
+/** The services tell the edition, since the student's Raft may be missing or unreadable. */
+function withRaft(
+  files: readonly SubmittedFile[],
+  raft: readonly SubmittedFile[],
+  edition: Edition,
+): SubmittedFile[] | undefined {
+  if (!files.some(({ name }) => name.endsWith(".go"))) return undefined;
+  const folder = raftFolderIn(files);
+  const others = files.filter(({ name }) => posix.dirname(name) !== folder);
+  if (editionOf(raftFolderIn(others) === folder ? others : files) !== edition) return undefined;
+  // The build constraints were met as the package was read, and none may follow the mark.
+  const lent = raft.map(({ name, text }) => ({ name, text: asLent(text.replace(/^\/\/go:build .*/m, "")) }));
+  return [...others, ...lent.map((file) => movedTo(folder, file))].sort(byName);
+}
