@@ -3,7 +3,7 @@
  * so that every process and every machine that gets the files knows this.
  */
 import { folded } from "./file-name";
-import type { SubmittedFile } from "./take";
+import type { SubmittedFile } from "./taken";
 
 /** It stands in the first line, so that all lines keep their numbers. */
 const MARK = "/* raftlab: lent by the course */ ";

@@ -3,11 +3,13 @@ import { posix } from "node:path";
 import type { RoleInterface } from "../../engine/realm/entries";
 import type { SubmittedFile } from "../taken";
 import { KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
-import type { GoTarget } from "./plan";
 import type { GoService } from "./service-table";
 
 /** The first year of each run of editions that have the same packages. */
 export type Edition = 2020 | 2021 | 2025;
+
+/** Raft alone, the key/value service of the editions up to 2024, or a service that has a table. */
+export type GoTarget = "raft" | "kv" | GoService;
 
 export const YEARS: Readonly<Record<Edition, string>> = { 2020: "2020", 2021: "2021 to 2024", 2025: "2025 and 2026" };
 

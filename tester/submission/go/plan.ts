@@ -6,7 +6,7 @@ import type { SubmittedFile } from "../taken";
 import { MINOR_MIN } from "./constraints";
 import { watchedChannels } from "./constructors";
 import { ADDED, CourseFiles, declaredIn, type CoursePackage } from "./course-files";
-import { editionOf, raftFolderIn, type Edition } from "./edition";
+import { editionOf, raftFolderIn, type Edition, type GoTarget } from "./edition";
 import { embedPatternsIn, isEmbedded } from "./embeds";
 import { isCoursePackage, lacksSnapshots } from "./gaps";
 import { lookingFunctions, loopsIn } from "./loops";
@@ -312,9 +312,6 @@ func raftlabPoll(loop int) { raftlabRealm.Poll(&raftlabLoops[loop]) }
 ${standIns.join("\n")}
 `;
 }
-
-/** Raft alone, the key/value service of the editions up to 2024, or a service that has a table. */
-export type GoTarget = "raft" | "kv" | GoService;
 
 export function planOf(files: readonly SubmittedFile[], target: GoTarget, world: GoWorld): GoPlan {
   const planner = new Planner(files, target !== "raft", world);
