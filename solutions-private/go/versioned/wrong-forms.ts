@@ -127,7 +127,7 @@ const OF_THE_REPLICAS: readonly ExplainedForm[] = [
     name: "unregistered-request",
     lab: "4b",
     sin: "The type of a get isn't registered with labgob, so Raft can neither save nor send its entry.",
-    caughtBy: { token: "4b/basic/1", law: "exception" },
+    caughtBy: { token: "4b/basic/1", law: "submission" },
     changes: [replica("\tlabgob.Register(rpc.GetArgs{})\n", "")],
   },
 ];
@@ -155,7 +155,7 @@ const OF_SNAPSHOTS: readonly ExplainedForm[] = [
     name: "only-the-leader-takes-snapshots",
     lab: "4c",
     sin: "Only a leader takes snapshots, so the log of a follower that keeps up grows forever.",
-    caughtBy: { token: "4c/snapshot-size/1", law: "log-size" },
+    caughtBy: { token: "4c/snapshot-size/1", law: "state-size" },
     changes: [rsm("if rsm.maxraftstate != -1", "if _, leads := rsm.rf.GetState(); leads && rsm.maxraftstate != -1")],
   },
 ];
@@ -179,7 +179,7 @@ const OF_MOVES: readonly ExplainedForm[] = [
     name: "map-shared-with-the-log",
     lab: "5a",
     sin: "An install moves the keys out of its request's map, which is still part of Raft's log, so a restart loses them.",
-    caughtBy: { token: "5a/shutdown/1", law: "state-machine-safety" },
+    caughtBy: { token: "5a/shutdown/1", law: "same-command-same-index" },
     changes: [
       group("labgob.Register(shardrpc.InstallShardArgs{})", "labgob.Register(Arrival{})"),
       group(
