@@ -343,7 +343,10 @@ else
       await isReady();
       for (const lab of labNames()) {
         await page.selectOption("#lab", lab);
-        await new KeyboardDriver(page).press("Drive your own code");
+        const driver = new KeyboardDriver(page);
+        await driver.press("Drive your own code");
+        // The starter of Lab 1 has no gap in a constructor, so only an operation reaches one.
+        if (lab === "1a" || lab === "1b") await driver.make("Ask a clerk", "+1 s");
         expect([lab, await page.innerText("#verdict")]).toEqual([
           lab,
           expect.stringMatching(/^You still have to write/),

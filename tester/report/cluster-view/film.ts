@@ -117,7 +117,9 @@ export class Film {
     for (const event of events) {
       const first = next;
       while (next < states.length && states[next].n <= event.n) next++;
-      this.take(event, states.slice(first, next));
+      // Clerks are inspected too, but only servers have a state in the picture.
+      const told = states.slice(first, next).filter(({ server }) => server < this.servers);
+      this.take(event, told);
     }
     return this;
   }

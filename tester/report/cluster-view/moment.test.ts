@@ -33,6 +33,13 @@ test("a leader without a majority is cut off, and one that lost a single link is
   expect([isOpen(0, 1), isOpen(1, 0)]).toEqual([false, true]);
 });
 
+test("a clerk that was inspected is no server", () => {
+  const run = new Run(3);
+  const n = run.add({ kind: "boot", server: 3, incarnation: 1 });
+  const film = Film.of(run.events, [{ n, server: 3, fields: "{}" }]);
+  expect(at(film).servers.map(({ id }) => id)).toEqual([0, 1, 2]);
+});
+
 test("a message travels for as long as it takes to see it, and a held one waits", () => {
   const run = new Run();
   const call = run.send(0, 1, "Raft.requestVote", { term: 1 });
