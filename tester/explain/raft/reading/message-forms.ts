@@ -1,6 +1,6 @@
 /** Tells apart what the messages of one method ask for, where a program sends several kinds by the same method. */
 import { groupBy } from "../../../base/group-by";
-import type { EventOf } from "../../../engine/trace/event";
+import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import { isInteger, nameAt, scalarsIn, valueAt } from "./json";
 
 /** A message may have an envelope that says its kind. */
@@ -15,8 +15,13 @@ export const KIND = /type|kind|method|procedure|action|rpc/i;
 export class Forms {
   private readonly paths = new Map<string, readonly string[]>();
 
-  constructor(sends: readonly { send: EventOf<"send">; root: unknown }[]) {
-    for (const [method, own] of groupBy(sends, ({ send }) => send.method)) this.paths.set(method, kindPaths(own));
+  constructor(sends: readonly { send: EventOf<"send">; root: unknown }[], events: readonly TraceEvent[]) {
+    // A short snapshot looks like a word, but names no kind.
+    const snapshots = new Set<unknown>(events.flatMap((event) => ("snapshot" in event ? (event.snapshot ?? []) : [])));
+    for (const [method, own] of groupBy(sends, ({ send }) => send.method)) {
+      const holdsSnapshot = (path: string): boolean => own.some(({ root }) => snapshots.has(valueAt(root, path)));
+      this.paths.set(method, kindPaths(own, holdsSnapshot));
+    }
   }
 
   /** The method, and the kind where there are several. */
@@ -30,7 +35,10 @@ export class Forms {
  * Words in every message, of few values, or numbers that stand for them. A word that never changes between two servers may
  * be the name of either: then its own name must say that it is a kind.
  */
-function kindPaths(sends: readonly { send: EventOf<"send">; root: unknown }[]): string[] {
+function kindPaths(
+  sends: readonly { send: EventOf<"send">; root: unknown }[],
+  isData: (path: string) => boolean,
+): string[] {
   const paths = [...scalarsIn(sends[0].root, "", DEPTH).keys()];
   const changing = paths.filter((path) => {
     const values = new Set<unknown>();
@@ -46,5 +54,5 @@ function kindPaths(sends: readonly { send: EventOf<"send">; root: unknown }[]): 
     }
     return isChanged || (values.size > 1 && KIND.test(nameAt(path)));
   });
-  return changing.filter((path, i) => i === 0 || KIND.test(nameAt(path)));
+  return changing.filter((path) => !isData(path)).filter((path, i) => i === 0 || KIND.test(nameAt(path)));
 }

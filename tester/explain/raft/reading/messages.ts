@@ -28,7 +28,7 @@ export class Messages {
     read: (state: string) => Saved | undefined,
   ) {
     const samples = samplesOf(events, servers, read);
-    const forms = new Forms(samples);
+    const forms = new Forms(samples, events);
     const byForm = groupBy(samples, ({ send, root }) => forms.formOf(send.method, root));
     for (const [form, own] of byForm) {
       for (const { send } of own) this.forms.set(send.call, form);

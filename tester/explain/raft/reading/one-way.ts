@@ -69,7 +69,7 @@ function answersIn(
 ): { answered: ReadonlyMap<number, number>; formOf: (call: number) => string } {
   const sends = events.filter((event): event is EventOf<"send"> => event.kind === "send" && event.server < servers);
   const samples = sends.map((send) => ({ send, root: parseJson(send.args) }));
-  const forms = new Forms(samples);
+  const forms = new Forms(samples, events);
   const known = new Map(samples.map(({ send, root }) => [send.call, forms.formOf(send.method, root)]));
   const formOf = (call: number): string => known.get(call) ?? "";
   const answers = turnsOf(events).flatMap((item) => (isTurn(item) && item.server < servers ? answersOf(item) : []));

@@ -3,6 +3,7 @@ import type { TraceEvent } from "../../../engine/trace/event";
 import { brokenRules } from "../diagnose";
 import { TraceBuilder } from "../trace-builder.fixture";
 import { World } from "../world";
+import { readingsOf } from "./readings";
 
 /** A candidate asks some others, who answer so, and is elected. */
 function elect(stage: TraceBuilder, candidate: number, term: number, replies: ReadonlyMap<number, object>): void {
@@ -385,4 +386,16 @@ test("in a run of one term, it is the number that all requests have", () => {
     { kind: "vote", term: 1 },
     { kind: "heartbeat", term: 1 },
   ]);
+});
+
+test("a short snapshot isn't the kind of its message", () => {
+  const stage = new TraceBuilder();
+  stage.state(2, 1, "leader");
+  const calls = [10, 20].map((index) => {
+    const snapshot = `up to ${index}`;
+    stage.record({ kind: "snapshot", server: 2, index, snapshot });
+    return stage.send(2, 0, "Raft.installSnapshot", [1, 2, index, 1, snapshot]);
+  });
+  const { messages } = readingsOf(stage.events, 3);
+  expect(calls.map((call) => messages.formOf(call))).toEqual(["Raft.installSnapshot", "Raft.installSnapshot"]);
 });
