@@ -12,7 +12,7 @@ jest.setTimeout(240_000);
 /** A wrong program, a test that it fails, and the rule that its diagnosis names. */
 const WRONG = [
   ["two-votes-a-term", "2a/duelling-candidates", "a server votes for at most one candidate in a term"],
-  ["always-truncate", "2b/late-append-entries", "without a conflict nothing is removed: a late message must not"],
+  ["always-truncate", "2b/late-append-entries", "a follower removes nothing unless there is a conflict"],
 ] as const;
 const TESTS = WRONG.map(([, test]) => test).join(",");
 
@@ -53,9 +53,10 @@ test.each(WRONG)(
     for (const part of [`  Broken first: ${rule}`, "  How it came to it:", "  Read again: labs/"])
       expect(message).toContain(part);
     const impl = ["--impl", join(folder, "class", name)];
-    const { stdout } = await raftlab(["test", test, "--seeds", "1..2", "--no-shrink", ...impl]);
+    const { stdout } = await raftlab(["test", test, "--seeds", "1..2", "--no-shrink", "--all", ...impl]);
     const said = message.slice(0, message.indexOf("\n  Replay:"));
-    expect(stdout).toContain(said);
+    // Only a terminal shows the lines that ran.
+    expect(stdout.replace(/\n {2}This ran in .*(\n.+)*/g, "")).toContain(said);
   },
 );
 
@@ -68,11 +69,13 @@ test("with other jobs and sandboxes the same bytes, timelines included", async (
 
 test("killed while it draws, it leaves no half page under a page's name, and the next one draws what is missing", async () => {
   await raftlab(argsFor("killed", "--timelines", "none"));
+  // The folder remembers "none".
+  const drawing = argsFor("killed", "--timelines", "first");
   for (const ms of [900, 1_300, 1_700, 2_100]) {
-    await killedAfter(ms, argsFor("killed"));
+    await killedAfter(ms, drawing);
     const whole = timelinesIn("two");
     for (const [file, page] of timelinesIn("killed")) if (file.endsWith(".html")) expect(page).toBe(whole.get(file));
   }
-  expect((await raftlab(argsFor("killed"))).code).toBe(0);
+  expect((await raftlab(drawing)).code).toBe(0);
   expect(timelinesIn("killed")).toEqual(timelinesIn("two"));
 });
