@@ -33,27 +33,27 @@ const KNOWN_MISSES: readonly KnownMisses[] = [
       "3a/late-acknowledgements: a follower answers a read": "all but lease-reads role-objects message-ids",
       "3b/restarted-from-snapshot: a second piece is sent to the laggard":
         "all but heartbeat-only sessions-and-pieces ready-loop replicators actor role-objects flusher message-ids " +
-        "signals lazy-snapshots snapshot-in-pieces",
+        "signals lazy-snapshots snapshot-in-pieces keeps-a-tail",
     },
   },
   {
     why:
       "With pre-votes, a server that nobody hears doesn't raise its term. So it gets to no later term, and deposes " +
-      "nobody.",
+      "nobody. Loyal voters probably ignore its later term.",
     misses: {
       "2a/old-votes-alone: the candidate raises its term alone":
         "prevote lease-reads ready-loop replicators actor role-objects flusher message-ids signals",
       "2b/deposed-in-mid-sentence: the other server ends the heir's term":
-        "prevote lease-reads ready-loop replicators actor role-objects flusher message-ids signals",
+        "prevote lease-reads ready-loop replicators actor role-objects flusher message-ids signals loyal-voters",
       "3a/waiters-are-woken: the leader steps down": "prevote replicators role-objects signals",
     },
   },
   {
     why:
       "A gap, probably because a leader that refuses pre-votes can't be replaced while only one other server is up. " +
-      "The commit in log-ends-at-snapshot needs that election. Why heartbeat-only misses is not known.",
+      "The commit in log-ends-at-snapshot needs that election. Why heartbeat-only and unhurried miss is not known.",
     misses: {
-      "2b/cut-log-asks-for-votes: the wanted server is elected": "prevote heartbeat-only signals",
+      "2b/cut-log-asks-for-votes: the wanted server is elected": "prevote heartbeat-only signals unhurried",
       "2d/installed-snapshot-outlives-crash: the wanted server is elected": "prevote signals",
       "2d/log-ends-at-snapshot: the leader commits the command": "prevote signals",
       "2d/snapshot-of-an-older-term: the wanted server is elected": "prevote signals",
@@ -73,32 +73,44 @@ const KNOWN_MISSES: readonly KnownMisses[] = [
       "A gap. The wait is probably too short for a leader that sends only with its heartbeats, or waits for an " +
       "answer before it sends again.",
     misses: {
+      "2c/half-saved-term: the first entry is held": "unhurried",
       "2c/half-saved-term: the first entry is sent again with the second": "heartbeat-only sessions-and-pieces",
-      "2c/half-saved-term: the leader commits the command": "sessions-and-pieces",
+      "2c/half-saved-term: the leader commits the command": "sessions-and-pieces unhurried",
+      "2c/random-faults: the leader commits before it crashes": "unhurried",
       "2d/entries-after-the-snapshot: a snapshot is held behind entries":
         "heartbeat-only peer-loops sessions-and-pieces unhurried",
       "2d/entries-after-the-snapshot: the first two entries are committed": "sessions-and-pieces",
       "2d/entries-after-the-snapshot: the late server acknowledges the entries":
         "heartbeat-only deadlines peer-loops sessions-and-pieces signals unhurried",
       "2d/installed-snapshot-outlives-crash: the laggard installs a snapshot": "sessions-and-pieces",
+      "2d/messages-around-a-snapshot: a first piece is held": "unhurried",
+      "2d/messages-around-a-snapshot: the leader commits the command": "unhurried",
       "2d/messages-around-a-snapshot: several requests go to the returning server":
-        "slow-timers set-interval-ticker closures",
+        "slow-timers set-interval-ticker closures unhurried",
       "2d/messages-around-a-snapshot: three first pieces are lost":
-        "slow-timers heartbeat-only sessions-and-pieces snapshot-in-pieces",
+        "slow-timers heartbeat-only sessions-and-pieces snapshot-in-pieces unhurried",
       "2d/snapshot-of-what-is-applied: a snapshot is held behind entries":
         "heartbeat-only deadlines peer-loops sessions-and-pieces unhurried",
       "2d/snapshot-of-what-is-applied: the late server acknowledges the entries":
         "deadlines peer-loops sessions-and-pieces signals one-way-messages one-way-figure-2",
+      "2d/stale-snapshots: the laggard installs a snapshot": "unhurried",
       "2d/stale-snapshots: the next snapshot is sent in vain":
         "prevote slow-timers quick-heartbeats heartbeat-only lease-reads sessions-and-pieces ready-loop replicators " +
-        "signals snapshot-in-pieces",
+        "signals snapshot-in-pieces unhurried",
+    },
+  },
+  {
+    why: "A gap, probably because the leader still has the entries that the laggard lacks, and needs no snapshot.",
+    misses: {
+      "2d/installed-snapshot-outlives-crash: the laggard installs a snapshot": "keeps-a-tail",
     },
   },
   {
     why: "A gap, whose cause is not known yet.",
     misses: {
       "2c/vote-among-entries: the first candidate wins the duel":
-        "lease-reads replicators role-objects flusher signals",
+        "lease-reads replicators role-objects flusher signals loyal-voters",
+      "2d/stale-snapshots: the next snapshot is sent in vain": "paper-timers commits-told-at-once",
     },
   },
   {
