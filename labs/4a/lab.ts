@@ -69,7 +69,10 @@ export default lab({
   scopes: {
     "go-labs": {
       servers: GO_LABS_SERVERS,
-      beyond: { "lone-server": BEYOND.loneServer, shutdown: BEYOND.kill },
+      beyond: {
+        "lone-server": BEYOND.loneServer,
+        shutdown: "the edition of 2026 has no Kill, and that of 2025 only asks that submits return after it.",
+      },
     },
   },
 });

@@ -1,7 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { ALL_SHARDS } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { IN_FLIGHT_MS, STEER_MS } from "../../shared/sharded/stories";
+import { changeOnceMore, IN_FLIGHT_MS, STEER_MS } from "../../shared/sharded/stories";
 
 /**
  * Two controllers write to the store at the same moment, each for its own change. Neither gets a reply to its first
@@ -36,6 +36,7 @@ export default scenario(
       await store.answered(...both);
       for (const key of store.keys) await store.write(key);
     }
+    if (cluster.hasOwnMessages) await changeOnceMore(store, shards);
     await store.readAll();
   },
 );

@@ -21,6 +21,9 @@ const GROUP_SIZE = 3;
 /** The operations of a controller that may publish a configuration. */
 const CHANGES = ["initConfig", "changeConfigTo", "initController"];
 
+/** A controller may number its attempts. After so many different requests, a further one no longer counts as progress. */
+const OWN_STEPS_MAX = 500;
+
 /** Longer than any run. */
 const FOREVER_MS = 4_000_000;
 
@@ -46,6 +49,8 @@ export class Deployment {
   private readonly off = new Set<string>();
   /** The steps of moves that were answered with OK. */
   private readonly steps = new Set<string>();
+  /** The clients that were asked for a change. */
+  private readonly changers = new Set<NodeId>();
   private operations = 0;
   /** Queries the configuration if the program has messages of its own, because the tester can't read it from these. */
   private observer: Clerk | undefined;
@@ -114,6 +119,7 @@ export class Deployment {
 
   /** Begins an operation, and demands nothing. */
   async begin<Result = Json>(client: Clerk, op: string, ...args: Json[]): Promise<Result> {
+    if (CHANGES.includes(op)) this.changers.add(client.id);
     const result = await client.ask<Result>(op, ...args);
     this.operations++;
     this.isOutdated ||= CHANGES.includes(op);
@@ -131,10 +137,10 @@ export class Deployment {
     await this.stage.cluster.waitUpTo(1, () => false);
     if (!this.isOutdated || observer.open !== undefined) return;
     this.isOutdated = false;
-    const queried = observer.ask<Config>("query");
+    const queried = observer.ask<Config | null>("query");
     await this.demandAnswers([observer]);
     const config = await queried;
-    if (config.num > this.config.num) this.config = config;
+    if ((config?.num ?? 0) > this.config.num) this.config = config!;
   }
 
   private demandAnswers(clients: readonly Clerk[]): Promise<void> {
@@ -243,7 +249,7 @@ export class Deployment {
       for (; read < seen.length; read++) {
         const message = seen[read];
         if (message.part === "request") requests.set(message.call, message);
-        else if (requests.has(message.call) && bodyOf(message).status === "OK") this.note(requests.get(message.call)!);
+        else if (requests.has(message.call)) this.note(requests.get(message.call)!, message);
       }
       return this.config;
     };
@@ -257,12 +263,19 @@ export class Deployment {
     }
   }
 
-  /** Notes a request that was answered with OK. The laws have seen it before. */
-  private note(request: Message): void {
+  /** The tester may not be able to read a step of such a program. So each new request of a controller to a group counts as one. */
+  private noteOwn({ from, to, method, text }: Message): void {
+    if (!this.changers.has(from) || to === this.storeServer || this.steps.size >= OWN_STEPS_MAX) return;
+    this.steps.add(`${method} ${text}`);
+  }
+
+  /** Notes a request that was answered. The laws have seen it before. */
+  private note(request: Message, reply: Message): void {
+    if (this.stage.cluster.hasOwnMessages) return this.noteOwn(request);
+    if (bodyOf(reply).status !== "OK") return;
     const { key, value, shard, num } = bodyOf(request);
     if (request.method.endsWith("Shard")) this.steps.add(JSON.stringify([request.method, shard, num]));
-    const isPublishing = request.method === "Store.put" && key === CONFIG_KEY && !this.stage.cluster.hasOwnMessages;
-    const config = isPublishing ? parsed(value) : undefined;
+    const config = request.method === "Store.put" && key === CONFIG_KEY ? parsed(value) : undefined;
     if (config?.num === this.config.num + 1 && Array.isArray(config.shards))
       this.config = { num: config.num, shards: config.shards, groups: config.groups! };
   }

@@ -18,7 +18,8 @@ const resultOf = ({ result }: Operation): Config => result as Config;
 function lineOf({ run }: History, operation: Operation): Line {
   const { client, op, args, began, ended } = operation;
   const given = args.length > 0 ? ` with number ${numberOf(operation)}` : "";
-  const found = op === "query" && ended ? ` configuration ${show(fieldsOf(operation.result).num)}` : "";
+  const { num } = fieldsOf(operation.result);
+  const found = op === "query" && ended ? (num === undefined ? " nothing" : ` configuration ${show(num)}`) : "";
   return { ...(ended ?? began), text: `${run.nameOf(client)}'s ${op}${given} ${ended ? "returns" : "begins"}${found}` };
 }
 
@@ -108,7 +109,7 @@ export function queriesShowChanges(history: History): Watcher {
     ended(operation) {
       if (isChange(operation)) owed.push({ operation, num: duties.owedBy(operation) });
       if (operation.op !== "query") return undefined;
-      const { num } = resultOf(operation);
+      const { num } = fieldsOf(operation.result) as Config;
       const unmet = owed.find((each) => each.num > num && each.operation.ended!.n < operation.began.n);
       if (unmet === undefined) return undefined;
       const { client, op } = unmet.operation;

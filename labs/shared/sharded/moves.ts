@@ -176,6 +176,7 @@ function lastQueried({ operations }: History): Config | undefined {
 export const whereabouts: Whereabouts = (history, key) => {
   const moves = movesIn(history);
   const [shard, config] = [shardOf(key), history.run.hasOwnMessages ? lastQueried(history) : moves.published()];
-  const owner = config === undefined ? "" : `, which configuration ${config.num} gives to ${config.shards[shard]}`;
+  const which = history.run.hasOwnMessages ? "the last queried configuration" : "configuration";
+  const owner = config === undefined ? "" : `, which ${which} ${config.num} gives to ${config.shards[shard]}`;
   return { sentence: ` The key is in shard ${shard}${owner}.`, lines: moves.story(shard) };
 };

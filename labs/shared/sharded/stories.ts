@@ -90,9 +90,15 @@ export async function lateSteps(
   const [shard, atFirst, atSecond] = cluster.dice.sample(ALL_SHARDS, 3);
   await store.change(store.moving({ [atSecond]: "G2" }));
   await store.write(keyIn(shard));
+  // A program with messages of its own may have other names for the steps.
+  const isUnknownStep = ({ from, to, method }: Message): boolean =>
+    cluster.hasOwnMessages &&
+    from === store.controller.id &&
+    to !== store.storeServer &&
+    !Object.values(METHODS).includes(method);
   const { seen } = cluster.capture({
     part: "request",
-    where: ({ method }) => verbs.some((verb) => METHODS[verb] === method),
+    where: (request) => verbs.some((verb) => METHODS[verb] === request.method) || isUnknownStep(request),
   });
   for (const owner of ["G2", FIRST_GROUP, "G2"]) {
     const older = [...seen];
@@ -235,8 +241,14 @@ export async function rivals(stage: ScenarioContext, count: number, rounds: numb
   await withTraffic(store, { clerks: 2, shards, thinkMs: cluster.isLossy ? 300 : 30 }, () =>
     store.finish(Promise.all(controllers.map(compete)), controllers),
   );
-  await store.change(store.shuffling(shards));
+  await changeOnceMore(store, shards);
   await store.readAll();
+}
+
+/** After rivals, a change must still work. In a program with messages of its own, only the newest controller owes that. */
+export async function changeOnceMore(store: Deployment, shards: readonly number[]): Promise<void> {
+  if (store.stage.cluster.hasOwnMessages) await store.newController();
+  await store.change(store.shuffling(shards));
 }
 
 /** Demands that these controllers return, and meanwhile loses the reply to every write that the store accepts. */

@@ -4,16 +4,19 @@ import type { Clerk, Cluster, Hold, Message } from "raftlab/kit";
 /** A story waits so long for a client to do its part. */
 export const STEER_MS = 5_000;
 
-const isPut = ({ method }: Message): boolean => method.endsWith(".put");
+/** A program with messages of its own may have another name for its put. Then any call counts that isn't named like a read. */
+function isPut({ hasOwnMessages }: Cluster, { method }: Message): boolean {
+  return hasOwnMessages ? !/get|read|query|fetch|look/i.test(method) : method.endsWith(".put");
+}
 
 /** Holds the client's puts before they reach a server. `begin` makes it send one. */
 export function holdRequest(cluster: Cluster, { id }: Clerk, begin: () => unknown): Promise<Hold> {
-  return caught(cluster, cluster.hold({ from: id, where: isPut }), begin);
+  return caught(cluster, cluster.hold({ from: id, where: (request) => isPut(cluster, request) }), begin);
 }
 
 /** Holds the replies to the client's puts, apart from "wrong leader". `begin` makes it send one. */
 export function holdReply(cluster: Cluster, { id }: Clerk, begin: () => unknown): Promise<Hold> {
-  const where = (reply: Message): boolean => isPut(reply) && !reply.text.includes("ErrWrongLeader");
+  const where = (reply: Message): boolean => isPut(cluster, reply) && !reply.text.includes("ErrWrongLeader");
   return caught(cluster, cluster.hold({ to: id, where }), begin);
 }
 

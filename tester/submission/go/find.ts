@@ -166,7 +166,8 @@ export function placeOfGo(tree: Tree): Place | undefined {
 /** A package may import those beside it. But a draft that somebody names is run alone, and not the real package for it. */
 export function moduleAround(folder: string): string | undefined {
   const service = SERVICE_FOLDERS.find((name) => resolve(folder).split(sep).join("/").endsWith(`/${name}`));
-  if (service !== undefined) return join(folder, ...service.split("/").map(() => ".."));
+  const isPackage = (): boolean => new Folders(new FolderTree(folder)).items([]).some(({ name }) => isSourceName(name));
+  if (service !== undefined && isPackage()) return join(folder, ...service.split("/").map(() => ".."));
   const parent = join(folder, "..");
   const isInModule = [GO_MOD, "labrpc"].some((name) => existsSync(join(parent, name)));
   if (!isInModule || !existsSync(join(folder, RAFT_FILE))) return undefined;

@@ -57,12 +57,14 @@ class GoTaking {
 
   /** A package that goes beyond a limit is left out whole, so that the other labs keep their grades. */
   private takeService(folder: string): void {
-    const count = this.files.length;
+    const [count, seen] = [this.files.length, new Set(this.seen)];
     try {
       this.takePackage(folder);
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       this.files.length = count;
+      // Another lab may need one of the packages that it has imported.
+      for (const each of this.seen) if (!seen.has(each) && each !== folder) this.seen.delete(each);
       this.notes.push(`The package ${folder} is left out. ${error.message}`);
     }
   }

@@ -55,9 +55,12 @@ export async function buildGo(
   const files = taken.filter((file) => !file.name.endsWith(".go") || isIncluded(file.text, go.minor));
   const found = targetOf(order.role, editionOf(files));
   if ("gap" in found) throw new KitGap(found.gap);
-  const whole = await buildTarget(files, found.target, order, workshop);
   const needed = typeof found.target === "string" ? undefined : withoutOptional(found.target);
-  return whole.ok || needed === undefined ? whole : buildTarget(files, needed, order, workshop);
+  if (needed === undefined) return buildTarget(files, found.target, order, workshop);
+  const whole = await buildTarget(files, found.target, order, workshop).catch((error: unknown) => {
+    if (!(error instanceof KitGap)) throw error;
+  });
+  return whole?.ok ? whole : buildTarget(files, needed, order, workshop);
 }
 
 async function buildTarget(
