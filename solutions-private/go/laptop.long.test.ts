@@ -20,8 +20,12 @@ withGo("a gap in the kit gives no grade, and an error of the student's gives 0",
     writeForm(using("nothing"), join(submissions, "typo"));
     await raftlab(["grade", submissions, "--out", grades, "--labs", "3a", "--seeds", "1", "--jobs", "1"]);
     const graded = JSON.parse(readFileSync(join(grades, "grades.json"), "utf8")) as { grades: { labs: unknown[] }[] };
-    const gap = { status: "fault", because: expect.stringContaining("That is a gap in the kit") as string };
-    expect(graded.grades.map(({ labs }) => labs[0])).toMatchObject([gap, gap, { status: "rejected" }]);
+    const gap = (words: string) => ({ status: "fault", because: expect.stringContaining(words) as string });
+    expect(graded.grades.map(({ labs }) => labs[0])).toMatchObject([
+      gap("That is a gap in the kit"),
+      gap("only in the editions up to 2024"),
+      { status: "rejected" },
+    ]);
   }),
 );
 

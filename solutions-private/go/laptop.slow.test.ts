@@ -81,8 +81,8 @@ withGo("the edition of 2020 has no grade in Lab 2D", async () => {
     older.filter(({ name }) => name.startsWith("raft/")),
     folder,
   );
-  const { code, stdout } = await raftlab(["test", "2d", "--impl", folder, "--jobs", "1"]);
-  expect([code, stdout.replace(/\s+/g, " ")]).toEqual([
+  const { code, stderr } = await raftlab(["test", "2d", "--impl", folder, "--jobs", "1"]);
+  expect([code, stderr.replace(/\s+/g, " ")]).toEqual([
     3,
     expect.stringContaining("can't take Lab 2D in the edition of 2020"),
   ]);

@@ -1,5 +1,6 @@
 /** Helps a student in another language, whose course counts the labs in its own way and may lack some of ours. */
 import { existsSync, realpathSync } from "node:fs";
+import { KitGap } from "../base/fault";
 import { UsageError } from "../base/usage-error";
 import { gapOfEdition } from "../course/editions";
 import { labNames } from "../course/registry";
@@ -29,6 +30,7 @@ function partsCalled(word: string, nameOf: (lab: string) => string | undefined):
 /**
  * Stops a command that names a lab which the edition can't take at all.
  * @throws UsageError that names the command for the course's lab of that number, if there is one
+ * @throws KitGap otherwise
  */
 export function checkLabsTaken(what: readonly string[], impl: string, edition: CourseEdition): void {
   for (const word of what.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.split("/")[0].trim())) {
@@ -40,6 +42,6 @@ export function checkLabsTaken(what: readonly string[], impl: string, edition: C
       throw new UsageError(
         `Your course's Lab ${word.toUpperCase()} is Lab ${here.toUpperCase()} here. Run: make test-${here} IMPL=${quoted(impl)}`,
       );
-    if (gaps[0] !== undefined) throw new UsageError(gaps[0]);
+    if (gaps[0] !== undefined) throw new KitGap(gaps[0]);
   }
 }

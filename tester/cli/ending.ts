@@ -1,5 +1,6 @@
 /** How a command ends: whatever goes wrong is one sentence and an exit code, and nothing of it stays behind. */
 import { CommanderError } from "commander";
+import { KitGap } from "../base/fault";
 import { machineSentence, systemCode } from "../base/machine-error";
 import { EXIT } from "../run/outcome";
 import { line, shown, type Shown } from "../base/text/shown";
@@ -14,7 +15,7 @@ export function explain(error: unknown): number {
     sayAside(line`raftlab: ${shown(error.message)}`);
     return EXIT.fail;
   }
-  const sentence = machineSentence(error);
+  const sentence = error instanceof KitGap ? error.message : machineSentence(error);
   sayAside(
     sentence === undefined
       ? line`tester: an error in raftlab, not in your code: ${shown(textOf(error))}`
