@@ -1,0 +1,42 @@
+/** Some scenarios treat a program with messages of its own differently. Programs in TypeScript play that part here, so Go isn't needed. */
+import { findScenario, labPart } from "../../../tester/course/registry";
+import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import type { Violation } from "../../../tester/run/outcome";
+import { runOnce } from "../../../tester/run/run";
+import { buildProgram } from "../../programs/build";
+import type { Change } from "../../programs/change";
+import { electiveBank } from "../../programs/versioned/bank";
+import { inFile } from "../../programs/versioned/program";
+
+const changesOf = (name: string): readonly Change[] => electiveBank.mutants.find((each) => each.name === name)!.changes;
+
+/** Returns what the changed reference breaks, or undefined if it passes. */
+async function violationIn(
+  test: string,
+  changes: readonly Change[],
+  hasOwnMessages?: true,
+): Promise<Violation | undefined> {
+  const [lab, name] = test.split("/");
+  const program = await buildProgram({ name, isElective: true, changes }, labPart(lab).role);
+  const { outcome } = await runOnce(new LoadedProgram({ ...program, hasOwnMessages }), findScenario(lab, name)!, 1, "");
+  expect(outcome.verdict).toBe(outcome.violation === undefined ? "pass" : "fail");
+  return outcome.violation;
+}
+
+test.each([
+  ["publish under another key", "5a/join", inFile("shards.ts", 'CONFIG_KEY = "config"', 'CONFIG_KEY = "mine"')],
+  ["take snapshots without a limit", "5a/shutdown", inFile("rsm.ts", "this.maxRaftState !== -1 && ", "")],
+])("only such a program may %s", async (_, test, change) => {
+  expect(await violationIn(test, [change])).toBeDefined();
+  expect(await violationIn(test, [change], true)).toBeUndefined();
+});
+
+test("its submits must return at a deposed leader", async () => {
+  const violation = await violationIn("4a/leader-partition", changesOf("submit-watches-only-its-index"), true);
+  expect(violation?.title).toBe("A deposed leader ends its submits");
+});
+
+test("a failure doesn't say that a group has deleted what it has refused to", async () => {
+  const violation = await violationIn("5a/delete", changesOf("delete-is-stale"), true);
+  expect(violation?.expected).toMatch(/because configuration 2 gives shards 1 to 6 to G2$/);
+});
