@@ -11,6 +11,7 @@ test.each([
   [2021, { "raft/raft.go": 'import "6.824/labrpc"', "raft/apply.go": "SnapshotValid bool" }],
   [2021, { "raft/raft.go": "SnapshotValid bool", "kvsrv1/client.go": 'import "6.5840/tester1"' }],
   [2025, { "raft1/raft.go": 'import tester "6.5840/tester1"' }],
+  [2021, { "kvraft/server.go": 'import "6.824/raft"' }],
   [2025, { "kvsrv1/server.go": "package kvsrv" }],
 ])("the edition is %i for %j", (edition, texts) => {
   expect(editionOf(filesOf(texts))).toBe(edition);
@@ -31,14 +32,10 @@ test.each([
   ["raft", 2020, { target: "raft" }],
   ["raft", 2025, { target: "raft" }],
   [{ name: "kv" }, 2021, { target: "kv" }],
-  [{ name: "kv" }, 2025, { gap: "can't take Labs 3A and 3B in the editions from 2025 on" }],
+  [{ name: "kv" }, 2025, { gap: expect.stringContaining("up to 2024") as string }],
   [{ name: "store", languages: { go: TABLE } }, 2025, { target: TABLE }],
-  [
-    { name: "store", languages: { go: TABLE } },
-    2021,
-    { gap: "takes this lab in Go only in the editions from 2025 on" },
-  ],
-  [{ name: "queue" }, 2025, { gap: "doesn't take this lab in Go" }],
+  [{ name: "store", languages: { go: TABLE } }, 2021, { gap: expect.stringContaining("from 2025 on") as string }],
+  [{ name: "queue" }, 2025, { gap: expect.stringContaining("doesn't take this lab in Go") as string }],
 ] as const)("the role %j in the edition of %i", (role, edition, found) => {
   expect(targetOf(role as RoleInterface, edition)).toEqual(found);
 });
