@@ -1,6 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { allCountAlike, increment, strand, submitAt } from "../../shared/counter/stories";
 
+/** So many submits wait at the leader that is cut off. */
 const SUBMITS = 20;
 
 /** No law limits the wait of a program with messages of its own. Its course allows 1 s here, and a timeout may add to that. */
