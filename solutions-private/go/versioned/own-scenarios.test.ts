@@ -1,7 +1,7 @@
 /** Some scenarios treat a program with messages of its own differently. Programs in TypeScript play that part here, so Go isn't needed. */
 import { findScenario, labPart } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
-import type { Violation } from "../../../tester/run/outcome";
+import type { RunOutcome } from "../../../tester/run/outcome";
 import { runOnce } from "../../../tester/run/run";
 import { buildProgram } from "../../programs/build";
 import type { Change } from "../../programs/change";
@@ -15,7 +15,7 @@ async function violationIn(
   test: string,
   changes: readonly Change[],
   hasOwnMessages?: true,
-): Promise<Violation | undefined> {
+): Promise<RunOutcome["violation"]> {
   const [lab, name] = test.split("/");
   const program = await buildProgram({ name, isElective: true, changes }, labPart(lab).role);
   const { outcome } = await runOnce(new LoadedProgram({ ...program, hasOwnMessages }), findScenario(lab, name)!, 1, "");
