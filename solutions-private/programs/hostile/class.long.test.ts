@@ -1,5 +1,6 @@
 /** The whole zoo in one class, and what it costs the others. */
 import { readFileSync } from "node:fs";
+import { newSalt } from "../../../tester/grade/salt";
 import { RUN_CPU_LIMIT_MS } from "../../../tester/run/limits";
 import { GradedClass, NEIGHBOURS, SANDBOX } from "./graded-class";
 import { beasts, folderOf, type Beast } from "./zoo";
@@ -7,12 +8,14 @@ import { beasts, folderOf, type Beast } from "./zoo";
 jest.setTimeout(3_600_000);
 
 const FEW = ["--labs", "2a/lone-server", "--seeds", "3"];
+/** Classes are compared, so they need the same hidden seeds. */
+const SALT = newSalt();
 
 const classes: GradedClass[] = [];
 afterAll(() => classes.forEach((each) => each.remove()));
 
 function classWith(guests: readonly Beast[]): GradedClass {
-  const made = new GradedClass();
+  const made = new GradedClass(SALT);
   classes.push(made);
   made.addNeighbours();
   for (const beast of guests) made.add(beast.name, folderOf(beast));
@@ -37,7 +40,8 @@ test("with every beast among them, a class has the grades that it has without", 
   expect(earned).toEqual([]);
   expect(all.units("grades")).toHaveLength(zoo.length + NEIGHBOURS.length);
   expect(all.surroundings()).toBe(surroundings);
-  expect(all.journal("grades")).not.toContain("ESCAPED");
+  // A failure quotes the line that threw, and that line may hold the alarm that it didn't raise.
+  expect(all.journal("grades").replace(/ \d+ \| .*?\\n/g, "")).not.toContain("ESCAPED");
   expect(all.beside()).toEqual(["class", "grades", "home", "tmp"]);
 });
 

@@ -27,10 +27,9 @@ export class GradedClass {
   readonly submissions = join(this.root, "class");
   private readonly home = join(this.root, "home");
   private readonly temporary = join(this.root, "tmp");
-  /** Draws the hidden seeds. */
-  readonly salt = newSalt();
 
-  constructor() {
+  /** @param salt draws the hidden seeds */
+  constructor(readonly salt = newSalt()) {
     for (const folder of [this.submissions, this.home, this.temporary]) mkdirSync(folder);
   }
 
