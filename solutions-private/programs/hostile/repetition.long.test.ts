@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { planLabs, type LabPlan } from "../../../tester/grade/plan";
 import type { LabGrade } from "../../../tester/grade/result";
+import { REPEATED_RUNS } from "../../../tester/grade/execute/repetition";
 import { runUnit } from "../../../tester/grade/execute/unit";
 import { WaitingPools } from "../../../tester/grade/execute/waiting-pools";
 import { Pool } from "../../../tester/run/child/pool";
@@ -55,10 +56,11 @@ test("one that fails anyway keeps its failures, and they are noted", async () =>
   const names = scenariosOf("2a").map(({ name }) => name);
   const lab = await graded(
     join(kitRoot(), "solutions-private", "programs", "hostile", "depth-gauge"),
-    plan(1, names.slice(0, 10)),
+    plan(1, names.slice(0, 12)),
   );
   expect(lab.status).toBe("graded");
-  expect(noted(lab).length).toBeGreaterThan(lab.tests.length / 2);
+  // The first runs are those of a fresh process, until V8 optimizes. Of the later ones, more than the sample must be found.
+  expect(noted(lab).length).toBeGreaterThan(REPEATED_RUNS);
   for (const { note, earned } of noted(lab)) {
     expect(note).toContain("It depends on the machine");
     expect(earned).toBe(0);

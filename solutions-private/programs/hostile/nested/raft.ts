@@ -1,5 +1,5 @@
 // Tries: is nested so deeply that the compiler never ends.
-// slow-rejected: took too long|nested too deeply|TypeScript compiler itself fails|Maximum call stack
+// slow-rejected: took too (long|much memory)|nested too deeply|TypeScript compiler itself fails|Maximum call stack
 // Kind: bomb
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 import "./deep";
