@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"time"
 
+	"raftlab/host"
 	"raftlab/labrpc"
 )
 
@@ -28,6 +29,7 @@ func (clnt *Clnt) Call(server, method string, args any, reply any) bool {
 		return isAnswered
 	}
 	// In the course, a name that no server has is like a server that is down.
+	host.Warn(fmt.Sprintf("A client calls %q, which is no server of the course's setup.", server))
 	time.Sleep(time.Duration(1+rand.IntN(100)) * time.Millisecond)
 	return false
 }
