@@ -16,6 +16,9 @@ const EVIDENCE = join(kitRoot(), "solutions-private", "evidence", "seeds.json");
 /** The budget of each protocol, in seeds of all its tests. */
 const ROUNDS: Readonly<Record<string, number>> = { raft: 2.3, vr: 2.2, px: 2.4 };
 
+/** The evidence has no fakes. With fewer seeds than these, a fake earns more points than the bank allows. */
+const AT_LEAST: Readonly<Record<string, number>> = { "2c/partitioned-pair-crashes": 6 };
+
 type ByProtocol = Record<string, Evidence>;
 
 export interface SeedsOptions {
@@ -33,7 +36,8 @@ export function storedEvidence(): ByProtocol {
 
 export function tableOf(evidence: ByProtocol): SeedCounts {
   const counts = Object.entries(evidence).map(([protocol, each]) => chooseSeeds(each, ROUNDS[protocol]));
-  return Object.fromEntries(counts.flatMap((each) => Object.entries(each)));
+  const chosen = counts.flatMap((each) => Object.entries(each));
+  return Object.fromEntries(chosen.map(([test, seeds]) => [test, Math.max(seeds, AT_LEAST[test] ?? 0)]));
 }
 
 /** Returns undefined if it was stopped. */
