@@ -84,7 +84,7 @@ export default lab({
         speed: BEYOND.speed,
         "waiters-are-woken": BEYOND.wait,
         "longest-wait": BEYOND.wait,
-        "stale-read": "it lets a client wait at a deposed leader until the partition heals.",
+        "stale-read": BEYOND.deposed,
         "late-acknowledgements": BEYOND.repeats,
         "late-requests": BEYOND.repeats,
         "random-faults": BEYOND.repeats,

@@ -56,6 +56,7 @@ export default lab({
     "go-labs": {
       ...GO_LABS_SERVICE,
       beyond: {
+        "leader-cut-off": BEYOND.deposed,
         "no-leader": "it sets no limit on how often a client asks.",
         lock: "it tests the lock only on the single server.",
         "random-faults": BEYOND.repeats,

@@ -78,6 +78,7 @@ export default lab({
         "late-install": REPEATS,
         "late-delete": REPEATS,
         "late-steps-after-snapshots": REPEATS,
+        "leader-cut-off": BEYOND.deposed,
         kill: BEYOND.kill,
       },
       scenarios: { "old-steps": oldSteps, "old-steps-after-snapshots": oldStepsAfterSnapshots },

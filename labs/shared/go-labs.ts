@@ -14,6 +14,7 @@ export const BEYOND = {
   kill: "it advises that Kill ends your loops, but doesn't demand it.",
   speed: "the edition of 2020 has no limit on speed.",
   repeats: "its network never delivers a client's request twice.",
+  deposed: "it lets a client wait at a deposed leader until the partition heals.",
   wait: "it sets no limit on one client's wait.",
 };
 

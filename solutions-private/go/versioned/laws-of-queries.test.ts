@@ -115,6 +115,6 @@ test("a failure says where the last query has put a key", () => {
   const story = proposed().end(C0).query(FIRST).query(SECOND);
   story.begin(C1, "get", keyIn(4)).end(C1, { status: "OK", value: "made up", version: 1 });
   expect(story.breachOf(versionsAreLinearizable(whereabouts))?.what).toMatch(
-    / The key is in shard 4, which configuration 2 gives to G2\.$/,
+    / The key is in shard 4, which the last queried configuration 2 gives to G2\.$/,
   );
 });

@@ -170,8 +170,9 @@ export class Host implements Nodes {
    */
   async bootClerk(runs?: string): Promise<NodeId> {
     const clerk = this.addClerk();
+    const told = { role: "clerk", me: -1, client: this.clerks.length - 1, maxRaftState: -1, runs };
     if (runs !== undefined || this.options.edits.bootsClerk(clerk.id))
-      await this.bootProcess(clerk, { role: "clerk", me: -1, maxRaftState: -1, runs }, this.options.groups?.[0]);
+      await this.bootProcess(clerk, told, this.options.groups?.[0]);
     return clerk.id;
   }
 

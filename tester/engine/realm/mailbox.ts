@@ -19,6 +19,8 @@ export interface Boot {
   me: number;
   /** In a run with groups: the server's own group, and for a clerk the first one. `first` is the number of its first server. */
   group?: { name: string; first: number; size: number } | undefined;
+  /** A clerk's number among the clerks. */
+  client?: number | undefined;
   /** All groups of the run. */
   groups?: readonly Group[] | undefined;
   /** Which of the service's other servers or other clients this is. */

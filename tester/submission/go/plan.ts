@@ -9,6 +9,7 @@ import { ADDED, CourseFiles, declaredIn, type CoursePackage } from "./course-fil
 import { editionOf, raftFolderIn, type Edition, type GoTarget } from "./edition";
 import { embedPatternsIn, isEmbedded } from "./embeds";
 import { isCoursePackage, lacksSnapshots } from "./gaps";
+import { announcedCounters } from "./id-counters";
 import { lookingFunctions, loopsIn } from "./loops";
 import { COURSE_PREFIX, mainFile, serviceFiles } from "./main-package";
 import { foldersFor, GO_MOD, languageIn } from "./module";
@@ -255,7 +256,8 @@ class Planner {
     const saves = posix.dirname(file) === this.persisterFolder ? persisterChanges(tokens) : [];
     const watches = this.isService && posix.dirname(file) === this.raft ? watchedChannels(tokens) : [];
     const all = [...imports, ...counts, ...begins, ...saves, ...watches, ...namedValues(tokens), ...changes];
-    return changed(source, all) + ending + expectedTypes(tokens, declared);
+    const counters = this.edition === 2025 ? announcedCounters(tokens, declared) : "";
+    return changed(source, all) + ending + expectedTypes(tokens, declared) + counters;
   }
 
   private importChanges(file: string, token: Token): Change[] {
@@ -305,6 +307,7 @@ var _ raftlabRealm.Boot
   return `${head}var raftlabLoops [${loops + 1}]raftlabRealm.Loop
 func raftlabExpect(values ...any) { raftlabRealm.Expect(values) }
 func raftlabWatch(channel any) { raftlabRealm.Watch(channel) }
+func raftlabCounter(pointer any) { raftlabRealm.Counter(pointer) }
 func raftlabBegin() { raftlabRealm.Begin() }
 func raftlabTurn() { raftlabRealm.Turn() }
 func raftlabCompute(loop int) { raftlabRealm.Compute(&raftlabLoops[loop]) }

@@ -64,7 +64,7 @@ export function nodeStep(boot: Boot, service: ServiceInterface): Step {
   const group = all.findIndex(({ servers }) => servers.includes(me));
   const { className } = me < 0 ? (service.otherClients?.[runs ?? ""] ?? service.clerk) : serverOf(runs);
   const node = { class: className, groups, group, me: all[group]?.servers.indexOf(me) ?? -1, limit: maxRaftState };
-  return step("node", [maxRaftState], state, snapshot, JSON.stringify(node));
+  return step("node", [maxRaftState], state, snapshot, JSON.stringify({ ...node, client: boot.client }));
 }
 
 export function stepOf(event: Exclude<EventIn, ["boot", ...unknown[]]>): Step {

@@ -1,6 +1,10 @@
 package realm
 
-import "raftlab/host"
+import (
+	"reflect"
+
+	"raftlab/host"
+)
 
 // The package service sets these two, in a program whose lab has a table.
 var (
@@ -16,6 +20,31 @@ func answer(number int, name, args string) {
 		host.Emit(host.DoneWithValue, number, 0, 0, result, "")
 	} else {
 		host.Emit(host.Done, number, 0, 0, "", "")
+	}
+}
+
+// The globals from which clients take their ids.
+var counters []any
+
+// Counter takes a pointer to such a global. The build calls it when the program starts.
+func Counter(pointer any) {
+	counters = append(counters, pointer)
+}
+
+// SpreadCounters gives the client of this number a million ids of its own.
+func SpreadCounters(client int) {
+	for _, pointer := range counters {
+		counter := reflect.ValueOf(pointer).Elem()
+		if counter.Type().PkgPath() == "sync/atomic" {
+			// Its last field holds the number.
+			field := counter.Field(counter.NumField() - 1)
+			counter = reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem()
+		}
+		if first := int64(client) * 1_000_000; counter.CanInt() {
+			counter.SetInt(counter.Int() + first)
+		} else if counter.CanUint() {
+			counter.SetUint(counter.Uint() + uint64(first))
+		}
 	}
 }
 

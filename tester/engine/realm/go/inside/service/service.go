@@ -21,6 +21,8 @@ type Node struct {
 	Groups []Group
 	// A server's group, its number there, and its maxraftstate. A client's number is -1.
 	Group, Me, Limit int
+	// A client's number among the clients.
+	Client int
 }
 
 // Group is a row of servers of one class.
@@ -52,6 +54,7 @@ func Run(constructors []Constructor, serverArguments func(Node) []any) {
 		case Self.Me >= 0:
 			return offer(Call(constructors[at].Function, serverArguments(Self)...))
 		default:
+			realm.SpreadCounters(Self.Client)
 			client = reflect.ValueOf(Call(constructors[at].Function))
 		}
 		return nil

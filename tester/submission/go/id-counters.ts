@@ -1,0 +1,25 @@
+/**
+ * In the course all clients share one process, so a global counter gives each its own id. Here each client has its own globals.
+ * So the build finds such counters, and each client starts them at another number (inside/realm/node.go).
+ */
+import type { Token } from "./tokens";
+
+const CONSTRUCTOR = /^Make(Clerk|Lock|ShardCtrler)$/;
+
+/** `name++`, `name += 1`, `name.Add(1)` or `atomic.AddInt64(&name, 1)`, with blanks between the tokens. */
+const INCREMENT = /(?<=[^.] )(\w+) (?:\+ ?\+|\+ ?= 1|\. Add \( 1 \))|\. Add(?:Int|Uint)\d+ \( & (\w+) , 1 \)/g;
+
+/**
+ * Returns a line for the end of a file that makes clients, which announces the globals that the file counts up.
+ * @param globals the names at the top level of its package
+ */
+export function announcedCounters(tokens: readonly Token[], globals: ReadonlySet<string>): string {
+  if (!tokens.some(({ text }, i) => CONSTRUCTOR.test(text) && tokens[i - 1]?.text === "func")) return "";
+  const code = tokens.map(({ text }) => (/^["`]/.test(text) ? '""' : text)).join(" ");
+  const counted = [...code.matchAll(INCREMENT)].map(([, plain, atomic]) => plain ?? atomic);
+  // A local variable may have the name of a global function, type or constant.
+  const isVariable = (name: string): boolean =>
+    globals.has(name) && !code.includes(` ${name} : =`) && !code.includes(` ${name} :=`);
+  const names = [...new Set(counted)].filter(isVariable);
+  return names.map((name) => `\nfunc init() { raftlabCounter(&${name}) }\n`).join("");
+}
