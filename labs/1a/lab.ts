@@ -47,6 +47,7 @@ export default lab({
   },
   scopes: {
     "go-labs": {
+      numbers: { 2025: "2" },
       beyond: { "late-messages": BEYOND.repeats },
       scenarios: { "late-messages-asked-once": askedOnce(lateMessages, 12) },
     },

@@ -42,4 +42,5 @@ export default lab({
     "lost-release": lostRelease,
     "long-holder": longHolder,
   },
+  scopes: { "go-labs": { numbers: { 2025: "2" } } },
 });

@@ -78,6 +78,7 @@ export default lab({
   },
   scopes: {
     "go-labs": {
+      numbers: { 2024: "3A", 2025: "3A" },
       servers: GO_LABS_SERVERS,
       beyond: {
         "lone-server": BEYOND.loneServer,

@@ -105,6 +105,7 @@ export default lab({
   },
   scopes: {
     "go-labs": {
+      numbers: { 2024: "3B", 2025: "3B" },
       servers: GO_LABS_SERVERS,
       beyond: {
         "lone-server": BEYOND.loneServer,

@@ -68,6 +68,7 @@ export default lab({
   },
   scopes: {
     "go-labs": {
+      numbers: { 2024: "3C", 2025: "3C" },
       servers: GO_LABS_SERVERS,
       beyond: { "lone-server": BEYOND.loneServer, "two-servers": BEYOND.evenCluster },
     },

@@ -66,6 +66,7 @@ export default lab({
   },
   scopes: {
     "go-labs": {
+      numbers: { 2024: "3D", 2025: "3D" },
       servers: GO_LABS_SERVERS,
       beyond: { "lone-server": BEYOND.loneServer },
     },

@@ -78,6 +78,7 @@ export default lab({
   },
   scopes: {
     "go-labs": {
+      numbers: { 2024: "4A" },
       servers: GO_LABS_SERVERS,
       walksGoBeyond: true,
       beyond: {

@@ -49,6 +49,7 @@ export default lab({
   },
   scopes: {
     "go-labs": {
+      numbers: { 2024: "4B" },
       servers: GO_LABS_SERVERS,
       walksGoBeyond: true,
       beyond: { speed: BEYOND.speed, "crashes-around-saves": BEYOND.repeats, kill: BEYOND.kill },

@@ -2,7 +2,7 @@
 import { existsSync, realpathSync } from "node:fs";
 import { KitGap } from "../base/fault";
 import { UsageError } from "../base/usage-error";
-import { gapOfEdition } from "../course/editions";
+import { gapOfEdition, numbersIn } from "../course/editions";
 import { labNames } from "../course/registry";
 import { collectSubmission, type SubmittedFile } from "../grade/intake/submission";
 import { quoted } from "../report/run-commands";
@@ -36,7 +36,7 @@ export function checkLabsTaken(what: readonly string[], impl: string, edition: C
   for (const word of what.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.split("/")[0].trim())) {
     const gaps = partsCalled(word, (lab) => lab).map((lab) => gapOfEdition(edition, lab));
     if (gaps.includes(undefined)) continue;
-    const meant = partsCalled(word, (lab) => edition.numbers[lab]?.toLowerCase());
+    const meant = partsCalled(word, (lab) => numbersIn(edition)[lab]?.toLowerCase());
     const here = meant.length > 1 ? meant[0].slice(0, -1) : meant.at(0);
     if (here !== undefined)
       throw new UsageError(

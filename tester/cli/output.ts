@@ -29,7 +29,7 @@ import { paintOfOutput, print, sayAside, takeAsides } from "./say";
 import { jsonFile } from "../base/text/json";
 import { rowsOf } from "../report/terminal/rows";
 import { firstGapIn } from "./order/unwritten";
-import { isTakenBy } from "../course/editions";
+import { isTakenBy, numbersIn } from "../course/editions";
 import type { CourseEdition } from "../submission/language";
 import { editionAt } from "./course-numbers";
 import { SuiteOutput } from "./suite-output";
@@ -61,7 +61,7 @@ export function terminalReport(impl: string, choice: ReportChoice, screen?: Scre
     }),
     testCount: (lab) => scenariosOf(lab).length,
     after: (lab) => nextLab(lab, edition),
-    numbers: edition?.numbers,
+    numbers: numbersIn(edition),
     hiddenPoints: pointsElsewhere,
     beyond: (lab) => testsBeyond(lab).map(({ name }) => name),
     isOnline,

@@ -1,6 +1,6 @@
 /** Holds the lab parts against the edition of the course for which a submission in another language was written. */
 import type { CourseEdition } from "../submission/language";
-import { labPart, scenariosOf } from "./registry";
+import { labNames, labPart, scenariosOf } from "./registry";
 import { roleInterface } from "./roles";
 
 /** Returns why the edition can't take a lab part. TypeScript has no edition, and takes all. */
@@ -10,4 +10,12 @@ export function gapOfEdition(edition: CourseEdition | undefined, lab: string): s
 
 export function isTakenBy(edition: CourseEdition | undefined, lab: string): boolean {
   return gapOfEdition(edition, lab) === undefined;
+}
+
+/** Returns the edition's own name for each lab part that has another one here. */
+export function numbersIn(edition: CourseEdition | undefined): Record<string, string | undefined> {
+  if (edition === undefined) return {};
+  const numberOf = (lab: string): string | undefined =>
+    Object.values(labPart(lab).scopes ?? {}).find(({ numbers }) => numbers !== undefined)?.numbers?.[edition.numbering];
+  return Object.fromEntries(labNames().map((lab) => [lab, numberOf(lab)]));
 }

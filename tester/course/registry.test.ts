@@ -61,7 +61,8 @@ test("every scenario that has a file is in a lab part's list, under its file's n
   expect(files.length).toBeGreaterThan(100);
   const unlisted = files.filter((file) => {
     const { default: story } = jest.requireActual<{ default: object }>(join(LABS, file));
-    return !labNames().some((lab) => labPart(lab).scenarios[basename(file, ".ts")] === story);
+    const lists = labNames().flatMap((lab) => [labPart(lab), ...Object.values(labPart(lab).scopes ?? {})]);
+    return !lists.some(({ scenarios }) => scenarios?.[basename(file, ".ts")] === story);
   });
   expect(unlisted).toEqual([]);
 });

@@ -14,6 +14,8 @@ export interface LabScope {
   walksGoBeyond?: boolean;
   /** The tests that demand more than the course does, each with the reason. They have no points, and run only on request. */
   beyond?: Readonly<Record<string, string>>;
+  /** The course's own number for this lab part, where it differs, by the year in which that numbering began. */
+  numbers?: Readonly<Record<number, string>>;
   /** Tests that only this scope has, such as a milder form of one that goes beyond it. */
   scenarios?: Readonly<Record<string, ScenarioDefinition>>;
 }
@@ -27,6 +29,7 @@ const FIELDS = {
     fits: (sizes) => Array.isArray(sizes) && sizes.every(COUNT.fits) && WALKED.some((size) => sizes.includes(size)),
   }),
   walksGoBeyond: optional(FLAG),
+  numbers: optional({ wanted: "an object with a name under each year", fits: isObject }),
   beyond: optional({
     wanted: "an object with a reason under the name of each test",
     fits: (value) => isObject(value) && Object.values(value).every(TITLE.fits),

@@ -103,8 +103,8 @@ interface Inspecting {
 export interface CourseEdition {
   /** `2025 and 2026` */
   years: string;
-  /** The course's own name for each lab part that has another one here: `3A` for `2a`. */
-  numbers: Readonly<Record<string, string | undefined>>;
+  /** The year since which the course numbers its labs as this edition does. A lab part's scope has the numbers. */
+  numbering: number;
   /** Says which of the course's labs have no tests here. */
   untaken: string;
   /** Returns why it can't take a lab part with this role and these tests. It needs no build. */

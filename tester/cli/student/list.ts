@@ -3,7 +3,7 @@ import { DEFAULT_IMPL } from "../../report/run-commands";
 import { labTitle } from "../../report/terminal/test-lines";
 import { fitted, hung } from "../../report/terminal/fitted";
 import { widthOf } from "../../report/terminal/width";
-import { isTakenBy } from "../../course/editions";
+import { isTakenBy, numbersIn } from "../../course/editions";
 import { allLabsAbout, defaultProtocol, labNames, scenariosOf, testsBeyond } from "../../course/registry";
 import { DEFAULT_SEEDS } from "../../course/tiers";
 import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
@@ -49,7 +49,7 @@ export function list(what: readonly string[], impl = DEFAULT_IMPL): number {
   const width = widthOf(process.stdout, process.env);
   for (const [i, lab] of [...new Set(chosen.map((each) => each.lab))].entries()) {
     if (i > 0) say(line``);
-    if (edition !== undefined) say(labTitle(lab, edition.numbers));
+    if (edition !== undefined) say(labTitle(lab, numbersIn(edition)));
     const own = chosen.filter((each) => each.lab === lab);
     const isWhole = scenariosOf(lab).every((each) => own.includes(each));
     for (const each of table([...new Set([...own, ...(isWhole ? testsBeyond(lab) : [])])], width)) say(each);

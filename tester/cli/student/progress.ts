@@ -21,7 +21,7 @@ import { labName, labTitle, type Numbers } from "../../report/terminal/test-line
 import { widthOf } from "../../report/terminal/width";
 import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { chooseProtocol, labsFor } from "../choose";
-import { isTakenBy } from "../../course/editions";
+import { isTakenBy, numbersIn } from "../../course/editions";
 import { editionAt } from "../course-numbers";
 import { checkImpl, starterFor } from "../submission";
 import { latestResults } from "../latest-results";
@@ -129,6 +129,6 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
     return protocols.length === 1 ? own : [paint.strong(shownLine(protocolOf(protocol).title ?? protocol)), ...own];
   });
   const hidden = rows.flatMap(({ lab }) => hiddenLines(lab, pointsElsewhere(lab)));
-  say(fitted(paragraph([...lines, line``, ...hidden, nextLine(rows, asked, edition?.numbers)]), width));
+  say(fitted(paragraph([...lines, line``, ...hidden, nextLine(rows, asked, numbersIn(edition))]), width));
   return EXIT.pass;
 }

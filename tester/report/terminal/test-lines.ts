@@ -4,7 +4,6 @@ import { counted } from "../../base/text/counted";
 import type { ScenarioResult } from "../../run/result";
 import { aligned, cutShown, fixed, joined, line, padded, shown, shownLine, type Shown } from "../../base/text/shown";
 import { secondsOf } from "../../engine/trace/event";
-import type { CourseEdition } from "../../submission/language";
 import { fitted } from "./fitted";
 import type { Paint } from "./paint";
 import { WIDTH } from "./width";
@@ -25,7 +24,7 @@ export function labName(lab: string): Shown {
 }
 
 /** The numbers that a student's own course gives to lab parts. */
-export type Numbers = CourseEdition["numbers"];
+export type Numbers = Readonly<Record<string, string | undefined>>;
 
 /** `Lab 2A`, or `Lab 2A (your Lab 3A)`. */
 export function labTitle(lab: string, numbers?: Numbers): Shown {

@@ -1,14 +1,10 @@
-/** The course's own numbers for the lab parts, and the parts that each of its editions can take. */
+/** How each edition of the course numbers its labs, and which lab parts it can take. */
 import { posix } from "node:path";
 import type { CourseEdition } from "../language";
 import type { SubmittedFile } from "../taken";
 import { gapWithoutSnapshots } from "./build/lab-gaps";
 import { editionOf, OLDER_LABS, raftFolderIn, targetOf, YEARS } from "./edition";
 import { lacksSnapshots } from "./gaps";
-
-const RAFT_AS_LAB_3 = { "2a": "3A", "2b": "3B", "2c": "3C", "2d": "3D" };
-const IN_2024 = { ...RAFT_AS_LAB_3, "3a": "4A", "3b": "4B" };
-const SINCE_2025 = { ...RAFT_AS_LAB_3, "1a": "2", "1b": "2" };
 
 /** The code of 2024 is that of 2023. Only its comments differ: "Your code here (3A)". */
 function callsRaftLab3(raft: readonly SubmittedFile[]): boolean {
@@ -21,7 +17,7 @@ export function courseEditionOf(files: readonly SubmittedFile[]): CourseEdition 
   const raft = files.filter(({ name }) => posix.dirname(name) === folder);
   return {
     years: YEARS[edition],
-    numbers: edition === 2025 ? SINCE_2025 : callsRaftLab3(raft) ? IN_2024 : {},
+    numbering: edition === 2021 && callsRaftLab3(raft) ? 2024 : edition,
     untaken: edition === 2025 ? "raftlab doesn't take MapReduce, your Lab 1." : OLDER_LABS,
     gapIn(lab, role, tests) {
       const found = targetOf(role, edition);

@@ -9,7 +9,7 @@ import { ADDED, CourseFiles, declaredIn, type CoursePackage } from "./course-fil
 import { editionOf, raftFolderIn, type Edition, type GoTarget } from "./edition";
 import { embedPatternsIn, isEmbedded } from "./embeds";
 import { isCoursePackage, lacksSnapshots } from "./gaps";
-import { announcedCounters } from "./id-counters";
+import { announcedCounters } from "./build/id-counters";
 import { lookingFunctions, loopsIn } from "./loops";
 import { COURSE_PREFIX, mainFile, serviceFiles } from "./main-package";
 import { foldersFor, GO_MOD, languageIn } from "./module";

@@ -1,5 +1,5 @@
 import { announcedCounters } from "./id-counters";
-import { tokensOf } from "./tokens";
+import { tokensOf } from "../tokens";
 
 function announced(body: string, constructor = "MakeClerk"): string {
   return announcedCounters(tokensOf(`package p\nfunc ${constructor}() { ${body} }`), new Set(["next"])).trim();

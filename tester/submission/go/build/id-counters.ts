@@ -2,7 +2,7 @@
  * In the course all clients share one process, so a global counter gives each its own id. Here each client has its own globals.
  * So the build finds such counters, and each client starts them at another number (inside/realm/node.go).
  */
-import type { Token } from "./tokens";
+import type { Token } from "../tokens";
 
 const CONSTRUCTOR = /^Make(Clerk|Lock|ShardCtrler)$/;
 
