@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { hangingChange, SOME_SHARDS } from "../../shared/sharded/stories";
+import { overtakenJoin, SOME_SHARDS } from "../../shared/sharded/stories";
 
 /**
  * A new controller finishes a join, and lets the new group leave again. That group is switched off. Then the old
@@ -21,12 +21,7 @@ export default scenario(
   async (stage) => {
     const { cluster } = stage;
     const store = await Deployment.start(stage, SOME_SHARDS);
-    const old = store.controller;
-    await hangingChange(store, store.among("G1", "G2"), "G2");
-    cluster.disconnect(old.id);
-    await store.switchOn("G2");
-    await store.newController();
-    for (const key of store.keys) await store.write(key);
+    const old = await overtakenJoin(store);
     await store.change(store.among("G1"));
     store.switchOff("G2");
     cluster.reconnect(old.id);

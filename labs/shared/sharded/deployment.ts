@@ -14,12 +14,10 @@ import {
   tellOwners,
   type Config,
 } from "./config";
+import { isChange } from "./laws-of-queries";
 
 const STORE_GROUP = "store";
 const GROUP_SIZE = 3;
-
-/** The operations of a controller that may publish a configuration. */
-const CHANGES = ["initConfig", "changeConfigTo", "initController"];
 
 /** A controller may number its attempts. After so many different requests, a further one no longer counts as progress. */
 const OWN_STEPS_MAX = 500;
@@ -119,10 +117,10 @@ export class Deployment {
 
   /** Begins an operation, and demands nothing. */
   async begin<Result = Json>(client: Clerk, op: string, ...args: Json[]): Promise<Result> {
-    if (CHANGES.includes(op)) this.changers.add(client.id);
+    if (isChange({ op })) this.changers.add(client.id);
     const result = await client.ask<Result>(op, ...args);
     this.operations++;
-    this.isOutdated ||= CHANGES.includes(op);
+    this.isOutdated ||= isChange({ op });
     return result;
   }
 

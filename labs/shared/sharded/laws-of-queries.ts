@@ -7,7 +7,8 @@ import { fieldsOf, show, type History, type Line, type Operation, type Watcher }
 import { ALL_SHARDS, textOf, type Config } from "./config";
 import { movesIn } from "./moves";
 
-export function isChange({ op }: Operation): boolean {
+/** Whether an operation of a controller may publish a configuration. */
+export function isChange({ op }: Pick<Operation, "op">): boolean {
   return op === "initConfig" || op === "changeConfigTo" || op === "initController";
 }
 

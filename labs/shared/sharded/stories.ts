@@ -135,6 +135,17 @@ export async function hangingChange(store: Deployment, config: Config, down: str
   calls.close();
 }
 
+/** A join of G2 hangs, and its controller is cut off. A new one finishes it, and a clerk writes. Returns the old controller. */
+export async function overtakenJoin(store: Deployment): Promise<Clerk> {
+  const old = store.controller;
+  await hangingChange(store, store.among("G1", "G2"), "G2");
+  store.stage.cluster.disconnect(old.id);
+  await store.switchOn("G2");
+  await store.newController();
+  for (const key of store.keys) await store.write(key);
+  return old;
+}
+
 /** What differs between the tests of {@link interruptedChanges}. */
 interface Interruptions {
   rounds: number;
