@@ -36,7 +36,7 @@ export function checkLabsTaken(what: readonly string[], impl: string, edition: C
   for (const word of what.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.split("/")[0].trim())) {
     const gaps = partsCalled(word, (lab) => lab).map((lab) => gapOfEdition(edition, lab));
     if (gaps.includes(undefined)) continue;
-    const meant = partsCalled(word, (lab) => numbersIn(edition)[lab]?.toLowerCase());
+    const meant = partsCalled(word, (lab) => numbersIn(edition)?.[lab]?.toLowerCase());
     const here = meant.length > 1 ? meant[0].slice(0, -1) : meant.at(0);
     if (here !== undefined)
       throw new UsageError(

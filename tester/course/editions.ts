@@ -12,9 +12,9 @@ export function isTakenBy(edition: CourseEdition | undefined, lab: string): bool
   return gapOfEdition(edition, lab) === undefined;
 }
 
-/** Returns the edition's own name for each lab part that has another one here. */
-export function numbersIn(edition: CourseEdition | undefined): Record<string, string | undefined> {
-  if (edition === undefined) return {};
+/** Returns the edition's own name for each lab part that has another one here. TypeScript has no edition, and gets undefined. */
+export function numbersIn(edition: CourseEdition | undefined): Record<string, string | undefined> | undefined {
+  if (edition === undefined) return undefined;
   const numberOf = (lab: string): string | undefined =>
     Object.values(labPart(lab).scopes ?? {}).find(({ numbers }) => numbers !== undefined)?.numbers?.[edition.numbering];
   return Object.fromEntries(labNames().map((lab) => [lab, numberOf(lab)]));
