@@ -1,4 +1,8 @@
 import { checkLabsTaken } from "../../cli/course-numbers";
+import { gapOfEdition } from "../../course/editions";
+import { MemoryTree } from "../memory-tree";
+import { placeOf } from "../place";
+import { takeFiles } from "../take";
 import { courseEditionOf } from "./course-edition";
 
 const olderRaft = (lab: string) => `import "6.5840/labrpc"\n// For ${lab}:\nSnapshotValid bool`;
@@ -27,4 +31,20 @@ test.each<[keyof typeof EDITIONS, string, RegExp]>([
   [2023, "4b", /no grade\. raftlab doesn't take MapReduce, .* the shard labs before 2025\.$/],
 ])("a student of %i asks for %s", (year, word, answer) => {
   expect(answerTo(year, word)).toMatch(answer);
+});
+
+test.each([
+  ["cfg := tester.MakeConfig(t, 1, reliable, kvsrv.StartKVServer)", false],
+  ["// cfg := tester.MakeConfig(t, 3, reliable, kvraft.StartKVServer)", false],
+  ["cfg := tester.MakeConfig(t, 3, reliable, kvraft.StartKVServer)", true],
+  ['cfg := tester.MakeConfig(t, 3, reliable, "kvraft1d", []string{})', true],
+])("a tester of the shards with %s leaves Lab 5 without a grade: %s", (line, isExtended) => {
+  const tree = new MemoryTree({
+    "src/raft1/raft.go": 'package raft\nimport "6.5840/tester1"',
+    "src/shardkv1/client.go": "package shardkv",
+    "src/shardkv1/test.go": `package shardkv\nimport "testing"\nfunc MakeTest(t *testing.T) {\n${line}\n}`,
+  });
+  const edition = courseEditionOf(takeFiles(tree, placeOf(tree, "raft").folder).files);
+  expect(gapOfEdition(edition, "5a")?.includes("replicated store") ?? false).toBe(isExtended);
+  expect(gapOfEdition(edition, "4b")).toBeUndefined();
 });

@@ -37,5 +37,5 @@ test.each([
   [{ name: "store", languages: { go: TABLE } }, 2021, { gap: expect.stringContaining("from 2025 on") as string }],
   [{ name: "queue" }, 2025, { gap: expect.stringContaining("doesn't take this lab in Go") as string }],
 ] as const)("the role %j in the edition of %i", (role, edition, found) => {
-  expect(targetOf(role as RoleInterface, edition)).toEqual(found);
+  expect(targetOf(role as RoleInterface, edition, [])).toEqual(found);
 });

@@ -2,6 +2,7 @@
 import { posix } from "node:path";
 import type { RoleInterface } from "../../engine/realm/entries";
 import type { SubmittedFile } from "../taken";
+import { gapOfExtension } from "./gaps";
 import { KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
 import type { GoService } from "./service-table";
 
@@ -39,12 +40,18 @@ export function editionOf(files: readonly SubmittedFile[]): Edition {
 export const OLDER_LABS =
   "raftlab doesn't take MapReduce, the single key/value server of 2024, or the shard labs before 2025.";
 
-/** Returns what to build for a role, or the sentences that say why this edition has no grade for it. */
-export function targetOf(role: RoleInterface, edition: Edition): { target: GoTarget } | { gap: string } {
+/** Returns what to build for a role, or the sentences that say why this submission has no grade for it. */
+export function targetOf(
+  role: RoleInterface,
+  edition: Edition,
+  files: readonly SubmittedFile[],
+): { target: GoTarget } | { gap: string } {
   if (role === "raft") return { target: role };
   const table = role.languages?.go as GoService | undefined;
   if (table === undefined && role.name !== "kv")
     return { gap: "raftlab doesn't take this lab in Go, so there is no grade." };
+  const extended = table && gapOfExtension(files, table);
+  if (extended !== undefined) return { gap: extended };
   if (edition === 2025)
     return table !== undefined
       ? { target: table }

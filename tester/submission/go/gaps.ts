@@ -1,6 +1,7 @@
 /** Tells where the kit lacks something that a student's course or laptop has. Such a gap is nobody's zero: there is no grade. */
 import { posix } from "node:path";
 import type { SubmittedFile } from "../taken";
+import type { GoService } from "./service-table";
 import { aliasOf, importsOf, packageOf, tokensOf } from "./tokens";
 
 /** The course's packages for which the kit has no stand-in, by the last step of their paths. */
@@ -19,6 +20,28 @@ export function isCoursePackage(folder: string): boolean {
 export function lacksSnapshots(raft: readonly SubmittedFile[]): boolean {
   const has = (pattern: RegExp): boolean => raft.some(({ text }) => pattern.test(text));
   return !has(/"6\.5840\/|\/tester1"/) && !(has(/\)\s*Snapshot\s*\(/) && has(/\bSnapshotValid\b/));
+}
+
+/** The course suggests an extension: its tester of the shards starts a replicated store in place of the single one. */
+const EXTENDED = {
+  tester: "shardkv1/test.go",
+  line: /^.*\bMakeConfig\(.*\bkvraft.*$/m,
+  witness: "shardkv1/extended.txt",
+};
+
+/** Returns a file with the line that shows this extension, if `path` is that tester and has the line. The tester itself isn't taken. */
+export function extensionIn(path: string, source: string): SubmittedFile | undefined {
+  if (!path.endsWith(EXTENDED.tester)) return undefined;
+  const line = EXTENDED.line.exec(source.replace(/\/\*[^]*?\*\/|\/\/.*/g, ""))?.[0];
+  return line === undefined ? undefined : { name: path.replace(EXTENDED.tester, EXTENDED.witness), text: line.trim() };
+}
+
+/** Returns why a service has no grade, if it is built of the packages that were written for the extended tester. */
+export function gapOfExtension(files: readonly SubmittedFile[], { classes }: GoService): string | undefined {
+  const folder = posix.dirname(EXTENDED.tester);
+  const isAffected = Object.values(classes).some((each) => "package" in each && each.package.startsWith(folder));
+  if (!isAffected || !files.some(({ name }) => name.endsWith(EXTENDED.witness))) return undefined;
+  return `${EXTENDED.tester} was changed to start a replicated store for the configuration. raftlab runs the course's single store, so there is no grade. Use the version from before that extension.`;
 }
 
 /** A name that the compiler misses. A member is written `Type.Member`. */

@@ -8,6 +8,7 @@ import { additionsIn } from "./additions";
 import { isSourceName, mayBeIncluded } from "./constraints";
 import { embedPatternsIn, isEmbedded } from "./embeds";
 import { Folders, RAFT_FILE, type GoPlace } from "./find";
+import { extensionIn } from "./gaps";
 import { foldersFor, GO_MOD } from "./module";
 import { HELPERS_FOLDER, isTheCourses, KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS, TESTER_FOLDER } from "./packages";
 import { hasCourseFields, PERSISTER_FILE } from "./persister";
@@ -93,6 +94,8 @@ class GoTaking {
     }
     for (const { name, text } of own) this.takeFile(steps, name, text);
     for (const { name, text } of courses) {
+      const extension = extensionIn(posix.join(folder, name), text);
+      if (extension !== undefined) this.add(extension.name, extension.text);
       const samePackage = own
         .map((file) => file.text)
         .filter((each) => packageOf(tokensOf(each)) === packageOf(tokensOf(text)));

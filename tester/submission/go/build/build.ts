@@ -53,7 +53,7 @@ export async function buildGo(
     throw new KitGap(gapSentence("takes Go only for the labs about Raft"));
   const go = await toolchain();
   const files = taken.filter((file) => !file.name.endsWith(".go") || isIncluded(file.text, go.minor));
-  const found = targetOf(order.role, editionOf(files));
+  const found = targetOf(order.role, editionOf(files), files);
   if ("gap" in found) throw new KitGap(found.gap);
   const needed = typeof found.target === "string" ? undefined : withoutOptional(found.target);
   if (needed === undefined) return buildTarget(files, found.target, order, workshop);
