@@ -1,3 +1,4 @@
+// The rules that need types are in .oxlintrc.json.
 import tseslint from "typescript-eslint";
 
 /** Names of our own files that say nothing. */
@@ -78,22 +79,6 @@ export default tseslint.config(
     files: ["tester/engine/{cluster,faults}/**", "tester/course/**", "labs/**"],
     ignores: ["**/*.test.ts"],
     rules: { "no-restricted-syntax": ["error", ...NO_LITERAL_SPREADS, ...FROM_THE_SEED, ...NO_DROPPED_WAITS] },
-  },
-  {
-    // With types, which takes most of the linter's time: the product alone, without tests and pages.
-    files: ["tester/**/*.ts", "labs/**/*.ts"],
-    ignores: ["**/*.{test,fixture}.ts", "**/page/**", "tester/{dev/fuzz,dev/docs,playground}/**"],
-    languageOptions: { parserOptions: { project: ["tsconfig.json"], tsconfigRootDir: import.meta.dirname } },
-    rules: {
-      "@typescript-eslint/no-floating-promises": "error",
-      "@typescript-eslint/no-misused-promises": "error",
-      "@typescript-eslint/no-unsafe-argument": "error",
-      "@typescript-eslint/no-unsafe-assignment": "error",
-      "@typescript-eslint/no-unsafe-call": "error",
-      "@typescript-eslint/no-unsafe-member-access": "error",
-      "@typescript-eslint/no-unsafe-return": "error",
-      "@typescript-eslint/switch-exhaustiveness-check": ["error", { considerDefaultExhaustiveForUnions: true }],
-    },
   },
   {
     // A function fits on a screen. A switch counts as one decision: a case for each kind of event is what we want.
