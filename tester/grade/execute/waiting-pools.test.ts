@@ -1,17 +1,25 @@
 import type { Program } from "../../engine/realm/program";
-import type { Pool } from "../../run/child/pool";
+import { ChildRunner } from "../../run/child/child-runner";
+import { Pool } from "../../run/child/pool";
+import { REQUEST } from "../../run/child/stub.fixture";
+import { compile } from "../../run/gate/compile";
+import { Folders, toyRaft } from "../../run/toy.fixture";
 import { WaitingPools } from "./waiting-pools";
 
 /** Pools that only know whether they are closed, and of which program they are; and those opened so far. */
 function openingPools() {
   const opened: { of: string; isClosed: boolean; close(): void }[] = [];
   const pools = new WaitingPools((program) => {
-    const pool = { of: program.hash, isClosed: false, close: () => void (pool.isClosed = true) };
+    const pool = { of: program.hash, isClosed: false, close: () => void (pool.isClosed = true), dismissAbove() {} };
     opened.push(pool);
     return pool as unknown as Pool;
   });
   return { pools, stillOpen: () => opened.filter(({ isClosed }) => !isClosed).map(({ of }) => of), opened };
 }
+
+const folders = new Folders();
+afterAll(() => folders.remove());
+afterEach(() => jest.restoreAllMocks());
 
 const program = (hash: string) => ({ hash }) as Program;
 const nothing = (): Promise<void> => Promise.resolve();
@@ -62,4 +70,26 @@ test("a pool that was closed because its runs were given up isn't used again", a
   await expect(failing).rejects.toThrow("given up");
   await pools.use(ada, nothing);
   expect(opened).toHaveLength(2);
+});
+
+test.each([
+  ["a small child waits for the next lab part", 1, 0],
+  ["a large child ends with its lab part, so that the repetition has its memory", 220, 1],
+])("%s", async (_, heldMb, ended) => {
+  const holding = toyRaft(`Object.assign(this, { held: new Uint8Array(${heldMb} << 20).fill(1) });`);
+  const compiled = await compile(folders.add(holding), "raft");
+  if (!compiled.ok) throw new Error("it must compile");
+  const stop = jest.spyOn(ChildRunner.prototype, "stop");
+  const pools = new WaitingPools((program) => new Pool(program, 1));
+  try {
+    await pools.use(compiled.program, async (pool) => {
+      await pool.run(REQUEST);
+      expect(stop).not.toHaveBeenCalled();
+    });
+    expect(stop).toHaveBeenCalledTimes(ended);
+    const next = await pools.use(compiled.program, (pool) => pool.run(REQUEST));
+    expect(next.outcome.traceHash).not.toBe("");
+  } finally {
+    pools.close();
+  }
 });

@@ -2,6 +2,12 @@ import type { Program } from "../../engine/realm/program";
 import type { Pool } from "../../run/child/pool";
 
 /**
+ * A child that holds more memory than this doesn't wait, MB. After each lab part a fresh child repeats some runs, and both must
+ * fit in Gradescope's 768 MB beside the parent. A child for TypeScript holds about 200, and one for Lab 5 in Go up to 500.
+ */
+const WAITING_MAX_MB = 256;
+
+/**
  * Children that wait for the next lab part of their submission. New ones would have to load the kit again, and V8 to learn
  * again which functions matter: together a tenth of the CPU time of a submission.
  */
@@ -36,6 +42,7 @@ export class WaitingPools {
   private keep(program: Program, pool: Pool): void {
     // Another lab part of the same program may have ended meanwhile.
     this.end(program);
+    pool.dismissAbove(WAITING_MAX_MB);
     if (!pool.isClosed) this.waiting.set(program, pool);
   }
 

@@ -67,6 +67,8 @@ export interface ChildRunnerOptions {
 
 /** One child process, seen from its parent: takes one run at a time, and is ended when that takes too much. */
 export class ChildRunner {
+  /** Resident memory when it last answered, MB. */
+  keptMb = 0;
   private readonly group: ProcessGroup;
   private readonly timer: NodeJS.Timeout;
   private readonly confinement: Confinement;
@@ -90,7 +92,6 @@ export class ChildRunner {
   private readonly cpuLimitMs: number;
   private standstill = new Standstill();
   private isGone = false;
-  private isTired = false;
 
   constructor(
     program: Program | undefined,
@@ -121,7 +122,7 @@ export class ChildRunner {
 
   /** Can take a further run. */
   get isFit(): boolean {
-    return !this.isGone && !this.isTired && this.verdict === undefined;
+    return !this.isGone && this.keptMb <= this.confinement.limits.retireMb && this.verdict === undefined;
   }
 
   run(request: RunRequest): Promise<Ending> {
@@ -190,7 +191,7 @@ export class ChildRunner {
     try {
       const message = messageFrom(line, this.request);
       if (message.kind === "follow-up") return this.beginFollowUp(message.edits);
-      if (message.kind === "reply") this.isTired = message.residentMb > this.confinement.limits.retireMb;
+      if (message.kind === "reply") this.keptMb = message.residentMb;
       this.finish(message);
     } catch (error) {
       if (!(error instanceof Distrusted)) throw error;

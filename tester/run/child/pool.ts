@@ -45,7 +45,7 @@ function endedIn({ followUp }: Ending, reply: RunReply): RunReply {
 export class Pool implements Runner {
   private readonly limit: pLimit.Limit;
   private readonly positions: Positions;
-  private readonly idle: ChildRunner[] = [];
+  private idle: ChildRunner[] = [];
   private readonly all = new Set<ChildRunner>();
   private hasClosed = false;
   /** Whether the run that ended last took too much, also alone: the next one most likely does, too. */
@@ -80,6 +80,13 @@ export class Pool implements Runner {
   /** It takes no more runs. */
   get isClosed(): boolean {
     return this.hasClosed;
+  }
+
+  /** Ends the idle children that hold more memory than this. Later runs get new ones. */
+  dismissAbove(residentMb: number): void {
+    const large = this.idle.filter(({ keptMb }) => keptMb > residentMb);
+    this.idle = this.idle.filter((runner) => !large.includes(runner));
+    for (const runner of large) this.dismiss(runner);
   }
 
   /** Ends all children. What was under way is given up. */
