@@ -75,10 +75,21 @@ test("a term later it has to be elected anew", () => {
 
 describe("at the end of a run", () => {
   const comes = (server: number): TimedHappening => state(server, 4, false);
-  const elects = [...tell(2, 1), state(1, 4, true), END];
+  const reign = (term: number, toS2: TimedHappening[]): TimedHappening[] => {
+    return [fire(1), state(1, term, false), ...toS2, state(2, term, false), ...heard(1, 2), state(1, term, true)];
+  };
+  const byClock = (term: number): TimedHappening[] => reign(term, [fire(2)]);
+  const byVote = (term: number): TimedHappening[] => reign(term, tell(1, 2));
+  // Term 5 is one by the clock, so the verdict depends on term 4.
+  const elects = [...tell(2, 1), state(1, 4, true), ...byClock(5), END];
 
-  test("who came to a term by itself, and asked nobody, can't have elected its leader", () => {
-    expect(breach(fire(1), comes(1), fire(2), comes(2), ...heard(1, 2), state(1, 4, true), END)).toEqual({
+  test("a voter may raise its term without a campaign now and then", () => {
+    expect(breach(...byClock(4), END)).toBeUndefined();
+    expect(breach(...byVote(2), ...byVote(3), ...byClock(4), ...byClock(5), END)).toBeUndefined();
+  });
+
+  test("servers that usually come to a term by themselves, and ask nobody, have elected no leader", () => {
+    expect(breach(...byVote(3), ...byClock(4), ...byClock(5), END)).toEqual({
       law: "elected-by-a-majority",
       servers: [1],
       what: "S1 led term 4, but the others had come to that term by themselves, and asked nobody for votes.",

@@ -75,7 +75,8 @@ class Comings {
  * server shows again after a crash is the one in which it stood before.
  *
  * A server comes to a term because it hears of it, or because it asks for votes. Where a majority does neither, say because
- * the clock tells the term, nobody was elected. That is said only at the end of a run in which nothing else is wrong.
+ * the clock tells the term, nobody was elected. But a correct server may raise its term now and then without a campaign, and
+ * then vote in it. So this counts only if it is the rule in a run, and only at the end of a run in which nothing else is wrong.
  */
 export const electedByAMajority: Law = {
   name: "elected-by-a-majority",
@@ -87,10 +88,12 @@ export const electedByAMajority: Law = {
     /** Epochs of turns that a crash cut short: the term that they ended in was never shown. */
     const cut = new Map<NodeId, number>();
     const comings = new Comings(before);
-    let unelected: Finding | undefined;
+    /** The terms that had a leader, by whether a majority had heard of the term or campaigned in it. */
+    const elected = new Set<number>();
+    const unelected = new Map<number, Finding>();
     return (event) => {
       if (event.kind === "send") return void comings.ask(event.server);
-      if (event.kind === "end") return unelected;
+      if (event.kind === "end") return isTheRule(unelected.size, elected.size) ? [...unelected.values()][0] : undefined;
       if (event.kind === "boot" && event.incarnation > 1) comings.restart(event.server);
       if (event.kind === "crash" && event.cut > 0) {
         cut.set(event.server, before.epochOf(event.server));
@@ -106,11 +109,16 @@ export const electedByAMajority: Law = {
       const voters = before.reached(server, server, standings.get(server)!.epoch).filter((id) => id !== server);
       if (!majority.isMadeBy([server, ...voters])) return lonely(event, voters, majority, servers);
       const free = voters.filter((id) => comings.canVote(id, term));
-      if (!majority.isMadeBy([server, ...free])) unelected ??= clockwork(event, majority, servers);
+      if (majority.isMadeBy([server, ...free])) elected.add(term);
+      else unelected.set(term, clockwork(event, majority, servers));
       return undefined;
     };
   },
 };
+
+function isTheRule(times: number, exceptions: number): boolean {
+  return times > 1 && times > exceptions;
+}
 
 function clockwork({ server, term }: EventOf<"state">, majority: Majority, servers: number): Finding {
   const name = nameOf(server, servers);

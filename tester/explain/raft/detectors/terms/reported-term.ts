@@ -55,7 +55,9 @@ export class ReportedTerm extends Detector {
     if (told > Math.max(now.term, heard))
       this.blame(answer!, `answers with term ${told}, while getState says that it is in term ${now.term}`);
     const got = termOfTrigger(turn.trigger, call);
-    if (state !== undefined && got === heard && heard > before.term && now.term > heard && !now.isLeader)
+    // A timeout may raise the term right after the message. Then the disk agrees with getState.
+    const isAhead = now.term > heard && now.disk?.term !== now.term;
+    if (state !== undefined && got === heard && heard > before.term && isAhead && !now.isLeader)
       this.blame(state, `gets a message with term ${heard}, but getState then says that it is in term ${now.term}`);
   }
 
