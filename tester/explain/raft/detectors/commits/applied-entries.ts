@@ -11,6 +11,8 @@ export class AppliedEntries extends Detector {
   private readonly knowledge = new Map<NodeId, CommitKnowledge>();
   /** The event with which each server last applied an entry or a snapshot. */
   private readonly appliedAt = new Map<NodeId, number>();
+  /** The last snapshot that each server was sent. The trace of a service in Go doesn't show if an old one is passed up. */
+  private readonly installs = new Map<NodeId, { n: number; index: number }>();
 
   constructor(
     findings: Findings,
@@ -24,6 +26,8 @@ export class AppliedEntries extends Detector {
     if (turn.trigger.kind === "boot") this.knowledge.set(now.id, known.restarted(now.booted?.base ?? 0));
     if (call === undefined) return;
     if (turn.trigger.kind === "deliver") known.hear(call, now, turn.waited.length > 0);
+    if (turn.trigger.kind === "deliver" && call.request?.kind === "install")
+      this.installs.set(now.id, { n: turn.trigger.n, index: call.request.lastIncludedIndex });
     if (turn.trigger.kind !== "return") return;
     this.leaders.acknowledgements.hear(call, now, world);
     // A leader may apply later, even as a follower, all that it may commit now.
@@ -56,7 +60,10 @@ export class AppliedEntries extends Detector {
     // After a restart, the first index depends on the snapshot.
     if (index === applied + 1 || (applied === 0 && incarnation > 1)) return;
     const what = `${this.name(id)} applies index ${index} ${applied === 0 ? "first" : index === applied ? "twice" : `right after index ${applied}`}`;
-    this.report("applied-once-in-order", apply, [id], what, { index, ranAt: [n, this.appliedAt.get(id) ?? bootAt] });
+    const [since, install] = [this.appliedAt.get(id) ?? bootAt, this.installs.get(id)];
+    const isRewound = install !== undefined && install.n > since && install.index === index - 1 && index <= applied;
+    const after = isRewound ? `, after it got an old snapshot up to index ${install.index}` : "";
+    this.report("applied-once-in-order", apply, [id], what + after, { index, ranAt: [n, since] });
   }
 
   private checkFollower(apply: EventOf<"apply">, scene: Scene, known: CommitKnowledge): void {
