@@ -64,6 +64,7 @@ export function terminalReport(impl: string, choice: ReportChoice, screen?: Scre
     numbers: numbersIn(edition),
     hiddenPoints: pointsElsewhere,
     beyond: (lab) => testsBeyond(lab).map(({ name }) => name),
+    mayRename: (lab) => edition !== undefined && electiveLabs().includes(lab),
     isOnline,
     progress: progressOn(process.stderr),
     failures: {

@@ -270,6 +270,7 @@ export async function losingWrites(store: Deployment, controllers: readonly Cler
     const hold = cluster.hold({ method: "Store.put", part: "reply", where: (reply) => bodyOf(reply).status === "OK" });
     await cluster.waitUpTo(STEER_MS, () => hold.caught.length > 0 || isOver());
     const isStuck = hold.caught.length === 0;
+    if (writes === 0) cluster.mark("the reply to a write is lost", !isStuck);
     hold.drop();
     if (isStuck) break;
   }

@@ -2,6 +2,7 @@ import type { Mark } from "../../engine/cluster/marks";
 import type { RunOutcome } from "../../run/outcome";
 import { marksText } from "./marks";
 import { paintFor } from "./paint";
+import { missedLines } from "./summary";
 
 const runs = (...each: (Mark[] | undefined)[]): RunOutcome[] => each.map((marks) => ({ marks }) as RunOutcome);
 const plain = paintFor(false);
@@ -28,4 +29,17 @@ test("marks are added up for each test, and one that was never reached says so",
 
 test("tests without marks get one sentence", () => {
   expect(marksText([{ lab: "2a", scenario: "plain", runs: runs([]) }], plain, 80)).toBe("These tests left no marks.");
+});
+
+test("the summary counts the passed tests that never reached a step, if the program may rename its messages", () => {
+  const held = (reached: number) => [{ name: "the install is held", reached, missed: 1 - reached }];
+  const results = [
+    { lab: "5a", verdict: "pass", runs: runs(held(0), held(0)) },
+    { lab: "5a", verdict: "pass", runs: runs(held(0), held(1)) },
+    { lab: "5a", verdict: "fail", runs: runs(held(0)) },
+    { lab: "2a", verdict: "pass", runs: runs(held(0)) },
+  ] as const;
+  expect(missedLines(results, { mayRename: (lab) => lab === "5a" })).toEqual([
+    "1 test passed but missed a step, perhaps a renamed RPC (see --marks)",
+  ]);
 });

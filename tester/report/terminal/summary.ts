@@ -3,6 +3,7 @@ import { counted } from "../../base/text/counted";
 import { LAB_POINTS } from "../../course/added";
 import { isOwnResult } from "../../course/own-scenario";
 import { courseSafetyCap } from "../../course/registry";
+import { marksOfRuns } from "../../engine/cluster/marks";
 import type { Verdict } from "../../run/outcome";
 import { scoreOf, whyCapped, type PartScore } from "../../run/points";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
@@ -39,6 +40,8 @@ export interface SummaryOptions {
   hiddenPoints?: ((lab: string) => number) | undefined;
   /** The names of a lab part's tests that go beyond the course. */
   beyond?: ((lab: string) => readonly string[]) | undefined;
+  /** Whether a lab part's tests look for messages by names that the program is free to change. */
+  mayRename?: ((lab: string) => boolean) | undefined;
 }
 
 /** In the order in which the labs come. */
@@ -85,6 +88,18 @@ function beyondLines({ scenarios }: SuiteResult, scores: readonly LabScore[], op
   const left = scores.filter((score) => isWhole(score, options)).flatMap(({ lab }) => options.beyond?.(lab) ?? []);
   if (ran.length > 0 || left.length === 0) return countLines(line`Beyond your course`, ran, options.paint);
   return [line`Not run: ${counted(left.length, "test")} beyond your course (make with BEYOND=1, or --beyond)`];
+}
+
+/** Counts the tests that passed although none of their runs reached one of their steps. */
+export function missedLines(
+  scenarios: readonly Pick<ScenarioResult, "lab" | "verdict" | "runs">[],
+  { mayRename }: Pick<SummaryOptions, "mayRename">,
+): Shown[] {
+  const passed = scenarios.filter(({ lab, verdict }) => verdict === "pass" && mayRename?.(lab));
+  const { length } = passed.filter(({ runs }) => marksOfRuns(runs).some(({ reached }) => reached === 0));
+  return length === 0
+    ? []
+    : [line`${counted(length, "test")} passed but missed a step, perhaps a renamed RPC (see --marks)`];
 }
 
 function isWhole({ lab, points }: LabScore, { hiddenPoints }: SummaryOptions): boolean {
@@ -142,7 +157,7 @@ export function summaryText(suite: SuiteResult, options: SummaryOptions): Shown 
   const scores = labScores(counting);
   const lines = scores.map((score) => pointsLine(score, counting, options));
   lines.push(...scores.flatMap(({ lab }) => hiddenLines(lab, options.hiddenPoints?.(lab))));
-  lines.push(...beyondLines(suite, scores, options));
+  lines.push(...beyondLines(suite, scores, options), ...missedLines(scenarios, options));
   lines.push(...countLines(line`Your scenarios`, scenarios.filter(isOwnResult), paint));
   const runs = scenarios.flatMap((each) => each.runs).reduce((sum, { followUps = 0 }) => sum + 1 + followUps, 0);
   const ending = suite.isInterrupted ? ", stopped early" : "";
