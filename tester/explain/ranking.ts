@@ -7,7 +7,7 @@ import type { Past } from "./causal-past";
 const BROKEN_MAX = 6;
 
 /** Whether progress was owed and didn't come, rather than something wrong happened. */
-export function isAboutProgress({ law }: Violation): boolean {
+export function isAboutProgress({ law }: Pick<Violation, "law">): boolean {
   return law in DEMANDS && law !== "own" && !law.startsWith("no-");
 }
 

@@ -69,7 +69,7 @@ test.each([
     "5c/old-controller-returns",
     /Every operation ends in time[^]*G2, which it called, is switched off/,
   ],
-])("%s fails %s, and the service is blamed", async (name, test, words) => {
+])("%s fails %s, and Raft is not blamed", async (name, test, words) => {
   const text = await failureIn(
     await buildProgram(
       electiveBank.mutants.find((each) => each.name === name)!,
@@ -78,7 +78,9 @@ test.each([
     test,
   );
   expect(text).toMatch(words);
-  expect(text).toContain("Layer: this law is about the service. No broken rule was seen in Raft.");
+  expect(text).toMatch(
+    /Layer: (this law is about|the cause may be in) the service.*\. No broken rule was seen in Raft/,
+  );
   expect(text).toMatch(/What the clients did:[^]*configuration \d/);
 });
 

@@ -54,7 +54,7 @@ test.each([
   expect(text).toMatch(words);
   expect(text).not.toMatch(/Often:|\d s  (.*)\n.*\d s  \1\n/);
   // Lab 1 has no Raft to blame.
-  expect(text.includes("Layer: this law is about the service")).toBe(
+  expect(/Layer: (this law is about|the cause may be in) the service/.test(text)).toBe(
     labPart(lab).service!.interface.tellsLayers === true,
   );
 });

@@ -68,10 +68,11 @@ function retries(run: ServiceRun, { invoke, attempts }: Operation): string | und
   return `${run.name(invoke.server)} sent the same request ${times} times: ${fates.filter(Boolean).join(", and ")}.`;
 }
 
-function silence(run: ServiceRun, { invoke, ok, attempts }: Operation, { atUs }: Violation): string | undefined {
-  const last = attempts.at(-1)?.send ?? invoke;
+/** A call to a server that doesn't exist leaves no event, so this speaks only of the test's servers. */
+function silence(run: ServiceRun, { invoke, ok }: Operation, { atUs }: Violation): string | undefined {
+  const last = run.between(invoke.server, invoke.n).findLast(({ kind }) => kind === "send") ?? invoke;
   if (ok !== undefined || atUs - last.atUs < SILENCE_US) return undefined;
-  return `${run.name(invoke.server)} sent nothing after ${secondsOf(last.atUs)}.`;
+  return `${run.name(invoke.server)} sent no request to any server of this test after ${secondsOf(last.atUs)}.`;
 }
 
 function longestWait(run: ServiceRun, { invoke, attempts }: Operation, { atUs }: Violation): string | undefined {
@@ -91,24 +92,33 @@ function longestWait(run: ServiceRun, { invoke, attempts }: Operation, { atUs }:
   return `${got}, and left it unanswered for ${secondsOf(waitUs)}.${meanwhile}`;
 }
 
-/** Says whether the last requests reached a leader, and what that server did then. */
+/** Says where the last requests of an operation went, and what a leader did with them. */
 function whomItAsked(run: ServiceRun, { invoke, attempts }: Operation): string | undefined {
-  const toLogs = attempts.filter(({ send }) => run.hasLog(send.to));
-  const recent = toLogs.slice(Math.floor(toLogs.length / 2));
-  if (recent.length < 3) return undefined;
-  const requests = `${run.name(invoke.server)}'s last ${recent.length} requests`;
-  const leader = recent.findLast(({ isAtLeader }) => isAtLeader)?.send.to;
-  if (leader === undefined) {
-    const asked = [...new Set(recent.map(({ send }) => send.to))].sort((a, b) => a - b);
-    const applied = asked.length === 1 ? run.appliedBy(asked[0], Infinity) : undefined;
-    const state = applied === undefined ? "" : `, which has applied index ${applied}`;
-    return `${requests} went to ${asked.map(run.name).join(", ")}${state}. None reached a leader.`;
-  }
+  const recent = attempts.slice(Math.floor(attempts.length / 2));
+  if (recent.filter(({ send }) => run.hasLog(send.to)).length < 3) return undefined;
+  const requests = `last ${recent.length} requests of ${run.name(invoke.server)}'s ${invoke.op}`;
+  const last = recent.findLast(({ isAtLeader }) => isAtLeader);
+  if (last === undefined) return `The ${requests} went to ${followersAsked(run, recent)}`;
+  const leader = last.send.to;
   const own = recent.filter(({ send, isAtLeader }) => isAtLeader && send.to === leader);
-  const reply = own.findLast(({ answer }) => answer !== undefined)?.answer!.reply;
+  const got = `${run.name(leader)} got ${own.length === recent.length ? "all" : own.length} of the ${requests} while it called itself leader`;
+  const successor = run.successorOf(leader, last.arrival!.n);
+  const replaced = successor === undefined ? "" : ` ${run.name(successor)} has replaced it as leader.`;
   const entries = counted(run.appliesBetween(leader, own[0].arrival!.n).length, "entry", "entries");
-  const answered = reply === undefined ? "answered none" : `last answered ${brief(reply, 40)}`;
-  return `The leader ${run.name(leader)} got ${own.length === recent.length ? "all" : own.length} of ${requests}. It applied ${entries} meanwhile, and ${answered}.`;
+  return `${got}. It applied ${entries} after the first of them, and ${lastAnswer(own)}.${replaced}`;
+}
+
+/** A client may ask one follower on purpose, to see its state. So leaders are mentioned only if it asks several servers. */
+function followersAsked(run: ServiceRun, attempts: readonly Attempt[]): string {
+  const asked = [...new Set(attempts.map(({ send }) => send.to))].sort((a, b) => a - b);
+  if (asked.length > 1) return `${asked.map(run.name).join(", ")}. None reached a leader.`;
+  const applied = run.appliedBy(asked[0], Infinity);
+  return `${run.name(asked[0])}. It ${applied === undefined ? "" : `has applied index ${applied}, and `}${lastAnswer(attempts)}.`;
+}
+
+function lastAnswer(attempts: readonly Attempt[]): string {
+  const reply = attempts.findLast(({ answer }) => answer !== undefined)?.answer!.reply;
+  return reply === undefined ? "answered none" : `last answered ${brief(reply, 40)}`;
 }
 
 function timeSpent(run: ServiceRun): string | undefined {

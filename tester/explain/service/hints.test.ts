@@ -1,6 +1,6 @@
 import type { Violation } from "../../laws/violation";
 import type { Explanation } from "../diagnosis";
-import type { Happening } from "../../engine/trace/event";
+import type { EventOf, Happening } from "../../engine/trace/event";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
 import { explainRun } from "./explain-service";
@@ -14,8 +14,9 @@ class Clients {
   private calls = 0;
   private operations = 0;
 
-  constructor() {
-    this.trace.record(0, runEvent({ lab: "3a", role: "kv" }));
+  constructor(facts: EventOf<"run">["facts"] = {}) {
+    const run = runEvent({ lab: "3a", role: "kv" });
+    this.trace.record(0, { ...run, facts: { ...run.facts, ...facts } });
     for (const server of [0, 1, 2]) this.trace.record(0, { kind: "boot", server, incarnation: 1 });
   }
 
@@ -36,8 +37,8 @@ class Clients {
     for (const server of [0, 1]) this.trace.record(this.now, { kind: "apply", server, index, command });
   }
 
-  lead(server: number, isLeader: boolean): void {
-    this.trace.record(this.now, { kind: "state", server, term: 1, isLeader });
+  lead(server: number, isLeader: boolean, term = 1): void {
+    this.trace.record(this.now, { kind: "state", server, term, isLeader });
   }
 
   /** S0 is asked, does something, and answers; in a turn of its own, or `atOnce`. */
@@ -100,6 +101,17 @@ class Clients {
     for (let i = 0; i < times; i++) this.asked({}, () => undefined, true);
   }
 
+  /** A get that asks these servers in turn, four times. None answers for nine seconds. */
+  unansweredGet(...servers: number[]): void {
+    this.invoke("get");
+    for (const to of [...servers, ...servers, ...servers, ...servers]) {
+      const call = this.calls++;
+      this.trace.record(this.now, { kind: "send", server: CLERK, to, call, method: "KV.get", args: "{}" });
+      this.trace.record(this.now, { kind: "deliver", server: to, from: CLERK, call, copy: 0 });
+    }
+    this.trace.record(this.now + 9_000_000, { kind: "step", text: "no answer has come" });
+  }
+
   /** A get that stands in the log, and is answered when it is applied. */
   getFromLog(index: number, value: string): void {
     const operation = this.invoke("get");
@@ -122,12 +134,16 @@ class Clients {
     return this.diagnosis(law).facts!.map(({ text }) => text);
   }
 
+  layer(law: string): string | undefined {
+    return this.diagnosis(law).layer;
+  }
+
   story(): string[] {
     return this.diagnosis("linearizable").story.map(({ text }) => text);
   }
 
   private diagnosis(law: string): Explanation {
-    if (law === "operation") this.trace.record(this.trace.events.at(-1)!.atUs, UNMET);
+    if (law.startsWith("operation")) this.trace.record(this.trace.events.at(-1)!.atUs, UNMET);
     const { n, atUs } = this.trace.events.at(-1)!;
     const words = { title: "", source: "", what: 'a read of "k" is wrong', expected: "", got: "", often: "" };
     const violation: Violation = { law, n, atUs, servers: [CLERK], frames: [], ...words };
@@ -194,8 +210,55 @@ test("a leader that refuses a get again and again isn't the clerk's fault", () =
   clients.refusedGet(8);
   expect(clients.found("operation")).not.toContain("clerk-tries-on");
   expect(clients.facts("operation")).toContain(
-    "The leader S0 got all of C0's last 4 requests. It applied 0 entries meanwhile, and last answered {}.",
+    "S0 got all of the last 4 requests of C0's get while it called itself leader. It applied 0 entries after the first of them, and last answered {}.",
   );
+});
+
+describe("a get stalls", () => {
+  const GROUPS = [
+    { name: "G1", servers: [0] },
+    { name: "G2", servers: [1] },
+    { name: "store", servers: [2], isPlain: true },
+  ];
+  const grouped = (): Clients => new Clients({ groups: GROUPS } as EventOf<"run">["facts"]);
+
+  test.each([
+    ["its own group replaces", new Clients(), true],
+    ["another group doesn't replace", grouped(), false],
+  ])("a later leader of %s the one that was asked", (_, clients, isReplaced) => {
+    clients.lead(0, true);
+    clients.lead(1, true, 2);
+    clients.refusedGet(8);
+    expect(clients.facts("operation").at(-1)!.endsWith(" S1 has replaced it as leader.")).toBe(isReplaced);
+  });
+
+  test("requests to the store count among the last ones", () => {
+    const clients = grouped();
+    clients.lead(0, true);
+    clients.unansweredGet(0, 0, 2);
+    expect(clients.facts("operation").at(-1)).toMatch(/^S0 got 4 of the last 6 requests of C0's get/);
+  });
+
+  test("a client that polls one follower isn't told that it missed the leader", () => {
+    const clients = grouped();
+    clients.unansweredGet(0, 0);
+    expect(clients.facts("operation").at(-1)).toBe(
+      "The last 4 requests of C0's get went to S0. It has applied index 0, and answered none.",
+    );
+  });
+
+  test("a client whose calls leave no event isn't said to have made none", () => {
+    const clients = new Clients();
+    clients.unansweredGet();
+    expect(clients.facts("operation")).toContain("C0 sent no request to any server of this test after 0.004 s.");
+  });
+
+  test("the layer is left open, because Raft can stall without breaking a rule", () => {
+    const clients = new Clients({ tellsLayers: true });
+    clients.lead(0, true);
+    clients.unansweredGet(0);
+    expect(clients.layer("operations-end")).toMatch(/^Layer: the cause may be in the service or in Raft\./);
+  });
 });
 
 test("a clerk asks only one follower", () => {

@@ -6,10 +6,13 @@ import { isLawOfReplicas } from "../../protocols/judge-run";
 import { protocolIn } from "../../protocols/protocols";
 import type { Explanation, StoryLine } from "../diagnosis";
 import { brokenInWhole, brokenRules, diagnose } from "../explainers";
+import { isAboutProgress } from "../ranking";
 import { leadersAtEnd } from "../run-view";
 
 /** The demands that replicas meet without the service's help. */
 const OF_REPLICAS: readonly string[] = ["leader", "same-term", "calm", "agreement"];
+
+const ABOUT_SERVICE = "Layer: this law is about the service";
 
 /** One group of replicas, with its own trace. */
 class Replicas {
@@ -86,18 +89,24 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
   const broken = brokenRules(events)
     .filter(({ n }) => n <= violation.n)
     .slice(0, 1);
-  const about = "Layer: this law is about the service";
   // Such programs usually have several bugs, and the laws that would name the service's own are silent.
   if (broken.length > 0 && (events[0] as EventOf<"run">).facts.hasOwnMessages)
     return {
       ...plain,
-      layer: `${about}. A rule of ${below} was broken too, which may be unrelated: run its own labs.`,
+      layer: `${ABOUT_SERVICE}. A rule of ${below} was broken too, which may be unrelated: run its own labs.`,
     };
-  if (broken.length > 0) return { ...plain, broken, layer: `${about}, but ${below} broke a rule first.` };
+  if (broken.length > 0) return { ...plain, broken, layer: `${ABOUT_SERVICE}, but ${below} broke a rule first.` };
   const last = events[violation.n];
   const isLate = last?.kind === "unmet" && last.demand === "operation";
   const leaderless = isLate && groups.find((group) => group.has(last.servers) && group.isLeaderless);
-  if (!leaderless) return { ...plain, layer: `${about}. No broken rule was seen in ${below}.` };
-  const layer = `${about}, but ${below} has no leader at the end.`;
+  if (!leaderless)
+    return { ...plain, layer: `${layerWithoutFinding(last, below)}. No broken rule was seen in ${below}.` };
+  const layer = `${ABOUT_SERVICE}, but ${below} has no leader at the end.`;
   return { ...leaderless.diagnose({ ...violation, law: "leader", servers: last.servers }), layer };
+}
+
+/** Replicas can stall without breaking a rule, so a lack of progress doesn't show the layer. A lab may give the demand its own law. */
+function layerWithoutFinding(last: TraceEvent | undefined, below: string): string {
+  const isStall = last?.kind === "unmet" && isAboutProgress({ law: last.demand });
+  return isStall ? `Layer: the cause may be in the service or in ${below}` : ABOUT_SERVICE;
 }

@@ -96,6 +96,18 @@ export class ServiceRun {
     );
   }
 
+  /** Takes a server that led at event `n`. Returns the leader of its group's latest term, if that is another server. */
+  successorOf(leader: NodeId, n: number): NodeId | undefined {
+    const group = groupsIn(this.events[0] as EventOf<"run">).find(({ servers }) => servers.includes(leader));
+    const elections = this.events.filter(
+      (event): event is EventOf<"state"> => event.kind === "state" && event.isLeader,
+    );
+    const own = elections.findLast((event) => event.server === leader && event.n < n)!;
+    const later = elections.filter(({ server, term }) => term > own.term && (group?.servers.includes(server) ?? true));
+    const latest = later.sort((a, b) => a.term - b.term).at(-1)?.server;
+    return latest === leader ? undefined : latest;
+  }
+
   turnOf(effect: TraceEvent): Turn | undefined {
     return this.view.items.find((item): item is Turn => isTurn(item) && item.effects.includes(effect));
   }
@@ -123,7 +135,7 @@ export class ServiceRun {
     if (event.kind === "deliver" && attempt !== undefined && attempt.arrival === undefined)
       Object.assign(attempt, { arrival: event, isAtLeader: this.leaders.has(event.server) });
     if (event.kind === "answer" && attempt !== undefined) attempt.answer ??= event;
-    if (event.kind === "crash" || event.kind === "state") this.leaders.delete(event.server);
+    if (event.kind === "crash" || event.kind === "kill" || event.kind === "state") this.leaders.delete(event.server);
     if (event.kind === "state" && event.isLeader) this.leaders.add(event.server);
     if (event.kind === "apply") this.seeEntry(event);
   }
