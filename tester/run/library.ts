@@ -64,6 +64,10 @@ export interface ClassOptions {
   roster?: string;
   /** The deadline. A string is read as `--due` reads it. */
   due?: Date | string;
+  /** The zone of the times that name none, in the roster and in `due`: `"Europe/Berlin"`. The default is the machine's. */
+  timeZone?: string;
+  /** The percentage that each late day costs. */
+  latePenalty?: number;
   /** Further output formats, as `--format` names them. */
   formats?: readonly string[];
   /** How many runs go on at once. */

@@ -86,3 +86,12 @@ test("checkHistory judges a file or bytes, and gradeClass returns the grades tha
   });
   expect(["grades.json", "junit", "autolab"].filter((name) => !existsSync(join(folder, "grades", name)))).toEqual([]);
 });
+
+test("gradeClass reads a roster's times in the time zone that it is given", async () => {
+  const script = `const [folder] = process.argv.slice(2);
+    require("raftlab/kit").gradeClass(folder + "/class", { out: folder + "/grades", labs: ["2a/lone-server"], seeds: 1, sandbox: "none",
+      jobs: 1, roster: folder + "/roster.csv", due: "2026-12-08T07:59Z", timeZone: "America/Los_Angeles", latePenalty: 100 })
+      .then((grades) => console.log(JSON.stringify(grades)));`;
+  const folder = folderWith({ "roster.csv": "name,submitted\nada,2026-12-08 03:00\n", "class/ada/raft.ts": LEADS });
+  expect(await printedBy("late.cjs", script, folder)).toMatchObject([{ earned: 0, labs: [{ earned: 3 }] }]);
+});

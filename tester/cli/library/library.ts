@@ -10,6 +10,7 @@ import { noListener } from "../../grade/listener";
 import { isGraded, pointsOf } from "../../grade/result";
 import { checkDefinition, COUNT, FUNCTION, listOf, OBJECT, optional, TEXT, type Rule } from "../../course/definition";
 import type { ClassOptions, Library, SubmissionGrade } from "../../run/library";
+import { timeZoneFrom } from "../instructor/grade/options";
 import { historyResults } from "../student/check-history";
 import { runInTurn } from "./one-run";
 
@@ -29,8 +30,13 @@ const CLASS_OPTIONS: Readonly<Record<keyof ClassOptions, Rule>> = {
   safetyCap: optional({ wanted: '0 to 99, or "none"', fits: (cap) => cap === "none" || within(0, 99).fits(cap) }),
   roster: optional(TEXT),
   due: optional({
-    wanted: "a Date or a string",
+    wanted: "a valid Date or a string",
     fits: (due) => TEXT.fits(due) || (due instanceof Date && !isNaN(+due)),
+  }),
+  timeZone: optional(TEXT),
+  latePenalty: optional({
+    wanted: "a percentage",
+    fits: (each) => typeof each === "number" && each >= 0 && each <= 100,
   }),
   formats: TEXTS,
   jobs: optional(within(1, JOBS_MAX)),
@@ -42,12 +48,13 @@ const CLASS_OPTIONS: Readonly<Record<keyof ClassOptions, Rule>> = {
 
 /** An option that is left out stays absent, so that it hides no remembered one. */
 function gradeOptions(options: ClassOptions): GradeOptions {
-  const { out, labs, seeds, salt, credit, safetyCap, roster, due, formats } = options;
+  const { out, labs, seeds, salt, credit, safetyCap, roster, due, latePenalty, formats } = options;
   const { jobs = chooseJobs(undefined), sandbox = "auto", timeoutSeconds = 900 } = options;
   // Version 0.3 also took several formats in one text.
   const format = formats?.flatMap((each) => each.split(",")).map(formatFrom);
   const deadline = typeof due === "object" ? due.toISOString() : due;
-  const choices = choicesIn({ labs, seeds, credit, safetyCap, roster, due: deadline, format });
+  const timeZone = options.timeZone === undefined ? undefined : timeZoneFrom(options.timeZone);
+  const choices = choicesIn({ labs, seeds, credit, safetyCap, roster, due: deadline, timeZone, latePenalty, format });
   const means = { jobs, timeoutMs: timeoutSeconds * 1_000, confined: confinementFrom(sandbox), env: process.env };
   return { ...choices, ...means, out, salt };
 }
