@@ -58,13 +58,6 @@ export function writeWhole(file: string, text: string | Uint8Array): void {
   writeTyped(file, () => writeWholeFile(file, text));
 }
 
-/** What to fill, as typed. */
-export interface GradebookAsked extends Pick<GradebookOptions, "held" | "hasLateRoster" | "undecided"> {
-  gradebookColumn?: string | undefined;
-  gradebookStudent?: string | undefined;
-  gradebookMatch?: readonly string[] | undefined;
-}
-
 /**
  * Checks that a gradebook can be filled, before anything is graded.
  * @returns the submissions, each with the student whom the gradebook identifies
@@ -72,11 +65,11 @@ export interface GradebookAsked extends Pick<GradebookOptions, "held" | "hasLate
  */
 export function withGradebook(
   held: HandedIn[],
-  asked: GradebookAsked & { gradebook?: string | undefined },
+  asked: GradebookOptions & { gradebook?: string | undefined },
   listener: Listener,
 ): HandedIn[] {
   if (asked.gradebook === undefined) return held;
-  const options = optionsFrom({ ...asked, held });
+  const options = { ...asked, held };
   const { table, account } = readTable(asked.gradebook, "gradebook", (source) => ({
     account: fillGradebook(source, [], options).account,
     students: studentsIn(source, options),
@@ -86,12 +79,6 @@ export function withGradebook(
 }
 
 /** Fills a gradebook that a platform exported. @throws UsageError */
-export function filledGradebook(exported: string, grades: readonly Grade[], asked: GradebookAsked): Filled {
-  return readTable(exported, "gradebook", (source) => fillGradebook(source, grades, optionsFrom(asked))).table;
-}
-
-function optionsFrom(asked: GradebookAsked): GradebookOptions {
-  const { gradebookColumn: assignment, gradebookStudent: student, gradebookMatch: confirmed } = asked;
-  const { held, hasLateRoster, undecided } = asked;
-  return { assignment, student, confirmed, held, hasLateRoster, undecided };
+export function filledGradebook(exported: string, grades: readonly Grade[], asked: GradebookOptions): Filled {
+  return readTable(exported, "gradebook", (source) => fillGradebook(source, grades, asked)).table;
 }

@@ -1,5 +1,6 @@
 /** Writes all outputs of a graded folder from one set of grades, and says what it replaces. `grade` and `merge` use it. */
 import { join } from "node:path";
+import type { GradebookOptions } from "../formats/gradebook";
 import { counted } from "../../base/text/counted";
 import { compare, type Change } from "../comparison";
 import { FILE_CHOICES, type Memory } from "../folder/choices";
@@ -18,12 +19,12 @@ import { few } from "../../base/text/few";
 import { displayed } from "../../base/text/displayed";
 import { jsonFile } from "../../base/text/json";
 import { joined, line, shown, shownLine, type Shown } from "../../base/text/shown";
-import { filledGradebook, type GradebookAsked } from "./format-options";
+import { filledGradebook } from "./format-options";
 import type { Past } from "../folder/graded-folder";
 import type { Listener } from "../listener";
 
 /** What a folder is to hold besides its grades. */
-export interface Wanted extends GradebookAsked {
+export interface Wanted extends GradebookOptions {
   out: string;
   memory: Memory;
   showHidden: boolean;

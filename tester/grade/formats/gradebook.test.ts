@@ -28,7 +28,7 @@ const BOOK = [
 ].join("\r\n");
 
 test("canvas.csv: one column is filled, all else stays byte for byte", () => {
-  const { csv, notes, filled } = fillGradebook(BOOK, [HALF, ALL, UNJUDGED_GRADE, STRAY], { assignment: "Raft" });
+  const { csv, notes, filled } = fillGradebook(BOOK, [HALF, ALL, UNJUDGED_GRADE, STRAY], { gradebookColumn: "Raft" });
   expect(csv).toBe(golden("canvas.csv", csv));
   const expected = BOOK.replace('9.5,,"81,5"', '9.5,20,"81,5"').replace('"10",3,', '"10",100,');
   expect(csv).toBe(expected);
@@ -42,13 +42,15 @@ test("canvas.csv: one column is filled, all else stays byte for byte", () => {
 
 test("any column finds a student, or only the one that was named", () => {
   const byName = gradeWith([labWith([testWith()])], { submission: "Lovelace, Ada" });
-  expect(fillGradebook(BOOK, [byName], { assignment: "4711" }).csv).toContain('9.5,20,"81,5"');
+  expect(fillGradebook(BOOK, [byName], { gradebookColumn: "4711" }).csv).toContain('9.5,20,"81,5"');
   const byId = gradeWith([labWith([testWith()])], { submission: "u13" });
-  expect(fillGradebook(BOOK, [byId], { assignment: "Raft (4711)", student: "SIS User ID" }).csv).toContain('"10",20,');
+  expect(
+    fillGradebook(BOOK, [byId], { gradebookColumn: "Raft (4711)", gradebookStudent: "SIS User ID" }).csv,
+  ).toContain('"10",20,');
 });
 
 test("points that Canvas counts otherwise are said", () => {
-  expect(fillGradebook(BOOK, [FULL_GRADE], { assignment: "Raft" }).notes[0]).toBe(
+  expect(fillGradebook(BOOK, [FULL_GRADE], { gradebookColumn: "Raft" }).notes[0]).toBe(
     'It counts 100 points for "Raft (4711)", and these grades are of 20.',
   );
 });
@@ -83,7 +85,7 @@ Teilnehmer/in33,"Kim Lee",Abgegeben,,"100,00",-
 
 test("a worksheet in any language is filled if its columns are named", () => {
   const book = "Azonosító,Teljes név,Pont\nRésztvevő 31,Ada Lovelace,_70\n";
-  expectFilled(book, [worth("Ada Lovelace_31", 70)], { student: "azonosító", assignment: "pont" });
+  expectFilled(book, [worth("Ada Lovelace_31", 70)], { gradebookStudent: "azonosító", gradebookColumn: "pont" });
 });
 
 test("each member of a team gets its grade, and the participant who has the team's number doesn't", () => {
@@ -94,7 +96,7 @@ test("each member of a team gets its grade, and the participant who has the team
 "Participant 10","Kim Lee",Wrens,
 `;
   const grades = [worth("Kites_8", 70), worth("Swifts_9", 20), worth("Larks_10", 5)];
-  expectFilled(book, grades, { student: "Identifier" });
+  expectFilled(book, grades, { gradebookStudent: "Identifier" });
   expect(expectFilled(book, grades).at(-1)).toBe("The submission Larks_10 is nobody's in the gradebook.");
 });
 
@@ -140,15 +142,17 @@ describe("a student of the roster in the gradebook", () => {
   ])("%s", (rows, row, because) => expect(fill(rows)).toEqual([row, because]));
 
   test("the instructor's word decides, if the gradebook has that student", () => {
-    expect(fill("Lee Kim,7,999,klee2", { confirmed: ["work=klee2"] })).toEqual([1, undefined]);
-    expect(fill("Lee Kim,7,201,kim", { confirmed: ["work="] })).toEqual([-1, undefined]);
-    expect(() => fill("Lee Kim,7,,", { confirmed: ["work=kim"] })).toThrow('nobody is called "kim" in the gradebook');
+    expect(fill("Lee Kim,7,999,klee2", { gradebookMatch: ["work=klee2"] })).toEqual([1, undefined]);
+    expect(fill("Lee Kim,7,201,kim", { gradebookMatch: ["work="] })).toEqual([-1, undefined]);
+    expect(() => fill("Lee Kim,7,,", { gradebookMatch: ["work=kim"] })).toThrow(
+      'nobody is called "kim" in the gradebook',
+    );
   });
 });
 
 test("titles and Excel's line for the separator go, and mixed line ends become one kind", () => {
   const book = "sep=;\r\nGrades, autumn\r\n\r\nstudent;id;RAFT (17)\r\nAda;1;\nAlan;2\r\n";
-  const { csv, account } = fillGradebook(book, [worth("1", 70), worth("2", 20)], { assignment: "Raft" });
+  const { csv, account } = fillGradebook(book, [worth("1", 70), worth("2", 20)], { gradebookColumn: "Raft" });
   expect(csv).toBe("student;id;RAFT (17)\r\nAda;1;70\r\nAlan;2;20\r\n");
   expect(account).toEqual(['Columns used: "student", "id", "RAFT (17)".', 'Rows skipped: "Grades, autumn".']);
 });
@@ -161,11 +165,11 @@ test.each([
   ],
   [
     BOOK,
-    { assignment: "Paxos" },
+    { gradebookColumn: "Paxos" },
     'it has not just one assignment "Paxos": name one of its columns with --gradebook-column; there are "Homework (77)", "Raft (4711)"',
   ],
   ["a,b\n", {}, 'it has no column "name", "id" or "login", but "a", "b"'],
-  ["name,id\n", { assignment: "id" }, 'its column "id" tells who a student is'],
+  ["name,id\n", { gradebookColumn: "id" }, 'its column "id" tells who a student is'],
   ['Student,"x\n', {}, "row 1: a cell starts with a quotation mark, and none ends it"],
   ["Student,ID,Raft (1)\nLee, Kim,5,\n", {}, "row 2: it has more cells than the header"],
 ])("a gradebook that makes no sense is refused in a sentence", (book, options, sentence) => {
@@ -214,7 +218,7 @@ test("whatever the names, each student gets the points and nobody else's cell ch
       const grades = names.map((name, i) =>
         gradeWith([labWith([testWith({ points: 100, earned: i })])], { submission: name }),
       );
-      const { csv, filled } = fillGradebook(text, grades, { student: "Student" });
+      const { csv, filled } = fillGradebook(text, grades, { gradebookStudent: "Student" });
       expect(filled).toBe(names.length);
       expect(parse(csv).slice(1)).toEqual(names.map((name, i) => [name, String(i), String(i), "=kept"]));
     }),

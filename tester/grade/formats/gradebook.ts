@@ -27,11 +27,11 @@ import { listOf, Table, type Column, type Source } from "../roster/table/table";
 
 export interface GradebookOptions {
   /** The column to fill. Canvas's has a number behind its name, and either part is enough. */
-  assignment?: string | undefined;
+  gradebookColumn?: string | undefined;
   /** The column that has the submissions' names; by default all columns that tell who a student is. */
-  student?: string | undefined;
+  gradebookStudent?: string | undefined;
   /** The values of `--gradebook-match`. */
-  confirmed?: readonly string[] | undefined;
+  gradebookMatch?: readonly string[] | undefined;
   /** The submissions of the class, with what the download and `--match` say about their owners. */
   held?: readonly (Clues & { name: string; submittedAtMs?: number | undefined })[] | undefined;
   /** Late days cost points, and a roster says who was late. */
@@ -71,12 +71,10 @@ interface Entry extends Person {
  * @throws TableError
  */
 export function fillGradebook(exported: Source, grades: readonly Grade[], options: GradebookOptions = {}): Filled {
-  const table = new Table(exported, options.student === undefined ? [] : [options.student]);
-  const student = options.student === undefined ? undefined : columnNamed(table, options.student);
-  const column = columnToFill(table, options.assignment);
+  const { table, student, entries } = opened(exported, options);
+  const column = columnToFill(table, options.gradebookColumn);
   if (column === student || IDENTITY.some((meaning) => meaning === column.meaning))
     throw new TableError(`its column ${inQuotes(column.name)} tells who a student is: name another one to fill`);
-  const entries = table.rows.flatMap((row) => entryIn(table, row, student));
   const { strays, guesses } = assign(grades, entries, options);
   const possible = pointsPossible(table, column);
   const written = new Map(
@@ -105,14 +103,10 @@ export function fillGradebook(exported: Source, grades: readonly Grade[], option
 }
 
 /** Returns the student whom an id or a login identifies, for each submission that has one. @throws TableError */
-export function studentsIn(
-  exported: Source,
-  { student, confirmed, held = [] }: GradebookOptions,
-): Map<string, Submitter> {
-  const table = new Table(exported, student === undefined ? [] : [student]);
-  const column = student === undefined ? undefined : columnNamed(table, student);
-  const directory = new Directory(table.rows.flatMap((row) => entryIn(table, row, column)));
-  const settled = new Confirmed("--gradebook-match", confirmed);
+export function studentsIn(exported: Source, options: GradebookOptions): Map<string, Submitter> {
+  const { gradebookMatch, held = [] } = options;
+  const directory = new Directory(opened(exported, options).entries);
+  const settled = new Confirmed("--gradebook-match", gradebookMatch);
   const students = new Map<string, Submitter>();
   for (const each of held.filter(({ name }) => !name.includes(TOGETHER) && settled.of(name) === undefined)) {
     const match = matchOf(directory, each.name, { ...each, confirmed: undefined });
@@ -121,6 +115,12 @@ export function studentsIn(
     students.set(each.name, { name, id: ids.at(0) ?? "", login });
   }
   return students;
+}
+
+function opened(exported: Source, { gradebookStudent: name }: GradebookOptions) {
+  const table = new Table(exported, name === undefined ? [] : [name]);
+  const student = name === undefined ? undefined : columnNamed(table, name);
+  return { table, student, entries: table.rows.flatMap((row) => entryIn(table, row, student)) };
 }
 
 function columnNamed(table: Table, wanted: string): Column {
@@ -183,7 +183,7 @@ function knownBy({ meaning }: Column, text: string, person: Person | undefined):
 function assign(
   grades: readonly Grade[],
   entries: readonly Entry[],
-  { confirmed: texts, held = [], hasLateRoster = false, undecided = [] }: GradebookOptions,
+  { gradebookMatch: texts, held = [], hasLateRoster = false, undecided = [] }: GradebookOptions,
 ): { strays: Grade[]; guesses: string[] } {
   const directory = new Directory(entries);
   const confirmed = new Confirmed("--gradebook-match", texts);
