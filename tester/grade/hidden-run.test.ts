@@ -39,7 +39,7 @@ const CONTEXT: FormatContext = {
   classroom50: {
     classroom: "c",
     assignment: "a",
-    assignmentType: "individual",
+    assignment_type: "individual",
     owner: "o",
     submission: "s",
     commit: "c",

@@ -43,10 +43,10 @@ function classroom50From(env: NodeJS.ProcessEnv): Classroom50Context {
   return {
     classroom: CLASSROOM,
     assignment: ASSIGNMENT,
+    assignment_type: env.MODE === "group" ? "group" : "individual",
     owner: USERNAME,
     submission: SUBMISSION_TAG,
     commit: COMMIT_URL,
-    assignmentType: env.MODE === "group" ? "group" : "individual",
     release: env.RELEASE_URL ?? "-",
     review: env.REVIEW_URL ?? COMMIT_URL,
     datetime: `${new Date().toISOString().slice(0, 19)}Z`,

@@ -10,7 +10,7 @@ const errorsIn = validatorOf(schema);
 const CONTEXT: Classroom50Context = {
   classroom: "systems",
   assignment: "raft",
-  assignmentType: "individual",
+  assignment_type: "individual",
   owner: "ada",
   submission: "submit/20261125T030405Z-c0ffee0",
   commit: "https://git.example/systems-raft-ada/commit/c0ffee0",

@@ -9,7 +9,7 @@ import { jsonFile } from "../../base/text/json";
 export interface Classroom50Context {
   classroom: string;
   assignment: string;
-  assignmentType: "individual" | "group";
+  assignment_type: "individual" | "group";
   owner: string;
   /** The tag `submit/…`. */
   submission: string;
@@ -29,23 +29,7 @@ export function classroom50(grade: Grade, context: Classroom50Context): string {
   const correction = correctionOf(grade);
   const corrected = Math.floor(rounded(grade.labs.reduce((total, { earned }) => total + earned, correction)));
   const score = correction === 0 ? Math.min(corrected, sum("score")) : Math.min(corrected, sum("max-score"));
-  const { classroom, assignment, assignmentType, owner, submission, commit, release, review, datetime } = context;
-  const result = {
-    schema: "classroom50/result/v1",
-    classroom,
-    assignment,
-    assignment_type: assignmentType,
-    owner,
-    submission,
-    commit,
-    release,
-    review,
-    datetime,
-    score,
-    "max-score": sum("max-score"),
-    tests,
-  };
-  return jsonFile(result);
+  return jsonFile({ schema: "classroom50/result/v1", ...context, score, "max-score": sum("max-score"), tests });
 }
 
 /** The format has no place for a remark but a test without points. It has passed only if all real tests have. */
