@@ -1,4 +1,5 @@
 /** Where a set of grades comes from: all that two sets must have in common to be one class's. */
+import { sumBy } from "../base/sum";
 import { sha256 } from "../base/platform/sha256";
 import * as z from "zod";
 import { LANGUAGES } from "../submission/languages";
@@ -92,13 +93,11 @@ export function provenanceOf(
 }
 
 function labOf(plan: LabPlan): Provenance["labs"][number] {
-  const sum = (of: (test: LabPlan["tests"][number]) => number): number =>
-    plan.tests.reduce((total, test) => total + of(test), 0);
   return {
     lab: plan.lab,
-    points: sum(({ points }) => points),
+    points: sumBy(plan.tests, ({ points }) => points),
     tests: plan.tests.length,
-    seeds: sum(({ seeds }) => seeds.length),
+    seeds: sumBy(plan.tests, ({ seeds }) => seeds.length),
     credit: plan.credit,
     safetyCap: plan.safetyCap,
     hash: planHash(plan),

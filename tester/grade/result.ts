@@ -3,6 +3,7 @@
  * Everything here but `cost` and `program` is the same on every machine.
  */
 import * as z from "zod";
+import { sumBy } from "../base/sum";
 import { LAB_POINTS } from "../course/added";
 import { problemSchema, thoroughnessSchema, violationSchema } from "../report/results-schema";
 import { adjustedTotal, adjustmentInWords, adjustmentSchema } from "./adjustment";
@@ -97,19 +98,12 @@ type PlainLab = z.infer<typeof plainLabSchema>;
 function objectionToLab({ status, points, earned, cap = points, tests }: PlainLab): string | undefined {
   if (status !== "graded") return earned > 0 || tests.length > 0 ? `${status}, with points or tests` : undefined;
   if (new Set(tests.map(({ scenario }) => scenario)).size < tests.length) return "a test twice";
-  const sum = (of: (test: PlainTest) => number): number => tests.reduce((total, test) => total + of(test), 0);
-  if (points !== sum((test) => test.points)) return `${points} points to be had, which aren't those of its tests`;
-  if (
-    rounded(earned) !==
-    rounded(
-      Math.min(
-        cap,
-        sum((test) => test.earned),
-      ),
-    )
-  )
-    return `${earned} points, which aren't those of its tests`;
-  return undefined;
+  if (points !== sumBy(tests, (test) => test.points))
+    return `${points} points to be had, which aren't those of its tests`;
+  const ofTests = sumBy(tests, (test) => test.earned);
+  return rounded(earned) === rounded(Math.min(cap, ofTests))
+    ? undefined
+    : `${earned} points, which aren't those of its tests`;
 }
 
 const labSchema = plainLabSchema.superRefine((lab, context) => object(objectionToLab(lab), context));
@@ -199,7 +193,7 @@ export function pointsOf({ labs, lateness, worth = {}, adjustments = [] }: Count
   points: number;
 } {
   const weightOf = ({ lab }: LabGrade): number => (worth[lab] ?? LAB_POINTS) / LAB_POINTS;
-  const sum = (of: "earned" | "points"): number => labs.reduce((total, lab) => total + lab[of] * weightOf(lab), 0);
+  const sum = (of: "earned" | "points"): number => sumBy(labs, (lab) => lab[of] * weightOf(lab));
   const share = 1 - (lateness?.percent ?? 0) / 100;
   return { earned: rounded(adjustedTotal(sum("earned") * share, adjustments)), points: rounded(sum("points")) };
 }

@@ -4,6 +4,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { Zone } from "luxon";
 import * as z from "zod";
+import { sumBy } from "../base/sum";
 import { builtPath } from "../base/outputs";
 import { momentFrom } from "./roster/parse-date";
 import { LAB_POINTS } from "../course/added";
@@ -96,10 +97,7 @@ export function objectionToSettings(settings: unknown, zone?: Zone): string | un
     scenariosOf(lab).some(({ name, isAdded }) => isAdded || tests[`${lab}/${name}`]?.points !== undefined),
   );
   for (const lab of changed) {
-    const points = scenariosOf(lab).reduce(
-      (sum, test) => sum + (tests[`${lab}/${test.name}`]?.points ?? test.points),
-      0,
-    );
+    const points = sumBy(scenariosOf(lab), (test) => tests[`${lab}/${test.name}`]?.points ?? test.points);
     if (points !== LAB_POINTS) return `the tests of lab ${lab} have ${points} points together, and not ${LAB_POINTS}`;
   }
   return undefined;

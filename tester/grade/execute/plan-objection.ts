@@ -1,3 +1,4 @@
+import { sumBy } from "../../base/sum";
 import { scoreOf } from "../../run/points";
 import type { LabPlan, PlannedTest } from "../plan";
 import type { LabGrade, TestGrade } from "../result";
@@ -6,7 +7,7 @@ import { earnedBySeeds } from "./test-grade";
 /** Why a result can't be one of this plan's, in a clause: what is read back from a file, or comes from another machine. */
 export function planObjection(result: LabGrade, plan: LabPlan): string | undefined {
   if (result.lab !== plan.lab) return `lab ${result.lab} in place of ${plan.lab}`;
-  const points = plan.tests.reduce((sum, test) => sum + test.points, 0);
+  const points = sumBy(plan.tests, (test) => test.points);
   if (result.points !== points) return `${result.points} points to be had, and there are ${points}`;
   if (result.status !== "graded") return undefined;
   const planned = new Map(plan.tests.map((test) => [test.name, test]));

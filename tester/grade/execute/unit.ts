@@ -1,3 +1,4 @@
+import { sumBy } from "../../base/sum";
 import type { SuiteResult } from "../../run/result";
 import type { Confinement } from "../../run/sandbox/sandbox";
 import type { SuiteOptions } from "../../run/suite";
@@ -60,13 +61,12 @@ export async function runUnit(
     const suite = await pools.use(gated, (runner) => runOnce({ impl, gated, runner }, lab, conditions));
     const repetition = await repetitionOf(suite, gated, lab, conditions);
     if (conditions.signal.aborted) return undefined;
-    cpuMs += cpuOf(suite) + repetition.cpuMs;
+    const runs = suite.scenarios.flatMap((scenario) => scenario.runs);
+    cpuMs += sumBy(runs, (run) => run.cpuMs) + repetition.cpuMs;
     if (suite.fault !== undefined && attempts < ATTEMPTS_MAX) continue;
     const result = await labGrade(suite, lab, repetition);
     const doubt = doubtAboutTests(suite.scenarios) ?? (repetition.otherwise.size > 0 ? "other" : undefined);
-    const logsLines = suite.scenarios
-      .flatMap(({ runs }) => runs)
-      .find((run) => run.verdict === "pass" && run.logsLines)?.logsLines;
+    const logsLines = runs.find((run) => run.verdict === "pass" && run.logsLines)?.logsLines;
     return { result, cost: { cpuMs, wallMs: performance.now() - beganAtMs, attempts }, doubt, logsLines };
   }
 }
@@ -121,10 +121,6 @@ async function repetitionOf(
   }
 }
 
-function cpuOf({ scenarios }: SuiteResult): number {
-  return scenarios.reduce((sum, { runs }) => sum + runs.reduce((own, run) => own + run.cpuMs, 0), 0);
-}
-
 async function labGrade(suite: SuiteResult, plan: LabPlan, repetition: Repetition): Promise<LabGrade> {
   const { fault } = suite;
   if (fault !== undefined) return faultGrade(plan, fault);
@@ -167,9 +163,6 @@ export function ungraded(
   because: string,
   problems: LabGrade["problems"] = [],
 ): LabGrade {
-  return { lab: plan.lab, status, points: pointsIn(plan), earned: 0, because, problems, tests: [] };
-}
-
-function pointsIn({ tests }: LabPlan): number {
-  return tests.reduce((sum, { points }) => sum + points, 0);
+  const points = sumBy(plan.tests, (test) => test.points);
+  return { lab: plan.lab, status, points, earned: 0, because, problems, tests: [] };
 }

@@ -1,4 +1,5 @@
 /** The grade of a bug hunt: points for the fix, by the tests of the lab part, and for the rule, by what was planted. */
+import { sumBy } from "../../base/sum";
 import { sha256 } from "../../base/platform/sha256";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -97,8 +98,6 @@ function gradeOfRule(answer: string, { rules, sin }: Exercise): TestGrade {
 
 /** Every test of the lab part must pass: a bug that is merely hidden shows in one of them. */
 function gradeOfFix({ lab, tests }: LabGrade, changed: number): TestGrade {
-  const sum = (of: "seedsPlanned" | "seedsRun" | "seedsPassed"): number =>
-    tests.reduce((total, each) => total + each[of], 0);
   const lost = tests.filter(({ verdict }) => verdict !== "pass");
   const unknown = lost.every(({ verdict }) => verdict === "unknown") ? lost.at(0) : undefined;
   const title = `the fix: every test of Lab ${labName(lab)} passes`;
@@ -111,9 +110,9 @@ function gradeOfFix({ lab, tests }: LabGrade, changed: number): TestGrade {
       : undefined;
   return {
     ...test("fix", title, { verdict, note, hash: sha256([tests.map(({ hash }) => hash).join("\n")]) }),
-    seedsPlanned: sum("seedsPlanned"),
-    seedsRun: sum("seedsRun"),
-    seedsPassed: sum("seedsPassed"),
+    seedsPlanned: sumBy(tests, (each) => each.seedsPlanned),
+    seedsRun: sumBy(tests, (each) => each.seedsRun),
+    seedsPassed: sumBy(tests, (each) => each.seedsPassed),
     ...(verdict === "unknown" ? { reason: unknown?.reason } : {}),
     failure: isAnother ? undefined : lost.find(({ failure }) => failure !== undefined)?.failure,
   };
@@ -133,7 +132,7 @@ function huntedLab(lab: LabGrade, exercise: Exercise | undefined, impl: string):
   }
   if (lab.status !== "graded") return { ...lab, points };
   const tests = [gradeOfFix(lab, changedLines(exercise.program, impl)), gradeOfRule(answerIn(impl), exercise)];
-  return { ...lab, points, earned: tests.reduce((sum, each) => sum + each.earned, 0), cap: undefined, tests };
+  return { ...lab, points, earned: sumBy(tests, (each) => each.earned), cap: undefined, tests };
 }
 
 /**
