@@ -2,7 +2,6 @@
 import { join } from "node:path";
 import { attribute } from "../roster/attribution";
 import { candidatesOf } from "../intake/candidates";
-import { showName } from "../../submission/file-name";
 import { adjusted } from "../folder/adjustments-file";
 import { ClassList } from "../folder/class-list";
 import type { Copies } from "../folder/copies";
@@ -18,10 +17,9 @@ import type { Roster } from "../roster/roster";
 import { wantedTimelines } from "../pages/timelines";
 import { writeWholeFile } from "../../base/whole-file";
 import { isWithin } from "../../base/real-path";
-import { few } from "../../base/text/few";
 import { EXIT } from "../../run/outcome";
 import { labNames, protocolBuiltIn } from "../../course/registry";
-import { joined, line, shown, shownLine } from "../../base/text/shown";
+import { line, shown, shownLine } from "../../base/text/shown";
 import type { Confined } from "../../run/sandbox/choose-confinement";
 import { withDialects } from "./dialects";
 import type { ExecutorOptions } from "../execute/executor";
@@ -39,7 +37,7 @@ import { replicaFrom } from "./replica-option";
 import { lateRuleFrom, rosterFrom, tellRoster } from "../roster/roster-options";
 import { checkMatches, withMatches } from "./match-options";
 import { courseSettings } from "../settings";
-import { submissionsIn } from "../intake/open-submissions";
+import { someNames, submissionsIn } from "../intake/open-submissions";
 import { drawTimelines } from "./draw-timelines";
 import { nearest, UsageError } from "../../base/usage-error";
 import { noListener, type Listener } from "../listener";
@@ -207,16 +205,9 @@ function worstOf(codes: readonly number[]): number {
   return order.find((each) => codes.includes(each)) ?? EXIT.pass;
 }
 
-/** Names of strays that are told. */
-const STRAYS_SHOWN = 5;
-
 function submissionsOf({ submissions, strays }: Holdings, folder: string, listener: Listener): readonly HandedIn[] {
-  const named = few(
-    strays.map((stray) => showName(stray)),
-    STRAYS_SHOWN,
-  );
-  if (named.length > 0)
-    listener.note(line`Ignored, because the same students handed in something else: ${joined(named, ", ")}.`);
+  if (strays.length > 0)
+    listener.note(line`Ignored, because the same students handed in something else: ${someNames(strays)}.`);
   if (submissions.length > 0) return submissions;
   throw new UsageError(`${folder} has no submissions in it. It must have a folder or a zip for each of them.`);
 }

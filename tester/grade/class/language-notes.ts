@@ -1,19 +1,15 @@
 /** Tells an instructor what to expect of a class with submissions in another language than TypeScript. */
+import { someNames } from "../intake/open-submissions";
 import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
-import { few } from "../../base/text/few";
-import { joined, line, shown, type Shown } from "../../base/text/shown";
+import { line, shown } from "../../base/text/shown";
 import { isTakenBy } from "../../course/editions";
 import { currentScope } from "../../course/registry";
-import { showName } from "../../submission/file-name";
 import { languageOfFiles } from "../../submission/languages";
 import { filesIn, languageIn } from "../../submission/sources";
 import type { Candidate } from "../intake/candidate";
 import { keepsOwnReplica } from "../intake/candidates";
 import type { Listener } from "../listener";
-
-/** So many submissions are named. */
-const NAMED_MAX = 5;
 
 function listOf(labs: readonly string[]): string {
   return labs.join(", ").toUpperCase();
@@ -37,9 +33,9 @@ export function noteEditions(candidates: readonly Candidate[], labs: readonly st
 
 /** Names the submissions that the Raft of `--replica` doesn't fit. */
 export function noteOwnReplicas(candidates: readonly Candidate[], listener: Listener): void {
-  const names: Shown[] = candidates.filter(keepsOwnReplica).map(({ name }) => showName(name));
+  const names = candidates.filter(keepsOwnReplica).map(({ name }) => name);
   if (names.length === 0) return;
-  const listed = joined(few(names, NAMED_MAX), ", ");
+  const listed = someNames(names);
   listener.note(line`--replica has another language or edition than these, which run on their own Raft: ${listed}.`);
 }
 

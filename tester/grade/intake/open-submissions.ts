@@ -12,7 +12,8 @@ import type { Listener } from "../listener";
 /** Names that are told. */
 const NAMES_SHOWN = 5;
 
-function listOf(names: readonly string[]): Shown {
+/** Lists the first few names for a message. */
+export function someNames(names: readonly string[]): Shown {
   return joined(few(names.map(showName), NAMES_SHOWN), ", ");
 }
 
@@ -24,8 +25,9 @@ export function submissionsIn(folder: string, listener: Listener): Holdings {
   if (!existsSync(folder) || !statSync(folder).isDirectory())
     throw new UsageError(`There is no folder ${folder}. Name a folder that has a folder or a zip for each submission.`);
   const held = handedIn(realPath(folder));
-  if (held.texts.length > 0) listener.note(line`Ignored, because online text is no submission: ${listOf(held.texts)}.`);
+  if (held.texts.length > 0)
+    listener.note(line`Ignored, because online text is no submission: ${someNames(held.texts)}.`);
   if (held.unlisted.length > 0)
-    listener.note(line`No ${shownLine(METADATA_FILE)} says whose these are: ${listOf(held.unlisted)}.`);
+    listener.note(line`No ${shownLine(METADATA_FILE)} says whose these are: ${someNames(held.unlisted)}.`);
   return held;
 }

@@ -1,4 +1,5 @@
 /** A table of students: it finds the header among title rows, and refuses rows whose cells may have shifted. */
+import { few } from "../../../base/text/few";
 import { counted } from "../../../base/text/counted";
 import { IDENTITY, keyOf, knownAs, type Meaning } from "./columns";
 import { csvSheet } from "./csv";
@@ -66,8 +67,7 @@ function headerOf({ rows }: Sheet, named: readonly string[]): Row | undefined {
 
 /** Lists names for a message. */
 export function listOf(names: readonly string[]): string {
-  const rest = names.length > COLUMNS_SHOWN ? [`and ${names.length - COLUMNS_SHOWN} more`] : [];
-  return [...names.slice(0, COLUMNS_SHOWN).map(inQuotes), ...rest].join(", ");
+  return few(names.map(inQuotes), COLUMNS_SHOWN).join(", ");
 }
 
 function withoutHeader(sheets: readonly Sheet[]): TableError {
