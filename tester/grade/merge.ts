@@ -1,18 +1,11 @@
 import { few } from "../base/text/few";
 import { versionsIn } from "./execute/grader-kit";
 import { differenceBetween, type Provenance } from "./provenance";
-import type { Grade } from "./result";
+import { type GradesFile, type Grade } from "./result";
 import type { Student } from "./roster/student";
 
-/** The grades of one machine. */
-export interface Share {
-  folder: string;
-  grades: readonly Grade[];
-  /** Absent in grades of an older kit. */
-  provenance?: Provenance | undefined;
-  /** Of the whole class, whatever part of it is in the share. */
-  absent?: Student[] | undefined;
-}
+/** The grades of one machine. `absent` is of the whole class, whatever part of it is in the share. */
+export type Share = Omit<GradesFile, "format"> & { folder: string };
 
 /** Several shares as one class. */
 export interface Merged {

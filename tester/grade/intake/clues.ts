@@ -1,11 +1,8 @@
 /** What is known about the owner of a submission besides its name. */
+import type { Student } from "../roster/student";
 
 /** What a platform doesn't say is empty. */
-export interface Submitter {
-  name: string;
-  id: string;
-  login: string;
-}
+export type Submitter = Pick<Student, "name" | "id" | "login">;
 
 export interface Clues {
   /** The number in the name is this platform's own. */
