@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 
 /** Of these pieces put together, as UTF-8. */
-export function sha256(pieces: Iterable<string>, as: "hex" | "base64" = "hex"): string {
+export function sha256(pieces: Iterable<string | Uint8Array>, as: "hex" | "base64" = "hex"): string {
   const hash = createHash("sha256");
   for (const piece of pieces) hash.update(piece);
   return hash.digest(as);

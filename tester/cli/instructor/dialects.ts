@@ -6,7 +6,7 @@ import { dialects as all } from "../../protocols/protocols";
 import type { Dialect } from "../../protocols/raft/dialects/dialect";
 import { EXIT } from "../../run/outcome";
 import { rosterFrom } from "../../grade/roster/roster-options";
-import { saltKeyFrom } from "../../grade/class/salt-option";
+import { saltFrom } from "../../grade/class/salt-option";
 import { printData } from "../say";
 import { UsageError } from "../../base/usage-error";
 import { dialectNamed } from "../../grade/class/dialects";
@@ -29,7 +29,7 @@ function drawnFor(student: Student, key: Buffer, among: readonly Dialect[]): Dia
 /** `raftlab dialects --roster CSV`: prints the roster with a dialect for each student. @returns the exit code */
 export function dialects({ roster: file, salt, among }: DialectsOptions): number {
   const chosen = among === undefined ? all : among.split(",").map((name) => dialectNamed(name.trim()));
-  const key = saltKeyFrom(salt ?? process.env.RAFTLAB_SALT, printer);
+  const { key } = saltFrom(salt ?? process.env.RAFTLAB_SALT, printer);
   if (key === undefined) throw new UsageError("Dialects are drawn with --salt. See raftlab salt.");
   const { students } = rosterFrom(file, {}, printer)!;
   const hasTeams = students.some(({ team }) => team !== "");

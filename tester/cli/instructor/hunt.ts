@@ -5,7 +5,7 @@ import { defaultProtocol } from "../../course/registry";
 import { chooseJobs } from "../../run/jobs";
 import { runBank } from "./mutants";
 import { rosterFrom } from "../../grade/roster/roster-options";
-import { saltKeyFrom } from "../../grade/class/salt-option";
+import { saltFrom } from "../../grade/class/salt-option";
 import { UsageError } from "../../base/usage-error";
 import { checkFree } from "../../base/written-folder";
 import { printer } from "./grade/printer";
@@ -41,7 +41,7 @@ export async function hunt(out: string, options: HuntOptions): Promise<number> {
   if (defaultProtocol() !== "raft")
     throw new UsageError(`The programs of a hunt speak plain Raft, and raftlab.config.ts says ${defaultProtocol()}.`);
   const students = studentsFrom(options);
-  const key = saltKeyFrom(options.salt ?? process.env.RAFTLAB_SALT, printer);
+  const { key } = saltFrom(options.salt ?? process.env.RAFTLAB_SALT, printer);
   if (key === undefined) throw new UsageError("A hunt needs --salt: the programs are drawn with it. See raftlab salt.");
   // To draw the programs takes a while: what is wrong with the folder is said before.
   checkFree(out, options);

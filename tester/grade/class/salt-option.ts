@@ -33,8 +33,3 @@ export function saltFrom(text: string | undefined, listener: Listener): Salt {
   if (weakness !== undefined) listener.note(shown(WARNINGS[weakness]));
   return { key: keyOf(text), phrase: text };
 }
-
-/** Only the key of {@link saltFrom}. */
-export function saltKeyFrom(text: string | undefined, listener: Listener): Buffer | undefined {
-  return saltFrom(text, listener).key;
-}

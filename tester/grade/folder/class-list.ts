@@ -1,4 +1,5 @@
 /** Finds the submission that an instructor means by a name: its own, or a student's name, id or login. */
+import { groupBy } from "../../base/group-by";
 import { Directory, type Known } from "../roster/match/directory";
 import { fullLabelOf } from "../roster/match/match";
 import { handleOf } from "../roster/match/spellings";
@@ -18,7 +19,7 @@ type Listed = Known & { entries: Entry[] };
 
 export class ClassList {
   private readonly directory: Directory<Listed>;
-  private readonly bySubmission = new Map<string, Entry[]>();
+  private readonly bySubmission: ReadonlyMap<string, Entry[]>;
 
   /** @param enrolled the students of the roster, at least those who handed in nothing */
   constructor(
@@ -31,12 +32,9 @@ export class ClassList {
       if (!students.has(key)) students.set(key, { name, id, login, ...(handles && { handles }), entries: [] });
       return students.get(key)!;
     };
-    for (const entry of entries) {
-      for (const student of entry.students) listed(student).entries.push(entry);
-      const key = handleOf(entry.submission);
-      this.bySubmission.set(key, [...(this.bySubmission.get(key) ?? []), entry]);
-    }
+    for (const entry of entries) for (const student of entry.students) listed(student).entries.push(entry);
     enrolled.forEach(listed);
+    this.bySubmission = groupBy(entries, ({ submission }) => handleOf(submission));
     this.directory = new Directory([...students.values()]);
   }
 

@@ -2,10 +2,10 @@
  * The files that raftlab wrote into a graded folder. outputs.json lists them with their hashes, so that a later command can
  * remove its own files and no others, and can tell that somebody has edited one.
  */
-import { createHash } from "node:crypto";
 import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import * as z from "zod";
+import { sha256 } from "../../base/platform/sha256";
 import { withFile } from "../../base/machine-error";
 import { jsonFile, parsedJson } from "../../base/text/json";
 import { writeWholeFile } from "../../base/whole-file";
@@ -45,10 +45,6 @@ function bytesOf(file: string): Buffer | undefined {
   return existsSync(file) && lstatSync(file).isFile() ? withFile(file, () => readFileSync(file)) : undefined;
 }
 
-function hashOf(contents: string | Buffer): string {
-  return createHash("sha256").update(contents).digest("hex");
-}
-
 /** The outputs of one folder. */
 export class Outputs {
   /** @param inputs files that the command reads, which stay even if they have an output's name */
@@ -65,7 +61,7 @@ export class Outputs {
    * @returns the paths that were kept in `earlier` because raftlab didn't write them like this
    */
   replace(files: OutputFiles): string[] {
-    const next = new Map([...files].map(([path, text]) => [path, hashOf(text)]));
+    const next = new Map([...files].map(([path, text]) => [path, sha256([text])]));
     const there = this.hashesOf([...this.written.keys(), ...next.keys()]);
     const isInput = (path: string): boolean => this.inputs.some((file) => resolve(file) === resolve(this.folder, path));
     const outdated = [...there.keys()].filter((path) =>
@@ -88,7 +84,7 @@ export class Outputs {
   private hashesOf(paths: readonly string[]): Map<string, string> {
     const found = [...new Set(paths)].flatMap((path): [string, string][] => {
       const bytes = bytesOf(join(this.folder, path));
-      return bytes === undefined ? [] : [[path, hashOf(bytes)]];
+      return bytes === undefined ? [] : [[path, sha256([bytes])]];
     });
     return new Map(found);
   }

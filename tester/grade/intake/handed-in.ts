@@ -1,6 +1,7 @@
 /** What lies in a folder of submissions: whose it is, and which of several counts. */
 import { readdirSync, type Dirent } from "node:fs";
 import { join } from "node:path";
+import { groupBy } from "../../base/group-by";
 import { ownNames } from "./canvas-versions";
 import { archiveEnding, isZip, showName } from "../../submission/file-name";
 import { languageOfFile } from "../../submission/languages";
@@ -66,11 +67,8 @@ export function handedIn(folder: string): Holdings {
   const exported = gradescopeExport(folder);
   const named = platformNames(found.map(({ name }) => name));
   const all = found.map((each) => entryOf(folder, each, exported.get(each.name) ?? named.get(each.name)));
-  const owners = new Map<string, Entry[]>();
-  for (const entry of all.filter(({ isText }) => !isText)) {
-    if (!owners.has(entry.owner)) owners.set(entry.owner, []);
-    owners.get(entry.owner)!.push(entry);
-  }
+  const files = all.filter(({ isText }) => !isText);
+  const owners = groupBy(files, ({ owner }) => owner);
   const chosen = [...owners].map(([name, entries]) => ({ name, used: newestOf(name, entries) }));
   const start = sharedStart([...owners.keys()]);
   const used = new Set(chosen.flatMap((each) => each.used.map(({ name }) => name)));

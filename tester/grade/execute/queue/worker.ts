@@ -1,6 +1,7 @@
 /** A worker of a queue: it grades the lab parts that graders have added, and hands back what it can't finish. */
 import type { Job } from "bullmq";
 import pLimit from "p-limit";
+import { once } from "node:events";
 import { inScratchFolder } from "../../../base/platform/scratch-folder";
 import { machineSentence } from "../../../base/machine-error";
 import type { Done } from "../grader";
@@ -78,11 +79,8 @@ class Shift {
     this.executor = means.executorFor(this.signal);
   }
 
-  ended(): Promise<void> {
-    return new Promise((resolve) => {
-      if (this.signal.aborted) resolve();
-      this.signal.addEventListener("abort", () => resolve());
-    });
+  async ended(): Promise<void> {
+    if (!this.signal.aborted) await once(this.signal, "abort");
   }
 
   throwIfBroken(): void {
