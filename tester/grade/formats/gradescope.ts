@@ -79,7 +79,7 @@ function scored(number: string, { name, earned, points, status, message, lab, to
 type Hidden = NonNullable<GradescopeOptions["hidden"]>;
 
 function splitTest(number: string, item: Item, hidden: Hidden) {
-  return [...openTests(number, item), hiddenTest(number, item, hidden)];
+  return [...openTests(number, item), { ...scored(`${number}.2`, item), name: `${item.name} (all seeds)`, ...hidden }];
 }
 
 function openTests(number: string, { name, lab, open }: Item): object[] {
@@ -87,10 +87,6 @@ function openTests(number: string, { name, lab, open }: Item): object[] {
   const status = open.status === "passed" ? "passed" : "failed";
   const shown = { output: open.message, output_format: "text", visibility: "visible" };
   return [{ name: `${name} (open seeds)`, number: `${number}.1`, status, ...shown, tags: [lab] }];
-}
-
-function hiddenTest(number: string, item: Item, { visibility }: Hidden) {
-  return { ...scored(`${number}.2`, item), name: `${item.name} (all seeds)`, visibility };
 }
 
 /** Gradescope adds up the tests, so a late penalty and an adjustment must be one of them. */
