@@ -1,14 +1,13 @@
 /** Reads a history of clients from a file. */
 import type { Insight } from "../../laws/linearizability/insight";
 import type { Model } from "../../laws/linearizability/model";
-import type { Operation } from "../../laws/linearizability/operation";
 import { AnyFormat } from "./any-format";
 import type { HistoryEvent, Problem } from "./event";
 import { keyValueWords } from "./key-value";
 import { OPERATIONS_MOST, PROBLEMS_MOST } from "./limits";
 import { grouped, Lines } from "./lines";
 import { noModelFor, otherSubjectOf } from "./no-model";
-import { Pairing } from "./pair";
+import { type Paired, Pairing } from "./pair";
 import { registerWords } from "./register";
 import { spell } from "./value";
 import type { Vocabulary } from "./vocabulary";
@@ -17,23 +16,15 @@ export const MODELS = ["key-value", "register"] as const;
 export type ModelName = (typeof MODELS)[number];
 
 /** What clients asked for and saw, from a file of any format. */
-export interface ParsedHistory {
+export interface ParsedHistory extends Paired<unknown, unknown> {
   name: ModelName;
   // Which model's is known at run time only; a model takes what its own vocabulary has made.
   model: Model<unknown, unknown, string>;
   insight: Insight<unknown, unknown, string>;
-  /** In the order of their invocations. */
-  operations: Operation<unknown, unknown>[];
-  /** How many more operations failed. They are left out. */
-  failed: number;
   /** False if none of the models has the history's operations. `name` means nothing then. */
   hasModel: boolean;
   /** What the operations' event numbers are: of the file's lines, or of the trace's events. */
   clock: "line" | "event";
-  /** µs from the start, by event, where the file says so. */
-  timesUs: ReadonlyMap<number, number>;
-  /** What makes no sense, in the file's order. With any, nothing should be judged. */
-  problems: Problem[];
 }
 
 const WORDS: Readonly<Record<ModelName, Vocabulary<unknown, unknown>>> = {

@@ -16,6 +16,7 @@ export interface Paired<Input, Output> {
   operations: Operation<Input, Output>[];
   /** How many more operations failed. They are left out. */
   failed: number;
+  /** What makes no sense, in the file's order. With any, nothing should be judged. */
   problems: Problem[];
   /** µs from the start, by event, where the file says so. */
   timesUs: ReadonlyMap<number, number>;

@@ -85,29 +85,13 @@ export class TraceFormat implements FormatReader {
 function nestsDeeperThan(levels: number, text: string): boolean {
   if (text.length <= levels) return false;
   let depth = 0;
-  for (let i = 0; i < text.length; i++) {
-    switch (text.charCodeAt(i)) {
-      case 0x22:
-        i = endOfText(text, i);
-        break;
-      case 0x5b:
-      case 0x7b:
-        if (++depth > levels) return true;
-        break;
-      case 0x5d:
-      case 0x7d:
-        depth--;
-    }
+  let isInText = false;
+  for (let i = 0; i < text.length && depth <= levels; i++) {
+    const sign = text[i];
+    if (sign === '"') isInText = !isInText;
+    else if (isInText) i += sign === "\\" ? 1 : 0;
+    else if (sign === "[" || sign === "{") depth++;
+    else if (sign === "]" || sign === "}") depth--;
   }
-  return false;
-}
-
-/** Where the text that begins at `at` ends. */
-function endOfText(text: string, at: number): number {
-  for (let i = at + 1; i < text.length; i++) {
-    const sign = text.charCodeAt(i);
-    if (sign === 0x22) return i;
-    if (sign === 0x5c) i++;
-  }
-  return text.length;
+  return depth > levels;
 }
