@@ -1,6 +1,6 @@
 /** How often each node of a real cluster has been started, in a file: numbers go on when the whole cluster starts again. */
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import { withFile } from "../base/machine-error";
+import { existsSync, readFileSync } from "node:fs";
+import { writeWholeFile } from "../base/whole-file";
 import type { NodeId } from "../engine/trace/event";
 
 interface Started {
@@ -34,9 +34,6 @@ export class Boots {
 
   private write(node: NodeId, started: Started): void {
     this.nodes[node] = started;
-    withFile(this.file, () => {
-      writeFileSync(`${this.file}.new`, JSON.stringify(this.nodes));
-      renameSync(`${this.file}.new`, this.file);
-    });
+    writeWholeFile(this.file, JSON.stringify(this.nodes));
   }
 }

@@ -40,6 +40,11 @@ export interface ServerProcess {
   resume(): void;
 }
 
+/** Returns how to start node/child.ts. A child that reads a whole run needs twice a server's memory. */
+export function childLaunch(args: string[], memoryMb = 2 * MEMORY_LIMIT_MB): ReturnType<typeof launchOf> {
+  return launchOf(liveCommand(kitRoot(), args, limitsOf(memoryMb)), { kind: "none" });
+}
+
 export class LiveProcess implements ServerProcess {
   private readonly group: ProcessGroup;
   private socket: Socket | undefined;
@@ -57,7 +62,7 @@ export class LiveProcess implements ServerProcess {
   ) {
     mkdirSync(join(data, name), { recursive: true });
     const args = ["serve", data, name, word, String(port), String(originUs), disk];
-    const launch = launchOf(liveCommand(kitRoot(), args, limitsOf(MEMORY_LIMIT_MB)), { kind: "none" });
+    const launch = childLaunch(args, MEMORY_LIMIT_MB);
     // Everybody on this machine can read a command line.
     launch.env[SECRET] = secret;
     this.group = new ProcessGroup(launch, ["ignore", "ignore", "pipe"]);

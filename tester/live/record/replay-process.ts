@@ -1,19 +1,15 @@
 /** Replays a record in a process of its own, as every submission runs. */
 import { resolve } from "node:path";
 import type { Readable } from "node:stream";
-import { kitRoot } from "../../base/kit-root";
+import { childLaunch } from "../live-process";
 import { KitFault } from "../../base/fault";
-import { limitsOf, MEMORY_LIMIT_MB } from "../../run/limits";
-import { liveCommand } from "../../run/sandbox/child-command";
-import { launchOf } from "../../run/sandbox/launch";
 import { endInWords } from "../../run/sandbox/process-end";
 import { ProcessGroup } from "../../run/sandbox/process-group";
 import type { Replayed } from "./replay";
 
 /** @throws KitFault where the process breaks down */
 export async function replayApart(file: string): Promise<Replayed> {
-  const command = liveCommand(kitRoot(), ["replay", resolve(file)], limitsOf(2 * MEMORY_LIMIT_MB));
-  const group = new ProcessGroup(launchOf(command, { kind: "none" }), ["ignore", "pipe", "pipe"]);
+  const group = new ProcessGroup(childLaunch(["replay", resolve(file)]), ["ignore", "pipe", "pipe"]);
   const printed = ["", ""];
   if (group.isStarted)
     for (const fd of [1, 2]) {

@@ -1,10 +1,7 @@
 /** Holds a running cluster against the laws in a process of its own: the switch must not wait for that. */
 import { resolve } from "node:path";
 import type { Duplex, Readable } from "node:stream";
-import { kitRoot } from "../../base/kit-root";
-import { limitsOf, MEMORY_LIMIT_MB } from "../../run/limits";
-import { liveCommand } from "../../run/sandbox/child-command";
-import { launchOf } from "../../run/sandbox/launch";
+import { childLaunch } from "../live-process";
 import { ProcessGroup } from "../../run/sandbox/process-group";
 import { onJson, sendJson } from "../sockets";
 import type { Looked, Watched } from "./law-watch";
@@ -20,8 +17,7 @@ export class WatchProcess {
   private answered: ((looked: Looked | undefined) => void) | undefined;
 
   constructor(data: string) {
-    const command = liveCommand(kitRoot(), ["watch", resolve(data)], limitsOf(2 * MEMORY_LIMIT_MB));
-    this.group = new ProcessGroup(launchOf(command, { kind: "none" }), ["pipe", "pipe", "ignore"]);
+    this.group = new ProcessGroup(childLaunch(["watch", resolve(data)]), ["pipe", "pipe", "ignore"]);
     if (!this.group.isStarted) return;
     const hear = (looked: Looked): void => this.answered?.(looked);
     onJson(this.group.pipe<Readable>(1), hear, () => this.end());
