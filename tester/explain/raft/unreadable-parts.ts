@@ -28,7 +28,7 @@ export function hiddenIn(world: World): string[] {
   }
   if (world.saves.unread > world.saves.read) {
     sentences.push(
-      world.isUnplaced
+      world.savedStates.isUnplaced
         ? "The tester can't tell at which indices the entries of the saved log stand, so it can't see what is on disk."
         : "The tester can't read the saved state, so it can't see what is on disk. It looks for JSON with currentTerm, votedFor and log.",
     );

@@ -2,7 +2,6 @@
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Majority } from "../../engine/trace/majority";
 import { endOf, mayCarryMore, type RaftReply, type RaftRequest } from "./message";
-import type { Misplaced } from "./reading/log-offset";
 import { readingsOf, type Readings } from "./reading/readings";
 import { lastIndex, NOTHING, termOfEntry, type Saved } from "./saved-state";
 import { ToldLog } from "./reported-log";
@@ -51,6 +50,7 @@ export class World {
 
   readonly events: readonly TraceEvent[];
   readonly majority: Majority;
+  readonly savedStates: Readings["savedStates"];
   private readonly readings: Readings;
   private readonly starts = new Map<JsonText, number>();
   /** The newest text that was read: servers' saves are read by several detectors, one after the other. */
@@ -62,6 +62,7 @@ export class World {
     this.readings = readingsOf(trace, this.servers);
     this.events = this.readings.events;
     this.items = this.readings.items;
+    this.savedStates = this.readings.savedStates;
     for (const each of trace)
       if (each.kind === "start") this.starts.set(each.command, this.timesStarted(each.command) + 1);
     this.learnShapes();
@@ -69,23 +70,8 @@ export class World {
 
   /** A saved state, where it can be read. */
   read(state: string): Saved | undefined {
-    if (this.newest?.state !== state) this.newest = { state, saved: this.readings.savedStates.read(state) };
+    if (this.newest?.state !== state) this.newest = { state, saved: this.savedStates.read(state) };
     return this.newest.saved;
-  }
-
-  /** A log on a disk that was cut at another index than its state says. */
-  get misplaced(): Misplaced | undefined {
-    return this.readings.savedStates.misplaced;
-  }
-
-  /** Whether saved states have a term and a log, and nobody can tell at which indices. */
-  get isUnplaced(): boolean {
-    return this.readings.savedStates.isUnplaced;
-  }
-
-  /** Whether a saved state may say that entries up to an index are committed. */
-  mayTellCommit(state: string, index: number): boolean {
-    return this.readings.savedStates.mayTellCommit(state, index);
   }
 
   /** Returns a call's request, or undefined if it can't be read or isn't one of Figure 2. */

@@ -95,8 +95,8 @@ function foreignSnapshot({ world, violation }: Ending): Fact[] {
 
 /** A saved log disagrees with the index that is saved beside it. */
 function misplacedLog(end: Ending): Fact[] {
-  if (end.world.misplaced === undefined) return [];
-  const { server, first, base } = end.world.misplaced;
+  if (end.world.savedStates.misplaced === undefined) return [];
+  const { server, first, base } = end.world.savedStates.misplaced;
   return fact(
     "misplaced-log",
     `${end.name(server)} saved a log that begins with the command of index ${first}, beside a snapshot that ends at index ${base}`,

@@ -60,7 +60,6 @@ export function isBeforeFirstCut(root: unknown, list: List, { path, isCountedAne
 
 /** A saved log whose first command stands at another index than its state says. */
 export interface Misplaced {
-  n: number;
   server: NodeId;
   /** The index of that command, and the last index that the state says to be covered by its snapshot. */
   first: number;
@@ -125,7 +124,7 @@ export class Placing {
       const path = pathsOfNumbers(sample.root, list).find((each) => BASE.test(nameAt(each)));
       const base = path === undefined ? undefined : numberAt(sample.root, list, path);
       if (!base || shift === undefined || shift === add || shift === base + add) continue;
-      return { n: sample.n, server: sample.server, first: shift + 1 - add, base };
+      return { server: sample.server, first: shift + 1 - add, base };
     }
     return undefined;
   }

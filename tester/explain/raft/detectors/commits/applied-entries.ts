@@ -71,7 +71,7 @@ export class AppliedEntries extends Detector {
     const { index } = apply;
     const more = { index, term: now.term };
     // A program may save its commit index, too.
-    if (now.incarnation > 1 && now.save !== undefined && world.mayTellCommit(now.save.state, index)) return;
+    if (now.incarnation > 1 && now.save !== undefined && world.savedStates.mayTellCommit(now.save.state, index)) return;
     if (!known.isTold && now.incarnation > 1) {
       const what = `${this.name(now.id)}, restarted, applies index ${index} before anybody has told it what is committed`;
       return this.report("commit-to-the-last-new-entry", apply, [now.id], what, {

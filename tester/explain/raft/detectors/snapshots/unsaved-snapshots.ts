@@ -26,7 +26,7 @@ export class UnsavedSnapshots extends SnapshotDetector {
     const { booted, save } = now;
     const covers = this.snapshots.indexOf(now.snapshot);
     if (now.applied !== 0 || now.incarnation === 1 || covers === undefined || covers < index) return;
-    if (booted?.base !== index - 1 || save === undefined || world.mayTellCommit(save.state, covers)) return;
+    if (booted?.base !== index - 1 || save === undefined || world.savedStates.mayTellCommit(save.state, covers)) return;
     const what = `${this.name(now.id)} is restarted with a snapshot up to index ${covers} and a state that begins after index ${booted.base}`;
     this.report("snapshot-saved-with-its-state", apply, [now.id], what, { index });
   }
