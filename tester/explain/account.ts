@@ -32,7 +32,7 @@ export interface Failure {
   origin?: Origin | undefined;
   /** A server that was busy all the time, though no command came, and its lines; absent where there is none. */
   storm?: { what: Shown; frames: readonly Shown[] } | undefined;
-  /** `Broken first: a server votes … (Raft §5.2)`, `Perhaps: …` or `No broken rule seen.` */
+  /** `Broken first: a server votes … (Raft §5.2)`, `Perhaps: …` or `The tester found no earlier mistake.` */
   rule: Shown;
   /** What was counted in the trace, a sentence each; at most one beside a certain cause. */
   facts: readonly Shown[];
@@ -47,7 +47,7 @@ export interface Failure {
   logs: readonly Shown[];
   /** `Often: …`; nothing where an event of the run points at a rule. */
   often: Shown;
-  /** `Read again: …` */
+  /** `Read: …` */
   readAgain: Shown;
 }
 
@@ -143,7 +143,7 @@ function explained(
       return line`${nameOf(server, servers)}  since ${secondsOf(sinceUs)}  ${text}`;
     }),
     hidden: isCertain || isOwnError ? [] : hidden,
-    readAgain: origin === undefined || readAgain.length === 0 ? line`` : line`Read again: ${readAgain}`,
+    readAgain: origin === undefined || readAgain.length === 0 ? line`` : line`Read: ${readAgain}`,
   };
 }
 
@@ -156,7 +156,7 @@ function layerAndRule(
   { layer, broken, facts = [] }: Diagnosis,
   isOwnError: boolean,
 ): Shown {
-  const none = line`${isOwnError || layer !== undefined || facts.length > 0 ? "" : "No broken rule seen."}`;
+  const none = line`${isOwnError || layer !== undefined || facts.length > 0 ? "" : "The tester found no earlier mistake."}`;
   const parts = [shown(layer ?? ""), origin === undefined ? none : ruleOf(origin, broken[0])];
   return joined(
     parts.filter((each) => each.length > 0),

@@ -64,14 +64,14 @@ test("with a diagnosis it names the rule broken first, tells how it came to it, 
         Figure 2 (RequestVote 2))
     1.190 s  S1, having voted for S0, votes for S2.
 
-  How it came to it:
+  What led to this:
     0.911 s  S0 is leader of term 3
     1.190 s  S1, having voted for S0, votes for S2
 
   What the servers printed:
     1.203 s  S2: won with 2 votes
 
-  Read again: labs/2a/README.md, «What to build»
+  Read: labs/2a/README.md, «What to build»
 
   Replay:    npx raftlab replay 2a/initial-election/7`);
 });

@@ -103,7 +103,7 @@ export function causeLines({ rule, origin }: Failure): Shown[] {
 /** The events that led to the failure, and their heading. */
 export function storyOf({ story, before }: Failure): [Shown, readonly Shown[]] {
   if (story.length === 0) return [line`Before it:`, before];
-  return [line`How it came to it:`, story.map(({ atUs, text }) => line`${secondsOf(atUs)}  ${text}`)];
+  return [line`What led to this:`, story.map(({ atUs, text }) => line`${secondsOf(atUs)}  ${text}`)];
 }
 
 function failureLines(failure: Failure, audit: Shown | undefined, options: FailureOptions): Shown[] {

@@ -22,7 +22,7 @@ test("law, rule and times stay, with the servers", () => {
   Broken first: a server votes for at most one candidate in a term (Raft §5.2, Figure 2 (RequestVote 2))
     1.190 s
 
-  Read again: labs/2a/README.md, «What to build»`);
+  Read: labs/2a/README.md, «What to build»`);
 });
 
 test("a law whose name nobody knows is a law, and a pass has no outline", () => {

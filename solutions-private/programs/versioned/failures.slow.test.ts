@@ -79,7 +79,7 @@ test.each([
   );
   expect(text).toMatch(words);
   expect(text).toMatch(
-    /Layer: (this law is about|the cause may be in) the service.*\. No broken rule was seen in Raft/,
+    /Layer: (this law is about|the cause may be in) the service.*\. The tester saw no mistake in Raft/,
   );
   expect(text).toMatch(/What the clients did:[^]*configuration \d/);
 });

@@ -50,7 +50,7 @@ test.each(WRONG)(
   async (name, test, rule) => {
     const { cause, message } = testOf(name, test).failure!;
     expect(cause).toContain(rule);
-    for (const part of [`  Broken first: ${rule}`, "  How it came to it:", "  Read again: labs/"])
+    for (const part of [`  Broken first: ${rule}`, "  What led to this:", "  Read: labs/"])
       expect(message).toContain(part);
     const impl = ["--impl", join(folder, "class", name)];
     const { stdout } = await raftlab(["test", test, "--seeds", "1..2", "--no-shrink", "--all", ...impl]);

@@ -100,7 +100,7 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
   const isLate = last?.kind === "unmet" && last.demand === "operation";
   const leaderless = isLate && groups.find((group) => group.has(last.servers) && group.isLeaderless);
   if (!leaderless)
-    return { ...plain, layer: `${layerWithoutFinding(last, below)}. No broken rule was seen in ${below}.` };
+    return { ...plain, layer: `${layerWithoutFinding(last, below)}. The tester saw no mistake in ${below}.` };
   const layer = `${ABOUT_SERVICE}, but ${below} has no leader at the end.`;
   return { ...leaderless.diagnose({ ...violation, law: "leader", servers: last.servers }), layer };
 }
