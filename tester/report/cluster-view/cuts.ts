@@ -6,6 +6,12 @@ import { Changes } from "./changes";
 /** Whether a message from one node reaches another. */
 export type IsOpen = (from: NodeId, to: NodeId) => boolean;
 
+/** How much of its group a server can exchange messages with. */
+export type Reach = "majority" | "in a minority" | "cut off";
+
+/** A node on no side of any partition. It reaches every node that isn't disconnected. */
+const OUTSIDER = -1;
+
 export class Cuts {
   private readonly changes = new Changes(new Links());
 
@@ -18,5 +24,16 @@ export class Cuts {
   at(place: number): IsOpen {
     const links = this.changes.at(place);
     return (from, to) => links.isOpen(from, to);
+  }
+
+  /** Returns whether a server is isolated itself, or only lacks a majority because of the others. */
+  reachOf(id: NodeId, group: readonly NodeId[], place: number): Reach {
+    const isOpen = this.at(place);
+    const connected = group.filter((each) => isOpen(each, OUTSIDER));
+    const reached = group.filter((other) => isOpen(id, other) && isOpen(other, id));
+    // A page doesn't include the protocols, so it counts one vote for each server.
+    if (connected.includes(id) && reached.length > group.length / 2) return "majority";
+    const isIsolated = !connected.includes(id) || (reached.length === 1 && connected.length > 1);
+    return isIsolated ? "cut off" : "in a minority";
   }
 }

@@ -28,7 +28,7 @@ export interface Layout {
   height: number;
 }
 
-export function layoutOf(groups: readonly Group[], clerks: number, width: number): Layout {
+export function layoutOf(groups: readonly Group[], clerks: number, fullWidth: number, width: number): Layout {
   const rowCount = Math.ceil(groups.length / Math.max(1, Math.floor(width / RING_MIN_PX)));
   const columns = Math.ceil(groups.length / rowCount);
   const layout: Layout = { seats: new Map(), captions: [], desks: [], deskPx: 0, height: 0 };
@@ -41,7 +41,7 @@ export function layoutOf(groups: readonly Group[], clerks: number, width: number
     layout.captions.push(...middles.map((x) => ({ x, y: layout.height + 8, width: cell - 8 })));
     if (groups.length > 1 || groups[0].caption !== "") layout.height += CAPTION_PX;
   }
-  placeDesks(clerks, width, layout);
+  placeDesks(clerks, fullWidth, layout);
   return layout;
 }
 

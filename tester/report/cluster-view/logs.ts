@@ -61,7 +61,7 @@ export function logsHeight(rows: number): number {
 export function logSprites(
   film: Film,
   servers: readonly ServerLook[],
-  { top, width, name }: { top: number; width: number; name: string },
+  { left, top, width, name }: { left: number; top: number; width: number; name: string },
   emphasis: Emphasis | undefined,
 ): Sprite[] {
   const most = Math.max(4, Math.floor((width - NAME_PX) / CELL.widthPx));
@@ -69,7 +69,7 @@ export function logSprites(
   const meant = isMeant ? emphasis?.index : undefined;
   const logs = servers.map(({ log }) => log);
   const columns = columnsOf(logs, most, meant);
-  const x = (width - NAME_PX - most * CELL.widthPx) / 2;
+  const x = left + (width - NAME_PX - most * CELL.widthPx) / 2;
   const words = logWordsOf(film);
   const head = columns.map((index, i) => {
     const className = index === meant ? "index meant" : "index";

@@ -13,22 +13,26 @@ const at = (film: Film, place = film.last, laterMs = 0): Moment =>
 const endOf = (run: Run): Moment => at(Film.of(run.events));
 const termsOf = ({ last, knownAt }: LogRow) => Array.from({ length: last }, (_, i) => knownAt(i + 1)?.term);
 
-test("a leader without a majority is cut off, and one that lost a single link isn't", () => {
+test("only isolated servers are cut off; those left without a majority are in a minority", () => {
   const run = new Run(5);
   const faults = [
     run.fault({ verb: "cut", link: [0, 1] }),
     run.fault({
       verb: "partition",
       sides: [
-        [0, 1],
-        [2, 3, 4],
+        [0, 2],
+        [1, 3, 4],
       ],
     }),
     run.fault({ verb: "heal" }),
+    run.fault({ verb: "disconnect", nodes: [2, 3, 4] }),
+    run.fault({ verb: "disconnect", nodes: [1] }),
   ];
   const film = Film.of(run.events);
-  const cutOff = faults.map((place) => at(film, place).servers.flatMap(({ id, isCutOff }) => (isCutOff ? [id] : [])));
-  expect(cutOff).toEqual([[], [0, 1], []]);
+  const having = (words: string) =>
+    faults.map((place) => at(film, place).servers.flatMap(({ id, note }) => (note === words ? [id] : [])));
+  expect(having("cut off")).toEqual([[], [], [], [2, 3, 4], [1, 2, 3, 4]]);
+  expect(having("in a minority")).toEqual([[], [0, 2], [], [0, 1], [0]]);
   const { isOpen } = at(film, faults[0]);
   expect([isOpen(0, 1), isOpen(1, 0)]).toEqual([false, true]);
 });
@@ -121,7 +125,7 @@ test("each group has a ring of its own, its own majority, and a caption with wha
   const moment = at(film);
   expect(moment.groups.map(({ caption }) => caption)).toEqual(["store", "G1 owns 0-2, 5", "G2 owns nothing"]);
   expect(moment.servers[0]).toMatchObject({ title: "server", term: undefined });
-  expect(moment.servers.filter(({ isCutOff }) => isCutOff)).toEqual([]);
+  expect(moment.servers.filter(({ reach }) => reach !== "majority")).toEqual([]);
   expect(
     sceneOf(film, moment, 540)
       .layers.flat()
@@ -130,6 +134,17 @@ test("each group has a ring of its own, its own majority, and a caption with wha
 });
 
 describe("logs", () => {
+  test("they are beside the ring where there is room, and below it otherwise", () => {
+    const run = new Run(5);
+    run.add({ kind: "apply", server: 0, index: 1, command: '"a"' });
+    const film = Film.of(run.events);
+    const [wide, narrow] = [660, 376].map((width) => sceneOf(film, at(film), width));
+    const spriteOf = ({ layers }: typeof wide, name: string) => layers.flat().find(({ key }) => key === name)!;
+    expect(spriteOf(wide, "log 4").x).toBeGreaterThan(spriteOf(wide, "server 1").x + 50);
+    expect(wide.height).toBeLessThan(400);
+    expect(spriteOf(narrow, "log 0").y).toBeGreaterThan(spriteOf(narrow, "server 2").y + 50);
+  });
+
   test("a program that shows nothing of its log is drawn by what it applied", () => {
     const run = new Run();
     for (const server of [0, 1]) run.add({ kind: "apply", server, index: 1, command: '"a"' });
@@ -182,7 +197,7 @@ describe("logs", () => {
 
 describe("a film that grows", () => {
   const { events, states } = longRun(6_000, 3);
-  const looks = (film: Film) => at(film).servers.map(({ title, term, isCutOff }) => [title, term, isCutOff]);
+  const looks = (film: Film) => at(film).servers.map(({ title, term, reach }) => [title, term, reach]);
 
   test("draws the same as one that was made at once", () => {
     const [whole, grown] = [Film.of(events, states), new Film("raft", 3)];
@@ -201,7 +216,7 @@ describe("a film that grows", () => {
     const short = condensed(events.slice(0, -1), 50);
     expect(short.length).toBeLessThan(100);
     expect(looks(new Film("raft", 3).append(short))).toEqual(looks(Film.of(events.slice(0, -1))));
-    expect(looks(Film.of(events.slice(0, -1))).flat()).toEqual(expect.arrayContaining(["leader", true]));
+    expect(looks(Film.of(events.slice(0, -1))).flat()).toEqual(expect.arrayContaining(["leader", "cut off"]));
   });
 });
 

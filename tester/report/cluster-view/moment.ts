@@ -1,11 +1,10 @@
 /** The cluster at one cursor of a film: all that the view draws, without any geometry. */
 import type { EventOf, NodeId } from "../../engine/trace/event";
-import { Majority } from "../../engine/trace/majority";
 import { tellCall, tellResult } from "../../engine/trace/operations";
 import { roleWord, type Progress } from "../../explain/picture";
 import type { Entry, Role, ServerState } from "../../explain/server-state";
 import type { Applied } from "./applied";
-import type { IsOpen } from "./cuts";
+import type { IsOpen, Reach } from "./cuts";
 import type { Film, Flight, Group, Timer } from "./film";
 import { FLIGHT_MS } from "./pace";
 
@@ -30,8 +29,7 @@ export interface ServerLook {
   id: NodeId;
   isUp: boolean;
   isPaused: boolean;
-  /** It can't talk with a majority of its group. */
-  isCutOff: boolean;
+  reach: Reach;
   role: Role;
   /** The role in the protocol's words, or `down`. */
   title: string;
@@ -90,9 +88,7 @@ export function momentOf(film: Film, cursor: Cursor): Moment {
   const states = film.states.at(place);
   const servers = states.map((state, id): ServerLook => {
     const { servers: group = [id], isPlain } = groups.find((each) => each.servers.includes(id)) ?? {};
-    const reached = group.filter((other) => isOpen(id, other) && isOpen(other, id));
-    // A page doesn't carry the protocols, so it counts one vote for each server.
-    const isCutOff = !new Majority(group.length, undefined, group[0]).isMadeBy(reached);
+    const reach = film.cuts.reachOf(id, group, place);
     const own = timers.filter(({ server }) => server === id);
     const { isUp, isPaused } = state;
     const leaders = group.map((other) => states[other]).filter((each) => each.isUp && each.role.value === "leader");
@@ -102,10 +98,10 @@ export function momentOf(film: Film, cursor: Cursor): Moment {
       id,
       isUp,
       isPaused,
-      isCutOff,
+      reach,
       role,
       title: isPlain ? (isUp ? "server" : "down") : titleOf(film, state),
-      note: troubleOf(isPaused, isCutOff) || noteOf(film, id, group, place),
+      note: troubleOf(isPaused, reach) || noteOf(film, id, group, place),
       term: isPlain ? undefined : state.term.value,
       countdown: countdownOf(own, role, atUs),
       log: logOf(film, film.applied.at(id, place), state, isWrong),
@@ -116,8 +112,9 @@ export function momentOf(film: Film, cursor: Cursor): Moment {
   return { atUs, servers, clerks: clerksOf(film, place), messages, groups, isOpen };
 }
 
-function troubleOf(isPaused: boolean, isCutOff: boolean): string {
-  return [isPaused ? "paused" : "", isCutOff ? "cut off" : ""].filter(Boolean).join(", ");
+function troubleOf(isPaused: boolean, reach: Reach): string {
+  if (isPaused) return reach === "cut off" ? "paused, cut off" : "paused";
+  return reach === "majority" ? "" : reach;
 }
 
 function noteOf(film: Film, id: NodeId, group: readonly NodeId[], place: number): string {

@@ -28,7 +28,7 @@ function headingOf({ isUp, role, title, term }: ServerLook): string {
 }
 
 export function serverSprite(film: Film, server: ServerLook, seat: Seat): Sprite {
-  const { id, isUp, isPaused, isCutOff, role, title, note, term } = server;
+  const { id, isUp, isPaused, reach, role, title, note, term } = server;
   const { x, y, r, side, shift } = seat;
   const word = (film.picture.numbers ?? OF_THE_INTERFACE).term;
   const inFull = term === undefined ? "" : `${word} ${term}`;
@@ -41,7 +41,7 @@ export function serverSprite(film: Film, server: ServerLook, seat: Seat): Sprite
     text("title", shift, side * (side < 0 && note !== "" ? far : near), headingOf(server)),
     text("note", shift, side * (side < 0 ? near : far), clipped(note, 11, r < 25 ? 80 : 104)),
   ];
-  const className = `server ${isUp ? role : "down"} ${hued(term)}${isCutOff || isPaused ? " apart" : ""}`;
+  const className = `server ${isUp ? role : "down"} ${hued(term)}${reach !== "majority" || isPaused ? " apart" : ""}`;
   const label = [film.name(id), title, inFull, note].filter(Boolean).join(", ");
   return { key: `server ${id}`, x, y, className, shapes, target: { kind: "server", id }, label };
 }

@@ -17,6 +17,10 @@ import {
 import { clipped, text, type Emphasis, type Point, type Sprite } from "./sprite";
 import { Traffic, type Spot } from "./traffic";
 
+/** From this width on, the logs are beside the ring. */
+const BESIDE_MIN_PX = 620;
+const RING_PX = { least: 350, most: 440 };
+
 export interface Scene {
   width: number;
   height: number;
@@ -26,7 +30,9 @@ export interface Scene {
 
 export function sceneOf(film: Film, moment: Moment, width: number, emphasis?: Emphasis): Scene {
   const { servers, groups } = moment;
-  const layout = layoutOf(groups, moment.clerks.length, width);
+  const isBeside = film.hasEntries && width >= BESIDE_MIN_PX && groups.length === 1 && !groups[0].isPlain;
+  const ringPx = isBeside ? Math.max(RING_PX.least, Math.min(RING_PX.most, width / 2)) : width;
+  const layout = layoutOf(groups, moment.clerks.length, width, ringPx);
   const { seats, desks, deskPx, captions } = layout;
   const clerks = seatedClerks(moment, layout, emphasis);
   const spots = new Map<NodeId, Spot>();
@@ -34,7 +40,7 @@ export function sceneOf(film: Film, moment: Moment, width: number, emphasis?: Em
   clerks.forEach(({ id }, i) => {
     // Messages leave a clerk near the middle, where the way between the servers is free.
     const reachPx = deskPx / 2 - 14;
-    const x = Math.max(desks[i].x - reachPx, Math.min(desks[i].x + reachPx, width / 2));
+    const x = Math.max(desks[i].x - reachPx, Math.min(desks[i].x + reachPx, ringPx / 2));
     spots.set(id, { x, y: desks[i].y - CLERK.heightPx / 2, clearPx: 3 });
   });
   const traffic = new Traffic(film, spots).draw(moment.messages, emphasis);
@@ -51,8 +57,9 @@ export function sceneOf(film: Film, moment: Moment, width: number, emphasis?: Em
   let top = layout.height;
   for (const group of groups.filter(({ isPlain }) => film.hasEntries && !isPlain)) {
     const own = group.servers.map((id) => servers[id]);
-    below.push(...logSprites(film, own, { top, width, name: group.name }, emphasis));
-    top += logsHeight(own.length);
+    const area = isBeside ? { left: ringPx, top: 40, width: width - ringPx } : { left: 0, top, width };
+    below.push(...logSprites(film, own, { ...area, name: group.name }, emphasis));
+    top = Math.max(top, area.top + logsHeight(own.length));
   }
   const countdowns = seated.flatMap((server) => countdownSprite(film, server, seats.get(server.id)!));
   const links = linkSprites(film, moment, layout);

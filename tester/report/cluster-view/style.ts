@@ -28,8 +28,6 @@ path{fill:none;stroke-linecap:round;stroke-linejoin:round}
 :is(.candidate,.leader) .title{font-weight:700}
 .leader .body{fill:var(--c)}
 .leader :is(.name,.term){fill:var(--paper)}
-.leader.apart .body{fill:var(--paper);stroke:var(--c);stroke-width:3}
-.leader.apart :is(.name,.term){fill:var(--ink)}
 .apart .note{fill:var(--ink);font-weight:700}
 .server.down .body{fill:var(--panel);stroke:var(--line)}
 .server.down text{fill:var(--faint)}
