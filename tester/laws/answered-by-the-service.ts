@@ -5,16 +5,16 @@ import { isWrite, tellCall } from "../engine/trace/operations";
 import type { HappenedBefore } from "./happened-before";
 import type { Finding, Law } from "./law";
 
-/** An operation that is open, and its clerk's epoch that began with it. */
+/** A pending operation, and the clerk's epoch that started with it. */
 interface Asked {
   invoke: EventOf<"invoke">;
   epoch: number;
 }
 
 /**
- * A clerk gets its answers from the service: it has asked a server, and the server has answered. A write is answered once
- * a majority stores it and a server has applied it (Raft §5.3, §8). A read may come from a single server that knows that
- * it still leads. An append of nothing changes nothing, so it counts as a read. The ApplyChannel shows what is applied.
+ * Checks that a clerk's result came from a server. A write may return only after a majority stores it and a server has applied it
+ * (Raft §5.3, §8). A read may come from a single server that knows that it is still the leader. Appending an empty string changes
+ * nothing, so it counts as a read.
  */
 export const answeredByTheService: Law = {
   name: "answered-by-the-service",

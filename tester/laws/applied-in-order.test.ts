@@ -76,7 +76,7 @@ describe("with snapshots", () => {
     });
   });
 
-  /** S1 has applied so many entries. */
+  /** S1 has applied `count` entries. */
   const applied = (count: number): TimedHappening[] =>
     Array.from({ length: count }, (_, i) => apply(1, i + 1, String(i + 1)));
 

@@ -1,21 +1,21 @@
 import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
 import type { Finding, Law } from "./law";
 
-/** How far one server has come. */
+/** The apply state of one server. */
 interface Progress {
-  /** Highest index applied in this incarnation; `undefined` after a boot over a snapshot whose index nobody knows. */
+  /** The highest index applied since the last boot. Undefined after a boot from a snapshot whose index is unknown. */
   applied: number | undefined;
-  /** The snapshot that its disk holds, if any. */
+  /** The snapshot on the server's disk, if any. */
   saved: string | undefined;
-  /** The one that it was booted over, if any. */
+  /** The snapshot that the server booted from, if any. */
   booted: string | undefined;
 }
 
 /**
- * Entries are handed up in the order of the log: no gap, and no repeat within an incarnation (Raft §5.3). A service
- * begins with the snapshot that it finds at its boot, and goes on after it; any other snapshot handed up lies above
- * what was applied (Raft §7). Which index a snapshot has is known where the tester made it (lab 2d); in lab 3 it is the
- * service's own text, and the first index after such a boot is believed.
+ * Checks that entries are applied in log order, with no gap and no repeat between two boots (Raft §5.3). A service starts from
+ * the snapshot that it finds at boot. Any other delivered snapshot must be ahead of the applied entries (Raft §7). The tester
+ * knows a snapshot's index only if it made the snapshot (Lab 2D). In Lab 3 the service makes it, so the law trusts the first
+ * index after such a boot.
  */
 export const appliedInOrder: Law = {
   name: "applied-in-order",
@@ -50,7 +50,7 @@ export const appliedInOrder: Law = {
         case "applySnapshot": {
           const name = nameOf(event.server, servers);
           const found = onSnapshot(progress.get(event.server)!, event, name);
-          // In lab 2d another law knows the index of every snapshot, and says more.
+          // In Lab 2D another law knows the index of every snapshot, and gives a better message.
           return found ?? (role !== "raft" ? beyond(event, highest, name) : undefined);
         }
         default:
@@ -84,7 +84,7 @@ function onSnapshot(
   };
 }
 
-/** @param last the highest index that it can be */
+/** Reports an entry or snapshot whose index is above `last`. */
 function beyond(
   { kind, server, index }: EventOf<"apply" | "applySnapshot">,
   last: number,

@@ -4,7 +4,7 @@ import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
 import type { HappenedBefore } from "./happened-before";
 import type { Law } from "./law";
 
-/** A call of `start`: which server was given the command, and its epoch that began with it. */
+/** A call of `start`: the server that got the command, and the epoch that the call started. */
 interface Start {
   server: NodeId;
   epoch: number;
@@ -31,7 +31,7 @@ export const committedByAMajority: Law = {
       }
       if (event.kind !== "apply") return undefined;
       const known = starts.get(canonical(event.command));
-      // What no one started breaks another law.
+      // A different law reports a command that was never started.
       if (known === undefined) return undefined;
       const stored = storedBy(event, known, before);
       if (majority.isMadeBy(stored)) return undefined;
@@ -46,7 +46,7 @@ export const committedByAMajority: Law = {
   },
 };
 
-/** The servers that have heard of the command, as far as the server that applies it can know. */
+/** Returns the servers that the applying server can know to have received the command. */
 function storedBy({ server }: EventOf<"apply">, starts: readonly Start[], before: HappenedBefore): NodeId[] {
   if (starts.length === 1) return before.reached(server, starts[0].server, starts[0].epoch);
   return [...new Set(starts.flatMap((start) => before.reached(server, start.server, start.epoch)))];

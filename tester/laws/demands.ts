@@ -1,14 +1,14 @@
 import type { DemandName } from "../engine/trace/event";
 import type { Law } from "./law";
 
-/** The sentences for a demand that a cluster didn't meet. The trace says which one it was. */
+/** The text that is printed when a cluster doesn't meet a scenario's demand. */
 interface DemandWords {
   title: string;
   source: string;
   what: string;
 }
 
-/** Every demand, under its name in the trace. */
+/** The text of every demand, keyed by its name in the trace. */
 export const DEMANDS: Readonly<Record<DemandName, DemandWords>> = {
   leader: {
     title: "A healthy majority elects a leader in time",
@@ -102,7 +102,7 @@ export const DEMANDS: Readonly<Record<DemandName, DemandWords>> = {
   },
 };
 
-/** The demands of scenarios. The trace says which one was not met. */
+/** Turns an `unmet` event of the trace into a violation. */
 export const demands: Law = {
   name: "demand",
   title: "",

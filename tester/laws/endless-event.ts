@@ -1,7 +1,7 @@
 import { isEndless, nameOf, type Thrown } from "../engine/trace/event";
 import type { Law } from "./law";
 
-/** The name of this law, which the watchdog finds broken where no step was counted. */
+/** The name of this law. The watchdog also reports it, for a loop whose steps aren't counted. */
 export const ENDLESS_EVENT = "endless-event";
 
 const BUSY_WAIT =
@@ -12,10 +12,12 @@ const ENDLESS =
 const WITH_THREADS =
   "a loop whose condition never changes, or one that holds the lock while it waits for other code to run.";
 
-/** A frame in another language than TypeScript. */
+/** Matches a stack frame in a language other than TypeScript. */
 const IN_OTHER_LANGUAGE = /\.(?!m?[jt]s:)\w+:\d+\)$/;
 
-/** A server's event must come to its end. The steps of its code are counted, so it fails in the same way everywhere. */
+/**
+ * Fails code that never returns to the event loop. It counts steps instead of time, so it fails the same way on every machine.
+ */
 export const endlessEvent: Law = {
   name: ENDLESS_EVENT,
   title: "A server's event ends",
@@ -35,7 +37,7 @@ export const endlessEvent: Law = {
     },
 };
 
-/** `a loop at raft.ts:31: while (votes < 2)`, or the function that goes on. */
+/** Describes the loop (`a loop at raft.ts:31: while (votes < 2)`), or the function that keeps being called. */
 function loopOf({ text: loop, frames }: Thrown): string {
   const [, name, file, line] = /^at (?:async )?(?:(.*) \()?(.*?):(\d+)(?::\d+)?\)?$/.exec(frames[0] ?? "") ?? [];
   const at = file === undefined ? "" : ` at ${file}:${line}`;

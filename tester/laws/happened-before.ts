@@ -1,25 +1,25 @@
 import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 import { isMethodCall } from "../engine/trace/method-calls";
 
-/** What is known of one server: as of the last message that came from there, by whatever way. Never changed. */
+/** An immutable record of one server's knowledge, as of its last message that arrived, directly or through other nodes. */
 interface Row {
-  /** Grows with what the server knows. */
+  /** Increases whenever the server learns something. */
   readonly version: number;
-  /** Of each node, the last of its epochs that the server knew of, its own among them. */
+  /** For each node, including the server itself, the latest epoch that the server knew about. */
   readonly clock: readonly number[];
-  /** The same, when the server last applied an entry. */
+  /** The value of `clock` when the server last applied an entry. */
   readonly applied: readonly number[] | undefined;
 }
 
-/** What a node knew when it sent a message. Never changed: messages share one until something new is known. */
+/** A node's knowledge when it sent a message. It is immutable, so messages share one until the node learns something new. */
 interface Stamp {
   readonly clock: readonly number[];
   readonly rows: readonly (Row | undefined)[];
 }
 
-/** One server or clerk. A crash takes nothing from it: what it may have saved, it may know. */
+/** The knowledge of one server or clerk. A crash erases none of it, because the node may have saved it. */
 class Knower {
-  /** By node; those that it hasn't heard of may be missing at the end. */
+  /** Indexed by node. Trailing entries are missing for nodes that this one hasn't heard from. */
   readonly clock: number[];
   readonly rows: (Row | undefined)[] = [];
   private applied: readonly number[] | undefined;
@@ -66,7 +66,7 @@ class Knower {
     this.current = undefined;
   }
 
-  /** What it knows now. */
+  /** Returns the node's current knowledge. */
   stamp(): Stamp {
     return (this.current ??= this.newStamp());
   }
@@ -79,20 +79,19 @@ class Knower {
 }
 
 /**
- * Who can have known of what: the happened-before relation of a run (Lamport 1978), by vector clocks that messages carry
- * (Fidge, Mattern 1988), and of each server the clock that it was last known to have. All that a message could have told
- * counts as told, whatever it is called and whatever it says; and a crash takes no knowledge away. So a node knows at
- * most what is said here of it, and a law that demands such knowledge demands it of every right program.
+ * The happened-before relation of a run (Lamport 1978). Each message carries a vector clock (Fidge, Mattern 1988), and the last
+ * known clock of every server. A message counts as carrying all that its sender knew, whatever its contents, and a crash erases
+ * no knowledge. This is an upper bound on what a node knows, so every correct program passes a law that requires such knowledge.
  *
- * A node's own time goes by epochs. One begins with each thing that others may have to hear of: a command that is
- * started, an operation that a clerk begins, a term that a server comes to.
+ * A node's local time is measured in epochs. A new epoch starts whenever other nodes may need to learn something: a command is
+ * started, a clerk invokes an operation, or a server enters a term.
  */
 export class HappenedBefore {
   private readonly knowers: Knower[] = [];
-  /** By the number of the call. */
+  /** Indexed by call number. */
   private readonly requests: Stamp[] = [];
   private readonly replies: Stamp[] = [];
-  /** What each node has sent since something last came to it: calls, and as ~call its answers to calls. */
+  /** The messages that each node has sent in its current turn: `call` for a request, and `~call` for a reply. */
   private readonly sent: number[][] = [];
   private readonly terms: number[] = [];
   private readonly applies: boolean;
@@ -101,7 +100,7 @@ export class HappenedBefore {
     this.applies = run.role !== "raft";
   }
 
-  /** The next event of the run. */
+  /** Processes the next event of the run. */
   see(event: TraceEvent): void {
     switch (event.kind) {
       case "send":
@@ -109,7 +108,7 @@ export class HappenedBefore {
         this.sent[event.server].push(event.call);
         return;
       case "answer":
-        // The later of two answers to one call knows more, and either may be the one that returns.
+        // If a call is answered twice, either reply may arrive. Keep the later stamp, which knows more.
         this.replies[event.call] = this.knower(event.server).stamp();
         this.sent[event.server].push(~event.call);
         return;
@@ -133,7 +132,7 @@ export class HappenedBefore {
         this.terms[event.server] = event.term;
         return;
       case "crash":
-        // The rest of the turn would have told which term it came to.
+        // The crash cut off the rest of the turn, which may have reported a new term.
         if (event.cut > 0) this.beginEpochWithTurn(event.server);
         return;
       default:
@@ -141,17 +140,19 @@ export class HappenedBefore {
     }
   }
 
-  /** The number of a node's present epoch. */
+  /** Returns a node's current epoch. */
   epochOf(node: NodeId): number {
     return this.knower(node).epoch;
   }
 
-  /** Whether a node has called another one in its present turn. */
+  /** Whether a node has sent a request in its current turn. */
   isAsking(node: NodeId): boolean {
     return (this.sent[node] ?? []).some((call) => call >= 0);
   }
 
-  /** The servers of which `observer` can know that they knew of what `origin` did in that epoch or later; itself included. */
+  /**
+   * Returns the servers that, as far as `observer` can know, have learned of this epoch of `origin`. That may include `observer`.
+   */
   reached(observer: NodeId, origin: NodeId, epoch: number): NodeId[] {
     const { clock, rows } = this.knower(observer);
     const reached: NodeId[] = [];
@@ -162,12 +163,14 @@ export class HappenedBefore {
     return reached;
   }
 
-  /** With a key/value service: whether `observer` can know that a server applied an entry when it knew of what `origin` did in that epoch. */
+  /**
+   * Whether `observer` can know that some server applied an entry after learning of this epoch of `origin`. For services only.
+   */
   hasApplied(observer: NodeId, origin: NodeId, epoch: number): boolean {
     return this.knower(observer).rows.some((row) => (row?.applied?.[origin] ?? 0) >= epoch);
   }
 
-  /** Something comes to a node: what it does next, it does on that. */
+  /** Starts a new turn, because the node has received an input. */
   private beginTurn(node: NodeId): void {
     this.knower(node);
     if (this.sent[node].length > 0) this.sent[node] = [];
@@ -178,7 +181,9 @@ export class HappenedBefore {
     if (stamp !== undefined) this.knower(node).learn(stamp);
   }
 
-  /** A new epoch, with all that the node has sent in its present turn: none of it has arrived yet. */
+  /**
+   * Starts a new epoch that includes the messages of the current turn. None of them has arrived yet, so they can be restamped.
+   */
   private beginEpochWithTurn(node: NodeId): void {
     const knower = this.knower(node);
     knower.beginEpoch();

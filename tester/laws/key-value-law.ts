@@ -1,4 +1,4 @@
-/** Linearizability of a key/value store, with the model and the fast search that `raftlab check-history` uses too. */
+/** Checks a key/value store for linearizability, with the same model and fast search as `raftlab check-history`. */
 import type { Law } from "./law";
 import { anomalyOf } from "./linearizability/anomalies";
 import { keyValue, keyValueInsight } from "./linearizability/key-value";
@@ -6,13 +6,13 @@ import { type KeyValueInput } from "./linearizability/model-operations";
 import { linearizabilityLaw } from "./linearizable";
 
 /**
- * The model of a store of strings with `get(key)`, `put(key, value)` and `append(key, value)`, as a law. It is much faster
- * than a model of one's own, and it names lost writes, stale reads and duplicated writes.
+ * The linearizability law for a store of strings with `get(key)`, `put(key, value)` and `append(key, value)`. It is much faster
+ * than a custom model, and it identifies lost writes, stale reads and duplicated writes.
  */
 export const keyValueLaw: Law = linearizabilityLaw({
   model: keyValue,
   insight: keyValueInsight,
-  // For one key of a run, about a second of search.
+  // This allows about a second of search for each key.
   budget: { steps: 20_000_000, memoryBytes: 256 * 1024 * 1024 },
   inputOf: ({ op, key, value = "" }) => ({ op: op as KeyValueInput["op"], key: JSON.stringify(key), value }),
   outputOf: ({ value = "" }) => value,

@@ -1,7 +1,7 @@
 import { nameOf, type NodeId } from "../engine/trace/event";
 import type { Law } from "./law";
 
-/** After `kill()` a server has this long to fall silent, µs (docs/students/interface.md#crash-restart-pause-kill). */
+/** The time that a server has to stop working after `kill()` (docs/students/interface.md#crash-restart-pause-kill). */
 const GRACE_US = 1_000_000;
 
 /** A killed server makes no calls, saves nothing and applies nothing. Idle timers are fine. */

@@ -3,34 +3,35 @@ import { Majority, type Voting } from "../engine/trace/majority";
 import { HappenedBefore } from "./happened-before";
 import type { Breach } from "./violation";
 
-/** What a fold says about an event that breaks its law. */
+/** The details that a law reports about an event that violates it. */
 export type Finding = Pick<Breach, "servers" | "what" | "expected" | "got"> & Partial<Breach>;
 
-/** A law: something that holds at every event of every run of a correct program. */
+/** A property that holds at every event of every run of a correct program. */
 export interface Law {
-  /** Its name in JSON reports. */
+  /** The law's name in JSON reports. */
   name: string;
-  /** The law in a few words. */
+  /** A short statement of the law, which failures print as their headline. */
   title: string;
   /** Section of the paper, or `""`. */
   source: string;
-  /** A likely cause, shown after "Often:". Give one only if it is right in most cases. */
+  /** A likely cause, shown after "Often:". Give one only if it is the cause in most cases. */
   often?: string | undefined;
-  /** False if it asks for progress or economy. Every other law is a law of safety, and breaking it caps the lab part. */
+  /** False for a law about progress or efficiency. Any other law is a safety law, and violating it caps the lab part's score. */
   isSafety?: boolean | undefined;
-  /** @internal The events that its fold looks at; all of them if absent. */
+  /** @internal The kinds of events that `fold` receives. By default it receives all of them. */
   kinds?: readonly TraceEvent["kind"][] | undefined;
   /**
-   * A fresh fold for one run: takes each event in order, answers with the breach. `before` is told each event first, and
-   * says who can know of what by then.
+   * Creates the checker for one run. The checker receives each event in order, and returns a violation if it finds one. `before`
+   * has already processed that event.
    * @internal
    */
   fold(run: EventOf<"run">, before: HappenedBefore, majority: Majority): (event: TraceEvent) => Finding | undefined;
 }
 
 /**
- * All laws over one run: the first breach, at the event at which it shows. `without` names a law or a demand that is
- * switched off. `voting` is the protocol's.
+ * Returns a function that checks each event of one run against all laws, and returns the first violation.
+ * @param without the name of a law or demand to turn off
+ * @param voting the protocol's definition of a majority
  */
 export function judge(
   laws: readonly Law[],
@@ -52,7 +53,7 @@ export function judge(
   };
   return (event) => {
     const { kind } = event;
-    // Its cost grows with the number of nodes. In a run with groups, each group has a relation of its own.
+    // The relation's cost grows with the number of nodes, so in a run with groups each group has its own.
     if (!hasGroups) before.see(event);
     if (kind === "unmet" && event.demand === without) return undefined;
     for (const { law, fold } of ofKind.get(kind) ?? foldsOf(kind)) {

@@ -5,7 +5,7 @@ import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { judge, type Law } from "./law";
 import { laws } from "./laws";
 
-/** Files of checks/ that hold no law of their own. */
+/** The files in this folder that define no law. */
 const NO_LAWS = [
   "key-value-law",
   "linearizable",
@@ -19,7 +19,7 @@ const NO_LAWS = [
   "violation",
 ];
 
-/** Three laws speak of many things: a breach bears the name of what it is about. */
+/** Three laws cover several topics, so their violations are named after the topic. */
 const FILES: { [law: string]: string } = { submission: "submission-errors", budget: "budgets", demand: "demands" };
 
 test("every law is in its own file, under its name, and in the list", () => {

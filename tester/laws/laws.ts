@@ -15,7 +15,7 @@ import { startKeepsItsPromise } from "./start-keeps-its-promise";
 import { submissionErrors } from "./submission-errors";
 import { termsNeverGoBack } from "./terms-never-go-back";
 
-/** The laws that every protocol behind the interface owes, in the order in which one event is held against them. */
+/** The laws that apply to every protocol, in the order in which they check an event. */
 export const laws: readonly Law[] = [
   endlessEvent,
   submissionErrors,
@@ -34,13 +34,13 @@ export const laws: readonly Law[] = [
   showsItsPoint,
 ];
 
-/** Those of them that hold for any server and any clerk, with a replica or without. */
+/** The laws that apply to any server or clerk, even one without a replica. */
 export const LAWS_OF_ANY_CODE: readonly Law[] = [endlessEvent, submissionErrors, budgets, killedIsSilent, demands];
 
 /**
- * These laws with those that one protocol owes besides, which come after the first about leaders. A protocol's own law
- * takes the place of a general one of the same name: it asks for more. A lab's laws come before the demands, because
- * a broken law says more than the unmet demand that follows from it.
+ * Combines the general laws with those of a protocol and a lab. The protocol's laws follow `oneLeaderATerm`, and each replaces a
+ * general law of the same name, because it is stricter. The lab's laws come before the demands, because a violated law explains
+ * more than the unmet demand that it causes.
  */
 export function lawsWith(own: readonly Law[], ofLab: readonly Law[] = []): readonly Law[] {
   const names = new Set(own.map(({ name }) => name));

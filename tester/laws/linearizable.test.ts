@@ -80,7 +80,7 @@ test("judged where a demand isn't met, too, and not before the end", () => {
 });
 
 test("when the search is given up, nobody knows", () => {
-  // 26 appends at once, and a get that shows 24 of them: 2^26 sets of them, and all lead nowhere.
+  // 26 concurrent appends, and a get that sees 24 of them. All 2^26 subsets are dead ends.
   const told: TimedHappening[] = [];
   for (let i = 0; i < 26; i++) told.push(invoke(i, i, "append", "ab"[i % 2]));
   for (let i = 0; i < 26; i++) told.push(ok(i, i));
@@ -88,6 +88,6 @@ test("when the search is given up, nobody knows", () => {
   expect(judged(...told, END)?.unknown).toBe(
     `The tester can't tell whether the operations on "k" are linearizable: no verdict after 20,000,000 steps of the search.`,
   );
-  // A demand that isn't met beside it is a failure all the same.
+  // An unmet demand still fails the run.
   expect(judged(...told, UNMET)).toBeUndefined();
 });

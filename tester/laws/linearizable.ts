@@ -1,4 +1,4 @@
-/** The law that clients see a single copy of the service, which does one operation at a time. */
+/** The linearizability law: clients must see a single copy of the service that executes one operation at a time. */
 import { nameOf, secondsOf, type EventOf, type NodeId } from "../engine/trace/event";
 import type { Finding, Law } from "./law";
 import type { Budget } from "./linearizability/budget";
@@ -11,34 +11,34 @@ type Asked<Input> = Operation<Input, string>;
 type Not<Input> = Extract<Verdict<Input, string>, { kind: "not" }>;
 type Words = Pick<Finding, "what" | "expected" | "got">;
 
-/** A wrong answer that has a name. `n` is the event at which it was given. */
+/** A known kind of wrong result, such as a stale read. `n` is the event that returned it. */
 type Anomaly<Input> = Words & { operations: readonly Asked<Input>[]; n: number | undefined };
 
-/** How the operations of one service are read from a trace, judged and put into words. */
+/** Defines how one service's operations are read from a trace, checked and described. */
 interface Judging<Input> {
   model: Model<Input, string, string>;
   insight?: Insight<Input, string, string>;
   budget: Budget;
   inputOf(invoke: EventOf<"invoke">): Input;
-  /** Undefined where the result leaves it open whether the operation took effect. */
+  /** Returns undefined if the result doesn't say whether the operation took effect. */
   outputOf(ok: EventOf<"ok">, input: Input): string | undefined;
   /** Looks for a simple reason why the operations of one part aren't linearizable. */
   anomalyOf?(operations: Asked<Input>[], instantOf: (event: number) => string): Anomaly<Input> | undefined;
-  /** The operations that a failure lists, by invocation, and the words for those that it leaves out. */
+  /** Returns the operations to list in a failure, by invocation. `earlier` describes the ones that don't fit in the list. */
   toldOf(verdict: Not<Input>): readonly Asked<Input>[];
   earlier: string;
-  /** The words for a failure that only the search sees. */
+  /** Describes a violation that isn't a known anomaly. */
   wordsOf(verdict: Not<Input>, tell: (operation: Asked<Input>) => string): Words;
 }
 
-/** Most operations that a failure lists: the last ones. */
+/** A failure lists at most this many operations, the latest ones. */
 const EVIDENCE_LINES = 12;
-/** Longest operation that is listed whole. */
+/** Longer descriptions of an operation are shortened. */
 const TEXT_MAX = 100;
 
 /**
- * The history that the clerks saw is linearizable: every operation takes effect once, at one instant between its
- * invocation and its return (Raft §8). Judged at the end of the run, or where a demand isn't met.
+ * Returns the law that the clerks' history is linearizable: every operation takes effect once, at one instant between its
+ * invocation and its return (Raft §8). The history is checked at the end of the run, or when a demand isn't met.
  */
 export function linearizabilityLaw<Input>(judging: Judging<Input>): Law {
   return {
@@ -60,16 +60,16 @@ export function linearizabilityLaw<Input>(judging: Judging<Input>): Law {
   };
 }
 
-/** A demand that isn't met is a failure, even if the history can't be judged. */
+/** Drops an unknown verdict, because an unmet demand fails the run even if the history can't be checked. */
 function known(finding: Finding | undefined): Finding | undefined {
   return finding?.unknown === undefined ? finding : undefined;
 }
 
-/** What the clerks of one run saw. */
+/** Collects the clerks' operations in one run. */
 class Seen<Input> {
   private readonly operations = new Map<number, Asked<Input>>();
   private readonly nodes = new Map<Asked<Input>, NodeId>();
-  /** Of the events that invoke or return. */
+  /** The virtual time of each invocation and return, by event number. */
   private readonly instantsUs = new Map<number, number>();
 
   constructor(
@@ -113,7 +113,7 @@ class Seen<Input> {
     const ofPart = [...this.operations.values()].filter(({ input }) => judging.model.partOf(input) === verdict.part);
     const anomaly = judging.anomalyOf?.(ofPart, (event) => this.instantOf(event));
     const told = anomaly?.operations ?? judging.toldOf(verdict);
-    // The wrong answer came long before the run's end perhaps.
+    // Report the time of the wrong result, which may be long before the end of the run.
     const n = anomaly?.n ?? Math.max(...told.map(({ invokedAt, returnedAt }) => returnedAt ?? invokedAt));
     const { what, expected, got } =
       anomaly ?? judging.wordsOf(verdict, (each) => `${each.client}'s ${this.tell(each)}`);
@@ -142,7 +142,7 @@ class Seen<Input> {
   }
 }
 
-/** Cut in the middle, because the end of an answer says the most. */
+/** Shortens a text in the middle, because the end of a result is the most informative part. */
 function brief(text: string): string {
   return text.length <= TEXT_MAX ? text : `${text.slice(0, 40)} … ${text.slice(-(TEXT_MAX - 43))}`;
 }

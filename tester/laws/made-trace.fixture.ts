@@ -1,4 +1,4 @@
-/** For tests: a trace written by hand, and what the laws say of it. */
+/** Helpers for tests that build a trace event by event and check it against the laws. */
 import { runEvent } from "../engine/trace/run-event.fixture";
 import type { EventOf, Happening, Role } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
@@ -8,13 +8,13 @@ import { judge, type Law } from "./law";
 import { laws as allLaws } from "./laws";
 import type { Breach } from "./violation";
 
-/** What happened, 100 ms after what was before; or at its own instant. */
+/** An event of a test's trace. By default it happens 100 ms after the previous one. */
 export type TimedHappening = Happening & { atMs?: number };
 
-/** What messages must have told is left out of most traces that are written by hand: these laws look for that. */
+/** The laws that need a trace's messages, which most test traces leave out. */
 const OF_MESSAGES: readonly Law[] = [committedByAMajority, answeredByTheService];
 
-/** The first breach in a trace of three booted servers, of these laws; by default of all that don't look at messages. */
+/** Returns the first violation in a trace of three booted servers. By default it skips the laws that need messages. */
 export function breach(
   told: readonly TimedHappening[],
   laws: readonly Law[] = allLaws.filter((law) => !OF_MESSAGES.includes(law)),
@@ -32,7 +32,7 @@ export function breach(
   return undefined;
 }
 
-/** The parts of a breach that its law chooses. */
+/** Returns the fields of a violation that its law fills in. */
 export function wordsOf(violation: Breach | undefined): object | undefined {
   if (violation === undefined) return undefined;
   const { law, servers, what, expected, got } = violation;
@@ -59,7 +59,7 @@ export const apply = (server: number, index: number, command: string): TimedHapp
   index,
   command,
 });
-/** The tester, as the service, hands a snapshot down; or Raft hands one up. */
+/** The service passes a snapshot to Raft. `applySnapshot` is the opposite direction. */
 export const snapshot = (server: number, index: number, text = `state at ${index}`): TimedHappening => ({
   kind: "snapshot",
   server,
@@ -85,7 +85,7 @@ export const crash = (server: number): TimedHappening => ({ kind: "crash", serve
 export const boot = (server: number, incarnation = 2): TimedHappening => ({ kind: "boot", server, incarnation });
 let calls = 0;
 
-/** One server calls another, which answers: `from` hears from `to`. */
+/** Returns the events of a call from `from` to `to`, with its reply. */
 export function heard(from: number, to: number): TimedHappening[] {
   const call = ++calls;
   return [
@@ -96,7 +96,7 @@ export function heard(from: number, to: number): TimedHappening[] {
   ];
 }
 
-/** One server tells another something, by a call of its own that nobody answers. */
+/** Returns the events of a call that is delivered, but gets no reply. */
 export function tell(from: number, to: number): TimedHappening[] {
   return heard(from, to).slice(0, 2);
 }

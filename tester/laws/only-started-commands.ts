@@ -4,8 +4,8 @@ import { brief } from "../engine/trace/brief";
 import type { Law } from "./law";
 
 /**
- * Only commands that were started are applied. Raft adds no entries of its own (docs/students/interface.md#applych). A
- * key/value service starts commands inside its realm, where the tester doesn't see them. There, the clerks' histories tell.
+ * Checks that every applied command was passed to `start`. Raft adds no entries of its own (docs/students/interface.md#applych).
+ * The tester can't see the commands that a key/value service starts, so there it checks the clerks' history instead.
  */
 export const onlyStartedCommands: Law = {
   name: "only-started-commands",
@@ -15,7 +15,7 @@ export const onlyStartedCommands: Law = {
   fold: foldWith([]),
 };
 
-/** The same for a protocol whose servers fill gaps in the log with a no-op of their own: JSON, as it is handed up. */
+/** Returns the same law for a protocol that fills gaps in its log with a no-op. `noOp` is that command, as JSON. */
 export function onlyStartedCommandsOr(noOp: JsonText): Law {
   return { ...onlyStartedCommands, source: "", fold: foldWith([noOp]) };
 }

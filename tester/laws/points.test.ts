@@ -3,7 +3,7 @@ import { Majority } from "../engine/trace/majority";
 import { apply, boot, crash, invoke, ok, save, start, started, state, type TimedHappening } from "./made-trace.fixture";
 import { POINTS, type Point } from "./points";
 
-/** Whether a run of three servers shows a point. */
+/** Whether a run of three servers shows the given behavior. */
 function shows(point: Point, ...told: readonly TimedHappening[]): boolean {
   const isShown = POINTS[point].fold(new Majority(3, undefined));
   return told.map((happening, n) => isShown({ n, atUs: n, ...happening } as TraceEvent)).includes(true);

@@ -3,18 +3,18 @@ import type { NodeId, TraceEvent } from "../engine/trace/event";
 import type { Majority } from "../engine/trace/majority";
 import { isWrite } from "../engine/trace/operations";
 
-/** The subject of a test. A run counts as passed only if it shows this. */
+/** A behavior that a test is about, such as an election. A run passes only if it shows that behavior. */
 export interface PointWords {
   /** The section of the paper. */
   source: string;
-  /** The sentence for a run that didn't show it. */
+  /** The message for a run that didn't show the behavior. */
   what: string;
   expected: string;
-  /** A fresh fold for one run: whether the event is the one that shows it. */
+  /** Creates the checker for one run. It returns true for the event that shows the behavior. */
   fold(majority: Majority): (event: TraceEvent) => boolean;
 }
 
-/** Every point by its name. Each is told from events that every right program causes, whatever its methods are called. */
+/** All behaviors by name. Each is detected from events that every correct program produces, whatever it calls its methods. */
 export const POINTS = {
   election: {
     source: "Raft §5.2",
@@ -98,19 +98,21 @@ export const POINTS = {
   },
 } as const satisfies { [point: string]: PointWords };
 
-/** What a test can be about. A run passes only if it shows this. */
+/** The name of a behavior that a test can require, such as an election. A run passes only if it shows that behavior. */
 export type Point = keyof typeof POINTS;
 
-/** Follows entries from the term in which they are taken to the majority that applies them. */
+/** Tracks each entry from the term in which a leader accepted it until a majority has applied it. */
 class Agreements {
   private readonly commands = new Map<NodeId, string>();
-  /** In which term a command was taken at an index last. */
+  /** The latest term in which a leader accepted each command at each index. */
   private readonly terms = new Map<string, number>();
   private readonly appliers = new Map<string, Set<NodeId>>();
 
   constructor(private readonly majority: Majority) {}
 
-  /** Whether a majority has applied an entry with this event: the term in which it was taken, where it is known by then. */
+  /**
+   * Returns "no" unless this event applies an entry that a majority has now applied. Then it returns the entry's term, if known.
+   */
   see(event: TraceEvent): number | "of any term" | "no" {
     if (event.kind === "start") this.commands.set(event.server, canonical(event.command));
     if (event.kind === "started" && event.isLeader) {
@@ -124,7 +126,7 @@ class Agreements {
   }
 }
 
-/** Follows what clients write. */
+/** Tracks the clients' pending writes. */
 class Writes {
   private readonly open = new Set<number>();
 
@@ -134,12 +136,12 @@ class Writes {
   }
 }
 
-/** A shorter command could stand in a saved state by chance. */
+/** A shorter command could appear in a saved state by coincidence. */
 const TELLING_LENGTH = 8;
 
 /**
- * A state also gets shorter by a vote, or when a tail is cut off. So a save without a snapshot doesn't count while it plainly
- * still holds the first command that its server has applied.
+ * Detects log compaction. A saved state can also shrink through a vote or a truncated log. So a save without a snapshot doesn't
+ * count while it still contains the first command that the server applied.
  */
 function foldOfCompaction(): (event: TraceEvent) => boolean {
   const sizes = new Map<NodeId, number>();

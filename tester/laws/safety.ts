@@ -1,9 +1,9 @@
-/** Tells the laws of safety from the others. A program that breaks one of them caps the points of its lab part. */
+/** Distinguishes safety laws from the others. Violating a safety law caps the score of the lab part. */
 import type { DemandName } from "../engine/trace/event";
 import type { Law } from "./law";
 import type { Violation } from "./violation";
 
-/** These demands say that something must never happen. The others ask for progress or economy. */
+/** These demands say that something must never happen. The others require progress or efficiency. */
 const SAFETY_DEMANDS: readonly string[] = [
   "no-leader-without-majority",
   "no-commit-without-majority",
@@ -13,7 +13,7 @@ const SAFETY_DEMANDS: readonly string[] = [
 
 /**
  * Whether a violation shows a wrong result, rather than a program that is slow, wasteful or stuck.
- * @param laws all laws of the run. An unmet demand has the demand's name, and none of theirs.
+ * @param laws all laws of the run. An unmet demand matches none of them, because it is reported under its own name.
  */
 export function breaksSafety({ law: name }: Pick<Violation, "law">, laws: readonly Law[]): boolean {
   const law = laws.find((each) => each.name === name);

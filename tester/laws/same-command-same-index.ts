@@ -3,7 +3,7 @@ import { nameOf, secondsOf, type NodeId } from "../engine/trace/event";
 import { contrasted } from "../engine/trace/brief";
 import type { Law } from "./law";
 
-/** State Machine Safety (Raft §5.4.3, Figure 3): what one server applied at an index, every server applies there. */
+/** State Machine Safety (Raft §5.4.3, Figure 3): no two servers apply different commands at the same index. */
 export const sameCommandSameIndex: Law = {
   name: "same-command-same-index",
   title: "All servers apply the same command at the same index",

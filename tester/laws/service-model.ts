@@ -1,4 +1,4 @@
-/** Makes the law of linearizability from a lab's model of its service. */
+/** Builds the linearizability law from a lab's model of its service. */
 import type { Json } from "../api";
 import { canonical, canonicalOf } from "../engine/trace/canonical";
 import { argumentsOf, resultOf, tellCall } from "../engine/trace/operations";
@@ -7,22 +7,22 @@ import type { Budget } from "./linearizability/budget";
 import type { Model } from "./linearizability/model";
 import { linearizabilityLaw } from "./linearizable";
 
-/** What a service does when operations reach it one at a time. */
+/** The sequential specification of a service: its behavior when it executes one operation at a time. */
 export interface ServiceModel<State> {
   /** The state before the first operation. Every state must be JSON. */
   initial: State;
-  /** Returns the state after the operation and the result that the clerk must give. It may change `state` in place. */
+  /** Returns the state after the operation, and the result that the clerk must return. It may modify `state` in place. */
   step(state: State, op: string, args: readonly Json[]): { state: State; result?: Json | undefined };
   /**
-   * Names the part of the service that an operation touches, such as its key. Each part has a state of its own and is judged
-   * alone, which is much faster.
+   * Names the part of the service that an operation touches, such as its key. Each part has its own state and is checked
+   * separately, which is much faster.
    */
   partOf?(op: string, args: readonly Json[]): string;
-  /** Whether the result leaves it open if the operation took effect. It then counts as one that never returned. */
+  /** Whether this result means that the operation may or may not have taken effect. It then counts as one that never returned. */
   isUncertain?(result: Json, op: string): boolean;
 }
 
-/** One operation. The search tries it in the same states again and again, so it remembers the model's answers. */
+/** One operation. It caches the model's steps, because the search tries it in the same states many times. */
 interface Input {
   op: string;
   args: readonly Json[];
@@ -30,16 +30,16 @@ interface Input {
   steps: Map<string, Step>;
 }
 
-/** Both are canonical JSON. */
+/** The outcome of a step. Both fields are canonical JSON. */
 interface Step {
   state: string;
   result: string;
 }
 
-/** A step here may parse and write a state, so the search gets fewer of them than that of the key/value store. */
+/** A step may parse and serialize a state, so this budget has fewer steps than that of the key/value store. */
 const BUDGET: Budget = { steps: 500_000, memoryBytes: 64 * 1024 * 1024 };
 
-/** Most characters of states that one operation remembers. */
+/** The maximum total length of the states that one operation caches. */
 const REMEMBERED_MAX = 20_000;
 
 function stepOf<State>(model: ServiceModel<State>, before: string, { op, args, steps }: Input): Step {
@@ -72,7 +72,7 @@ export function linearizableAs<State>(name: string, model: ServiceModel<State>):
       const result = resultOf(ok);
       return model.isUncertain?.(result, op) ? undefined : canonical(JSON.stringify(result));
     },
-    // Without insight into the model, hardly any operation can be left out. So the list ends where the best order does.
+    // A custom model has no search hints, so few operations can be left out. The list ends where the longest valid order does.
     toldOf: ({ prefix, stuck }) => [...prefix, ...stuck].sort((a, b) => a.invokedAt - b.invokedAt),
     earlier: "earlier operations",
     wordsOf({ part, prefix, stuck }, tell) {

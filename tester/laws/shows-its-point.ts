@@ -1,18 +1,18 @@
 import type { Law } from "./law";
 import { POINTS, type Point, type PointWords } from "./points";
 
-/** The first words of the step with which a scenario ends that can't go on with this program. */
+/** The prefix of the step that a scenario records when it can't continue with this program. */
 export const ENDS_EARLY = "the test ends early";
 
-/** {@link showsItsPoint} for a protocol that puts some points otherwise, or shows them by other events. */
+/** Returns {@link showsItsPoint} for a protocol that describes or detects some behaviors differently. */
 export function showsPoints(points: Readonly<Record<Point, PointWords>>): Law {
   return { ...showsItsPoint, fold: foldOf(points) };
 }
 
 /**
- * A test passes only if its run shows what the test is about. If nothing happens at all, nothing bad happens either, and
- * that proves nothing. The run's first event says what it must show. A run with edits may have lost it, and owes nothing.
- * If the scenario ended early, nobody can tell whether the program would have shown it.
+ * Checks that a run shows the behavior that its test is about, which the run's first event names. A program that does nothing
+ * violates no safety law, but that proves nothing. A run with edits is exempt, because the edits may have removed the behavior.
+ * If the scenario ended early, the verdict is unknown.
  */
 export const showsItsPoint: Law = {
   name: "shows-its-point",
@@ -27,7 +27,7 @@ function foldOf(points: Readonly<Record<Point, PointWords>>): Law["fold"] {
   return (run, _before, majority) => {
     const shows = run.shows ?? [];
     const hasReplicas = run.facts.groups?.some(({ isPlain }) => isPlain === undefined) ?? true;
-    // What clients write goes through a log, and each server applies it: another order of writes is no answer.
+    // A replicated service must order its writes through the log, so the run must also show agreement.
     const isServed = run.role !== "raft" && shows.length > 0 && hasReplicas;
     const owed = run.edits === "" ? [...shows, ...(isServed ? ["agreement"] : [])] : [];
     const folds = new Map(owed.map((point) => [point as Point, points[point as Point].fold(majority)]));

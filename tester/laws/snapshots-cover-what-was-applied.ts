@@ -3,8 +3,8 @@ import { nameOf } from "../engine/trace/event";
 import type { Law } from "./law";
 
 /**
- * Raft saves and passes up only snapshots that the service has made, each with the index for which it was made (Raft §7).
- * This law applies where the tester plays the service, because there it knows every snapshot.
+ * Checks that Raft saves and delivers only snapshots that the service made, each with its original index (Raft §7). This applies
+ * only if the tester acts as the service, because then it knows every snapshot.
  */
 export const snapshotsCoverWhatWasApplied: Law = {
   name: "snapshots-cover-what-was-applied",

@@ -12,10 +12,10 @@ import {
 } from "./made-trace.fixture";
 import { startKeepsItsPromise } from "./start-keeps-its-promise";
 
-/** S0 leads term 3 and takes "a" at index 5; S1 takes "b". */
+/** S0 leads term 3 and accepts "a" at index 5. S1 accepts "b". */
 const TAKEN = [state(0, 3, true), start(0, '"a"'), started(0, 5, 3), start(1, '"b"'), started(1, 0, 0, false)];
 const law = "start-keeps-its-promise";
-/** Only this law: the traces here begin in the middle of a log. */
+/** Checks only this law, because these traces start in the middle of a log. */
 const broken = (...told: TimedHappening[]): object | undefined => wordsOf(breach(told, [startKeepsItsPromise]));
 
 test("start says leader, getState doesn't", () => {

@@ -3,7 +3,7 @@ import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../engine/tr
 import { brief } from "../engine/trace/brief";
 import type { Finding, Law } from "./law";
 
-/** What a server does in an event, after which more of the same event may come. */
+/** The kinds of events that can occur in the middle of a server's turn. */
 const EFFECTS: ReadonlySet<TraceEvent["kind"]> = new Set([
   "send",
   "answer",
@@ -16,19 +16,20 @@ const EFFECTS: ReadonlySet<TraceEvent["kind"]> = new Set([
   "log",
 ]);
 
-/** What the fold knows of one server. */
+/** The state that the law tracks for one server. */
 interface Known {
   term: number;
   isLeader: boolean;
-  /** Last index that start gave in `term`; 0 for none. */
+  /** The last index that `start` returned in `term`, or 0. */
   lastIndex: number;
-  /** Commands promised in `term`, by index. */
+  /** The commands that `start` accepted in `term`, by index. */
   promised: Map<number, string>;
 }
 
 /**
- * `start` says that a server leads only if getState says so too. In one term, a leader's indices follow one another. If it
- * still leads when it applies an index, it applies the command that it took there (Leader Append-Only, Raft §5.3).
+ * Checks the results of `start`. It may report leadership only if `getState` agrees, and its indices in one term must be
+ * consecutive. If the server is still the leader when it applies an index, it must apply the command that it accepted for that
+ * index (Leader Append-Only, Raft §5.3).
  */
 export const startKeepsItsPromise: Law = {
   name: "start-keeps-its-promise",
@@ -36,17 +37,17 @@ export const startKeepsItsPromise: Law = {
   source: "Raft §5.3",
   fold: ({ servers }) => {
     const known = new Map<NodeId, Known>();
-    /** The servers whose latest event was a start. */
+    /** The servers whose latest input was a call of `start`. */
     const starting = new Set<NodeId>();
     const lastCommand = new Map<NodeId, string>();
-    // What a server does in one event shows before the state that it ends in: a leader that steps down and then applies
-    // another's entry is right. So a breach counts once the server's event is over and it still leads.
+    // A turn's effects are recorded before its final state, and a leader may step down and then apply another leader's entry. So
+    // a violation counts only if the server is still the leader when its turn ends.
     let pending: Finding | undefined;
     return (event) => {
       if (pending !== undefined) {
         const isItsOwn = "server" in event && event.server === pending.servers[0];
         const stepsDown = isItsOwn && event.kind === "state";
-        // A crash within the event cut off the state that it would have ended in: nobody knows whether it led on.
+        // A crash during the turn hides the final state, so the server may have stepped down.
         const isCutOff = isItsOwn && event.kind === "crash" && event.cut > 0;
         const goesOn = isItsOwn && EFFECTS.has(event.kind);
         if (stepsDown || isCutOff) pending = undefined;
@@ -61,7 +62,7 @@ export const startKeepsItsPromise: Law = {
           lastCommand.set(event.server, canonical(event.command));
           return undefined;
         case "started":
-          // With threads, start may wait, and the server may have another role by the time that it returns.
+          // In a language with threads, `start` may block, and the server's role may change before it returns.
           if (!starting.has(event.server) && !leads(known.get(event.server)!, event.term)) return undefined;
           return onStarted(known.get(event.server)!, event, lastCommand.get(event.server)!, servers);
         case "deliver":

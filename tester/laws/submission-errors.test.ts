@@ -2,7 +2,7 @@ import { breach, type TimedHappening } from "./made-trace.fixture";
 
 const NO_REPLY: TimedHappening = { kind: "noreply", server: 0, to: 1, call: 1, atMs: 40 };
 
-/** An error of S0 because something is undefined. */
+/** S0 throws because it reads a field of undefined. */
 function reads(field: string): TimedHappening {
   const text = `TypeError: Cannot read properties of undefined (reading '${field}')`;
   return { kind: "throw", server: 0, error: { how: "rejection", text, frames: [] }, atMs: 40 };

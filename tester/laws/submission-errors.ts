@@ -1,7 +1,7 @@
 import { nameOf, type EventOf } from "../engine/trace/event";
 import type { Law } from "./law";
 
-/** An error in the submission ends the run: a throw, a rejection, a misuse of the interface, an unwritten stub. */
+/** Fails a run on any error in the submission: an exception, an unhandled rejection, a misuse of the interface, or a stub. */
 export const submissionErrors: Law = {
   name: "submission",
   title: "The submission's code must run without errors",
@@ -10,7 +10,7 @@ export const submissionErrors: Law = {
   fold: ({ servers }) => {
     const sends = new Map<number, EventOf<"send">>();
     const current = new Map<number, number>();
-    /** When each server last learned that a call had no reply. */
+    /** The last time that a call of each server returned without a reply. */
     const unanswered = new Map<number, number>();
     return (event) => {
       if (event.kind === "send") sends.set(event.call, event);
@@ -30,10 +30,10 @@ export const submissionErrors: Law = {
   },
 };
 
-/** A field of something that isn't there. */
+/** Matches the error for reading a field of undefined. */
 const OF_NOTHING = /^TypeError: Cannot read properties of undefined \(reading '(\w+)'\)/;
 
-/** The usual cause of an error with these words. */
+/** Returns the usual cause of an error message, or an empty string. */
 function oftenOf(text: string, isUnanswered: boolean): string {
   const [, field] = OF_NOTHING.exec(text) ?? [];
   if (field !== undefined && isUnanswered)
@@ -43,7 +43,7 @@ function oftenOf(text: string, isUnanswered: boolean): string {
   return "";
 }
 
-/** The frames, with equal ones in a row shown once. */
+/** Collapses runs of equal stack frames. */
 function shortened(frames: readonly string[]): string[] {
   const isRepeated = (i: number): boolean => frames[i] === frames[i + 1];
   return frames.flatMap((frame, i) => {

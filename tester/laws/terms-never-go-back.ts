@@ -1,7 +1,7 @@
 import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
 import type { Finding, Law } from "./law";
 
-/** A server's term only grows while the server runs. Its protocol says whether the term must survive a crash. */
+/** Checks that a server's term never decreases between two boots. The protocol decides whether it must also survive a crash. */
 export const termsNeverGoBack: Law = {
   name: "terms-never-go-back",
   title: "A server's term never goes back",
@@ -19,7 +19,7 @@ export const termsNeverGoBack: Law = {
   },
 };
 
-/** The breach of a server that shows a lower term than `before`. */
+/** Returns a violation if the server reports a lower term than `before`. */
 export function stepBack({ server, term }: EventOf<"state">, before: number, servers: number): Finding | undefined {
   if (term >= before) return undefined;
   return {

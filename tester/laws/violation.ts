@@ -1,4 +1,4 @@
-/** A law broken, or a demand not met: its one shape, for checks, reports and files, and from a child to its parent. */
+/** The schema of a violated law or an unmet demand. Laws, reports, files and child processes all use it. */
 import * as z from "zod";
 import { count, list, text, texts } from "../engine/trace/bounded";
 
@@ -7,38 +7,38 @@ const SERVERS_MAX = 100;
 const LINES_MAX = 100;
 
 export const violationSchema = z.object({
-  /** The law's file name in checks/, or `submission` for an error of the submission's own, `budget` for an overrun. */
+  /** The law's name. It is `submission` for an error in the submission's code, and `budget` for an exceeded limit. */
   law: text(NAME_MAX),
-  /** The law in words: `At most one leader per term`. */
+  /** The law's title, such as `At most one leader per term`. */
   title: text(NAME_MAX),
-  /** Where it stands: `Raft §5.2`; `""` where the paper doesn't say it (the interface, a budget). */
+  /** The law's source, such as `Raft §5.2`. It is empty for a law that isn't from the paper. */
   source: text(NAME_MAX),
-  /** The event at which it was found: number and virtual instant. */
+  /** The number of the event that shows the violation. `atUs` is its virtual time. */
   n: count,
   atUs: count,
   servers: list(count, SERVERS_MAX),
-  /** One sentence: who did what. */
+  /** One sentence that says what happened. */
   what: text(),
-  /** `""` where there is nothing to compare. */
+  /** Both `expected` and `got` are empty if there is nothing to compare. */
   expected: text(),
   got: text(),
-  /** What the sentence rests on, a line each, where a law has more to show: the operations of a history. */
+  /** Further lines of evidence, such as the operations of a history. */
   evidence: texts.optional(),
-  /** For each of those lines, the number of its event. */
+  /** The event number for each line of `evidence`. */
   evidenceAt: list(count, LINES_MAX).optional(),
-  /** One likely cause, without the word "Often:"; `""` for none. */
+  /** One likely cause, without the prefix "Often:". It is empty if there is none. */
   often: text(),
-  /** The student's own frames, for a throw. */
+  /** For an exception, the stack frames in the student's code. */
   frames: texts,
-  /** For an unwritten stub, which makes the outcome "not started". */
+  /** Set if the code reached a stub. The outcome is then "not started". */
   todo: z.object({ lab: text(), what: text() }).optional(),
 });
 
-/** Plain data: what a check finds in a trace. */
+/** A violation that a law found in a trace, as plain data. */
 export type Violation = z.infer<typeof violationSchema>;
 
-/** What a law says of an event. */
+/** A violation as a law reports it, which may be undecided. */
 export interface Breach extends Violation {
-  /** Why nobody can say whether the law is broken, in one sentence: the outcome is "unknown" then. */
+  /** One sentence that says why the law can't be decided. If it is set, the outcome is "unknown". */
   unknown?: string;
 }

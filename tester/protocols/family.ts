@@ -1,4 +1,4 @@
-/** The protocol that a dialect changes, by its name: that of `raft-by-threes` is `raft`. Any other protocol is its own. */
+/** Returns the name of a dialect's base protocol: `raft` for `raft-by-threes`. Any other name is returned unchanged. */
 export function familyOf(protocol: string): string {
   return protocol.split("-")[0];
 }

@@ -1,4 +1,4 @@
-/** Judges a run by all laws that it owes. Each group of replicas owes the laws of the protocol by itself. */
+/** Checks a run against all laws that apply to it. Each group of replicas is checked separately against the protocol's laws. */
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { groupsIn, GroupView } from "../engine/trace/groups";
 import { answeredByTheService } from "../laws/answered-by-the-service";
@@ -9,16 +9,16 @@ import type { Breach } from "../laws/violation";
 import type { Protocol } from "./protocol";
 import { lawsOf } from "./protocols";
 
-/** Takes each event of a run in order, and returns the breach that it shows. */
+/** Receives each event of a run in order, and returns a violation if the event shows one. */
 type Judge = (event: TraceEvent) => Breach | undefined;
 
-/** Whether a law is about what replicas agree on, and not about a service, a scenario or code in general. */
+/** Whether a law is about agreement among replicas, rather than about a service, a scenario or code in general. */
 export function isLawOfReplicas(protocol: Protocol, name: string): boolean {
   const others = [...LAWS_OF_ANY_CODE, answeredByTheService, showsItsPoint];
   return lawsOf(protocol).some((law) => law.name === name) && !others.some((law) => law.name === name);
 }
 
-/** @param without names a law or a demand that is switched off */
+/** @param without the name of a law or demand to turn off */
 export function judgeRun(protocol: Protocol, ofLab: readonly Law[], run: EventOf<"run">, without?: string): Judge {
   const all = lawsOf(protocol, ofLab);
   const judged = (laws: readonly Law[], of = run): Judge => judge(laws, of, without, protocol.voting);
@@ -30,19 +30,19 @@ export function judgeRun(protocol: Protocol, ofLab: readonly Law[], run: EventOf
   const views = groupsIn(run).map((group) => new GroupView(run, group));
   const replicated = views.filter(({ group }) => group.isPlain === undefined);
   const groups = inGroups(replicated, (view) => judged([...ofReplicas, ...points], view.run));
-  // Servers without replicas can show only what their clerks see.
+  // Without any replicas, only the clerks' operations can show the test's behavior.
   const last = replicated.length > 0 ? groups : judged(points);
   return (event) => whole(event) ?? last(event);
 }
 
-/** Hands each group the events of its own servers, so that an event costs the same however many groups there are. */
+/** Routes each event to its server's group only, so that the cost of an event doesn't depend on the number of groups. */
 function inGroups(views: readonly GroupView[], judgeOf: (view: GroupView) => Judge): Judge {
   const judges = views.map((view): Judge => {
     const own = judgeOf(view);
     return (event) => inWhole(own(view.local(event)), view);
   });
   const ofServer = new Map(views.flatMap(({ group }, i) => group.servers.map((id) => [id, judges[i]] as const)));
-  /** The groups that each clerk has called. Its operations count for the points that these show. */
+  /** The groups that each clerk has called. Its operation counts toward the behaviors that these groups must show. */
   const called = new Map<number, Set<Judge>>();
   const invokes = new Map<number, TraceEvent>();
   return (event) => {
@@ -61,7 +61,7 @@ function inGroups(views: readonly GroupView[], judgeOf: (view: GroupView) => Jud
   };
 }
 
-/** A run shows its point if one group does. Any other breach counts. */
+/** It is enough that one group shows the test's behavior. Any other violation fails the run. */
 function atTheEnd(breaches: readonly (Breach | undefined)[]): Breach | undefined {
   const other = breaches.find((breach) => breach !== undefined && breach.law !== showsItsPoint.name);
   return other ?? (breaches.includes(undefined) ? undefined : breaches[0]);

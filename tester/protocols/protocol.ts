@@ -1,27 +1,29 @@
-/** What a protocol is to the tester. All else in tester/ knows the interface (api.ts) alone. */
+/** The tester's description of a protocol. The rest of the tester knows only the interface (api.ts). */
 import type { Law } from "../laws/law";
 import type { Differences } from "../engine/cluster/protocol-differences";
 import type { ProtocolInterface } from "../engine/realm/entries";
 import type { MessageWords } from "../engine/trace/teller";
 import type { Voting } from "../engine/trace/majority";
 
-/** The words of laws and demands, by their names. */
+/** Titles and sources for laws and demands, keyed by name. */
 export type WordsOfLaws = Readonly<Record<string, Partial<Pick<Law, "title" | "source">>>>;
 
-/** `name` is what the `run` event of a trace has, `replica` the class that a submission must export. */
+/**
+ * A replication protocol. `name` appears in a trace's `run` event, and `replica` describes the class that a submission exports.
+ */
 export interface Protocol extends ProtocolInterface {
-  /** Its name in a heading, if that isn't `name`. */
+  /** The name for headings. The default is `name`. */
   title?: string;
-  /** Where scenarios expect something of Raft that this protocol doesn't owe. */
+  /** The expectations of Raft's scenarios that don't apply to this protocol. */
   differences?: Differences;
-  /** How it counts a majority, if that isn't more than half of the servers. */
+  /** The protocol's definition of a majority. The default is more than half of the servers. */
   voting?: Voting;
-  /** How its events are told; in the words of the interface where absent. */
+  /** Describes the protocol's messages for display. By default the interface's terms are used. */
   words?: MessageWords;
-  /** What its calls are about, by their methods: where logs are filtered. */
+  /** The topic of each RPC method, for filtering logs. */
   topics: Readonly<Partial<Record<string, "vote" | "log">>>;
-  /** Laws that it owes besides those of every protocol (laws/laws.ts). */
+  /** The protocol's own laws, in addition to the general ones (laws/laws.ts). */
   laws: readonly Law[];
-  /** What its papers say of the laws and demands of every protocol; the words of Raft where absent. */
+  /** Titles and sources of the general laws and demands, from this protocol's papers. The default is Raft's wording. */
   lawWords?: WordsOfLaws;
 }

@@ -1,4 +1,4 @@
-/** The protocols that the tester knows: one line each. */
+/** The list of protocols that the tester knows. */
 import { demands } from "../laws/demands";
 import { lawsWith } from "../laws/laws";
 import type { Law } from "../laws/law";
@@ -17,37 +17,37 @@ import { tieBreaker } from "./raft/dialects/tie-breaker";
 import { raft } from "./raft/raft";
 import { vr } from "./vr/vr";
 
-/** Raft with one rule changed: a course may choose one of these (raftlab.config.ts). */
+/** Variants of Raft with one changed rule. A course can choose one in raftlab.config.ts. */
 export const dialects: readonly Dialect[] = [byThrees, ownTerms, noOps, renamed, tieBreaker];
 
 export const protocols: readonly Protocol[] = [raft, vr, px, plain, ...dialects];
 
-/** The protocol of that name; `plain` for one that this kit doesn't know, as in a trace of a later version. */
+/** Returns the protocol with this name. An unknown name, as in a trace from a later version, gives `plain`. */
 export function protocolOf(name: string): Protocol {
   return protocols.find((each) => each.name === name) ?? plain;
 }
 
-/** The protocol of a run, by its first event. */
+/** Returns the protocol that a run's first event names. */
 export function protocolIn([run]: readonly TraceEvent[]): Protocol {
   return protocolOf((run?.kind === "run" ? run.protocol : undefined) ?? raft.name);
 }
 
-/** Returns who makes a majority in a run, by its first event. */
+/** Returns the definition of a majority for a run. */
 export function majorityIn(events: readonly TraceEvent[]): Majority {
   return new Majority((events[0] as EventOf<"run">).servers, protocolIn(events).voting);
 }
 
-/** The laws that a program of this protocol owes, with those of a lab part, in the words of the protocol's papers. */
+/** Returns the laws of a protocol and a lab part, worded as in the protocol's papers. */
 export function lawsOf({ laws, lawWords, words }: Protocol, ofLab: readonly Law[] = []): readonly Law[] {
   const all = lawsWith(laws, ofLab);
   if (lawWords === undefined) return all;
   return all.map((law) => worded(law, lawWords, words?.numbers ?? OF_THE_INTERFACE));
 }
 
-/** A demand is found under its own name, and brings words of its own. */
+/** Rewords a law for a protocol. Demands are reworded per violation, because each is reported under its own name. */
 function worded(law: Law, words: WordsOfLaws, numbers: Numbers): Law {
   const own = law === demands ? undefined : words[law.name];
-  // What a submission says itself has no words here.
+  // Leave the other laws alone, because their messages may quote the submission.
   if (law !== demands && own === undefined) return law;
   return {
     ...law,

@@ -8,7 +8,7 @@ import { keyValueWorkload, simulate } from "./simulated.fixture";
 type Asked = Operation<KeyValueInput, string>;
 const at = (event: number): string => `${event}.000 s`;
 
-/** Client `Cn` on key "k", from second `invokedAt` to second `returnedAt`. */
+/** An operation of client `Cn` on key "k", with its times in seconds. */
 function asked(client: number, op: KeyValueInput["op"], value: string, invokedAt: number, returnedAt?: number): Asked {
   const output = returnedAt === undefined ? undefined : op === "get" ? value : "";
   const input = { op, key: '"k"', value: op === "get" ? "" : value };
@@ -49,7 +49,7 @@ test("a write that a put may have hidden isn't lost", () => {
   const append = asked(0, "append", "a", 0, 2);
   expect(found(append, asked(1, "put", "b", 1, 3), asked(2, "get", "b", 4, 5))).toBeUndefined();
   expect(found(append, asked(1, "put", "b", 1), asked(2, "get", "b", 4, 5))).toBeUndefined();
-  // This one came before it, as an answer shows; or it isn't what the answer begins with.
+  // Either a result shows that this write came first, or the result doesn't start with it.
   const both = asked(3, "get", "ba", 6, 7);
   expect(found(append, asked(1, "put", "b", 1, 3), asked(2, "get", "b", 4, 5), both)?.kind).toBe("stale read");
   expect(found(append, asked(1, "put", "b", 1, 3), asked(2, "get", "", 4, 5))?.kind).toBe("lost write");

@@ -1,37 +1,36 @@
 import { firstMissing, type Missing } from "./missing";
 import { Writers, type KeyValueOperation, type Reading } from "./reading";
 
-/** What is wrong with a key/value history, where it can be seen without trying orders. */
+/** An error in a key/value history that is visible without searching for an order. */
 export interface Anomaly {
   kind:
-    /** a write that had returned, and that no get shows */
+    /** A write returned, but no get sees it. */
     | "lost write"
-    /** a get that doesn't show a write, though others do */
+    /** One get misses a write that other gets see. */
     | "stale read"
-    /** a write that took effect twice */
+    /** A write took effect twice. */
     | "duplicated write"
-    /** a get that shows what nobody wrote, or wrote only later */
+    /** A get sees a value that was never written, or was written only later. */
     | "unwritten value";
   key: string;
-  /** One sentence: who did what. */
+  /** One sentence that describes the anomaly. */
   what: string;
   expected: string;
   got: string;
-  /** The get with the wrong answer. */
+  /** The get that returned the wrong value. */
   get: KeyValueOperation;
-  /** That get, the write that it is about, and another get that saw that write, where there are any, by their beginnings. */
+  /** The wrong get, the write in question, and another get that saw the write, if they exist. Sorted by invocation. */
   operations: KeyValueOperation[];
 }
 
-/** Instants of a history's events as people read them: `0.804 s`, or `event 12`. */
+/** Formats the time of a history's event for display: `0.804 s` or `event 12`. */
 export type InstantOf = (event: number) => string;
 
 /**
- * Looks at one key for anomalies that need no search. What it finds is in no linearizable history that begins with an
- * empty store. It doesn't find everything. It finds nothing (`undefined`) if a text doesn't tell who wrote it: an empty
- * text, two equal texts, or a text with which another one begins.
- *
- * @param operations those on one key
+ * Checks one key for anomalies that need no search. A reported anomaly can't occur in a linearizable history that starts with an
+ * empty store, but some violations are missed. Returns undefined if a value doesn't identify its write, because it is empty,
+ * equal to another value, or a prefix of one.
+ * @param operations the operations on one key
  */
 export function anomalyOf(operations: readonly KeyValueOperation[], instantOf: InstantOf): Anomaly | undefined {
   const writes = operations.filter(({ input }) => input.op !== "get");
@@ -56,16 +55,16 @@ export function anomalyOf(operations: readonly KeyValueOperation[], instantOf: I
   return tell.stale(missing, seen.find(({ returnedAt }) => returnedAt! < get.invokedAt) ?? seen[0]);
 }
 
-/** The first that comes again: the write at the earliest place that repeats one before. */
+/** Returns the first write that repeats an earlier one in the list. */
 function firstTwice(shows: readonly KeyValueOperation[]): KeyValueOperation | undefined {
   const before = new Set<KeyValueOperation>();
   return shows.find((write) => before.size === before.add(write).size);
 }
 
-/** Longest text that is shown whole. */
+/** Longer values are shortened for display. */
 const BRIEF_MAX = 100;
 
-/** The sentences. */
+/** Builds the description of each kind of anomaly. */
 class Teller {
   constructor(private readonly instantOf: InstantOf) {}
 
@@ -106,7 +105,7 @@ class Teller {
     return { kind, key: get.input.key, what, expected, got: brief(get.output!), get, operations: inOrder };
   }
 
-  /** `C2 appended "x 2 7 y" to "k" (0.804 s to 0.911 s)` */
+  /** Describes a write: `C2 appended "x 2 7 y" to "k" (0.804 s to 0.911 s)`. */
   private wrote(write: KeyValueOperation): string {
     const { op, key } = write.input;
     const did = op === "put" ? "put" : "appended";
@@ -127,7 +126,7 @@ function quoted({ input }: KeyValueOperation): string {
   return brief(input.value);
 }
 
-/** A long text, cut so that both places of a part can be seen. */
+/** Shortens a long value so that both occurrences of `part` stay visible. */
 function aroundTwice(text: string, part: string): string {
   if (text.length <= BRIEF_MAX) return brief(text);
   const first = text.indexOf(part);
@@ -136,7 +135,7 @@ function aroundTwice(text: string, part: string): string {
   return brief(`…${shown.join("…")}…`);
 }
 
-/** A long text is cut in the middle, because its start and its end say the most. */
+/** Shortens a long value in the middle, because its start and end are the most informative. */
 function brief(text: string): string {
   const whole = JSON.stringify(text);
   return whole.length <= BRIEF_MAX ? whole : `${whole.slice(0, 40)} … ${whole.slice(-40)}`;

@@ -1,27 +1,27 @@
 import { Grams } from "./grams";
 
-/** Nowhere: no answer begins so. */
+/** The result of a lookup when no answer has the prefix. */
 export const NOWHERE = -1;
 
-/** Bytes counted for a node, its share of the children included, and for an answer. */
+/** The estimated size of a node, including its entry in the parent's map. */
 const NODE_BYTES = 256;
 
 /**
- * Texts, the answers, by what they have in common: a tree in which each path from the root spells the beginning of an
- * answer. A node is a beginning, known by its number; 0 is the empty one. Nodes are added where somebody stands.
+ * A radix tree of the values that gets returned. Each node is a prefix of such an answer, and is identified by a number. Node 0
+ * is the empty prefix. Edges are split on demand, when a lookup ends in the middle of one.
  */
 export class Answers {
   private nodeBytes = 0;
-  /** Of each node: an answer that begins so, and how long the beginning is. */
+  /** For each node, an answer that has its prefix. `length` has the length of that prefix. */
   private readonly text: string[] = [""];
   private readonly length: number[] = [0];
-  /** By the sign that follows. */
+  /** For each node, its children, keyed by the next character code. */
   private readonly children: (Map<number, number> | undefined)[] = [undefined];
-  /** The answers below a node are those whose numbers lie in [first, last). */
+  /** A node's descendants have preorder numbers in [first, last). */
   private readonly first: number[] = [0];
   private readonly last: number[] = [0];
   private readonly nodeOf = new Map<string, number>();
-  /** Answers with which no other begins. */
+  /** The answers that aren't a prefix of another answer. */
   private readonly longest: string[] = [];
   private grams: Grams | undefined;
 
@@ -30,17 +30,17 @@ export class Answers {
     this.number();
   }
 
-  /** About what the tree takes, bytes; the same on every machine. */
+  /** The estimated memory use. It is the same on every machine. */
   get bytes(): number {
     return this.nodeBytes + (this.grams?.bytes ?? 0);
   }
 
-  /** The node of an answer. */
+  /** Returns the node of an answer. */
   at(answer: string): number {
     return this.nodeOf.get(answer)!;
   }
 
-  /** Where one gets from a node by a text, or {@link NOWHERE}. */
+  /** Returns the node for the prefix of `from` followed by `text`, or {@link NOWHERE}. */
   walk(from: number, text: string): number {
     let node = from;
     for (let at = 0; at < text.length;) {
@@ -55,18 +55,18 @@ export class Answers {
     return node;
   }
 
-  /** Whether the beginning that a node is begins itself with a text. */
+  /** Whether the node's prefix starts with `text`. */
   startsWith(node: number, text: string): boolean {
     return this.length[node] >= text.length && this.text[node].startsWith(text);
   }
 
-  /** False only where no answer holds the text. */
+  /** Returns false only if no answer contains the text. */
   mayHold(text: string): boolean {
     this.grams ??= new Grams(this.longest);
     return this.grams.mayHold(text);
   }
 
-  /** Whether an answer begins as the node says. */
+  /** Whether an answer starts with the node's prefix. */
   isBelow(node: number, answer: number): boolean {
     const number = this.first[answer];
     return this.first[node] <= number && number < this.last[node];
@@ -98,7 +98,7 @@ export class Answers {
     return node;
   }
 
-  /** Puts a node between a node and its child. What is below it is what is below the child. */
+  /** Inserts a node between a parent and its child. The new node has the same descendants as the child. */
   private split(parent: number, child: number, length: number): number {
     const node = this.add(parent, this.text[child], length);
     this.children[node] = new Map([[this.text[child].charCodeAt(length), child]]);
@@ -107,7 +107,7 @@ export class Answers {
     return node;
   }
 
-  /** Numbers the nodes so that those below one follow it. A stack of its own: answers may be long and nested in each other. */
+  /** Numbers the nodes in preorder. It uses an explicit stack, because the tree can be very deep. */
   private number(): void {
     const stack = [0];
     let number = 0;

@@ -5,7 +5,7 @@ import { keyValueInsight, keyValueStoreInsight } from "./key-value";
 import { registerInsight } from "./register";
 import { keyValueWorkload, mixedWorkload, registerWorkload, simulate, type Workload } from "./simulated.fixture";
 
-/** Judges histories with a model's own automaton and by asking the model state by state. */
+/** Checks histories twice: with the model's own automaton, and by calling the model for each state. */
 function agreement<Input, Output>(
   workload: Workload<Input, Output>,
   insight: Insight<Input, Output, string>,

@@ -1,19 +1,19 @@
-/** Instead of a state, where the object can't have answered so. */
+/** Returned in place of a state if the operation can't have given its result. */
 export const WRONG = -1;
 
 /**
- * A model made for the operations of one part: its states are small numbers, 0 the initial one, and what each operation
- * does in each state is a look-up. Operations are known by their numbers in the part.
+ * A model compiled for the operations of one part of a history. States are small numbers, starting at 0, and each transition is a
+ * table lookup. Operations are identified by their index in the part.
  *
- * States that no answer of the part tells apart may share a number.
+ * States that no result in the part can distinguish may share a number.
  */
 export interface Automaton {
-  /** The state after an operation, or {@link WRONG}. */
+  /** Returns the state after an operation, or {@link WRONG}. */
   next(state: number, operation: number): number;
-  /** Whether an observer's answer can still come about: see `Insight.canReach`. */
+  /** Whether the result of a read-only operation is still reachable. See `Insight.canReach`. */
   canReach(state: number, observer: number): boolean;
-  /** About what it takes, bytes; the same on every machine. */
+  /** The estimated memory use. It is the same on every machine. */
   readonly bytes: number;
-  /** False where no order needs this operation, which never returned. Absent: they all may be needed. */
+  /** For an operation that never returned: false if no valid order needs it. By default any such operation may be needed. */
   mayHelp?(operation: number): boolean;
 }

@@ -1,10 +1,10 @@
-/** What a search may spend, the same on every machine. */
+/** The limits of a linearizability search. They are the same on every machine. */
 export interface Budget {
-  /** Operations tried, each in a state. */
+  /** The maximum number of transitions to try. */
   steps: number;
-  /** For what it remembers: where it has been, and states. */
+  /** The maximum memory for visited positions and states. */
   memoryBytes: number;
 }
 
-/** Enough for all but the wildest histories, at most a few seconds a part. */
+/** The default limits. They allow a few seconds for each part, which is enough for all but extreme histories. */
 export const BUDGET: Budget = { steps: 50_000_000, memoryBytes: 512 * 1024 * 1024 };

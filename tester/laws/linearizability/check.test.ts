@@ -8,7 +8,7 @@ import { WholeStore, wholeStoreInsight } from "./whole-store.fixture";
 
 type Asked = Operation<KeyValueInput, string>;
 
-/** An operation on key "k", from event `invokedAt` to event `returnedAt`; a get's answer is its `value`. */
+/** An operation on key "k", with its times as event numbers. For a get, `value` is the result. */
 function asked(op: KeyValueInput["op"], value: string, invokedAt: number, returnedAt?: number, key = "k"): Asked {
   const output = returnedAt === undefined ? undefined : op === "get" ? value : "";
   return { client: "C0", input: { op, key, value: op === "get" ? "" : value }, output, invokedAt, returnedAt };
@@ -17,7 +17,7 @@ function asked(op: KeyValueInput["op"], value: string, invokedAt: number, return
 const judged = (operations: readonly Asked[], budget = BUDGET) => check(keyValue, operations, budget, keyValueInsight);
 const kindOf = (...operations: Asked[]) => judged(operations).kind;
 
-/** Histories whose verdict anybody can see. */
+/** Histories with an obvious verdict. */
 describe("by hand", () => {
   test("nothing", () => expect(judged([])).toEqual({ kind: "linearizable", parts: [] }));
 

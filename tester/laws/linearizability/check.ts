@@ -7,34 +7,34 @@ import { Part } from "./part";
 import { OrderFinder, type Found } from "./search";
 import { smallestOf } from "./smallest";
 
-/** A part of a linearizable history, and an order that explains it. An operation that never returned may be missing. */
+/** One part of a linearizable history, with a valid order. The order may omit operations that never returned. */
 interface OrderedPart<Input, Output> {
   part: string;
   order: Operation<Input, Output>[];
 }
 
-/** Whether a history is linearizable (Herlihy & Wing 1990). */
+/** The result of checking a history for linearizability (Herlihy & Wing 1990). */
 export type Verdict<Input, Output> =
   | { kind: "linearizable"; parts: OrderedPart<Input, Output>[] }
   | {
       kind: "not";
       part: string;
-      /** Few operations of the part that no order explains, by invocation ({@link smallestOf}). */
+      /** A small set of operations that has no valid order, sorted by invocation ({@link smallestOf}). */
       smallest: Operation<Input, Output>[];
-      /** The longest order found that is right as far as it goes. */
+      /** The longest valid partial order that the search found. */
       prefix: Operation<Input, Output>[];
-      /** What would have to come next after `prefix`, one of them, and none can. */
+      /** The candidates for the operation after `prefix`. None of them is valid there. */
       stuck: Operation<Input, Output>[];
     }
-  /** The budget ran out: `why` is a sentence's end, as in «unknown: …». */
+  /** The budget ran out. `why` is a phrase to print after "unknown: ". */
   | { kind: "unknown"; part: string; why: string };
 
-/** What was spent, added up. */
+/** The total work of all searches. */
 export interface Spent {
   steps: number;
 }
 
-/** Judges a history, part by part, each within the budget. One part that isn't linearizable decides; else an unknown one. */
+/** Checks each part of a history with its own budget. A part that isn't linearizable takes precedence over an unknown one. */
 export function check<Input, Output, State extends string | number>(
   model: Model<Input, Output, State>,
   operations: readonly Operation<Input, Output>[],
@@ -56,7 +56,7 @@ export function check<Input, Output, State extends string | number>(
   return unknown ?? { kind: "linearizable", parts };
 }
 
-/** By the first operation of each. */
+/** Groups operations by part, in order of first appearance. */
 function partsOf<Input, Output>(
   model: Pick<Model<Input, Output, never>, "partOf">,
   operations: readonly Operation<Input, Output>[],

@@ -4,11 +4,11 @@ import { keyValueInsight } from "./key-value";
 import { registerInsight } from "./register";
 import { keyValueWorkload, registerWorkload, simulate, type Workload } from "./simulated.fixture";
 
-/** Enough for these by far, and little memory. */
+/** Plenty of steps for these histories, but little memory. */
 const BUDGET = { steps: 5_000_000, memoryBytes: 64 * 1024 * 1024 };
 
 const appends = keyValueWorkload(1);
-/** A hundred appends for each get: what the key holds becomes long. */
+/** A hundred appends for each get, so the value grows long. */
 const longTexts: typeof appends = {
   ...appends,
   ask: (draw, tag) =>

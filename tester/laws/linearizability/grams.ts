@@ -1,25 +1,25 @@
 import { imul, scramble } from "./hash";
 
-/** So many signs are looked at together, the most that a text has. */
+/** The n-gram lengths. A lookup uses the longest one that fits in its text. */
 const SIZES = [8, 4, 2, 1];
 const FACTOR = 31;
-/** Bits for each sign of the texts: so many that one in sixteen at most is set. */
+/** The filter's bits per character of text, so that at most one bit in 16 is set. */
 const BITS_A_SIGN = 16;
 const LEAST_BITS = 1 << 10;
 const MOST_BITS = 1 << 27;
 
-/** Tells quickly of most texts that they stand in none of some others: by a stretch of a few signs that is in none. */
+/** An n-gram index that quickly rules out most strings that aren't a substring of any of the given texts. */
 export class Grams {
   private readonly filters = new Map<number, Filter>();
 
   constructor(private readonly texts: readonly string[]) {}
 
-  /** What it takes so far. */
+  /** The memory used so far. */
   get bytes(): number {
     return [...this.filters.values()].reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
-  /** False only where the text stands in none of the texts. */
+  /** Returns false only if none of the texts contains `text`. */
   mayHold(text: string): boolean {
     const size = SIZES.find((each) => each <= text.length);
     if (size === undefined) return true;
@@ -32,10 +32,10 @@ export class Grams {
   }
 }
 
-/** A Bloom filter: a bit for each stretch of one length, by its hash. */
+/** A Bloom filter of all n-grams of one length. */
 class Filter {
   private readonly bits: Int32Array;
-  /** The factor of the sign that leaves. */
+  /** The rolling hash's weight for the character that leaves the window. */
   private readonly leaving: number;
 
   constructor(
@@ -58,7 +58,7 @@ class Filter {
     return this.hasAll(text, false);
   }
 
-  /** Whether the bits of all stretches of a text are set; or sets them. */
+  /** Checks whether the bits for all n-grams of a text are set. With `isToSet`, it sets them instead. */
   private hasAll(text: string, isToSet: boolean): boolean {
     const { size, bits, leaving } = this;
     let hash = 0;

@@ -1,4 +1,4 @@
-// Taken once: looked up at each call, a global costs more than the hash where the kit's own tests run.
+// Cached here, because under jest a lookup of the global `Math` costs more than the hash itself.
 export const { imul } = Math;
 
 /** MurmurHash3's finalizer (public domain, A. Appleby): every input bit moves every output bit. */

@@ -2,30 +2,30 @@ import type { Automaton } from "./automaton";
 import type { Operation } from "./operation";
 
 /**
- * What a model knows of its operations beyond one step, so that a search sees a dead end from afar and a violation can
- * be told with few operations. All of it may be left out: the verdicts are the same then, and only later.
+ * Optional knowledge about a model's operations. It lets the search detect dead ends early, and report a violation with few
+ * operations. Without it the verdicts are the same, but take longer.
  */
 export interface Insight<Input, Output, State extends string | number> {
-  /** Whether an operation that answers so changes nothing, in no state whatsoever in which that is right: a get. */
+  /** Whether an operation with this result is an observer: it never changes the state. A get is one. */
   observes(input: Input, output: Output | undefined): boolean;
   /**
-   * False only where no operations whatsoever lead from `state` to one in which an observer answers `output`, but for
-   * those that {@link reopens} names.
+   * Returns false only if no sequence of operations leads from `state` to one in which the observer returns `output`. Operations
+   * that {@link reopens} accepts don't count.
    */
   canReach(state: State, input: Input, output: Output): boolean;
-  /** Whether there is an answer that the operation {@link reopens}. */
+  /** Whether {@link reopens} can be true for this operation. */
   mayReopen(input: Input): boolean;
-  /** Whether `write` may make the observer's answer reachable where it was not. */
+  /** Whether `write` can make an observer's unreachable result reachable again. */
   reopens(write: Input, input: Input, output: Output): boolean;
-  /** Whether the operation is right in any state, whatever it answers: a put, an append. */
+  /** Whether the operation is valid in every state, like a put or an append. */
   isAlwaysRight(input: Input): boolean;
-  /** Whether besides it leaves the same state whatever was before it: a put. */
+  /** Whether the operation is always valid and overwrites the whole state, like a put. */
   forgets(input: Input): boolean;
   /**
-   * False only where `write` can be taken out of every right order without making this answer wrong. So a history from
-   * which such writes were taken is right if the whole is, and what is wrong with it is wrong with the whole.
+   * Returns false only if `write` can be removed from every valid order without invalidating this result. Removing such writes
+   * keeps a linearizable history linearizable, so a violation in the smaller history is also one in the original.
    */
   mayMatter(write: Input, input: Input, output: Output | undefined): boolean;
-  /** The model made for these operations, where that is faster than to ask it state by state. */
+  /** Compiles the model for these operations, if that is faster than calling it for each state. */
   automaton?(operations: readonly Operation<Input, Output>[], initial: State): Automaton;
 }

@@ -3,23 +3,23 @@ import { WRONG, type Automaton } from "./automaton";
 import type { KeyValueInput, KeyValueOutput } from "./model-operations";
 import type { Operation } from "./operation";
 
-/** Where no answer begins as what the key holds: a text, or something else. No get is right until a put. */
+/** States for a value that is no prefix of any answer: one for strings, and one for other values. No get is valid until a put. */
 const LOST_TEXT = -2;
 const LOST_OTHER = -3;
-/** A put that wasn't looked up yet. */
+/** Marks a put whose node hasn't been looked up yet. */
 const UNKNOWN = -4;
 const BYTES_AN_OPERATION = 4;
 
 /**
- * A key's states, by what its gets saw: the beginnings of answers (nodes of {@link Answers}), and one number for what none
- * begins with. Whatever is appended to that, it stays so. Of what isn't text there is another one.
+ * The states of one key. Each prefix of a value that a get returned is a state (a node of {@link Answers}). All other strings
+ * share one state, which appends can't leave, and all values that aren't strings share another.
  */
 export class KeyValueAutomaton implements Automaton {
   private readonly answers: Answers;
-  /** What a get saw; where a put leads. */
+  /** For each operation, the node that a get returned or that a put leads to. */
   private readonly nodes: Int32Array;
 
-  /** `mark` and `hasOnlyTexts` as for `keyValueStoreInsight`. */
+  /** See `keyValueStoreInsight` for `mark` and `hasOnlyTexts`. */
   constructor(
     private readonly operations: readonly Operation<KeyValueInput, KeyValueOutput>[],
     private readonly mark: string,
@@ -49,7 +49,7 @@ export class KeyValueAutomaton implements Automaton {
         return this.put(operation);
       case "append": {
         const after = this.append(state, input.value);
-        // Where nobody knows that it took effect, it needn't have.
+        // An append that never returned may not have taken effect, so the search needn't try it here.
         return after === LOST_TEXT && returnedAt === undefined ? WRONG : after;
       }
     }
@@ -62,7 +62,7 @@ export class KeyValueAutomaton implements Automaton {
   mayHelp(operation: number): boolean {
     const { op, value } = this.operations[operation].input;
     if (op === "append") return this.answers.mayHold(value);
-    // A text is also of use to appends.
+    // If some values aren't strings, any put may be what makes a later append valid.
     return op === "put" && (!this.hasOnlyTexts || this.put(operation) >= 0);
   }
 

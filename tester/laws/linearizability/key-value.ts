@@ -1,4 +1,4 @@
-/** The key/value store as a model for the linearizability check, and what the checker knows about it. */
+/** The model of a key/value store for the linearizability checker, and the hints that speed up its search. */
 import type { Insight } from "./insight";
 import { KeyValueAutomaton } from "./key-value-automaton";
 import type { Model } from "./model";
@@ -6,7 +6,7 @@ import type { KeyValueInput, KeyValueOutput } from "./model-operations";
 
 const quoted = (text: string): string => JSON.stringify(text);
 
-/** `get("x") → "ab"`, where `show` tells what a key holds. */
+/** Formats an operation, such as `get("x") → "ab"`. `show` formats a stored value. */
 export function tellKeyValue(
   { op, key, value }: KeyValueInput,
   output: KeyValueOutput | undefined,
@@ -17,9 +17,9 @@ export function tellKeyValue(
 }
 
 /**
- * The store of lab 3, a key at a time. A key that was never written holds `""`. What is put there holds `mark` and the
- * text behind it, or else, where the mark isn't `""`, something that doesn't begin so and is no text: nothing is appended
- * to that. A get of a key that was never written may answer `""` or the empty text.
+ * The model of Lab 3's store, for one key. An unwritten key has the state `""`. A string value is stored with the prefix `mark`.
+ * If `mark` isn't empty, a state without that prefix is a value of another type, and appending to it is invalid. A get of an
+ * unwritten key may return `""` or the marked empty string.
  */
 export function keyValueStore(mark: string): Model<KeyValueInput, KeyValueOutput, string> {
   return {
@@ -37,10 +37,10 @@ export function keyValueStore(mark: string): Model<KeyValueInput, KeyValueOutput
 }
 
 /**
- * Appends only lengthen a text, and a put begins a new one: so a get's answer says how it came about.
- *
- * @param mark as for {@link keyValueStore}
- * @param hasOnlyTexts whether all that is put is texts, so that an append is always right
+ * Returns the search hints for the store. Appends only extend a value and a put replaces it, so a get's result shows which writes
+ * produced it.
+ * @param mark see {@link keyValueStore}
+ * @param hasOnlyTexts whether every put writes a string, so that an append is always valid
  */
 export function keyValueStoreInsight(
   mark: string,
@@ -53,8 +53,8 @@ export function keyValueStoreInsight(
     reopens: ({ op, value }, _, output) => op === "put" && output.startsWith(value),
     isAlwaysRight: ({ op }) => op === "put" || (op === "append" && hasOnlyTexts),
     forgets: ({ op }) => op === "put",
-    // A write whose text isn't in the answer came before the last put that the answer shows, or after the get. An append
-    // needs a text: any put may have made one of what was none.
+    // If the result doesn't contain a write's value, the write came before the last visible put or after the get. An append needs
+    // a string, and any put may have provided one.
     mayMatter(write, { op }, output) {
       if (write.op === "get") return false;
       if (op === "get") return output !== undefined && output.includes(write.value);
@@ -64,6 +64,6 @@ export function keyValueStoreInsight(
   };
 }
 
-/** The store as the law of lab 3 judges it: it holds texts, and they stand for themselves. */
+/** The store that Lab 3's law checks. All values are plain strings, with no mark. */
 export const keyValue = keyValueStore("");
 export const keyValueInsight = keyValueStoreInsight("", true);

@@ -3,8 +3,7 @@ import { Writers, type KeyValueOperation, type Reading } from "./reading";
 import { keyValueWorkload, simulate } from "./simulated.fixture";
 
 /**
- * The twin of counting: looks at each write for each get, and at each get again for whether it had been seen.
- *
+ * A slow, obvious version of `firstMissing`, which compares every write with every get.
  * @returns the first get that misses a write, and all writes that it misses
  */
 function slowly(

@@ -1,22 +1,21 @@
 import { firstFrom } from "../../base/first-from";
 import type { KeyValueOperation, Reading } from "./reading";
 
-/** A write that a get must have shown and didn't. */
+/** A write that a get should have seen, but didn't. */
 export interface Missing {
   get: KeyValueOperation;
   write: KeyValueOperation;
-  /** Another put may have come after it, and hidden it from that get. */
+  /** Another put may have overwritten the write before the get. */
   mayBeHidden: boolean;
-  /** The gets that showed it, in order of return. */
+  /** The gets that saw the write, in order of return. */
   seen: readonly KeyValueOperation[];
 }
 
 /**
- * The first get that misses a write which came before it in any order, with no put after that could have hidden it: one
- * that had returned, or that another get had shown.
+ * Finds the first get that misses a write which must precede it, and which no put can have overwritten. A write must precede a
+ * get if it had already returned, or if another get had already seen it.
  *
- * Each reading is only counted at first: how many writes it must show, and how many of them it shows. So many thousands of
- * readings take little more time than to read them.
+ * For speed, the first pass only counts how many writes each get must see and how many it does see.
  */
 export function firstMissing(readings: readonly Reading[], writes: readonly KeyValueOperation[]): Missing | undefined {
   const shown = new Shown(readings, writes);
@@ -25,7 +24,7 @@ export function firstMissing(readings: readonly Reading[], writes: readonly KeyV
   if (first === undefined) return undefined;
   const isShown = new Set(first.shows);
   const missed = writes.filter((each) => !isShown.has(each) && shown.isDue(each, first));
-  // What was written before the last of these puts needn't be shown any more.
+  // The last of these puts overwrote all earlier writes, so the get needn't see those.
   const puts = missed.filter(({ input }) => input.op === "put");
   const lastPut = puts.reduce((latest, { invokedAt }) => Math.max(latest, invokedAt), 0);
   const write = missed.find((each) => shown.dueAt.get(each)! >= lastPut)!;
@@ -37,11 +36,11 @@ export function firstMissing(readings: readonly Reading[], writes: readonly KeyV
   return { get: first.get, write, mayBeHidden, seen };
 }
 
-/** What gets showed of the writes, and when. */
+/** Tracks which writes the gets saw, and when. */
 class Shown {
-  /** When a write had happened in any order: when it returned, or when a get returned that had shown it. */
+  /** The time by which each write must have taken effect: its return, or the return of the first get that saw it. */
   readonly dueAt = new Map<KeyValueOperation, number>();
-  /** What was shown behind a put: it came after that. */
+  /** For each put, the writes that some get saw after it. */
   private readonly behind = new Map<KeyValueOperation, Set<KeyValueOperation>>();
 
   constructor(
@@ -55,11 +54,11 @@ class Shown {
     }
   }
 
-  /** Whether a reading must show the write. */
+  /** Whether a get must see the write. */
   isDue(write: KeyValueOperation, { get, base }: Reading): boolean {
     if (this.dueAt.get(write)! >= get.invokedAt) return false;
-    // The put with which the answer begins may have come after the write, and hidden it. Other puts can't have: they came
-    // before that one, or after the get.
+    // The put that the result starts with may have overwritten the write. No other put can have, because the others came before
+    // that put or after the get.
     return base === undefined || isAfter(write, base) || this.behind.get(base)!.has(write);
   }
 
@@ -67,7 +66,7 @@ class Shown {
     return shows.filter((write) => this.dueAt.get(write)! < get.invokedAt).length;
   }
 
-  /** How many writes each reading must show. */
+  /** Returns the number of writes that each get must see. */
   countDue(): number[] {
     const due = this.writes.map((write) => ({ write, at: this.dueAt.get(write)! })).sort((a, b) => a.at - b.at);
     const byInvocation = new Tally(this.writes.map(({ invokedAt }) => invokedAt));
@@ -87,7 +86,9 @@ class Shown {
     return counts;
   }
 
-  /** For each put, when what was shown behind it was due, but for what was asked for after its return. Sorted. */
+  /**
+   * Returns, for each put, the sorted due times of the writes seen after it. Writes invoked after the put returned are left out.
+   */
   private tallyBehind(): Map<KeyValueOperation, Float64Array> {
     const found = new Map<KeyValueOperation, Float64Array>();
     for (const [base, writes] of this.behind) {
@@ -108,7 +109,7 @@ function isAfter(write: KeyValueOperation, { returnedAt }: KeyValueOperation): b
   return returnedAt !== undefined && returnedAt < write.invokedAt;
 }
 
-/** Counts instants, of some that are known beforehand: a Fenwick tree. */
+/** A Fenwick tree that counts event times, out of a set that is known in advance. */
 class Tally {
   private readonly instants: Float64Array;
   private readonly sums: Int32Array;
@@ -124,7 +125,7 @@ class Tally {
     for (let i = firstFrom(this.instants, instant) + 1; i < this.sums.length; i += i & -i) this.sums[i]++;
   }
 
-  /** How many of those added came after an instant that isn't one of them. */
+  /** Counts the added times that are later than `instant`, which must not be one of them. */
   countAfter(instant: number): number {
     let before = 0;
     for (let i = firstFrom(this.instants, instant); i > 0; i -= i & -i) before += this.sums[i];

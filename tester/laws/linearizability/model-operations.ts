@@ -1,23 +1,23 @@
 /** The inputs and outputs of the two built-in models: a key/value store and a register. */
 
-/** What a clerk asks the store for. */
+/** A client's request to the store. */
 export interface KeyValueInput {
   op: "get" | "put" | "append";
-  /** As people read it: `"x"`. Keys are equal where these are. */
+  /** The key as it is displayed, such as `"x"`. Two keys are equal if these strings are equal. */
   key: string;
-  /** What a put leaves ({@link KeyValueOutput}), or the text that is appended; `""` for a get. */
+  /** The value that a put stores ({@link KeyValueOutput}), or the string to append. It is `""` for a get. */
   value: string;
 }
 
-/** What a get read, as a state of the model; `""` for a put or an append that returned. */
+/** The value that a get returned, as a state of the model. It is `""` for a completed put or append. */
 export type KeyValueOutput = string;
 
-/** Values are texts as the history spells them. */
+/** An operation on a register. Values are strings, exactly as the history writes them. */
 export type RegisterInput =
   | { op: "read"; key: string }
   | { op: "write"; key: string; value: string }
-  /** Compare and set: writes `to` where it finds `from`, else changes nothing. */
+  /** Compare-and-set: writes `to` if the register holds `from`, and otherwise changes nothing. */
   | { op: "cas"; key: string; from: string; to: string };
 
-/** What a read read; for a write `true`; for a cas whether it found `from`. */
+/** The value that a read returned, `true` for a write, or whether a compare-and-set succeeded. */
 export type RegisterOutput = string | boolean;

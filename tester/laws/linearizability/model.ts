@@ -1,19 +1,19 @@
 /**
- * What an object does when operations reach it one at a time: the meaning against which a history is judged.
+ * The sequential specification of an object, against which a history is checked.
  *
- * States are texts or numbers, so that equal states are equal values (`===`).
+ * States are strings or numbers, so they can be compared with `===`.
  */
 export interface Model<Input, Output, State extends string | number> {
-  /** As people call it: `key/value store`. */
+  /** The display name, such as `key/value store`. */
   name: string;
   initial: State;
-  /** Operations of different parts don't touch each other, and are judged apart: the key, say. */
+  /** Returns the part that an operation belongs to, such as its key. Parts are independent, and are checked separately. */
   partOf(input: Input): string;
   /**
-   * The state after the operation, or `undefined` where the object in `state` can't have answered `output`.
-   * `output` is `undefined` where nobody saw the answer: every answer is right then.
+   * Returns the state after the operation, or undefined if the object can't return `output` in `state`. If the result is unknown,
+   * `output` is undefined, and any result is valid.
    */
   step(state: State, input: Input, output: Output | undefined): State | undefined;
-  /** The operation in words: `get("x") → "ab"`, `append("x", "b")`; `output` as for {@link step}. */
+  /** Formats an operation: `get("x") → "ab"`, `append("x", "b")`. See {@link step} for `output`. */
   tell(input: Input, output: Output | undefined): string;
 }

@@ -9,7 +9,7 @@ import { registerInsight } from "./register";
 import { keyValueWorkload, registerWorkload, simulate, type Workload } from "./simulated.fixture";
 import { isLinearizable } from "./twin.fixture";
 
-/** A stretch of a right history must be right. @returns how many stretches were looked at */
+/** Checks that every window of a linearizable history is linearizable. @returns the number of windows checked */
 function cuts<Input, Output>(workload: Workload<Input, Output>, insight: Insight<Input, Output, string>): number {
   let looked = 0;
   const { model } = workload;
@@ -59,7 +59,7 @@ test("a violation far into a long history is told with few operations, as they a
     expect(isLinearizable(keyValueWorkload(1).model, verdict.smallest)).toBe(false);
     expect(verdict.smallest.every((each) => history.includes(each))).toBe(true);
     expect(verdict.smallest).toContain(last);
-    // What it saw had been written: that shows, and what hid it then.
+    // The report includes the write that the get saw, and the write that overwrote it.
     const writes = verdict.smallest.filter(({ input }) => input.op !== "get");
     expect(writes.some(({ input }) => last.output!.includes(input.value))).toBe(true);
     expect(writes.length).toBeGreaterThan(1);

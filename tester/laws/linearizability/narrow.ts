@@ -1,4 +1,4 @@
-/** Narrows a history that isn't linearizable down to the operations that show it. */
+/** Narrows a history that isn't linearizable to the operations that show the violation. */
 import type { Budget } from "./budget";
 import type { Operation } from "./operation";
 import type { Part } from "./part";
@@ -7,27 +7,25 @@ import { OrderFinder } from "./search";
 type Asked = Operation<unknown, unknown>;
 type AnyPart = Part<unknown, unknown, string | number>;
 
-/** A part of a part, wrong as the whole is. */
+/** A subset of a part's operations that still isn't linearizable. */
 export interface Narrowed {
   part: AnyPart;
-  /** The whole's operation of which one is made. */
+  /** Maps an operation of the subset back to the original one. */
   originalOf(operation: Asked): Asked;
 }
 
-/** Parts up to this size are not narrowed: all of them can be gone through. */
+/** Parts up to this size are small enough to minimize without narrowing. */
 const SHORT = 1_000;
-/** How many operations before the end the first try begins; then twice as many. */
+/** The number of operations in the first window. Each further window is twice as large. */
 const FIRST_TRY = 32;
-/** Earlier writes that are kept, so that it can be seen whence an answer came. */
+/** The maximum number of earlier writes to keep. They show where a returned value came from. */
 const SOURCES_MOST = 100;
 
 /**
- * Of a long part that no order explains, a stretch that none explains either, if one can be found: so that what is told of
- * it needn't be looked for among a hundred thousand operations. It ends where the search gave up at the latest, and begins
- * with a write that made forget what was before.
- *
- * @param search the one that found none
- * @param spent what the searches take is added to it
+ * Looks for a short window of a long part that still isn't linearizable, so that minimizing needn't consider 100,000 operations.
+ * The window starts at a write that overwrites the whole state, and ends no later than where the search got stuck.
+ * @param search the search that found no valid order
+ * @param spent accumulates the steps of these searches
  */
 export function narrowed(part: AnyPart, search: OrderFinder, budget: Budget, spent: { steps: number }): Narrowed {
   const whole = { part, originalOf: (operation: Asked) => operation };
@@ -58,9 +56,9 @@ function lastThatForgets(part: AnyPart, from: number): number | undefined {
 }
 
 /**
- * The operations from one on that forgets, up to an instant. What returned later counts as one that never did: so it was
- * then. What returned before the first was invoked came before it in any order, and is forgotten. What is under way beside
- * it may have come before it, too: so it isn't held to its answer.
+ * A window of a history, from a write that overwrites the whole state up to a given time. An operation that returned after the
+ * window counts as pending. One that returned before the first write is dropped, because it was overwritten. One that overlaps
+ * the first write may have come before it, so its result isn't checked.
  */
 export class Cut {
   readonly kept: Asked[] = [];
@@ -82,8 +80,8 @@ export class Cut {
   }
 
   /**
-   * Adds the last of those writes before the first one that its answers may show. They change nothing: they are forgotten.
-   * But without them an answer would look as if nobody had ever written it.
+   * Adds the latest writes before the window whose values its results may contain. They don't affect the verdict, because they
+   * are overwritten. But without them, a result would look like a value that was never written.
    */
   withSources(): Narrowed {
     const { operations, returned, returnedAt, invokedAt, insight } = this.part;

@@ -1,12 +1,12 @@
 /** One operation of a history, from its invocation to its return. */
 export interface Operation<Input, Output> {
-  /** Who asked: `C0`, or a process as its file names it. */
+  /** The client: `C0`, or a process name from the history file. */
   client: string;
   input: Input;
-  /** What it answered; `undefined` where it never returned, or nobody knows whether it took effect. */
+  /** The result. It is undefined if the operation never returned, or if its outcome is unknown. */
   output: Output | undefined;
-  /** Number of the event at which it was invoked; unique in its history, and the only clock of a history. */
+  /** The number of the invocation's event. Event numbers are unique, and are a history's only clock. */
   invokedAt: number;
-  /** Number of the event at which it returned; `undefined` where it never did. */
+  /** The number of the return's event, or undefined if the operation never returned. */
   returnedAt: number | undefined;
 }

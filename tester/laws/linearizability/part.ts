@@ -6,28 +6,28 @@ import { Relevance } from "./relevance";
 import { Transitions } from "./transitions";
 
 /**
- * The operations of one part of a history, numbered for a search: those that returned first, in order of invocation,
- * then those that never did, likewise. Of the latter, what helps to explain no answer is left out.
+ * The operations of one part of a history, indexed for the search. Completed operations come first, then pending ones, each in
+ * order of invocation. The search skips pending operations that can't help to explain any result.
  */
 export class Part<Input, Output, State extends string | number> {
   readonly operations: readonly Operation<Input, Output>[];
-  /** Operations that returned. */
+  /** The number of completed operations. */
   readonly returned: number;
   readonly automaton: Automaton;
-  /** Of each operation; `Infinity` for the return of one that never did. */
+  /** The times of each operation. A pending operation returns at `Infinity`. */
   readonly invokedAt: Float64Array;
   readonly returnedAt: Float64Array;
-  /** Invocations (i) and returns (i + number of operations) of those that returned, in order. */
+  /** The invocations (i) and returns (i + number of operations) of the completed operations, in time order. */
   readonly events: Int32Array;
-  /** Those whose answers tell something of the state, in order of return. */
+  /** The read-only operations, in order of return. */
   readonly observers: readonly number[];
-  /** Those that may make an answer reachable again, in order of invocation. */
+  /** The operations that can make a result reachable again, in order of invocation. */
   readonly writes: readonly number[];
-  /** 1 for what returned and isn't right in every state: each of them needs an order. */
+  /** 1 for each completed operation that isn't valid in every state. These are the results that an order must explain. */
   readonly isAnswer: Uint8Array;
   /**
-   * Those that never returned, by what they do: each operation of a group is as good as the next. They are in order of
-   * invocation, and groups in the order of their first operations.
+   * The pending operations, grouped by input, so the members of a group are interchangeable. Each group is in order of
+   * invocation, and groups are sorted by their first operation.
    */
   readonly groups: readonly (readonly number[])[];
   private relevance: Relevance | undefined;
@@ -55,12 +55,12 @@ export class Part<Input, Output, State extends string | number> {
     this.groups = this.group();
   }
 
-  /** Another part of the same object. */
+  /** Returns a part with the same model and different operations. */
   of(operations: readonly Operation<Input, Output>[]): Part<Input, Output, State> {
     return new Part(this.model, this.insight, operations);
   }
 
-  /** Whether a write may make an observer's answer reachable again. */
+  /** Whether a write can make an observer's result reachable again. */
   reopens(write: number, observer: number): boolean {
     const { input, output } = this.operations[observer];
     return this.insight!.reopens(this.operations[write].input, input, output!);
@@ -70,7 +70,7 @@ export class Part<Input, Output, State extends string | number> {
     return this.insight !== undefined && this.insight.forgets(this.operations[operation].input);
   }
 
-  /** Whether the operation is right in any state, and matters to no answer of an operation for which `done` is 0. */
+  /** Whether the operation is valid in every state, and affects only results that are already marked in `done`. */
   isIdle(operation: number, done: Uint8Array): boolean {
     this.relevance ??= new Relevance(this as never);
     const answers = this.relevance.answersThat(operation);
@@ -82,7 +82,7 @@ export class Part<Input, Output, State extends string | number> {
     const groups = new Map<string, number[]>();
     for (let i = this.returned; i < operations.length; i++) {
       const { input } = operations[i];
-      // An observer that nobody saw return tells nothing.
+      // A read that never returned gives no information.
       if (insight?.observes(input, undefined) === true || automaton.mayHelp?.(i) === false) continue;
       const does = JSON.stringify(input);
       const group = groups.get(does);

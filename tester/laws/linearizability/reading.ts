@@ -1,28 +1,28 @@
-/** Answers of gets, and the writes that they are made of. */
+/** Splits the results of gets into the writes that produced them. */
 import type { KeyValueInput, KeyValueOutput } from "./model-operations";
 import type { Operation } from "./operation";
 
 export type KeyValueOperation = Operation<KeyValueInput, KeyValueOutput>;
 
-/** A get that returned, and the writes whose texts its answer is made of. */
+/** A completed get, and the writes whose values make up its result. */
 export interface Reading {
   get: KeyValueOperation;
-  /** In the answer's order. */
+  /** The writes, in the order in which they appear in the result. */
   shows: readonly KeyValueOperation[];
-  /** The put that the answer begins with: the last one before the get, in any order. */
+  /** The put that the result starts with. In any valid order, it is the last put before the get. */
   base: KeyValueOperation | undefined;
 }
 
-/** Takes answers apart into the texts that were written. */
+/** Splits a get's result into the values that were written. */
 export class Writers {
-  /** By text. No text begins with another, so an answer can be taken apart in one way only. */
+  /** The writes, sorted by value. No value is a prefix of another, so a result has only one split. */
   private readonly sorted: readonly KeyValueOperation[];
 
   private constructor(sorted: readonly KeyValueOperation[]) {
     this.sorted = sorted;
   }
 
-  /** @returns `undefined` where texts don't tell who wrote them: an empty one, two equal ones, one that begins another */
+  /** Returns undefined if the values don't identify their writes, because one is empty, repeated, or a prefix of another. */
   static of(writes: readonly KeyValueOperation[]): Writers | undefined {
     const sorted = [...writes].sort((a, b) => (a.input.value < b.input.value ? -1 : 1));
     const isTelling = sorted.every(({ input: { value } }, i) => {
@@ -31,7 +31,7 @@ export class Writers {
     return isTelling ? new Writers(sorted) : undefined;
   }
 
-  /** Whose texts an answer is made of, or the rest of it that is nobody's. */
+  /** Returns the writes that make up a result, or the remainder that matches no write. */
   in(answer: string): KeyValueOperation[] | { rest: string } {
     const shows: KeyValueOperation[] = [];
     for (let at = 0; at < answer.length;) {
@@ -43,7 +43,9 @@ export class Writers {
     return shows;
   }
 
-  /** The write with whose text the answer goes on. Of the texts that aren't behind it, it can only be the last. */
+  /**
+   * Returns the write whose value appears at this offset. Only the last value that doesn't sort after the remainder can match.
+   */
   private at(answer: string, at: number): KeyValueOperation | undefined {
     let [low, high] = [0, this.sorted.length];
     while (low < high) {
@@ -56,7 +58,7 @@ export class Writers {
   }
 }
 
-/** Whether a text comes behind the rest of an answer in the order of their signs. */
+/** Whether `text` sorts after the remainder of `answer`, by character code. */
 function isBehind(text: string, answer: string, at: number): boolean {
   for (let i = 0; i < text.length; i++) {
     if (at + i === answer.length) return true;

@@ -1,34 +1,34 @@
-/** The states of a register, numbered for a search. */
+/** Numbers the states of a register for the search. */
 import { WRONG, type Automaton } from "./automaton";
 import type { Operation } from "./operation";
 import type { RegisterInput, RegisterOutput } from "./model-operations";
 
 const enum Op {
-  /** Right in any state: a read or a cas whose answer nobody saw leaves what it finds, if the cas finds nothing. */
+  /** Leaves the state unchanged. If its result is unknown, it is valid in every state. */
   read,
   write,
   cas,
 }
 
-/** Any answer is right. */
+/** Marks an unknown result, which is always valid. */
 const UNSEEN = -2;
 const BYTES_AN_OPERATION = 16;
 
 /**
- * A register's states: the values that a read saw or a cas compared with, and one number for all others, which no answer
- * tells apart.
+ * The states of a register. Each value that a read returned or a compare-and-set expected is a state. All other values share one
+ * state, because no result can distinguish them.
  */
 export class RegisterAutomaton implements Automaton {
   readonly bytes: number;
   private readonly ops: Uint8Array;
-  /** What a read saw, a cas compared with. */
+  /** The value that a read returned, or that a compare-and-set expected. */
   private readonly from: Int32Array;
-  /** What a write or a cas leaves. */
+  /** The value that a write or a compare-and-set stores. */
   private readonly to: Int32Array;
-  /** Whether a cas found what it compared with: 1, 0, or {@link UNSEEN}. */
+  /** Whether a compare-and-set succeeded: 1, 0, or {@link UNSEEN}. */
   private readonly found: Int32Array;
   private readonly ids = new Map<string, number>();
-  /** The value that no answer names. */
+  /** The shared state of the values that no result mentions. */
   private readonly other: number;
   private hasFailedCas = false;
 
@@ -65,7 +65,7 @@ export class RegisterAutomaton implements Automaton {
     return this.next(state, observer) !== WRONG;
   }
 
-  /** A value that no answer names is of use where a cas found something else than it looked for. */
+  /** Writing a value that no result mentions can only help to explain a failed compare-and-set. */
   mayHelp(operation: number): boolean {
     return this.hasFailedCas || this.to[operation] !== this.other;
   }

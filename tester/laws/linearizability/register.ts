@@ -3,10 +3,10 @@ import type { Model } from "./model";
 import { RegisterAutomaton } from "./register-automaton";
 import type { RegisterInput, RegisterOutput } from "./model-operations";
 
-/** What a register holds before anybody wrote. */
+/** The value of a register that has never been written. */
 export const NIL = "nil";
 
-/** Registers by key (`""` for a lone one), each holding `initial` at first. */
+/** Returns the model of a set of registers, each starting at `initial`. A single register has the key `""`. */
 export function register(initial: string = NIL): Model<RegisterInput, RegisterOutput, string> {
   return {
     name: "register",
@@ -40,12 +40,12 @@ function tellRegister(input: RegisterInput, output: RegisterOutput | undefined):
   }
 }
 
-/** What an operation leaves in the register where it changes it. */
+/** Returns the value that an operation stores, if it changes the register. */
 function writtenBy(input: RegisterInput): string | undefined {
   return input.op === "read" ? undefined : input.op === "write" ? input.value : input.to;
 }
 
-/** Whether an observer answers so in this state. */
+/** Whether a read or a failed compare-and-set gives this result in this state. */
 function isRight(state: string, input: RegisterInput, output: RegisterOutput): boolean {
   return input.op === "cas" ? state !== input.from : state === output;
 }
@@ -64,7 +64,7 @@ export const registerInsight: Insight<RegisterInput, RegisterOutput, string> = {
     const written = writtenBy(write);
     if (written === undefined || input.op === "write") return false;
     if (input.op === "read") return output !== undefined && output === written;
-    // A cas that found nothing was right because something else stood there: perhaps this.
+    // A failed compare-and-set needs some other value in the register, and this write may have stored it.
     return output === false ? written !== input.from : written === input.from;
   },
   automaton: (operations, initial) => new RegisterAutomaton(initial, operations),

@@ -1,8 +1,8 @@
-/** Finds the answers to which a write may matter, so that the search can leave out the others. */
+/** Finds the results that a write can affect, so that the search can ignore the others. */
 import type { Insight } from "./insight";
 import type { Operation } from "./operation";
 
-/** What is read of a part of a history. part.ts explains the fields. */
+/** The fields of `Part` that this file uses. See part.ts for their meaning. */
 interface NumberedPart {
   operations: readonly Operation<unknown, unknown>[];
   insight: Insight<unknown, unknown, string | number> | undefined;
@@ -14,25 +14,24 @@ interface NumberedPart {
   forgets(operation: number): boolean;
 }
 
-/** So many operations are looked at for one write: where more are under way at once, nothing is told of it. */
+/** The maximum number of operations to examine for one write. Beyond that, the write's relevance is unknown. */
 const LOOKED_AT_MOST = 1_000;
 
-/** Answers to which a write may matter, by number. */
+/** The indices of the operations whose results a write can affect. */
 type Answers = readonly number[];
 
 /**
- * To which answers of a part a write may matter, time considered: not to one that was there before the write was asked
- * for, nor to one that was asked for only after another write, itself asked for after this one's return, had made forget
- * it.
+ * Computes which results each write can affect, given the timing. A write can't affect an operation that returned before the
+ * write was invoked. Nor can it affect one that was invoked after a later write had certainly overwritten it.
  */
 export class Relevance {
-  /** Absent for what isn't right in every state or may be needed by one that never returned, and where it is too much. */
+  /** Undefined for a write that isn't always valid, that a pending operation may need, or that overlaps too many operations. */
   private readonly answers: (Answers | undefined)[];
-  /** The invocations of operations that forget, in order. */
+  /** The invocation times of the operations that overwrite the whole state, in order. */
   private readonly invocations: number[] = [];
-  /** For each of them, the earliest return of one from there on. */
+  /** For each of those operations, the earliest return among it and all later ones. */
   private readonly firstReturns: number[] = [];
-  /** One each of the operations that never returned and may have found a state in which they were wrong. */
+  /** One operation from each group of pending operations that aren't valid in every state. */
   private readonly open: readonly number[];
 
   constructor(private readonly part: NumberedPart) {
@@ -43,7 +42,9 @@ export class Relevance {
     this.look();
   }
 
-  /** The latest first: those are left longest. `undefined` where it can't be told. */
+  /**
+   * Returns the results that a write can affect, or undefined if unknown. The latest come first, because they stay open longest.
+   */
   answersThat(write: number): Answers | undefined {
     return this.answers[write];
   }
@@ -58,7 +59,7 @@ export class Relevance {
     for (let k = firstReturns.length - 2; k >= 0; k--) firstReturns[k] = Math.min(firstReturns[k], firstReturns[k + 1]);
   }
 
-  /** When at the latest another write has made forget what an operation did that returned then. */
+  /** Returns the time by which a write that returned at `returnedAt` has certainly been overwritten. */
   private forgottenAt(returnedAt: number): number {
     let [low, high] = [0, this.invocations.length];
     while (low < high) {
@@ -69,7 +70,7 @@ export class Relevance {
     return this.firstReturns[low] ?? Infinity;
   }
 
-  /** Goes through the events, and looks at each write when it is invoked, beside what is under way then. */
+  /** Walks through the events, and computes each write's relevance when it is invoked, given the operations in progress. */
   private look(): void {
     const { part } = this;
     const count = part.operations.length;

@@ -1,2 +1,2 @@
-/** Gives every pair the same hash. A test imports this before anything else: then the search is loaded without its own hash. */
+/** Makes all hashes collide. A test must import this first, so that the search loads the mocked hash. */
 jest.mock("./hash", () => ({ imul: () => 0, scramble: () => 0 }));

@@ -13,7 +13,7 @@ function append(value: string, invokedAt: number, returnedAt?: number): Asked {
   return { client: "C0", input: { op: "append", key: "k", value }, output, invokedAt, returnedAt };
 }
 
-/** `count` gets with this answer, one after the other. */
+/** Returns `count` sequential gets with this result. */
 function gets(output: string, count: number, from: number): Asked[] {
   const input = { op: "get", key: "k", value: "" } as const;
   return Array.from({ length: count }, (_, i) => {
@@ -26,7 +26,7 @@ test("every pair has the same hash here: verdicts rest on the words alone, as th
 });
 
 describe("sets of operations are told apart, far from the first one left", () => {
-  // "a" and "b" lead to "ab" as "ab" alone does, but only the latter leaves an "a" for what comes then.
+  // Appending "a" and "b" gives the same value as appending "ab", but only the latter leaves an "a" for later.
   const texts = ["a", "b", "ab"];
 
   test("among those that never returned, beside many that did", () => {
@@ -46,12 +46,12 @@ describe("sets of operations are told apart, far from the first one left", () =>
 });
 
 test("of those that never returned it counts which are done, how many of a kind, and none before its invocation", () => {
-  // "aa" by two of one kind leaves but one "a" for what comes then, "aa" at once leaves three.
+  // Building "aa" from two "a"s leaves one "a" for later. Using "aa" leaves three.
   const open = ["a", "a", "a", "aa", "aa"].map((text, i) => append(text, i));
   const seen = ["aa", "aaa", "aaaa", "aaaaa"].flatMap((text, i) => gets(text, 1, 100 + 10 * i));
   expect(check(keyValue, [...open, ...seen], undefined, keyValueInsight).kind).toBe("linearizable");
   expect(check(keyValue, [...open, ...seen]).kind).toBe("linearizable");
-  // "abc" by two of them leaves others than by the other two.
+  // Two different pairs build "abc", and each leaves different appends for later.
   const pairs = [
     ...["a", "bc", "ab", "c"].map((text, i) => append(text, i)),
     ...gets("abc", 1, 100),

@@ -3,66 +3,66 @@ import type { Budget } from "./budget";
 import type { Part } from "./part";
 import { twice, WordSet } from "./word-set";
 
-/** `none`: no order explains the operations. */
+/** The result of a search. `none` means that no valid order exists. */
 export type Found = "order" | "none" | "out of steps" | "out of memory";
 
-/** How many observers, the first to return, are looked at for a dead end. */
+/** The number of upcoming observers that are checked for a dead end. */
 const LOOK_AHEAD = 16;
 const WORD_BYTES = 4;
 
 /**
- * A depth-first search for an order that explains the operations of a part, after Wing & Gong (1993) with the memory of
- * Lowe (2017): at each point any operation may come next that was invoked before the first return among those left.
+ * A depth-first search for a valid order of a part's operations (Wing & Gong 1993), with memoization (Lowe 2017). The next
+ * operation may be any one that was invoked before the earliest return among the remaining operations.
  *
- * Five things keep it short. An observer whose answer is right comes next at once, and nothing else is tried there: in
- * any order of the rest it can be put first, and as it changes nothing wherever it stands, the rest stays right. (A write
- * of what is there already is no observer: elsewhere it changes the state, and the order may need it there.) Operations
- * that never returned are tried last, and not where they change nothing: the rest is right without them. Where an
- * observer's answer can't come about any more, the search turns back at once. What matters to nobody any more is done
- * with before an operation that forgets it. And where no answer is left, what is left is right in any order. All but the
- * second rest on the model's insight.
+ * Five optimizations prune the search. All but the second need the model's insight.
+ * 1. A valid observer is taken at once, without alternatives. It changes no state, so moving it to the front keeps any order
+ * valid. A write of the current value is no observer, because the order may need it in a different state.
+ * 2. Pending operations are tried last, and never if they would leave the state unchanged.
+ * 3. The search backtracks as soon as an observer's result is unreachable.
+ * 4. A write that affects no remaining result is taken just before an operation that overwrites it.
+ * 5. Once all results are explained, any order of the remaining operations is valid.
  *
- * A step looks only at operations that are under way there, so that a long history costs in proportion to its length.
+ * Each step examines only the operations in progress, so the cost is linear in the history's length.
  */
 export class OrderFinder {
-  /** Operations tried so far. */
+  /** The number of transitions tried so far. */
   steps = 0;
-  /** The latest return that decided anything: what was asked for after it was never looked at. */
+  /** The latest return that influenced the search. Operations invoked after it were never examined. */
   horizon = -1;
-  /** Of `order`, what is set. */
+  /** The number of operations in `order`. */
   private length = 0;
   private readonly order: Int32Array;
-  /** The longest order so far that led nowhere, and how much of its beginning is that of `order`. */
+  /** The longest order that ended in a dead end. `shared` is the length of its common prefix with `order`. */
   private readonly longest: Int32Array;
   private longestLength = 0;
   private shared = 0;
 
   private readonly count: number;
-  /** Doubly linked: invocations and returns of what is left, in order, around the head at 2 × count. */
+  /** A circular doubly linked list of the remaining invocations and returns, in time order. The head is at 2 × count. */
   private readonly next: Int32Array;
   private readonly previous: Int32Array;
-  /** Doubly linked: the observers that are left, in order of return, around the head at count. */
+  /** A circular doubly linked list of the remaining observers, in order of return. The head is at count. */
   private readonly nextObserver: Int32Array;
   private readonly previousObserver: Int32Array;
   private readonly isObserver: Uint8Array;
-  /** Doubly linked: what is left of what returned and may reopen a way, in order, around the head at count. */
+  /** A circular doubly linked list of the remaining completed writes (`part.writes`). The head is at count. */
   private readonly nextWrite: Int32Array;
   private readonly previousWrite: Int32Array;
   private readonly isWrite: Uint8Array;
-  /** Doubly linked: the groups of which some is left, in order, around the head at their number. */
+  /** A circular doubly linked list of the groups that have operations left. The head is at the number of groups. */
   private readonly nextGroup: Int32Array;
   private readonly previousGroup: Int32Array;
-  /** Of each group, how many are done; of each operation that never returned, its group. */
+  /** The number of operations taken from each group. `groupOf` maps each pending operation to its group. */
   private readonly doneOf: Int32Array;
   private readonly groupOf: Int32Array;
   private readonly done: Uint8Array;
-  /** Answers that are left. */
+  /** The number of results that are still unexplained. */
   private left = 0;
-  /** The operation left that returns first. */
+  /** The remaining operation that returns first. */
   private barrier = -1;
-  /** A write that was seen to make an observer's answer reachable again; −1 for none yet. */
+  /** For each observer, a write that is known to make its result reachable again, or −1. */
   private readonly reopener: Int32Array;
-  /** What may come next at each depth, one depth after the other, and the state after it. */
+  /** A stack of the candidates at each depth. `after` has the state that each candidate leads to. */
   private candidates = new Int32Array(256);
   private after = new Int32Array(256);
   private top = 0;
@@ -125,18 +125,18 @@ export class OrderFinder {
     }
   }
 
-  /** The order found, of all that returned. */
+  /** Returns the order that was found. It includes every completed operation. */
   found(): number[] {
     const order = Array.from(this.order.subarray(0, this.length));
-    // What is left are no answers: any order does that keeps to their times.
+    // The remaining operations are valid in every state, so any order that respects their times will do.
     for (let i = 0; i < this.part.returned; i++) if (this.done[i] === 0) order.push(i);
     return order;
   }
 
   /**
-   * After a search that found none: the longest order that was right as far as it went, and what would have to come next
-   * after it, one of them, and none can. The search turns back where an answer to come is out of reach already. For people,
-   * this goes on from there with whatever can come next, the first to return first, until nothing can.
+   * After a failed search, returns the longest valid partial order, and the candidates for its next operation, which are all
+   * invalid. The search backtracks early when a later result is unreachable. For a clearer report, this extends that order
+   * greedily, earliest return first, until no operation fits.
    */
   stuck(): { prefix: number[]; stuck: number[] } {
     const { automaton, returnedAt } = this.part;
@@ -155,12 +155,12 @@ export class OrderFinder {
     }
   }
 
-  /** What it remembers takes so much. */
+  /** The search's memory use. */
   private get bytes(): number {
     return this.visited.bytes + this.part.automaton.bytes + 2 * this.candidates.length * WORD_BYTES;
   }
 
-  /** Operations left that were invoked before the first return among them. */
+  /** Returns the remaining operations that were invoked before the earliest remaining return. */
   private underWay(): number[] {
     const { count, next } = this;
     const found: number[] = [];
@@ -181,8 +181,8 @@ export class OrderFinder {
   }
 
   /**
-   * Before an operation that forgets, takes what else may come next and matters to no answer left. In any order that goes
-   * on from here without, such an operation may be taken out and put here, before the state is forgotten.
+   * Before an operation that overwrites the state, takes every candidate that affects no remaining result. Any valid order stays
+   * valid if such a candidate is moved here.
    */
   private sweep(from: number, to: number, tried: number): void {
     const { part, candidates } = this;
@@ -193,7 +193,7 @@ export class OrderFinder {
     }
   }
 
-  /** Takes at once the observers that may come next; then gathers what else may come next. */
+  /** Takes all valid observers at once, then collects the other candidates. */
   private settle(state: number): void {
     const { count, next } = this;
     const { automaton } = this.part;
@@ -202,7 +202,7 @@ export class OrderFinder {
       this.steps++;
       const after = automaton.next(state, event);
       if (after === state && this.isObserver[event] === 1) {
-        // Its links are kept when it is taken, and its return is unlinked first: this goes on after it.
+        // A taken operation keeps its own links, and its return is unlinked first, so the loop can continue from it.
         this.take(event);
       } else if (after !== WRONG) this.gather(event, after);
       event = next[event];
@@ -213,7 +213,7 @@ export class OrderFinder {
     this.gatherOpen(state);
   }
 
-  /** Of each group, the first that is left, where it was invoked in time. */
+  /** Collects the first remaining operation of each group, if it was invoked early enough. */
   private gatherOpen(state: number): void {
     const { groups, invokedAt, returnedAt, automaton } = this.part;
     const until = returnedAt[this.barrier];
@@ -249,7 +249,7 @@ export class OrderFinder {
     return false;
   }
 
-  /** Whether some operation that is left may make the observer's answer reachable again, in time. */
+  /** Whether a remaining operation can make the observer's result reachable again before the observer returns. */
   private isReopened(observer: number): boolean {
     const { part, count, nextWrite } = this;
     const known = this.reopener[observer];
@@ -274,8 +274,9 @@ export class OrderFinder {
   }
 
   /**
-   * What is left of those that were invoked before the first return tells what is done: of the others, all that were
-   * invoked before it, and nothing else. Of those that never returned, it takes the groups of which some is left.
+   * Records the current position, and returns false if it was visited before. The operations in progress identify a position: all
+   * others that were invoked before the earliest return are done, and no later one is. For pending operations, the key holds the
+   * progress of each unfinished group.
    */
   private isNew(state: number): boolean {
     const { count, next } = this;
@@ -286,7 +287,7 @@ export class OrderFinder {
     const until = returnedAt[this.barrier];
     for (let group = this.nextGroup[groups.length]; group < groups.length; group = this.nextGroup[group]) {
       if (invokedAt[groups[group][0]] > until) break;
-      // Numbers of groups lie behind those of operations.
+      // Group numbers are offset, so that they differ from operation numbers.
       this.word(length++, count + group);
       this.word(length++, this.doneOf[group]);
     }
@@ -333,7 +334,7 @@ export class OrderFinder {
     this.shared = Math.min(this.shared, length);
   }
 
-  /** Copies what it hasn't copied yet: on a long way, turning back often would cost its square. */
+  /** Copies only the part that has changed. Copying the whole order at each backtrack would take quadratic time. */
   private noteLongest(): void {
     if (this.length <= this.longestLength) return;
     this.longest.set(this.order.subarray(this.shared, this.length), this.shared);
@@ -342,7 +343,7 @@ export class OrderFinder {
   }
 }
 
-/** Links numbers in a circle through a head. */
+/** Links the numbers into a circular list with the given head. */
 function link(next: Int32Array, previous: Int32Array, numbers: Iterable<number>, head: number): void {
   let last = head;
   for (const each of numbers) {
@@ -359,7 +360,7 @@ function unlink(next: Int32Array, previous: Int32Array, each: number): void {
   previous[next[each]] = previous[each];
 }
 
-/** Undoes the {@link unlink} done last of those not undone. */
+/** Undoes an {@link unlink}. Unlinks must be undone in reverse order. */
 function relink(next: Int32Array, previous: Int32Array, each: number): void {
   next[previous[each]] = each;
   previous[next[each]] = each;

@@ -1,4 +1,4 @@
-/** For tests: histories of clients that ask a simulated object at once, right or wrong on purpose. */
+/** Generates test histories of concurrent clients against a simulated object, with or without injected errors. */
 import { uniformInt } from "pure-rand/distribution/uniformInt";
 import { xoroshiro128plus } from "pure-rand/generator/xoroshiro128plus";
 import { keyValue, keyValueStore } from "./key-value";
@@ -8,13 +8,13 @@ import type { Operation } from "./operation";
 import { register } from "./register";
 import { type RegisterInput, type RegisterOutput } from "./model-operations";
 
-/** An integer in [low, high], drawn. */
+/** Returns a random integer in [low, high]. */
 type Draw = (low: number, high: number) => number;
 
-/** What clients ask for, and what an object answers. */
+/** The operations that clients issue, and the object's results. */
 export interface Workload<Input, Output> {
   model: Model<Input, Output, string>;
-  /** A client's next operation; `tag` is unique in the history. */
+  /** Returns a client's next operation. `tag` is unique in the history. */
   ask(draw: Draw, tag: string): Input;
   answer(state: string, input: Input): Output;
 }
@@ -23,21 +23,21 @@ export interface Simulation {
   seed: number;
   clients: number;
   operations: number;
-  /** Chance that an operation never returns, whether or not it took effect; its client is replaced. */
+  /** The probability that an operation never returns, whether or not it took effect. Its client is then replaced. */
   openPpm: number;
-  /** Chance that an operation is answered from an older state, isn't done, or is done twice. */
+  /** The probability that an operation reads a stale state, is dropped, or runs twice. */
   flawPpm: number;
 }
 
-/** What may be missing from a {@link keyValueWorkload}. */
+/** The features to leave out of a {@link keyValueWorkload}. */
 export interface Without {
-  /** Gets and appends only. */
+  /** Use only gets and appends. */
   puts?: true;
-  /** Values are short and few, the empty one among them, so that an answer may have come about in many ways. */
+  /** Use a few short values, including the empty one, so that a result can be explained in many ways. */
   uniqueValues?: true;
 }
 
-/** Operations on `keys` keys, as many of each kind. */
+/** Returns a workload on `keys` keys, in which all kinds of operations are equally likely. */
 export function keyValueWorkload(keys: number, without: Without = {}): Workload<KeyValueInput, KeyValueOutput> {
   const valueOf = (draw: Draw, tag: string) => (without.uniqueValues ? ["", "a", "b", "ab"][draw(0, 3)] : `x ${tag} y`);
   return {
@@ -50,7 +50,7 @@ export function keyValueWorkload(keys: number, without: Without = {}): Workload<
   };
 }
 
-/** A key that holds texts and other values, as a file's history may have them: see `keyValueStore`. */
+/** Returns a workload on one key that holds strings and other values, as a history file may. See `keyValueStore`. */
 export function mixedWorkload(): Workload<KeyValueInput, KeyValueOutput> {
   const [mark, other] = ['"', "1"];
   return {
@@ -64,7 +64,7 @@ export function mixedWorkload(): Workload<KeyValueInput, KeyValueOutput> {
   };
 }
 
-/** A register of few values, so that equal ones are written more than once. */
+/** Returns a workload on a register with few values, so that values repeat. */
 export function registerWorkload(values: number): Workload<RegisterInput, RegisterOutput> {
   return {
     model: register("0"),
@@ -78,7 +78,7 @@ export function registerWorkload(values: number): Workload<RegisterInput, Regist
   };
 }
 
-/** One object of the history's, by its part: what it holds, and what it held. */
+/** The current and past states of one part of the object. */
 class Held {
   private readonly states: string[];
 
@@ -89,12 +89,12 @@ class Held {
     this.states = [initial];
   }
 
-  /** Does the operation, and answers; with a flaw, does it wrong. */
+  /** Executes an operation and returns its result. With `isFlawed`, it injects an error. */
   take<Input, Output>({ model, answer }: Workload<Input, Output>, input: Input, isFlawed: boolean): Output {
     const state = this.states.at(-1)!;
     const flaw = isFlawed ? this.draw(0, 2) : -1;
     const seen = flaw === 0 ? this.states[this.draw(0, this.states.length - 1)] : state;
-    // What can't be done changes nothing, and is answered as if it had been.
+    // An invalid operation changes nothing, but returns as if it had succeeded.
     const after = model.step(state, input, undefined) ?? state;
     if (flaw !== 1) this.states.push(after);
     if (flaw === 2) this.states.push(model.step(after, input, undefined) ?? after);
@@ -102,7 +102,7 @@ class Held {
   }
 }
 
-/** A history; with no flaws, a linearizable one. The same for the same arguments. */
+/** Generates a history deterministically. Without injected errors, it is linearizable. */
 export function simulate<Input, Output>(
   workload: Workload<Input, Output>,
   { seed, clients, operations, openPpm, flawPpm }: Simulation,
@@ -112,7 +112,7 @@ export function simulate<Input, Output>(
   const chance = (ppm: number) => draw(0, 999_999) < ppm;
   const held = new Map<string, Held>();
   const history: Operation<Input, Output>[] = [];
-  /** What each client waits for, and whether that has been done: its answer. */
+  /** Each client's pending operation, with its result once it has executed. */
   const waiting = new Map<number, { operation: Operation<Input, Output>; answer?: Output }>();
   let names = clients;
   const clientNames = Array.from({ length: clients }, (_, i) => i);

@@ -9,12 +9,12 @@ import { isLinearizable } from "./twin.fixture";
 
 const BUDGET = { steps: 100_000, memoryBytes: 1e8 };
 
-/** A part that no order explains, if this history is one. */
+/** Returns the part if it isn't linearizable. */
 function wrongPart<Input, Output>(part: Part<Input, Output, string>): Part<Input, Output, string> | undefined {
   return new OrderFinder(part as never).run(BUDGET) === "none" ? part : undefined;
 }
 
-/** With any one of the operations gone that may go, an order explains the rest. */
+/** Checks minimality: without any one removable operation, the rest is linearizable. */
 function expectLeast<Input, Output>(
   part: Part<Input, Output, string>,
   model: Parameters<typeof isLinearizable>[0],

@@ -3,14 +3,12 @@ import type { Part } from "./part";
 import { OrderFinder } from "./search";
 
 /**
- * A small set of operations of a part that no order explains, found by taking operations away while that stays so: with
- * any one of them gone that may go, an order explains the rest. Observers go freely. A write goes only where the model's
- * insight says that it matters to no answer left: an answer whose write was taken away would be wrong for that alone. So
- * what is wrong with the set is wrong with the whole history. Without an insight, nothing is taken away.
- *
- * @param part one that no order explains
- * @param budget for all searches together; when it ends, the set is as small as it is by then
- * @param spent what they take is added to it
+ * Returns a minimal set of a part's operations that still isn't linearizable. Observers can always be removed. A write is removed
+ * only if the model's insight says that it affects no remaining result, because a result whose write is missing would be invalid
+ * for that reason alone. So a violation in the set is also one in the whole history. Without an insight, nothing is removed.
+ * @param part a part that isn't linearizable
+ * @param budget the limit for all searches together. If it runs out, the set may not be minimal.
+ * @param spent accumulates the steps of these searches
  */
 export function smallestOf(
   part: Part<unknown, unknown, string | number>,
@@ -30,7 +28,7 @@ export function smallestOf(
     stepsLeft -= search.steps;
     return found === "none";
   };
-  /** Takes away what it can of these: all at once, or each half on its own. */
+  /** Removes as many of these operations as possible: all at once, or else each half recursively. */
   const takeAway = (some: readonly number[]): void => {
     if (some.length === 0 || stepsLeft <= 0) return;
     for (const i of some) isIn[i] = 0;
@@ -42,9 +40,9 @@ export function smallestOf(
     takeAway(some.slice(0, half));
   };
 
-  // In this order once is enough: with fewer writes, no observer that was needed becomes needless.
+  // One pass is enough, because removing writes later never makes a needed observer unnecessary.
   takeAway(all.filter(observes));
-  // A write that mattered to another alone may go after it.
+  // Repeat, because removing one write may free another.
   for (let before = -1, left = all; left.length !== before;) {
     before = left.length;
     const answers = left.filter((i) => !insight.isAlwaysRight(operations[i].input));

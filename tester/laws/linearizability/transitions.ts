@@ -4,19 +4,19 @@ import type { Insight } from "./insight";
 import type { Model } from "./model";
 import type { Operation } from "./operation";
 
-/** Bytes counted for a state beside its text, whose signs take two at most. */
+/** The estimated overhead of a state. Its string takes at most two more bytes per character. */
 const STATE_BYTES = 64;
 const SIGN_BYTES = 2;
-/** Bytes of one remembered step: its key and what it leads to. */
+/** The size of one cached transition: its key and its value. */
 const STEP_BYTES = 12;
 
-/** The automaton of any model: what an operation does in a state is asked of the model once. */
+/** A generic automaton for any model. It calls the model once for each state and operation, and caches the result. */
 export class Transitions<Input, Output, State extends string | number> implements Automaton {
-  /** About what the states take, bytes; the same on every machine. */
+  /** The estimated memory use. It is the same on every machine. */
   bytes = 0;
   private readonly states: State[] = [];
   private readonly ids = new Map<State, number>();
-  /** Open addressing. A key is state × 2 × operations + operation, and then once more by as many for what is in reach. */
+  /** An open-addressing hash table. The key is state × 2 × operations + operation, plus `operations` for `canReach`. */
   private keys = new Float64Array(256).fill(-1);
   private values = new Int32Array(256);
   private count = 0;
@@ -57,7 +57,7 @@ export class Transitions<Input, Output, State extends string | number> implement
     return id;
   }
 
-  /** Where the key is, or a free slot for it. */
+  /** Returns the slot that holds the key, or a free slot for it. */
   private slotOf(key: number): number {
     const { keys } = this;
     const mask = keys.length - 1;

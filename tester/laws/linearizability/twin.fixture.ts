@@ -1,8 +1,8 @@
-/** For tests: the checker's slow, obvious twin, and what an order must be to explain a history. */
+/** A slow, obvious linearizability checker, against which tests compare the real one. */
 import type { Model } from "./model";
 import type { Operation } from "./operation";
 
-/** Whether an order explains the operations, all parts together: tries every order that time allows, one by one. */
+/** Checks linearizability by trying every order that respects the operations' times. */
 export function isLinearizable<Input, Output, State extends string | number>(
   model: Model<Input, Output, State>,
   operations: readonly Operation<Input, Output>[],
@@ -31,7 +31,7 @@ function hasOrder<Input, Output, State extends string | number>(
   });
 }
 
-/** Whether this order explains its operations, as far as it goes: each answer right, none before one that had returned. */
+/** Whether an order is valid: every result is correct, and no operation precedes one that returned before it was invoked. */
 export function isRightOrder<Input, Output, State extends string | number>(
   model: Model<Input, Output, State>,
   order: readonly Operation<Input, Output>[],

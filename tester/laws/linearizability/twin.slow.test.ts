@@ -9,7 +9,7 @@ import { shareOf } from "../../dev/sample.fixture";
 
 const ONE_IN = 5;
 
-/** How many of these histories are right; each is judged by the checker, with and without insight, and by its twin. */
+/** Counts the linearizable histories. Each is checked with and without insight, and by the brute-force checker. */
 function agreement<Input, Output>(
   workload: Workload<Input, Output>,
   insight: Insight<Input, Output, string>,

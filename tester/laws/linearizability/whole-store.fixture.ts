@@ -4,12 +4,12 @@ import { keyValue, keyValueInsight, tellKeyValue } from "./key-value";
 import { type KeyValueInput, type KeyValueOutput } from "./model-operations";
 import type { Model } from "./model";
 
-/** The values of all keys, each by its number in {@link WholeStore.values}. */
+/** The value of each key, as an index into {@link WholeStore.values}. */
 type Row = Int32Array;
 
 /**
- * The key/value store as one object that isn't judged by key: its state is the whole map. Slower by far, and for
- * measuring only. A map is known by a number, the same for equal maps; numbers count for one instance.
+ * The key/value store as a single object whose state is the whole map. It is far slower than checking each key separately, and
+ * exists only for comparison. Equal maps get the same state number within one instance.
  */
 export class WholeStore implements Model<KeyValueInput, KeyValueOutput, number> {
   readonly name = "key/value store, unpartitioned";
@@ -19,11 +19,11 @@ export class WholeStore implements Model<KeyValueInput, KeyValueOutput, number> 
   private readonly values: string[] = [""];
   private readonly valueIds = new Map<string, number>([["", 0]]);
   private readonly rows: Row[];
-  /** Numbers of the maps with the same hash. */
+  /** State numbers, grouped by hash. */
   private readonly ids = new Map<number, number[]>();
   private readonly hashes: number[] = [0];
 
-  /** For histories on `keys` alone. */
+  /** The histories may use only these keys. */
   constructor(keys: Iterable<string>) {
     this.keys = new Map([...new Set(keys)].map((key, i) => [key, i]));
     this.rows = [new Int32Array(this.keys.size)];
@@ -43,7 +43,7 @@ export class WholeStore implements Model<KeyValueInput, KeyValueOutput, number> 
     return after === before ? state : this.with(state, key, after);
   }
 
-  /** What this map holds under a key. */
+  /** Returns the value of a key in a state. */
   valueOf(state: number, key: string): string {
     return this.values[this.rows[state][this.keys.get(key)!]];
   }
@@ -72,7 +72,7 @@ export class WholeStore implements Model<KeyValueInput, KeyValueOutput, number> 
   }
 }
 
-/** 0 for a key that was never written, so that the empty map's hash is 0. */
+/** Returns 0 for a key that was never written, so that the empty map's hash is 0. */
 function hashOf(key: number, valueId: number): number {
   if (valueId === 0) return 0;
   let h = imul(key + 1, 0x9e3779b1) ^ imul(valueId, 0x85ebca6b);
@@ -80,7 +80,7 @@ function hashOf(key: number, valueId: number): number {
   return h ^ (h >>> 13);
 }
 
-/** {@link keyValueInsight}, for the value under the operation's key. */
+/** Applies {@link keyValueInsight} to the value of each operation's key. */
 export function wholeStoreInsight(store: WholeStore): Insight<KeyValueInput, KeyValueOutput, number> {
   const isSame = (a: KeyValueInput, b: KeyValueInput) => a.key === b.key;
   return {
@@ -89,7 +89,7 @@ export function wholeStoreInsight(store: WholeStore): Insight<KeyValueInput, Key
     mayReopen: keyValueInsight.mayReopen,
     reopens: (write, get, output) => isSame(write, get) && keyValueInsight.reopens(write, get, output),
     isAlwaysRight: keyValueInsight.isAlwaysRight,
-    // A put forgets what its own key held, and no more.
+    // A put overwrites only its own key, not the whole state.
     forgets: () => false,
     mayMatter: (write, get, output) => isSame(write, get) && keyValueInsight.mayMatter(write, get, output),
   };

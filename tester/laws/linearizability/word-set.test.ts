@@ -6,7 +6,7 @@ test("a sequence is new once, and told from others that begin alike", () => {
   for (const words of [[], [0], [0, 0], [1], [1, 0], [1, -1], [-1, 1], [1, 0, 7]]) {
     expect([words, add(...words), add(...words)]).toEqual([words, true, false]);
   }
-  // Words behind the length count for nothing.
+  // Words beyond the length are ignored.
   expect(set.add(Int32Array.of(1, 0, 9), 2)).toBe(false);
 });
 
@@ -17,7 +17,7 @@ test("grows, forgets nothing, and counts its bytes", () => {
   const addAll = (): boolean[] => Array.from({ length: 5_000 }, (_, i) => set.add(words(i), words(i).length));
   expect(addAll().every((isNew) => isNew)).toBe(true);
   const { bytes } = set;
-  // Three words each on the average and their length, and at most so much again for finding them, and unused.
+  // Each entry averages three words plus its length. The index and unused space take at most as much again.
   expect(bytes).toBeGreaterThan(5_000 * 4 * 4 + empty);
   expect(bytes).toBeLessThan(5_000 * 4 * 4 * 5);
   expect(addAll().some((isNew) => isNew)).toBe(false);

@@ -1,27 +1,27 @@
 import { imul, scramble } from "./hash";
 
-/** The first page is small, as most searches are; each further one is twice as large, up to these. */
+/** The first page is small, because most searches are. Each further page doubles in size, up to `PAGE_WORDS`. */
 const FIRST_PAGE_WORDS = 1 << 10;
 const PAGE_WORDS = 1 << 18;
 const WORD_BYTES = 4;
 
 /**
- * A set of sequences of words: where a search has been. Compared word by word, never by hash alone: a sequence taken for
- * another would make a wrong verdict.
+ * A set of integer sequences, which holds the positions that a search has visited. It compares whole sequences, not just hashes,
+ * because a collision would cause a wrong verdict.
  */
 export class WordSet {
-  /** What is allocated, bytes; the same on every machine. */
+  /** The allocated memory. It is the same on every machine. */
   bytes = 0;
   private count = 0;
-  /** Entry + 1 by hash; 0 for free. Open addressing, at most half full. */
+  /** An open-addressing table, at most half full. A slot holds an entry's number plus 1, or 0 if it is free. */
   private slots = new Int32Array(256);
   private hashes = new Int32Array(128);
-  /** Where each entry begins: its page, and its place in the page. A length stands before its words. */
+  /** The page and offset of each entry. An entry is stored as its length, followed by its words. */
   private pageOf = new Int32Array(128);
   private placeOf = new Int32Array(128);
-  /** Pages are never copied. */
+  /** The storage for the entries. Growing it adds a page, and copies nothing. */
   private readonly pages: Int32Array[] = [];
-  /** Words of the last page that are in use. */
+  /** The number of words in use on the last page. */
   private used = 0;
 
   constructor() {
@@ -29,7 +29,7 @@ export class WordSet {
     this.bytes += (this.slots.length + 3 * this.hashes.length) * WORD_BYTES;
   }
 
-  /** Adds the first `length` of these words. @returns false where they were there already */
+  /** Adds the sequence of the first `length` words. Returns false if the set already had it. */
   add(words: Int32Array, length: number): boolean {
     let hash = length;
     for (let i = 0; i < length; i++) hash = imul(hash ^ words[i], 0x9e3779b1) ^ (hash >>> 15);
@@ -96,7 +96,7 @@ function nextSize(words: number): number {
   return Math.min(words * 2, PAGE_WORDS);
 }
 
-/** A copy with room for as much again. */
+/** Returns a copy with twice the capacity. */
 export function twice(array: Int32Array): Int32Array<ArrayBuffer> {
   const larger = new Int32Array(array.length * 2);
   larger.set(array);

@@ -1,4 +1,4 @@
-/** Any protocol behind the interface. It owes only the laws that every protocol owes. */
+/** A protocol about which the kit knows only the interface. Only the general laws apply to it. */
 import type { Protocol } from "../protocol";
 
 export const plain: Protocol = {

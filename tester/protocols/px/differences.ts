@@ -1,4 +1,4 @@
-/** Where Multi-Paxos doesn't owe what Raft does. */
+/** The expectations of Raft's scenarios that don't apply to Multi-Paxos. */
 import type { Differences } from "../../engine/cluster/protocol-differences";
 
 export const differences: Differences = {

@@ -1,4 +1,4 @@
-/** What the laws and demands of every protocol mean in Multi-Paxos. */
+/** The titles and sources of the general laws and demands for Multi-Paxos. */
 import type { WordsOfLaws } from "../protocol";
 
 export const SIMPLE = "Paxos Made Simple";

@@ -1,4 +1,4 @@
-/** What the messages of Multi-Paxos say, as a story tells it. */
+/** Describes Multi-Paxos messages for a failure's list of events. */
 import type { MessageWords } from "../../engine/trace/teller";
 import { replyOf, requestOf, type SlotCommand } from "./message";
 import { numbers } from "./numbers";

@@ -1,25 +1,25 @@
-/** The messages of Multi-Paxos, as the starter declares them. What has another shape isn't read. */
+/** Parses Multi-Paxos messages, as the starter declares them. Messages of any other shape are ignored. */
 import { canonicalOf } from "../../engine/trace/canonical";
 import type { EventOf, JsonText } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 
-/** A command that somebody proposed or accepted for a slot. */
+/** A command that was proposed or accepted for a slot. */
 export interface SlotCommand {
   slot: number;
   command: JsonText;
 }
 
-/** What an acceptor tells with a promise. */
+/** The contents of an acceptor's promise. */
 export interface Promised {
   accepted: (SlotCommand & { ballot: number })[];
   decided: SlotCommand[];
-  /** The slots up to this one are in a snapshot that comes with the promise; 0 without one. */
+  /** The last slot that the promise's snapshot covers, or 0 if it has no snapshot. */
   snapshot: number;
 }
 
 export type PaxosRequest =
   | { kind: "prepare"; ballot: number; from: number }
-  /** `decided`: all slots up to this one are, as the leader says. */
+  /** The leader claims that all slots up to `decided` are decided. */
   | { kind: "accept"; ballot: number; proposals: SlotCommand[]; decided?: number | undefined }
   | { kind: "decide"; ballot: number; decided: SlotCommand[]; snapshot: number };
 
@@ -36,7 +36,7 @@ function fieldsIn(value: unknown): Fields {
   return typeof value === "object" && value !== null ? (value as Fields) : {};
 }
 
-/** The members as `read` sees them; `undefined` if one can't be read. */
+/** Parses each element with `read`. Returns undefined if any element is invalid. */
 function listOf<T>(value: unknown, read: (fields: Fields) => T | undefined): T[] | undefined {
   if (!Array.isArray(value)) return undefined;
   const items = value.map((each) => read(fieldsIn(each)));
@@ -55,7 +55,7 @@ function decisionsOf(value: unknown): { decided: SlotCommand[]; snapshot: number
   return { decided, snapshot: isCount(slot) ? slot : 0 };
 }
 
-/** A call between replicas; `undefined` where it is none of these, or can't be read. */
+/** Parses a request between replicas. Returns undefined for an unknown method or invalid arguments. */
 export function requestOf({ method, args }: EventOf<"send">): PaxosRequest | undefined {
   if (!method.startsWith("Replica.")) return undefined;
   const { ballot, from, proposals, decisions, decided } = fieldsOf(args);

@@ -1,4 +1,4 @@
-/** What Multi-Paxos calls the numbers of the interface. */
+/** The Multi-Paxos names for term and index. */
 import type { Numbers } from "../../engine/trace/numbers";
 
 export const numbers: Numbers = { term: "ballot", index: "slot" };

@@ -1,4 +1,4 @@
-/** What runs have to show, in the words of Multi-Paxos. */
+/** The behaviors that runs must show, in the terms of Multi-Paxos. */
 import { POINTS, type Point, type PointWords } from "../../laws/points";
 import { SIMPLE } from "./law-words";
 

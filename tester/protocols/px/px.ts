@@ -1,4 +1,6 @@
-/** Multi-Paxos, after Lamport, and van Renesse and Altinbuken. This folder has all that decides a verdict about it. */
+/**
+ * Multi-Paxos, as described by Lamport and by van Renesse and Altinbuken. This folder has everything that affects its verdicts.
+ */
 import { onlyStartedCommandsOr } from "../../laws/only-started-commands";
 import { showsPoints } from "../../laws/shows-its-point";
 import type { Protocol } from "../protocol";
@@ -9,7 +11,7 @@ import { messageWords } from "./message-words";
 import { points } from "./points";
 import { replica } from "./replica";
 
-/** What a new leader proposes for a slot in which nothing was accepted. It is handed up like any other command. */
+/** The command that a new leader proposes for an empty slot. It is applied like any other command. */
 const NO_OP = "null";
 
 export const px: Protocol = {

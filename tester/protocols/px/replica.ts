@@ -1,4 +1,4 @@
-/** What Multi-Paxos demands of a submission, and which of its fields a picture shows. */
+/** The class that a Multi-Paxos submission must export, and the fields that pictures show. */
 import type { ReplicaClass } from "../../engine/realm/entries";
 
 export const replica: ReplicaClass = {

@@ -1,4 +1,4 @@
-/** Raft, after Ongaro and Ousterhout. This folder has all that decides a verdict about it. */
+/** Raft, as described by Ongaro and Ousterhout. This folder has everything that affects its verdicts. */
 import type { Protocol } from "../protocol";
 import { beginsAsFollower } from "./laws/begins-as-follower";
 import { electedByAMajority } from "./laws/elected-by-a-majority";

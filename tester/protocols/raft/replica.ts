@@ -1,11 +1,11 @@
-/** What Raft demands of a submission, and which of its fields a picture shows. */
+/** The class that a Raft submission must export, and the fields that pictures show. */
 import type { ReplicaClass } from "../../engine/realm/entries";
 
 export const replica: ReplicaClass = {
   file: "raft.ts",
   className: "Raft",
   field: "raft",
-  /** Figure 2, the role under the names that are usual for it, and what a snapshot covers (Figure 13). */
+  /** The state in Figure 2, the usual names for the role, and the snapshot's last index and term (Figure 13). */
   fields: [
     "currentTerm",
     "votedFor",

@@ -2,15 +2,15 @@ import { counted } from "../../base/text/counted";
 import type { Law } from "../../laws/law";
 import { nameOf, type NodeId } from "../../engine/trace/event";
 
-/** A replica's epoch in which it came to a view. */
+/** The epoch in which a replica entered a view. */
 interface Joined {
   replica: NodeId;
   epoch: number;
 }
 
 /**
- * A primary begins a view once it has heard from f others of 2f + 1 that have joined it (VR §4.2 step 3). Only view 0 begins
- * by itself. A crash can hide which view a replica had joined: that counts for every view.
+ * Checks that a primary starts a view only after it has heard from f of the other 2f replicas in that view (VR §4.2 step 3). View
+ * 0 is exempt. A crash can hide which view a replica entered, so an interrupted turn counts for every view.
  */
 export const begunByAMajority: Law = {
   name: "begun-by-a-majority",

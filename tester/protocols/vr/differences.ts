@@ -1,4 +1,4 @@
-/** Where Viewstamped Replication doesn't owe what Raft does. */
+/** The expectations of Raft's scenarios that don't apply to Viewstamped Replication. */
 import type { Differences } from "../../engine/cluster/protocol-differences";
 
 export const differences: Differences = {

@@ -1,4 +1,4 @@
-/** What the laws and demands of every protocol mean in Viewstamped Replication. */
+/** The titles and sources of the general laws and demands for Viewstamped Replication. */
 import type { WordsOfLaws } from "../protocol";
 
 export const lawWords: WordsOfLaws = {

@@ -1,4 +1,4 @@
-/** What the messages of Viewstamped Replication say, as a story tells it. */
+/** Describes Viewstamped Replication messages for a failure's list of events. */
 import type { MessageWords } from "../../engine/trace/teller";
 import { messageOf, replyOf } from "./message";
 import { numbers } from "./numbers";

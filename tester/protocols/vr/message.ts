@@ -1,8 +1,8 @@
-/** The messages of Viewstamped Replication, by the methods and fields of the starter. What has another shape isn't read. */
+/** Parses Viewstamped Replication messages, as the starter declares them. Messages of any other shape are ignored. */
 import type { JsonText } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 
-/** A request between replicas, as far as its fields can be read. */
+/** A request between replicas. A field is undefined if it is missing or invalid. */
 export interface Message {
   name: "prepare" | "commit" | "startViewChange" | "doViewChange" | "startView" | "recovery" | "other";
   view?: number | undefined;
@@ -16,7 +16,7 @@ const NAMES: readonly string[] = ["prepare", "commit", "startViewChange", "doVie
 const count = (value: unknown): number | undefined =>
   Number.isSafeInteger(value) && (value as number) >= 0 ? (value as number) : undefined;
 
-/** `undefined` for a call that isn't one replica's to another. */
+/** Parses a request. Returns undefined if it isn't addressed to a replica. */
 export function messageOf(method: string, args: JsonText): Message | undefined {
   if (!method.startsWith("Replica.")) return undefined;
   const name = method.slice("Replica.".length);
@@ -30,7 +30,7 @@ export function messageOf(method: string, args: JsonText): Message | undefined {
   };
 }
 
-/** An answer that says something: `null` is none. */
+/** A reply other than `null`. */
 export interface Reply {
   view?: number | undefined;
   opNumber?: number | undefined;
@@ -42,7 +42,7 @@ export function replyOf(json: JsonText): Reply | undefined {
   return { view: count(view), opNumber: count(opNumber) };
 }
 
-/** The highest commit-number that a text tells, however deep it lies there; −1 for none. */
+/** Returns the highest `commitNumber` at any depth of a JSON text, or −1. */
 export function commitNumberIn(text: JsonText): number {
   const found = [...text.matchAll(/"commitNumber":(\d+)/g)].map(([, number]) => Number(number));
   return Math.max(-1, ...found);

@@ -1,4 +1,4 @@
-/** What Viewstamped Replication calls the numbers of the interface. */
+/** The Viewstamped Replication names for term and index. */
 import type { Numbers } from "../../engine/trace/numbers";
 
 export const numbers: Numbers = { term: "view", index: "op-number" };

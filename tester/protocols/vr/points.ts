@@ -1,4 +1,4 @@
-/** What runs have to show, in the words of Viewstamped Replication. */
+/** The behaviors that runs must show, in the terms of Viewstamped Replication. */
 import { POINTS, type Point, type PointWords } from "../../laws/points";
 
 export const points: Readonly<Record<Point, PointWords>> = {
@@ -25,7 +25,7 @@ export const points: Readonly<Record<Point, PointWords>> = {
     source: "VR §4.3",
     expected: "a replica that has executed an operation, crashes, recovers, and executes one again",
   },
-  // The log isn't on the disk, so nothing there becomes shorter.
+  // The log isn't on disk, so a checkpoint doesn't shrink the saved state.
   compaction: {
     source: "VR §5.1",
     what: "No checkpoint was kept here.",

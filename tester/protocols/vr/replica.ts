@@ -1,11 +1,11 @@
-/** What Viewstamped Replication demands of a submission, and which of its fields a picture shows. */
+/** The class that a Viewstamped Replication submission must export, and the fields that pictures show. */
 import type { ReplicaClass } from "../../engine/realm/entries";
 
 export const replica: ReplicaClass = {
   file: "replica.ts",
   className: "Replica",
   field: "replica",
-  /** The state at a replica (§4, Figure 2), under the names that are usual for it. */
+  /** The usual names for a replica's state (§4, Figure 2). */
   fields: [
     "status",
     "view",

@@ -1,4 +1,4 @@
-/** Terms grow by three: 3, 6, 9, … */
+/** A dialect in which terms increase by three: 3, 6, 9, … */
 import type { Law } from "../../../laws/law";
 import { nameOf } from "../../../engine/trace/event";
 import { dialect } from "./dialect";
@@ -6,8 +6,8 @@ import { dialect } from "./dialect";
 const STEP = 3;
 
 /**
- * A candidate adds three to its term, so every term is a multiple of three, and the one before it was somebody's. What a
- * server was in may never show if a crash cuts its event short: from then on only multiples are asked for.
+ * Checks that every term is a multiple of three, and that no multiple is skipped. A crash during a turn can hide a term, so after
+ * such a crash only the first condition is checked.
  */
 const termsGrowByThree: Law = {
   name: "terms-grow-by-three",

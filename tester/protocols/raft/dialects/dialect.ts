@@ -1,6 +1,6 @@
 /**
- * A dialect is Raft with one rule changed, for one course or one term: a solution of plain Raft fails there, and whoever
- * understands it adapts it in a few lines.
+ * A dialect is Raft with one rule changed, for one course or semester. A standard Raft solution fails it, but a student who
+ * understands the solution can adapt it in a few lines.
  */
 import type { Law } from "../../../laws/law";
 import type { Differences } from "../../../engine/cluster/protocol-differences";
@@ -8,7 +8,7 @@ import type { Voting } from "../../../engine/trace/majority";
 import type { Protocol } from "../../protocol";
 import { raft } from "../raft";
 
-/** One change of a text that students read: `find` stands in the file exactly once. A blank in it is any white space. */
+/** One replacement in a handout. `find` must occur exactly once in the file, and a space in it matches any whitespace. */
 interface HandoutChange {
   file: string;
   find: string;
@@ -16,25 +16,25 @@ interface HandoutChange {
 }
 
 export interface Dialect extends Protocol {
-  /** The changed rule, as a student must know it. */
+  /** The changed rule, as it is stated to students. */
   rule: string;
-  /** The name of the law that is the changed rule. */
+  /** The name of the law that checks the changed rule. */
   changed: string;
-  /** The rules of plain Raft that it doesn't owe, by the names that explanations have for them. */
+  /** The names of the diagnosis rules for standard Raft that don't apply to this dialect. */
   without: readonly string[];
-  /** How the handout states the changed rule. */
+  /** The edits that add the changed rule to the handout. */
   handout: readonly HandoutChange[];
 }
 
-/** What differs from plain Raft. The first law is the changed rule itself, and its title begins the rule's sentences. */
+/** The differences from standard Raft. The first law checks the changed rule, and its title starts the rule's description. */
 interface Changed {
   name: string;
   laws: readonly [Law, ...Law[]];
-  /** The rest of what a student must know of it. */
+  /** The rest of the rule's description for students. */
   explanation: string;
-  /** The rule in a handout after which it is stated. */
+  /** The handout's bullet after which the rule is inserted. */
   after: Pick<HandoutChange, "file" | "find">;
-  /** What else a handout says otherwise. */
+  /** Further edits to the handout. */
   handout?: readonly HandoutChange[];
   without?: Dialect["without"];
   differences?: Differences;

@@ -18,7 +18,7 @@ import { ownTerms } from "./own-terms";
 import { renamed } from "./renamed";
 import { tieBreaker } from "./tie-breaker";
 
-/** What the changed rule says of a trace. */
+/** Returns the violation of the dialect's changed rule in a trace. */
 function breach({ laws, changed }: Dialect, ...told: TimedHappening[]): object | undefined {
   return wordsOf(
     breachOf(

@@ -1,4 +1,4 @@
-/** A leader begins its term with an entry of its own, which is handed up as `null`. */
+/** A dialect in which a leader starts its term with a no-op entry, which is applied as `null`. */
 import { onlyStartedCommandsOr } from "../../../laws/only-started-commands";
 import type { Law } from "../../../laws/law";
 import { brief } from "../../../engine/trace/brief";
@@ -8,17 +8,17 @@ import { dialect } from "./dialect";
 
 const NO_OP = "null";
 
-/** What a server has applied last; no command where a snapshot covers it. */
+/** The last entry that a server applied. It has no command if it came in a snapshot. */
 interface Latest {
   index: number;
   command?: JsonText;
 }
 
-/** Knows of the commands that leaders took which were the first of their terms. */
+/** Tracks the first command that a leader accepted in each term. */
 class FirstCommands {
   private readonly asked = new Map<NodeId, JsonText>();
   private readonly begun = new Set<number>();
-  /** By index and command: its term, or nothing where it was taken there as a later one too. */
+  /** Maps an index and command to its term. The term is undefined if the same pair was also accepted as a later command. */
   private readonly taken = new Map<string, number | undefined>();
 
   ask({ server, command }: EventOf<"start">): void {
@@ -32,15 +32,15 @@ class FirstCommands {
     this.begun.add(term);
   }
 
-  /** The term whose first command this is; `undefined` for a later one, and where nobody can tell. */
+  /** Returns the term in which this was the first command. Returns undefined for a later command, or if that is ambiguous. */
   termOf({ index, command }: EventOf<"apply">): number | undefined {
     return this.taken.get(`${index} ${canonical(command)}`);
   }
 }
 
 /**
- * The first command that a leader takes in its term stands right after its no-op. Both are in every log that has the
- * command, so whoever applies the command has applied the no-op before it.
+ * Checks that the first command of a term directly follows a no-op. Every log that has the command also has the no-op, so a
+ * server must have applied the no-op first.
  */
 const termsBeginWithANoOp: Law = {
   name: "terms-begin-with-a-no-op",
@@ -72,7 +72,7 @@ const termsBeginWithANoOp: Law = {
   },
 };
 
-/** Whether something else than a no-op stands before an index, for certain: what a snapshot covers isn't seen. */
+/** Whether the entry before an index is certainly not a no-op. Entries in a snapshot can't be inspected. */
 function lacksNoOp(index: number, before: Latest | undefined): boolean {
   if (index === 1) return true;
   return before?.index === index - 1 && before.command !== undefined && canonical(before.command) !== NO_OP;

@@ -1,9 +1,9 @@
-/** Every term belongs to one server, which alone may lead it. */
+/** A dialect in which each term belongs to one server, and only that server may lead it. */
 import type { Law } from "../../../laws/law";
 import { nameOf } from "../../../engine/trace/event";
 import { dialect } from "./dialect";
 
-/** Of n servers, server i leads only terms that leave the remainder i when they are divided by n. */
+/** Checks that server i of n leads only the terms t with t % n = i. */
 const termsHaveOwners: Law = {
   name: "terms-have-owners",
   title: "A server leads only its own terms",

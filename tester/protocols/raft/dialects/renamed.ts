@@ -1,10 +1,10 @@
-/** Servers speak of epochs, and their calls have names of the course's own. */
+/** A dialect in which terms are called epochs, and the RPCs have different names. */
 import type { Law } from "../../../laws/law";
 import { methodName, nameOf, type JsonText, type NodeId } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
 import { dialect } from "./dialect";
 
-/** The names of the paper, however they are written, and those of the course. */
+/** Each RPC's name in the paper, in any spelling, and its name in this dialect. */
 const CALLS = [
   [/^request_?votes?$/i, "canvass"],
   [/^append_?entries$/i, "share"],
@@ -16,7 +16,7 @@ function hasTerm(json: JsonText): boolean {
   return typeof message === "object" && message !== null && "term" in message;
 }
 
-/** Calls that the paper doesn't know may have any name. */
+/** Checks that messages don't use the paper's names. RPCs that aren't in the paper may have any name. */
 const messagesHaveTheirNames: Law = {
   name: "messages-have-their-names",
   title: "Messages have the names of this course",

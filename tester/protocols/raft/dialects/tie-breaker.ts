@@ -1,9 +1,9 @@
-/** In an even cluster, half of the servers are a majority if S0 is one of them. */
+/** A dialect in which half of an even-sized cluster is a majority if it includes S0. */
 import type { Law } from "../../../laws/law";
 import { HALF } from "../../../engine/cluster/demands";
 import { dialect } from "./dialect";
 
-/** What half of the cluster owes is a demand like others, which only this dialect makes. Here it has the rule's own words. */
+/** Rewords the unmet demands that only this dialect makes: that such a half elects a leader and commits entries. */
 const server0BreaksTies: Law = {
   name: "server-0-breaks-ties",
   title: "Server 0 breaks ties",
@@ -24,7 +24,7 @@ const server0BreaksTies: Law = {
 export const tieBreaker = dialect({
   name: "raft-tie-breaker",
   laws: [server0BreaksTies],
-  // The diagnosis counts acknowledgements without asking who sent them.
+  // That diagnosis rule counts acknowledgments without checking who sent them.
   without: ["majority-commits"],
   voting: { votes: (server, servers) => (server === 0 && servers % 2 === 0 ? 2 : 1) },
   explanation:

@@ -1,15 +1,15 @@
 import { nameOf, secondsOf, type NodeId } from "../../../engine/trace/event";
 import type { Law } from "../../../laws/law";
 
-/** A server's leadership of a term. */
+/** A server's leadership in one term. */
 interface Reign {
   incarnation: number;
   atUs: number;
 }
 
 /**
- * A server that restarts begins as a follower (Raft §5.2): its role is not among what outlives a crash (Figure 2). To
- * lead again it has to be elected again, and that is in a later term.
+ * Checks that a restarted server starts as a follower (Raft §5.2), because the role isn't persistent state (Figure 2). To lead
+ * again, it must win an election in a later term.
  */
 export const beginsAsFollower: Law = {
   name: "begins-as-follower",

@@ -80,7 +80,7 @@ describe("at the end of a run", () => {
   };
   const byClock = (term: number): TimedHappening[] => reign(term, [fire(2)]);
   const byVote = (term: number): TimedHappening[] => reign(term, tell(1, 2));
-  // Term 5 is one by the clock, so the verdict depends on term 4.
+  // Nobody votes in term 5, so the verdict depends on term 4.
   const elects = [...tell(2, 1), state(1, 4, true), ...byClock(5), END];
 
   test("a voter may raise its term without a campaign now and then", () => {

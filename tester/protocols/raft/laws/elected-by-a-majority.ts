@@ -4,28 +4,28 @@ import type { Majority } from "../../../engine/trace/majority";
 import type { HappenedBefore } from "../../../laws/happened-before";
 import type { Finding, Law } from "../../../laws/law";
 
-/** How one server came to the term that it shows. */
+/** A server's current term. */
 interface Standing {
   term: number;
-  /** Its epoch in which it came to that term: no vote for it in that term was asked for earlier. */
+  /** The epoch in which the server entered that term. It can't have requested votes for the term earlier. */
   epoch: number;
 }
 
-/** How a server came to a term. */
+/** Records how a server entered a term. */
 interface Coming {
   server: NodeId;
   epoch: number;
-  /** Nobody had told it of the term, and it hasn't asked anybody since: it is no candidate, either. */
+  /** True if the server neither learned of the term from another server nor has sent a request since. */
   isSilent: boolean;
 }
 
-/** Follows how servers come to terms: by word from others, or as candidates, who ask for votes. */
+/** Tracks how servers enter terms: by learning of them from others, or as candidates that request votes. */
 class Comings {
   private readonly byTerm = new Map<number, Coming[]>();
   private readonly latest = new Map<NodeId, Coming>();
-  /** Servers that have shown nothing since they were restarted: a crash may have hidden how they came to their term. */
+  /** The servers that have reported no state since their restart. The crash may have hidden how they entered their term. */
   private readonly restarted = new Set<NodeId>();
-  /** Turns that a crash cut short: others may have learned of any term from them. */
+  /** The turns that a crash interrupted. Other servers may have learned of any term from them. */
   private readonly cut: Pick<Coming, "server" | "epoch">[] = [];
 
   constructor(private readonly before: HappenedBefore) {}
@@ -43,7 +43,7 @@ class Comings {
     if (coming !== undefined) coming.isSilent = false;
   }
 
-  /** A server shows that it is in a term. */
+  /** Records that a server reports a term. */
   see(server: NodeId, { term, epoch }: Standing): void {
     const isHidden = this.restarted.delete(server);
     if (isHidden) this.forgetAfter(server, term);
@@ -57,26 +57,27 @@ class Comings {
     this.latest.set(server, coming);
   }
 
-  /** A candidate may crash before it has saved its term and asked anybody. It is then free to vote in that term. */
+  /** A candidate may crash before it saves its term or sends a request. It may then vote in that term. */
   private forgetAfter(server: NodeId, savedTerm: number): void {
     for (const [term, comings] of this.byTerm)
       for (const coming of comings) if (term > savedTerm && coming.server === server) coming.isSilent = false;
   }
 
-  /** Whether this server can have voted in a term. */
+  /** Whether the server can have voted in the term. */
   canVote(server: NodeId, term: number): boolean {
     return !this.byTerm.get(term)?.some((each) => each.server === server && each.isSilent);
   }
 }
 
 /**
- * A leader has asked, and has heard from a majority, since it raised its term (Raft §5.2; Figure 2, Candidates). How it
- * asked, and how it was answered, is its own affair: by replies, by calls of their own, through others. A term that a
- * server shows again after a crash is the one in which it stood before.
+ * Checks that a leader has exchanged messages with a majority since it entered its term (Raft §5.2; Figure 2, Candidates). Any
+ * path counts: replies, separate RPCs, or messages through other servers. A term that a server reports again after a crash keeps
+ * its original start.
  *
- * A server comes to a term because it hears of it, or because it asks for votes. Where a majority does neither, say because
- * the clock tells the term, nobody was elected. But a correct server may raise its term now and then without a campaign, and
- * then vote in it. So this counts only if it is the rule in a run, and only at the end of a run in which nothing else is wrong.
+ * A server normally enters a term by learning of it or by requesting votes. If a majority does neither, for example because it
+ * derives the term from the clock, there was no election. But a correct server may occasionally raise its term without a
+ * campaign, and then vote in it. So this fails a run only at its end, and only if it holds for several terms and for most of the
+ * run's leaders.
  */
 export const electedByAMajority: Law = {
   name: "elected-by-a-majority",
@@ -85,10 +86,10 @@ export const electedByAMajority: Law = {
   kinds: ["boot", "send", "state", "crash", "end"],
   fold: ({ servers }, before, majority) => {
     const standings = new Map<NodeId, Standing>();
-    /** Epochs of turns that a crash cut short: the term that they ended in was never shown. */
+    /** The epochs of turns that a crash interrupted before they reported a term. */
     const cut = new Map<NodeId, number>();
     const comings = new Comings(before);
-    /** The terms that had a leader, by whether a majority had heard of the term or campaigned in it. */
+    /** The terms that had a leader, split by whether a majority had learned of the term or campaigned in it. */
     const elected = new Set<number>();
     const unelected = new Map<number, Finding>();
     return (event) => {

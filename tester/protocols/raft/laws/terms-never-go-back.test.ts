@@ -36,7 +36,7 @@ test("a term is lost with a crash that nobody had heard of: it need not have bee
 
 let calls = 100;
 
-/** A server answers another, and the answer arrives. */
+/** A server replies to a request, and the reply arrives. */
 function answers(server: number, reply: unknown): TimedHappening[] {
   const [call, to] = [++calls, (server + 1) % 3];
   return [

@@ -3,23 +3,26 @@ import { stepBack } from "../../../laws/terms-never-go-back";
 import type { NodeId } from "../../../engine/trace/event";
 import { ToldTerms } from "./told-terms";
 
-/** What a server has shown for so long while it spoke was saved by then, however it batches its saves, µs. */
+/** A server that keeps sending messages this long after it entered a term must have saved that term, even if it batches saves. */
 const SAVED_WITHIN_US = 1_000_000;
 
-/** One server's term, as getState showed it. */
+/** One server's term, as `getState` reported it. */
 interface Shown {
   term: number;
   sinceUs: number;
-  /** Highest term that outlives a crash: it was shown, and long after that the server still sent or answered. */
+  /**
+   * The highest term that must survive a crash, because the server was still sending messages long after it entered that term.
+   */
   lasting: number;
-  /** Highest term that it showed before a crash: it may be lost, unless somebody was told of it. */
+  /** The highest term before a crash. The server may lose it, unless it has sent it to another server. */
   lost: number;
 }
 
 /**
- * A server's term only grows (Raft §5.1). Across a crash too, as it is saved before the server answers (Figure 2); but
- * what was shown and not yet told to anyone may be lost with the crash. A server has told a term if an answer with it
- * has arrived, or if it has gone on speaking for long: an answer may have a form in which nobody can read terms.
+ * Checks that a server's term never decreases (Raft §5.1). That also holds across a crash, because the term is saved before the
+ * server replies (Figure 2). But a term that the server hasn't revealed may be lost. A term counts as revealed once a reply that
+ * carries it has arrived. It also counts if the server kept sending for a long time, because the tester can't read every reply
+ * format.
  */
 export const termsNeverGoBack: Law = {
   name: "terms-never-go-back",

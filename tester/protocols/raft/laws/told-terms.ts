@@ -1,7 +1,7 @@
-/** Which terms a server has told other servers: read from answers that arrived, whatever these look like. */
+/** Finds the terms that a server has revealed to other servers, from the replies that arrived, in any format. */
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 
-/** The terms that a field must have named before it counts as one: a constant is equal to the first term, too. */
+/** A field must match this many different terms to count as the term field. A constant could match a single term. */
 const TERMS_MIN = 2;
 
 interface Answer {
@@ -9,13 +9,13 @@ interface Answer {
   call: number;
   atUs: number;
   reply: string;
-  /** The term that its server showed after the turn in which it answered. */
+  /** The term that the server reported at the end of the turn in which it replied. */
   shown: number;
 }
 
 /**
- * Of the numbers in answers, a field tells a term if it has always been the one that its server showed, in every answer
- * to that method by anybody, and in more than one term. Nothing is parsed before somebody asks.
+ * Infers which numeric field of a reply is the term. It must equal the sender's term in every reply to that method, and in more
+ * than one term. Replies are parsed only on demand.
  */
 export class ToldTerms {
   private readonly methods: string[] = [];
@@ -33,11 +33,11 @@ export class ToldTerms {
       this.shown.set(event.server, event.term);
       for (const answer of this.ofTurn(event)) answer.shown = event.term;
     }
-    // What the rest of the turn would have shown is unknown: NaN is no number that an answer can have.
+    // The term at the end of the turn is unknown. NaN equals no number in a reply.
     if (event.kind === "crash" && event.cut > 0) for (const answer of this.ofTurn(event)) answer.shown = NaN;
   }
 
-  /** The highest term that a server has told another one in an answer that arrived; 0 for none. */
+  /** Returns the highest term that a server has sent in a reply that arrived, or 0. */
   highest(server: NodeId): number {
     const told = this.answers.map((answer) => ({ answer, numbers: this.numbersOf(answer) }));
     const terms = new Map<string, Set<number>>();
@@ -60,7 +60,7 @@ export class ToldTerms {
     this.answers.push({ server, call, atUs, reply, shown: this.shown.get(server) ?? NaN });
   }
 
-  /** What a server has answered in its present turn, or at least at this very instant. */
+  /** Returns the server's replies at this instant, which include those of its current turn. */
   private ofTurn({ server, atUs }: { server: NodeId; atUs: number }): Answer[] {
     let begin = this.answers.length;
     while (begin > 0 && this.answers[begin - 1].atUs === atUs) begin--;
@@ -72,7 +72,7 @@ export class ToldTerms {
   }
 }
 
-/** The numbers of a JSON value, each with its way from the root. */
+/** Returns each number in a JSON value, with its path. */
 function numbersIn(value: unknown, way: string): [string, number][] {
   if (typeof value === "number") return [[way, value]];
   if (typeof value !== "object" || value === null) return [];
