@@ -43,7 +43,7 @@ test("a write is answered by one server alone, which has applied it", () => {
     law: "answered-by-the-service",
     servers: [C0],
     what: `C0's put("x", "1") was answered, but no majority can have stored it.`,
-    expected: "at least 2 of 3 servers known to have heard of it",
+    expected: "at least 2 of 3 servers known to have received it",
     got: "S0",
   });
 });

@@ -49,7 +49,7 @@ function onAnswer(
     return found(`${words} returned, but no server had answered it.`, "an answer from a server");
   if (!isWrite(invoke) || value === "") return undefined;
   if (!majority.isMadeBy(reached)) {
-    const expected = `at least ${majority.size} of ${servers} servers known to have heard of it${majority.weightsNote}`;
+    const expected = `at least ${majority.size} of ${servers} servers known to have received it${majority.weightsNote}`;
     return found(`${words} was answered, but no majority can have stored it.`, expected);
   }
   if (before.hasApplied(clerk, clerk, epoch)) return undefined;

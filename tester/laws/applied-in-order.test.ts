@@ -70,7 +70,7 @@ describe("with snapshots", () => {
     expect(wordsOf(breach([...begun, applySnapshot(0, 1)]))).toEqual({
       law: "applied-in-order",
       servers: [0],
-      what: "S0 passes up a snapshot of entries that it has already applied, so the service would go back.",
+      what: "S0 delivers a snapshot of entries that it has already applied, which would roll the service back.",
       expected: "a snapshotIndex above 2",
       got: "snapshotIndex 1",
     });
@@ -99,7 +99,7 @@ describe("with snapshots", () => {
     expect(breach([...applied(6), applySnapshot(0, 6)], undefined, "kv")).toBeUndefined();
     expect(wordsOf(breach([...applied(6), applySnapshot(0, 7)], undefined, "kv"))).toMatchObject({
       law: "applied-in-order",
-      what: "S0 passes up a snapshot of the entries up to index 7, but no server has ever applied all of them.",
+      what: "S0 delivers a snapshot of the entries up to index 7, but no server has ever applied all of them.",
       expected: "an index of at most 6",
     });
   });

@@ -78,7 +78,7 @@ function onSnapshot(
   if (index > applied || snapshot === booted) return undefined;
   return {
     servers: [server],
-    what: `${name} passes up a snapshot of entries that it has already applied, so the service would go back.`,
+    what: `${name} delivers a snapshot of entries that it has already applied, which would roll the service back.`,
     expected: `a snapshotIndex above ${applied}`,
     got: `snapshotIndex ${index}`,
   };
@@ -94,7 +94,7 @@ function beyond(
   const what =
     kind === "apply"
       ? `${name} applies index ${index}, but no server has ever applied the entry before it.`
-      : `${name} passes up a snapshot of the entries up to index ${index}, but no server has ever applied all of them.`;
+      : `${name} delivers a snapshot of the entries up to index ${index}, but no server has ever applied all of them.`;
   return {
     servers: [server],
     what,

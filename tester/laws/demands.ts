@@ -41,14 +41,14 @@ export const DEMANDS: Readonly<Record<DemandName, DemandWords>> = {
     what: "A majority is up and connected, but a command isn't applied on every server that should have it.",
   },
   traffic: {
-    title: "As many messages as Raft needs, and no more",
+    title: "Servers send only as many messages as Raft needs",
     source: "Raft §5.2, §5.3",
     what: "The servers send too many messages, or too few.",
   },
   "index-of-start": {
     title: "start returns the index that the command will have",
     source: "Raft §5.3",
-    what: "The call of start returned an index that the command can't have.",
+    what: "The call to start() returned an index that the command can't have.",
   },
   "state-size": {
     title: "A snapshot makes the log shorter",
@@ -91,14 +91,14 @@ export const DEMANDS: Readonly<Record<DemandName, DemandWords>> = {
     what: "A majority that remembers the log has a primary, but a replica that restarted executes nothing new.",
   },
   own: {
-    title: "The scenario gets what it expects",
+    title: "The test's own check holds",
     source: "",
-    what: "A call of demands.that in the scenario found something else.",
+    what: "A check made with demands.that() failed.",
   },
   end: {
-    title: "A test comes to its end",
+    title: "The test finishes in time",
     source: "",
-    what: "This test didn't end within an hour of virtual time, because the program is slow at every step.",
+    what: "This test didn't finish within an hour of virtual time, because the program is slow at every step.",
   },
 };
 

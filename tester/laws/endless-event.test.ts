@@ -11,13 +11,13 @@ test("a loop without an end is named with its line", () => {
     servers: [1],
     what: "S1 is stuck in a loop at raft.ts:31: while (votes < 2)",
   });
-  expect(found?.often).toContain("a reply or a timer");
+  expect(found?.often).toContain("No reply or timer");
 });
 
 test("a loop that waits for the clock hears why that never ends", () => {
   const found = thrown({ how: "busy-wait", text: "while (Date.now() < end)", frames: ["at raft.ts:8:3"] });
   expect(found?.what).toBe("S1 is stuck in a loop at raft.ts:8: while (Date.now() < end)");
-  expect(found?.often).toContain("The clock stands still until the event is done");
+  expect(found?.often).toContain("The clock doesn't advance while your code runs");
 });
 
 test("a loop in Go hears of the lock, and of no thread, because a server has only one", () => {
@@ -28,5 +28,5 @@ test("a loop in Go hears of the lock, and of no thread, because a server has onl
 
 test("functions without a loop are named, too", () => {
   const found = thrown({ frames: ["at again (raft.ts:8:3)"] });
-  expect(found?.what).toBe("S1 is stuck in calls without an end: again at raft.ts:8 goes on and on.");
+  expect(found?.what).toBe("S1 is stuck in endless calls: again at raft.ts:8 keeps being called.");
 });

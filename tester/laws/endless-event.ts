@@ -5,9 +5,9 @@ import type { Law } from "./law";
 export const ENDLESS_EVENT = "endless-event";
 
 const BUSY_WAIT =
-  "a loop that waits for the clock. The clock stands still until the event is done: wait with `await sleep(…)`.";
+  "a loop that waits for the clock. The clock doesn't advance while your code runs, so wait with `await sleep(…)`.";
 const ENDLESS =
-  "the loop never changes its own condition. Nothing else can: a reply or a timer comes only after this event, " +
+  "the loop never changes its own condition. No reply or timer can arrive while it runs, " +
   "so a loop that waits needs `await sleep(…)`.";
 const WITH_THREADS =
   "a loop whose condition never changes, or one that holds the lock while it waits for other code to run.";
@@ -20,7 +20,7 @@ const IN_OTHER_LANGUAGE = /\.(?!m?[jt]s:)\w+:\d+\)$/;
  */
 export const endlessEvent: Law = {
   name: ENDLESS_EVENT,
-  title: "A server's event ends",
+  title: "Your code must not loop forever",
   source: "",
   often: ENDLESS,
   isSafety: false,
@@ -42,5 +42,5 @@ function loopOf({ text: loop, frames }: Thrown): string {
   const [, name, file, line] = /^at (?:async )?(?:(.*) \()?(.*?):(\d+)(?::\d+)?\)?$/.exec(frames[0] ?? "") ?? [];
   const at = file === undefined ? "" : ` at ${file}:${line}`;
   if (loop !== "") return `a loop${at}: ${loop}`;
-  return `calls without an end: ${name ?? "a function"}${at} goes on and on.`;
+  return `endless calls: ${name ?? "a function"}${at} keeps being called.`;
 }

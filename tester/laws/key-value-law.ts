@@ -27,7 +27,7 @@ export const keyValueLaw: Law = linearizabilityLaw({
     return {
       what: `No order of the operations on ${part} explains what ${gets === 1 ? "a get" : `${gets} gets`} saw.`,
       expected: "an order in which each operation takes effect between its call and its return",
-      got: `no order can continue with ${stuck.map(tell).join(" or ")}`,
+      got: `the longest valid order can't continue with ${stuck.map(tell).join(" or ")}`,
     };
   },
 });

@@ -52,7 +52,7 @@ test("what only the search sees is told by a few operations", () => {
       `0.600 s to 0.700 s      C3  get("k") → "ba"`,
     ],
   });
-  expect(violation.got).toBe(`no order can continue with C2's get("k") → "ab"`);
+  expect(violation.got).toBe(`the longest valid order can't continue with C2's get("k") → "ab"`);
 });
 
 test("a long listing keeps its end", () => {

@@ -4,7 +4,7 @@ test("a command that no one started", () => {
   expect(wordsOf(breach([start(0, '{"a":1}'), apply(1, 1, '{"a":2}')]))).toEqual({
     law: "only-started-commands",
     servers: [1],
-    what: "At index 1, S1 applies a command that nobody started.",
+    what: "At index 1, S1 applies a command that was never passed to start().",
     expected: "a command that was passed to start",
     got: '{"a":2}',
   });

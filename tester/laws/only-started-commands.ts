@@ -30,7 +30,7 @@ function foldWith(allowed: readonly JsonText[]): Law["fold"] {
       const { server, index } = event;
       return {
         servers: [server],
-        what: `At index ${index}, ${nameOf(server, servers)} applies a command that nobody started.`,
+        what: `At index ${index}, ${nameOf(server, servers)} applies a command that was never passed to start().`,
         expected: "a command that was passed to start",
         got: brief(event.command),
       };

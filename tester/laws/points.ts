@@ -25,7 +25,7 @@ export const POINTS = {
   "re-election": {
     source: "Raft §5.2",
     what: "No second leader was elected in this run.",
-    expected: "two servers that lead, one after the other",
+    expected: "two servers that become leader, one after the other",
     fold: () => {
       const leaders = new Set<NodeId>();
       return (event) => event.kind === "state" && event.isLeader && leaders.add(event.server).size > 1;
@@ -33,7 +33,7 @@ export const POINTS = {
   },
   agreement: {
     source: "Raft §5.3",
-    what: "The servers agreed on nothing in this run.",
+    what: "The servers didn't agree on any entry in this run.",
     expected: "an entry that a majority of the servers applies",
     fold: (majority) => {
       const agreed = new Agreements(majority);
@@ -70,7 +70,7 @@ export const POINTS = {
   compaction: {
     source: "Raft §7",
     what: "No server saved a snapshot and a shorter Raft state in this run.",
-    expected: "a server that saves a snapshot, and then or with it a shorter Raft state than before",
+    expected: "a server that saves a snapshot and a smaller Raft state than before",
     fold: foldOfCompaction,
   },
   service: {
@@ -84,7 +84,7 @@ export const POINTS = {
   },
   failover: {
     source: "Raft §8",
-    what: "Clients got answers in the term of only one leader in this run.",
+    what: "Clients got answers from only one leader's term in this run.",
     expected: "writes that are answered in the term of one leader, and then in the term of another",
     fold: () => {
       const writes = new Writes();

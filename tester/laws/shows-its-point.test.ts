@@ -43,7 +43,7 @@ test("a service shows besides that its servers agree on what clients write", () 
   ];
   const run = { shows: ["service"], role: "kv" } as const;
   expect(verdict(run, ...written, apply(0, 1, "1"), END)).toMatchObject({
-    what: "The servers agreed on nothing in this run.",
+    what: "The servers didn't agree on any entry in this run.",
   });
   expect(verdict(run, ...written, apply(0, 1, "1"), apply(1, 1, "1"), END)).toBeUndefined();
 });

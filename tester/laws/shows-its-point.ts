@@ -16,7 +16,7 @@ export function showsPoints(points: Readonly<Record<Point, PointWords>>): Law {
  */
 export const showsItsPoint: Law = {
   name: "shows-its-point",
-  title: "The run shows what the test is about",
+  title: "The tested behavior must occur",
   source: "",
   isSafety: false,
   kinds: ["boot", "state", "start", "started", "apply", "save", "invoke", "ok", "step", "end"],

@@ -6,14 +6,14 @@ test("a snapshot of another index", () => {
   expect(wordsOf(breach([...begun, applySnapshot(1, 2, "state at 1")]))).toEqual({
     law: "snapshots-cover-what-was-applied",
     servers: [1],
-    what: "S1 passes up a snapshot with the wrong index.",
+    what: "S1 delivers a snapshot with the wrong index.",
     expected: "snapshotIndex 1",
     got: "snapshotIndex 2",
   });
 });
 
 test("a snapshot that no service has made", () => {
-  const expected = { law: "snapshots-cover-what-was-applied", expected: "a text that was passed to snapshot" };
+  const expected = { law: "snapshots-cover-what-was-applied", expected: "a string that was passed to snapshot()" };
   expect(breach([...begun, applySnapshot(1, 2, "state of 2")])).toMatchObject({ ...expected, got: '"state of 2"' });
   expect(breach([...begun, save(1, "")])).toMatchObject({ ...expected, got: '""' });
 });

@@ -20,17 +20,18 @@ export const snapshotsCoverWhatWasApplied: Law = {
       if (!isTold) return undefined;
       const { server } = event;
       const index = indices.get(event.snapshot!);
-      const passesUp = event.kind === "applySnapshot";
-      if (index !== undefined && (!passesUp || event.index === index)) return undefined;
+      const isDelivered = event.kind === "applySnapshot";
+      if (index !== undefined && (!isDelivered || event.index === index)) return undefined;
       const name = nameOf(server, servers);
       return {
         servers: [server],
         what:
           index === undefined
-            ? `${name} ${passesUp ? "passes up" : "saves"} a snapshot that the service never made.`
-            : `${name} passes up a snapshot with the wrong index.`,
-        expected: index === undefined ? "a text that was passed to snapshot" : `snapshotIndex ${index}`,
-        got: passesUp && index !== undefined ? `snapshotIndex ${event.index}` : brief(JSON.stringify(event.snapshot)),
+            ? `${name} ${isDelivered ? "delivers" : "saves"} a snapshot that the service never made.`
+            : `${name} delivers a snapshot with the wrong index.`,
+        expected: index === undefined ? "a string that was passed to snapshot()" : `snapshotIndex ${index}`,
+        got:
+          isDelivered && index !== undefined ? `snapshotIndex ${event.index}` : brief(JSON.stringify(event.snapshot)),
       };
     };
   },

@@ -22,7 +22,7 @@ test("start says leader, getState doesn't", () => {
   expect(broken(state(0, 3, false), start(0, '"a"'), started(0, 1, 3))).toEqual({
     law,
     servers: [0],
-    what: "S0 says in start that it leads term 3, but getState says otherwise.",
+    what: "S0 reports from start() that it leads term 3, but getState disagrees.",
     expected: "isLeader: false (S0 follows in term 3)",
     got: "isLeader: true, index 1, term 3",
   });
@@ -64,7 +64,7 @@ describe("a leader applies another command than it took", () => {
   const expected = {
     law,
     servers: [0],
-    what: "S0 leads term 3, but at index 5 it applied a different command than it took there.",
+    what: "S0 leads term 3, but at index 5 it applied a different command than start() accepted.",
     expected: '"a"',
     got: '"b"',
   };

@@ -94,7 +94,7 @@ function onStarted(known: Known, event: EventOf<"started">, command: string, ser
   if (!leads(known, term)) {
     return {
       servers: [server],
-      what: `${name} says in start that it leads term ${term}, but getState says otherwise.`,
+      what: `${name} reports from start() that it leads term ${term}, but getState disagrees.`,
       expected: known.isLeader ? `term ${known.term}` : `isLeader: false (${name} follows in term ${known.term})`,
       got: `isLeader: true, index ${index}, term ${term}`,
     };
@@ -131,7 +131,7 @@ function onApply(known: Known, event: EventOf<"apply">, servers: number): Findin
   const name = nameOf(server, servers);
   return {
     servers: [server],
-    what: `${name} leads term ${known.term}, but at index ${index} it applied a different command than it took there.`,
+    what: `${name} leads term ${known.term}, but at index ${index} it applied a different command than start() accepted.`,
     expected: brief(promised),
     got: brief(got),
   };

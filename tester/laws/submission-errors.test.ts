@@ -9,7 +9,7 @@ function reads(field: string): TimedHappening {
 }
 
 test.each([
-  ["a reply that never came", [NO_REPLY, reads("term")], /^the reply is undefined because none came/],
+  ["a reply that never came", [NO_REPLY, reads("term")], /^the reply is undefined because the call failed/],
   ["an entry that the log lacks", [reads("term")], /^the log has no entry at that position/],
   ["anything else", [reads("length")], /^$/],
 ])("an error because of %s", (_, trace, often) => {

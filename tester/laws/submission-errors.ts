@@ -37,9 +37,9 @@ const OF_NOTHING = /^TypeError: Cannot read properties of undefined \(reading '(
 function oftenOf(text: string, isUnanswered: boolean): string {
   const [, field] = OF_NOTHING.exec(text) ?? [];
   if (field !== undefined && isUnanswered)
-    return "the reply is undefined because none came. Check for that before you use it.";
+    return "the reply is undefined because the call failed. Check for that before you use it.";
   if (field === "term" || field === "command") return "the log has no entry at that position.";
-  if (text.startsWith("RangeError: Maximum call stack")) return "a function calls itself without end.";
+  if (text.startsWith("RangeError: Maximum call stack")) return "a function calls itself endlessly.";
   return "";
 }
 

@@ -90,7 +90,7 @@ test("a group owes the protocol's laws by itself, and a breach has the names of 
   const { outcome } = await play(async ({ clients }) => (await clients.clerk()).ask("who", "S5"));
   expect(outcome.violation).toMatchObject({
     servers: [5],
-    what: "In group B: S5 leads term 1, but nobody has elected it.",
+    what: "In group B: S5 leads term 1, but no majority has elected it.",
   });
   expect(outcome.violation?.expected).toContain("1 of the 2 other servers");
 });

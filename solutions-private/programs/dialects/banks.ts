@@ -12,7 +12,7 @@ type Wrong = Pick<Mutant, "name" | "lab" | "sin" | "rule"> & { changes: readonly
 
 /** @param adapted the changes that make the reference right in this dialect */
 function bank(protocol: string, way: string, adapted: readonly Change[], wrong: readonly Wrong[]): DialectBank {
-  const source = "a rule of this course";
+  const source = "specific to this course";
   return {
     mutants: wrong.map((each) => ({ ...each, protocol, source })),
     variants: [{ name: `${protocol}-reference`, protocol, way, changes: adapted }],
@@ -52,7 +52,7 @@ const byThrees = bank(
 
 const ownTerms = bank(
   "raft-own-terms",
-  "A candidate goes on to the next term that is its own.",
+  "A candidate moves to the next term that belongs to it.",
   [
     {
       find: ELECTION,

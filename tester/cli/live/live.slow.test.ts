@@ -101,7 +101,7 @@ longTests(() => {
     const { stdout, code } = await tested(wrong);
     const [simulated, real] = stdout.split("On real processes:");
     // A law that no busy machine can break: a demand that isn't met in time would be forgiven there.
-    for (const said of [simulated, real]) expect(said).toContain("leads term 0, but nobody has elected it");
+    for (const said of [simulated, real]) expect(said).toContain("leads term 0, but no majority has elected it");
     expect(real).toMatch(/Replay: +npx raftlab replay \S+2a-initial-election-1\.jsonl/);
     expect(code).toBe(1);
     expect(await untilNone()).toEqual([]);

@@ -196,7 +196,7 @@ longTest("100,000 operations on one key, one of them wrong, get a verdict", () =
   lines[last] = lines[last].replace(/:value .*/, ':value "never written"}');
   const { status, stdout } = judgedWithin(320, file(lines));
   expect(status).toBe(1);
-  expect(stdout).toContain('saw a text that nobody wrote to 0: "never written"');
+  expect(stdout).toContain('saw a value that nobody wrote to 0: "never written"');
   expect(stdout).toMatch(/\nThe longest order that fits has 99,?\d\d\d of the 100000 operations on key 0\./);
 });
 

@@ -41,7 +41,7 @@ test("a get needn't show what was put over, and may show a put that was under wa
   const [a, b, get] = [asked(0, "put", "a", 0, 1), asked(2, "put", "b", 2, 3), asked(1, "get", "", 4, 6)];
   expect(found(a, b, get)).toMatchObject({ operations: [b, get], expected: `an answer with "b"` });
   expect(found(a, b, get, asked(0, "put", "c", 5, 7))?.expected).toBe(
-    `an answer with "b", or with what was put after it`,
+    `an answer with "b", or with the value of a later put`,
   );
 });
 
@@ -83,7 +83,7 @@ test("a duplicated append", () => {
 
 test("what nobody wrote, or not yet", () => {
   expect(found(asked(0, "append", "a", 0, 1), asked(1, "get", "ax", 2, 3))?.what).toBe(
-    `C1's get at 2.000 s saw a text that nobody wrote to "k": "x".`,
+    `C1's get at 2.000 s saw a value that nobody wrote to "k": "x".`,
   );
   expect(found(asked(1, "get", "a", 2, 3), asked(0, "append", "a", 4, 5))?.what).toBe(
     `C1's get at 2.000 s saw "a" before C0 began to write it at 4.000 s.`,

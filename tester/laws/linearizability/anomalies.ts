@@ -90,8 +90,8 @@ class Teller {
   }
 
   unwritten(get: KeyValueOperation, rest: string): Anomaly {
-    const what = `${this.get(get)} saw a text that nobody wrote to ${get.input.key}: ${brief(rest)}.`;
-    return this.anomaly("unwritten value", get, [get], what, "only texts that were put or appended");
+    const what = `${this.get(get)} saw a value that nobody wrote to ${get.input.key}: ${brief(rest)}.`;
+    return this.anomaly("unwritten value", get, [get], what, "only values that were put or appended");
   }
 
   private anomaly(
@@ -119,7 +119,7 @@ class Teller {
 }
 
 function withIt(write: KeyValueOperation, mayBeHidden: boolean): string {
-  return `an answer with ${quoted(write)}${mayBeHidden ? ", or with what was put after it" : ""}`;
+  return `an answer with ${quoted(write)}${mayBeHidden ? ", or with the value of a later put" : ""}`;
 }
 
 function quoted({ input }: KeyValueOperation): string {

@@ -54,7 +54,7 @@ export const lawWords: WordsOfLaws = {
   },
   agreement: { source: `${SIMPLE} §2.3, §3` },
   traffic: {
-    title: "As many messages as the protocol needs, and no more",
+    title: "Servers send only as many messages as the protocol needs",
     source: `${SIMPLE} §3`,
   },
   "index-of-start": { source: `${SIMPLE} §3` },

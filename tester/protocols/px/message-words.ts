@@ -17,7 +17,7 @@ export const messageWords: MessageWords = {
           ? `${who}, with ballot ${request.ballot}, sends ${whom} a heartbeat`
           : `${who}, with ballot ${request.ballot}, proposes ${slotsOf(request.proposals)} to ${whom}`;
       case "decide":
-        return `${who}, with ballot ${request.ballot}, tells ${whom} decisions`;
+        return `${who}, with ballot ${request.ballot}, sends ${whom} its decisions`;
       default:
         return undefined;
     }

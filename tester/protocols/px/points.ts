@@ -8,27 +8,32 @@ const words = (point: Point, source: string, what?: string, expected?: string): 
 };
 
 export const points: Readonly<Record<Point, PointWords>> = {
-  election: words("election", `${SIMPLE} §2.4`, "Nobody led here.", "a server that leads with a ballot of its own"),
-  "re-election": words("re-election", `${SIMPLE} §3`, "Nobody took over the lead here."),
+  election: words(
+    "election",
+    `${SIMPLE} §2.4`,
+    "No server became leader in this run.",
+    "a server that leads with a ballot of its own",
+  ),
+  "re-election": words("re-election", `${SIMPLE} §3`, "No second server became leader in this run."),
   agreement: words(
     "agreement",
     `${SIMPLE} §3`,
-    "Nothing was decided here.",
+    "No command was decided in this run.",
     "a command that a majority of the servers applies",
   ),
   succession: words(
     "succession",
     `${SIMPLE} §3`,
-    "Only commands of a single ballot were decided here.",
+    "All decided commands came from a single ballot in this run.",
     "commands of two leaders' ballots, each applied by a majority of the servers",
   ),
   recovery: words("recovery", `${SIMPLE} §2.5`),
-  compaction: words("compaction", "Paxos Made Moderately Complex §4.2", "No slot was forgotten here."),
+  compaction: words("compaction", "Paxos Made Moderately Complex §4.2", "No server discarded old slots in this run."),
   service: words("service", `${SIMPLE} §3`),
   failover: words(
     "failover",
     `${SIMPLE} §3`,
-    "Clients were served with a single ballot here.",
+    "Clients got answers under only one ballot in this run.",
     "writes that are answered with one leader's ballot, and then with another's",
   ),
 };

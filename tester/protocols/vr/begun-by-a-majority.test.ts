@@ -18,7 +18,7 @@ test("view 0 begins by itself, a later one doesn't", () => {
     law: "begun-by-a-majority",
     servers: [1],
     what: "S1 is primary of view 1, but too few others have joined that view.",
-    expected: "word from at least 1 of the 2 other replicas in view 1",
+    expected: "messages from at least 1 of the 2 other replicas in view 1",
     got: "none",
   });
 });

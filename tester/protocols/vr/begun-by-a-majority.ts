@@ -39,8 +39,8 @@ export const begunByAMajority: Law = {
       return {
         servers: [server],
         what: `${name} is primary of view ${view}, but too few others have joined that view.`,
-        expected: `word from at least ${majority.size - 1} of the ${counted(servers - 1, "other replica")} in view ${view}${majority.weightsNote}`,
-        got: heard.size === 0 ? "none" : `word from ${[...heard].map((id) => nameOf(id, servers)).join(", ")}`,
+        expected: `messages from at least ${majority.size - 1} of the ${counted(servers - 1, "other replica")} in view ${view}${majority.weightsNote}`,
+        got: heard.size === 0 ? "none" : `messages from ${[...heard].map((id) => nameOf(id, servers)).join(", ")}`,
       };
     };
   },

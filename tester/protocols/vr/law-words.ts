@@ -38,7 +38,7 @@ export const lawWords: WordsOfLaws = {
   "no-commit-without-majority": { source: "VR §4.1 step 5" },
   agreement: { source: "VR §4.1, §5.2" },
   traffic: {
-    title: "As many messages as the protocol needs, and no more",
+    title: "Servers send only as many messages as the protocol needs",
     source: "VR §4.1",
   },
   "index-of-start": { source: "VR §4.1 step 3" },

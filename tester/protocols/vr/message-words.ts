@@ -21,7 +21,7 @@ export const messageWords: MessageWords = {
       case "startView":
         return `${who} tells ${whom} that view ${view} has begun`;
       case "recovery":
-        return `${who} recovers, and asks ${whom} for the log`;
+        return `${who} is recovering, and asks ${whom} for the log`;
       default:
         return undefined;
     }

@@ -2,11 +2,16 @@
 import { POINTS, type Point, type PointWords } from "../../laws/points";
 
 export const points: Readonly<Record<Point, PointWords>> = {
-  election: { ...POINTS.election, source: "VR §4", what: "Nobody was primary here.", expected: "a primary" },
+  election: {
+    ...POINTS.election,
+    source: "VR §4",
+    what: "No replica became primary in this run.",
+    expected: "a primary",
+  },
   "re-election": {
     ...POINTS["re-election"],
     source: "VR §4.2",
-    what: "There was no view change here.",
+    what: "There was no view change in this run.",
     expected: "two replicas that are primary, one after the other",
   },
   agreement: {
@@ -17,7 +22,7 @@ export const points: Readonly<Record<Point, PointWords>> = {
   succession: {
     ...POINTS.succession,
     source: "VR §4.2",
-    what: "Only operations of a single view were agreed on here.",
+    what: "The replicas agreed only on operations from a single view in this run.",
     expected: "operations of two views, each executed by a majority of the replicas",
   },
   recovery: {
@@ -28,7 +33,7 @@ export const points: Readonly<Record<Point, PointWords>> = {
   // The log isn't on disk, so a checkpoint doesn't shrink the saved state.
   compaction: {
     source: "VR §5.1",
-    what: "No checkpoint was kept here.",
+    what: "No replica saved a checkpoint in this run.",
     expected: "a replica that saves the service's snapshot",
     fold: () => (event) => event.kind === "save" && event.snapshot !== undefined,
   },
@@ -36,7 +41,7 @@ export const points: Readonly<Record<Point, PointWords>> = {
   failover: {
     ...POINTS.failover,
     source: "VR §4.2",
-    what: "Clients were served in a single view here.",
+    what: "Clients got answers in only one view in this run.",
     expected: "writes that are answered in one view, and then in another",
   },
 };

@@ -87,7 +87,7 @@ export function runawayOutcome(
   outcome.stats.virtualUs = sighting?.atUs ?? 0;
   outcome.violation = {
     law: excess === "cpu" ? ENDLESS_EVENT : "budget",
-    title: "A server's event ends, within its means",
+    title: "Your code must not loop forever, within its means",
     source: "",
     n: 0,
     atUs: sighting?.atUs ?? 0,

@@ -12,7 +12,7 @@ const STEP = 3;
 const termsGrowByThree: Law = {
   name: "terms-grow-by-three",
   title: "Terms grow by three",
-  source: "a rule of this course",
+  source: "specific to this course",
   often: "a candidate adds 1 to its term, as in the paper.",
   kinds: ["state", "crash"],
   fold: ({ servers }) => {
@@ -30,7 +30,7 @@ const termsGrowByThree: Law = {
       return {
         servers: [server],
         what: `${nameOf(server, servers)} is in term ${term}, but in this course terms grow by three.`,
-        expected: term > next ? `term ${next}, because nobody has had a higher one than ${highest}` : "a multiple of 3",
+        expected: term > next ? `term ${next}, because the highest term so far is ${highest}` : "a multiple of 3",
         got: `term ${term}`,
       };
     };

@@ -44,7 +44,7 @@ interface Changed {
 
 export function dialect({ laws, explanation, after, handout = [], without = [], ...own }: Changed): Dialect {
   const [{ name: changed, title }] = laws;
-  const stated = `${after.find}\n- **${title}.** This is a rule of your course, and not of the paper. ${explanation}`;
+  const stated = `${after.find}\n- **${title}.** Your course requires this, and the paper doesn't. ${explanation}`;
   return {
     ...raft,
     ...own,

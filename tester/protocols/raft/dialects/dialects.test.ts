@@ -48,7 +48,7 @@ describe("terms grow by three", () => {
 
   test("a term is left out", () => {
     expect(breach(byThrees, state(1, 3, false), state(2, 9, false))).toMatchObject({
-      expected: "term 6, because nobody has had a higher one than 3",
+      expected: "term 6, because the highest term so far is 3",
     });
   });
 

@@ -45,7 +45,7 @@ class FirstCommands {
 const termsBeginWithANoOp: Law = {
   name: "terms-begin-with-a-no-op",
   title: "A leader begins its term with a no-op",
-  source: "a rule of this course",
+  source: "specific to this course",
   often: "a new leader waits for the first command, as in the paper.",
   kinds: ["boot", "start", "started", "apply", "applySnapshot"],
   fold: ({ servers }) => {
@@ -105,7 +105,7 @@ export const noOps = dialect({
       file: "labs/3a/README.md",
       find: "- **It takes no snapshots** while `maxRaftState` is −1.",
       replace: `- **It takes no snapshots** while \`maxRaftState\` is −1.
-- **It ignores no-ops.** In your course, Raft also passes up entries with the command \`null\`.`,
+- **It ignores no-ops.** In your course, Raft also delivers entries with the command \`null\`.`,
     },
   ],
 });

@@ -7,7 +7,7 @@ import { dialect } from "./dialect";
 const termsHaveOwners: Law = {
   name: "terms-have-owners",
   title: "A server leads only its own terms",
-  source: "a rule of this course",
+  source: "specific to this course",
   often: "a candidate adds 1 to its term, as in the paper.",
   kinds: ["state"],
   fold: ({ servers }) => {
@@ -29,7 +29,7 @@ export const ownTerms = dialect({
   name: "raft-own-terms",
   laws: [termsHaveOwners],
   explanation:
-    "In a cluster of `n` servers, term `t` belongs to server `t % n`. A candidate goes on to the next term that is its own. " +
+    "In a cluster of `n` servers, term `t` belongs to server `t % n`. A candidate moves to the next term that belongs to it. " +
     "With three servers, the terms of server 1 are 1, 4, 7, and so on.",
   after: { file: "labs/2a/README.md", find: "- **A server's term never goes back.**" },
 });

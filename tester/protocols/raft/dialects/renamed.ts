@@ -19,9 +19,9 @@ function hasTerm(json: JsonText): boolean {
 /** Checks that messages don't use the paper's names. RPCs that aren't in the paper may have any name. */
 const messagesHaveTheirNames: Law = {
   name: "messages-have-their-names",
-  title: "Messages have the names of this course",
-  source: "a rule of this course",
-  often: "the messages have the names of the paper.",
+  title: "Messages use this course's names",
+  source: "specific to this course",
+  often: "the messages use the paper's names.",
   kinds: ["send", "answer"],
   fold: ({ servers }) => {
     const found = (server: NodeId, does: string, got: string, expected: string) => ({

@@ -7,7 +7,7 @@ import { dialect } from "./dialect";
 const server0BreaksTies: Law = {
   name: "server-0-breaks-ties",
   title: "Server 0 breaks ties",
-  source: "a rule of this course",
+  source: "specific to this course",
   often: "half of the servers are never a majority, as in the paper.",
   kinds: ["unmet"],
   fold: () => (event) => {
@@ -16,7 +16,7 @@ const server0BreaksTies: Law = {
     const what =
       event.demand === "leader"
         ? `Half of the cluster, with S0, elects no leader, but in this course it is a majority.`
-        : `Half of the cluster, with S0, agrees on nothing, but in this course it is a majority.`;
+        : `Half of the cluster, with S0, commits nothing, but in this course it is a majority.`;
     return { servers, what, expected, got };
   },
 };

@@ -17,7 +17,7 @@ const breach = (...told: TimedHappening[]): object | undefined => wordsOf(breach
 const NOBODY = {
   law: "elected-by-a-majority",
   servers: [1],
-  what: "S1 leads term 4, but nobody has elected it.",
+  what: "S1 leads term 4, but no majority has elected it.",
   expected: "answers from at least 1 of the 2 other servers since S1 entered term 4",
   got: "answers from none",
 };
@@ -69,7 +69,7 @@ test("a term that it shows again after a crash is the one in which it stood", ()
 test("a term later it has to be elected anew", () => {
   const first = [fire(1), state(1, 4, false), ...heard(1, 2), state(1, 4, true)];
   expect(breach(...first, fire(1), state(1, 5, true))).toMatchObject({
-    what: "S1 leads term 5, but nobody has elected it.",
+    what: "S1 leads term 5, but no majority has elected it.",
   });
 });
 
@@ -92,8 +92,8 @@ describe("at the end of a run", () => {
     expect(breach(...byVote(3), ...byClock(4), ...byClock(5), END)).toEqual({
       law: "elected-by-a-majority",
       servers: [1],
-      what: "S1 led term 4, but the others had come to that term by themselves, and asked nobody for votes.",
-      expected: "at least 1 of the 2 other servers that learned of term 4, or stood for election in it",
+      what: "S1 led term 4, but the other servers had entered that term on their own, without requesting votes.",
+      expected: "at least 1 of the 2 other servers that learned of term 4, or campaigned in it",
       got: "fewer",
     });
   });

@@ -125,8 +125,8 @@ function clockwork({ server, term }: EventOf<"state">, majority: Majority, serve
   const name = nameOf(server, servers);
   return {
     servers: [server],
-    what: `${name} led term ${term}, but the others had come to that term by themselves, and asked nobody for votes.`,
-    expected: `at least ${majority.size - 1} of the ${counted(servers - 1, "other server")} that learned of term ${term}, or stood for election in it${majority.weightsNote}`,
+    what: `${name} led term ${term}, but the other servers had entered that term on their own, without requesting votes.`,
+    expected: `at least ${majority.size - 1} of the ${counted(servers - 1, "other server")} that learned of term ${term}, or campaigned in it${majority.weightsNote}`,
     got: "fewer",
   };
 }
@@ -141,7 +141,7 @@ function lonely(
   const others = voters.length === 0 ? "none" : voters.map((id) => nameOf(id, servers)).join(", ");
   return {
     servers: [server],
-    what: `${name} leads term ${term}, but nobody has elected it.`,
+    what: `${name} leads term ${term}, but no majority has elected it.`,
     expected: `answers from at least ${majority.size - 1} of the ${counted(servers - 1, "other server")} since ${name} entered term ${term}${majority.weightsNote}`,
     got: `answers from ${others}`,
   };
