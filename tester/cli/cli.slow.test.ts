@@ -130,7 +130,7 @@ test("interrupted, it says what is done so far, and ends", async () => {
     "--all",
   ];
   const { code, stdout } = await raftlab(args, { when: "FAILED" });
-  expect(stdout).toMatch(/\n(Given up|Not run)\n +2a\/lone-server/);
+  expect(stdout).toMatch(/\n(Stopped early|Not run)\n +2a\/lone-server/);
   expect(stdout).toMatch(/\nLab 2A: 0 of \d+ points\n\d+ runs? of 2 tests in \d+\.\d s, stopped early\n/);
   expect(code).toBe(1);
 });

@@ -58,7 +58,7 @@ const AT_2A = `const later = () => raftlab.todo("2b", "start");`;
 test("it lists the outermost blocks that never ran, but no assertion and no function that another lab part may call", async () => {
   expect((await after(AT_2A, { labs: ["2a"] })).told!.split("\n")).toEqual([
     "The tests ran 4 of your 9 branches: see lcov.info.",
-    "This code never ran, so it is untested, needless, or for another lab part:",
+    "This code never ran, so it is untested, unnecessary, or for another lab part:",
     "  raft.ts:14  if (a === 1) {",
   ]);
 });
@@ -72,14 +72,14 @@ test("it leaves out the lines and the files that the starter gave", async () => 
 
 test("it lists nothing while a later lab part is written and has not run", async () => {
   expect((await after("", { labs: ["2a"] })).told).toBe(
-    "The tests ran 4 of your 9 branches: see lcov.info. Lab 2D runs more.",
+    "The tests ran 4 of your 9 branches: see lcov.info. Lab 2D's tests run more.",
   );
 });
 
 test("commands add up, and unused functions show when all lab parts have run", async () => {
   const { told } = await after("", { labs: ["2a", "2b"], unrun: ["function 21"] }, { labs: ["2c", "2d"] });
   expect(told!.split("\n").slice(1)).toEqual([
-    "This code never ran, so it is untested or needless:",
+    "This code never ran, so it is untested or unnecessary:",
     "  raft.ts:21  unused() {",
   ]);
 });

@@ -54,7 +54,7 @@ What to build:      labs/2a/README.md
 test("an untouched starter is told what to do first, once", () => {
   expect(printed(suiteWith([gap("initial election"), gap("re-election")]))).toBe(
     `${GAP}
-Other tests: 1 not started. ALL=1 or --all shows all.
+Other tests: 1 not started. See all with ALL=1 or --all.
 Lab 2A: 0 of 100 points
 `,
   );
@@ -63,7 +63,7 @@ Lab 2A: 0 of 100 points
 test("a lab part that isn't begun says so first, whatever else fails", () => {
   expect(printed(suiteWith([gap("basic"), FAILED_RESULT, PASSED_RESULT]))).toBe(
     `${GAP}
-Other tests: 1 failed, 1 passed. ALL=1 or --all shows all.
+Other tests: 1 failed, 1 passed. See all with ALL=1 or --all.
 Lab 2A: 20 of 100 points
 `,
   );
@@ -84,7 +84,7 @@ test("the most basic failure is shown with one command, and one line counts all 
     expected  one leader in term 3
     got       S0 and S2
 
-  Before it:
+  Last events:
     0.911 s  S0 becomes leader of term 3
     1.190 s  S1 votes for S2 in term 3
 
@@ -95,7 +95,7 @@ test("the most basic failure is shown with one command, and one line counts all 
 
   Replay:    npx raftlab replay 2a/long/7
 
-Other tests: 1 failed, 2 passed. ALL=1 or --all shows all.
+Other tests: 1 failed, 2 passed. See all with ALL=1 or --all.
 Lab 2A: 40 of 100 points
 `);
 });

@@ -107,12 +107,12 @@ function stormOf({ storm, stats, violation }: RunOutcome): Failure["storm"] {
   const { server, second, timers, calls, frames } = storm;
   const counts = [
     ...(timers > 0 ? [line`set ${counted(timers, "timer")}`] : []),
-    ...(calls > 0 ? [line`sent ${counted(calls, "call")}`] : []),
+    ...(calls > 0 ? [line`sent ${counted(calls, "request")}`] : []),
   ];
   const done = joined(counts, " and ");
   const when = secondsOf(second * 1_000_000);
   return {
-    what: line`${nameOf(server, stats.servers)} ${done} in the second from ${when} on, though no command came.`,
+    what: line`${nameOf(server, stats.servers)} ${done} in the second after ${when}, although no command arrived.`,
     frames: frames.map(shown),
   };
 }

@@ -25,7 +25,7 @@ export interface Broken extends Rule {
   /** Number and virtual instant of the event. */
   n: number;
   atUs: number;
-  /** One sentence, with the message or the state that shows it: `S2, having voted for S1 in term 3, votes for S0`. */
+  /** One sentence, with the message or the state that shows it: `S2 voted for S1 in term 3, but now votes for S0 in the same term`. */
   what: string;
   /** It fits how the run ended; what a server did wrong wasn't seen for certain. */
   isHint?: true | undefined;

@@ -58,6 +58,6 @@ function diagnoseSafely(...[events, violation]: Parameters<typeof explainRun>): 
   try {
     return explainRun(events, violation);
   } catch (error) {
-    return { broken: [], story: [], waiting: [], hidden: [`raftlab can't read this run: ${String(error)}`] };
+    return { broken: [], story: [], waiting: [], hidden: [`raftlab can't analyze this run: ${String(error)}`] };
   }
 }

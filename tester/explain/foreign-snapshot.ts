@@ -25,7 +25,7 @@ export function sentForeignSnapshot(run: RunView, { law, n }: Violation): SentTe
   const boot = own.findLast((event) => event.kind === "boot" && event.n > saved.n);
   const [sender, receiver] = [message.server, message.to].map((id) => nameOf(id, run.servers));
   const restarted = boot === undefined ? "" : `, which restarted at ${secondsOf(boot.atUs)},`;
-  const what = `${sender}${restarted} sends ${receiver} ${brief(JSON.stringify(text))}, and not the snapshot that it has on its disk`;
+  const what = `${sender}${restarted} sends ${receiver} ${brief(JSON.stringify(text))} instead of the snapshot on its disk`;
   const at = { n: message.n, atUs: message.atUs, earlier: (boot ?? saved).n };
   return { ...at, servers: [message.server], what, isHint: true };
 }

@@ -12,7 +12,7 @@ const OF_PROGRAMS: { readonly [name: string]: LawWords } = {
   "same-run-same-events": {
     title: "The same run always has the same result",
     source: "",
-    often: "code that measures how deep it can recurse, or that goes on after a stack overflow.",
+    often: "code that measures how deep it can recurse, or that continues after a stack overflow.",
   },
 };
 

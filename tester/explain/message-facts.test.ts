@@ -13,7 +13,7 @@ test("a stall counts the last requests, and quotes an answer to the most frequen
   for (const to of [1, 2]) stage.answer(stage.call(0, to, "Replica.prepare", { view: 0 }), { view: 1 });
   expect(factsOf(stage, "agreement")).toEqual([
     "In the last 2 s, the servers sent 2 prepare, 1 commit.",
-    'S2 answered prepare {"view":0} with {"view":1}.',
+    'S2 replied to prepare {"view":0} with {"view":1}.',
   ]);
 });
 
@@ -23,6 +23,6 @@ test("a needless change of leader says when its server last heard the old one", 
   stage.call(0, 1, "Replica.commit", {});
   stage.state(1, 2, "leader");
   expect(factsOf(stage, "calm")).toEqual([
-    expect.stringMatching(/^S1 stopped following S0 at .* last heard from it at /),
+    expect.stringMatching(/^S1 stopped following S0 at .* last heard from S0 at /),
   ]);
 });

@@ -32,7 +32,10 @@ function recentCalls({ calls, servers }: RunView, { atUs }: Violation): Fact[] {
   const request = `${methodName(send.method)} ${brief(send.args, 60)}`;
   return [
     ...facts,
-    { kind: "last-answer", text: `${nameOf(send.to, servers)} answered ${request} with ${brief(answer!.reply, 40)}.` },
+    {
+      kind: "last-answer",
+      text: `${nameOf(send.to, servers)} replied to ${request} with ${brief(answer!.reply, 40)}.`,
+    },
   ];
 }
 
@@ -48,7 +51,7 @@ function lastHeard({ events, servers }: RunView): Fact[] {
   const [who, whom] = [left.server, leader.server].map((id) => nameOf(id, servers));
   const last =
     heard.length === 0
-      ? "It had got no request from it."
-      : `It had last heard from it at ${secondsOf(heard.at(-1)!.atUs)}.`;
+      ? `It had received no request from ${whom}.`
+      : `It had last heard from ${whom} at ${secondsOf(heard.at(-1)!.atUs)}.`;
   return [{ kind: "last-heard", text: `${who} stopped following ${whom} at ${secondsOf(left.atUs)}. ${last}` }];
 }

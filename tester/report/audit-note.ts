@@ -7,7 +7,7 @@ import { nameOf, secondsOf } from "../engine/trace/event";
 import { CONTINUATIONS } from "../run/continuation/continuations";
 import type { RunOutcome } from "../run/outcome";
 
-const LOSS_OF_A_GROUP = "cut the power of one group and restarted a bare majority first";
+const LOSS_OF_A_GROUP = "cut power to one group and restarted a bare majority first";
 
 /** Returns undefined for a run that isn't an audit, or that failed before its audit began. */
 export function auditNote({ lab, scenario, edits, auditedAtUs, stats }: RunOutcome): Shown | undefined {
@@ -22,16 +22,16 @@ export function auditNote({ lab, scenario, edits, auditedAtUs, stats }: RunOutco
       ...audit.names.map((name) => (hasGroups && name === "loss" ? LOSS_OF_A_GROUP : CONTINUATIONS[name].deed)),
       ...(powerCut ? ["cut the power"] : []),
     ];
-    return line`This run is an audit. At ${secondsOf(auditedAtUs)} the tester left the test's story. It ${shown(deeds.join(". Then it "))}.`;
+    return line`This run is an audit. At ${secondsOf(auditedAtUs)} the tester stopped following the test's script. It ${shown(deeds.join(". Then it "))}.`;
   }
   const who = listed(audit.members.map((id) => nameOf(id, stats.servers)));
   const deed = deedOf(edited, who, hasGroups);
-  return line`This run is an audit. At ${secondsOf(auditedAtUs)} the tester left the test's story${deed}. What was promised before must still hold.`;
+  return line`This run is an audit. At ${secondsOf(auditedAtUs)} the tester stopped following the test's script. It ${deed}. All laws must still hold.`;
 }
 
 function deedOf(edited: Edits, who: Shown, hasGroups: boolean): Shown {
-  if (hasGroups) return line`, cut the power of one group, and restarted ${who}`;
-  if (!edited.last("isolation")) return line`, cut the power of all servers, and restarted ${who} first`;
-  if (!edited.last("powerCut")) return line` and let only ${who} go on`;
-  return line`, let only ${who} go on, and later cut the power of all servers`;
+  if (hasGroups) return line`cut power to one group and restarted ${who}`;
+  if (!edited.last("isolation")) return line`cut power to all servers and restarted ${who} first`;
+  if (!edited.last("powerCut")) return line`let only ${who} continue`;
+  return line`let only ${who} continue, and later cut power to all servers`;
 }

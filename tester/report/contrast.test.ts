@@ -13,7 +13,7 @@ test("the run that passes, what it lacks, and where the two part", () => {
   expect(contrastLines(CONTRAST, "starter")).toEqual([
     "  Passes:    npx raftlab replay 2a/x/7+f3",
     '             the same run without "disconnect S1"',
-    `             1.204 s  ${WHAT} no here, and yes there`,
+    `             1.204 s  ${WHAT} no in the failing run,\n             but yes in the passing run`,
   ]);
   expect(contrastLines({ token: "2a/x/8" }, "starter")).toEqual(["  Passes:    npx raftlab replay 2a/x/8"]);
 });
@@ -21,6 +21,8 @@ test("the run that passes, what it lacks, and where the two part", () => {
 test("the timeline has a mark there, in the order of the events", () => {
   const marks: Mark[] = [3, 9].map((n) => ({ n, kind: "story", text: "" }));
   expect(withParting(marks, CONTRAST).map(({ n }) => n)).toEqual([3, 5, 9]);
-  expect(withParting(marks.slice(0, 1), CONTRAST)[1].text).toBe(`${WHAT} no, and in 2a/x/7+f3, which passes, yes`);
+  expect(withParting(marks.slice(0, 1), CONTRAST)[1].text).toBe(
+    `${WHAT} no in this run, but yes in the passing run 2a/x/7+f3`,
+  );
   expect(withParting(marks, undefined)).toEqual(marks);
 });

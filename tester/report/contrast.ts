@@ -16,7 +16,9 @@ export function contrastLines({ token, without, parting }: Contrast, impl: strin
   if (without !== undefined) add(line`the same run without "${shown(without)}"`);
   if (parting === undefined) return lines;
   const { atUs, what, here, there } = parting;
-  add(line`${secondsOf(atUs)}  ${shown(what)} ${shown(here)} here, and ${shown(there)} there`);
+  add(
+    line`${secondsOf(atUs)}  ${shown(what)} ${shown(here)} in the failing run, but ${shown(there)} in the passing run`,
+  );
   return lines;
 }
 
@@ -25,7 +27,7 @@ export function withParting(marks: readonly Mark[], contrast: Contrast | undefin
   const parting = contrast?.parting;
   if (parting === undefined) return [...marks];
   const { what, here, there } = parting;
-  const text = `${what} ${here}, and in ${contrast!.token}, which passes, ${there}`;
+  const text = `${what} ${here} in this run, but ${there} in the passing run ${contrast!.token}`;
   const before = marks.filter(({ n }) => n < parting.n);
   return [...before, { n: parting.n, kind: "story", text }, ...marks.slice(before.length)];
 }

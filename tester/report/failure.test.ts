@@ -19,7 +19,7 @@ test("a failure reads law, when, who, what, the events before, what was printed,
     expected  one leader in term 3
     got       S0 and S2
 
-  Before it:
+  Last events:
     0.911 s  S0 becomes leader of term 3
     1.190 s  S1 votes for S2 in term 3
 

@@ -102,7 +102,7 @@ export function causeLines({ rule, origin }: Failure): Shown[] {
 
 /** The events that led to the failure, and their heading. */
 export function storyOf({ story, before }: Failure): [Shown, readonly Shown[]] {
-  if (story.length === 0) return [line`Before it:`, before];
+  if (story.length === 0) return [line`Last events:`, before];
   return [line`What led to this:`, story.map(({ atUs, text }) => line`${secondsOf(atUs)}  ${text}`)];
 }
 

@@ -90,7 +90,7 @@ const BREAKS: [string, (events: TraceRecord[]) => void, RegExp][] = [
   ["a counter of words", (events) => (first(events, "C").args = { term: "one" }), /expected number/],
   ["a phase that isn't", (events) => ((first(events, "i") as { ph: string }).ph = "I"), /ph/],
   ["process 0", (events) => (first(events, "X").pid = 0), /pid/],
-  ["metadata late", (events) => events.push(events.shift()!), /process_name of process 1 stands after other events/],
+  ["metadata late", (events) => events.push(events.shift()!), /process_name of process 1 comes after other events/],
   ["a process without a name", (events) => (first(events, "X").pid = 77), /process 77 has no name/],
   [
     "a thread of two processes",
@@ -98,7 +98,7 @@ const BREAKS: [string, (events: TraceRecord[]) => void, RegExp][] = [
     /thread 10 of process \d+ has no name, or two/,
   ],
   ["a process with two names", (events) => events.unshift({ ...events[0] }), /process 1 has two names/],
-  ["out of order", (events) => (events.at(-1)!.ts = 0), /at 0 stands after/],
+  ["out of order", (events) => (events.at(-1)!.ts = 0), /at 0 comes after/],
   ["slices across each other", (events) => (slice(events, "leader of term 1").ts = 1_000), /sticks out of another/],
   ["an async slice that never ends", (events) => remove(events, "e"), /^b of .* without e$/],
   ["an end without a begin", (events) => remove(events, "b"), /^e of .* without b before it$/],
@@ -108,7 +108,7 @@ const BREAKS: [string, (events: TraceRecord[]) => void, RegExp][] = [
   [
     "an arrow that hangs in the air",
     (events) => remove(events, "X", "<- C0 get #2"),
-    /^f of get at 2500 lies in no slice of thread 20$/,
+    /^f of get at 2500 is not inside any slice of thread 20$/,
   ],
 ];
 

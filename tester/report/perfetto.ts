@@ -309,7 +309,7 @@ export function perfettoOf(events: readonly TraceEvent[], token: string, violati
     otherData: {
       token,
       time: "virtual, in microseconds",
-      slices: `an event takes no time; it is drawn up to ${SLICE_US} µs wide`,
+      slices: `events take no time, but are drawn up to ${SLICE_US} µs wide`,
     },
     traceEvents: [...metadata(nodes, servers), ...records],
   });

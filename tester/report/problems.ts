@@ -51,7 +51,7 @@ export function problemsText(
   let used = 0;
   const told = all.filter((lines, i) => (used += rowsOf(lines, width)) <= room || i === 0);
   const left = all.length - told.length;
-  const rest = left === 0 ? [] : [words`… and ${left} more. ALL=1 or --all shows them.`];
+  const rest = left === 0 ? [] : [words`… and ${left} more. See all with ALL=1 or --all.`];
   return paragraph([...clipped(told.flat(), room, width), ...rest, words``, ...closing.map(paint.bad)]);
 }
 

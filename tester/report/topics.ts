@@ -2,18 +2,18 @@ import type { TraceEvent } from "../engine/trace/event";
 
 /** What the lines of a log are about, and what a person reads of it. In the order in which they are listed. */
 const TOPICS = {
-  vote: "requests for votes, and the replies",
-  log: "AppendEntries, and the replies",
-  rpc: "other calls between servers",
+  vote: "RequestVote requests and replies",
+  log: "AppendEntries requests and replies",
+  rpc: "other RPCs between servers",
   term: "terms and leaders",
   timer: "timers set, cleared and fired",
-  persist: "what is saved",
-  apply: "entries and snapshots passed to the service",
-  client: "commands and operations, and their answers",
-  loss: "messages lost, held up, and calls without a reply",
-  fault: "what the tester does: crashes, restarts, partitions",
-  print: "what the servers print",
-  error: "errors, budgets that ran out, demands that weren't met",
+  persist: "saves to disk",
+  apply: "entries and snapshots delivered to the service",
+  client: "commands, operations and their results",
+  loss: "lost or delayed messages, and RPCs with no reply",
+  fault: "injected faults: crashes, restarts, partitions",
+  print: "the servers' own output",
+  error: "errors, exceeded budgets and failed checks",
 } as const;
 
 export type Topic = keyof typeof TOPICS;

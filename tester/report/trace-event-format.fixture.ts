@@ -66,7 +66,7 @@ function ofPhase<P extends Checked["ph"]>(records: readonly Checked[], ph: P): O
 function metadataFirst(records: readonly Checked[]): string[] {
   const first = records.findIndex(({ ph }) => ph !== "M");
   const late = records.slice(first).filter(({ ph }) => ph === "M");
-  return late.map(({ name, pid }) => `${name} of process ${pid} stands after other events`);
+  return late.map(({ name, pid }) => `${name} of process ${pid} comes after other events`);
 }
 
 /** Every process and thread has one name, and a thread belongs to one process. */
@@ -91,7 +91,7 @@ function inOrder(records: readonly Checked[]): string[] {
     if (each.ph === "M") return [];
     const isEarlier = each.ts < lastTs;
     lastTs = Math.max(lastTs, each.ts);
-    return isEarlier ? [`${each.name} at ${each.ts} stands after ${lastTs}`] : [];
+    return isEarlier ? [`${each.name} at ${each.ts} comes after ${lastTs}`] : [];
   });
 }
 
@@ -131,6 +131,6 @@ function bound(records: readonly Checked[]): string[] {
       slices.set(each.tid, [...(slices.get(each.tid) ?? []).slice(-8), { ts: each.ts, end: each.ts + each.dur }]);
     if (each.ph !== "s" && each.ph !== "f") return [];
     const isBound = slices.get(each.tid)?.some(({ ts, end }) => ts <= each.ts && each.ts <= end);
-    return isBound ? [] : [`${each.ph} of ${each.name} at ${each.ts} lies in no slice of thread ${each.tid}`];
+    return isBound ? [] : [`${each.ph} of ${each.name} at ${each.ts} is not inside any slice of thread ${each.tid}`];
   });
 }

@@ -10,19 +10,19 @@ test.each([
   [
     "prepare-never-sent-again",
     "vr-1/operation-of-the-old-view",
-    /^S\d sends operation \d+ for the last time, and never commits it$/,
+    /^S\d sends operation \d+ for the last time, but never commits it$/,
   ],
-  ["gaps-stay", "vr-1/concurrent-starts", /^S\d has operations only up to \d+, and S\d has them up to \d+$/],
-  ["commit-unheard", "vr-1/basic-agreement", /^S\d has operation 1, which S0 has committed, and doesn't execute it$/],
+  ["gaps-stay", "vr-1/concurrent-starts", /^S\d has operations only up to \d+, but S\d has them up to \d+$/],
+  ["commit-unheard", "vr-1/basic-agreement", /^S\d has operation 1, which S0 has committed, but doesn't execute it$/],
   [
     "one-view-change-only",
     "vr-1/next-primaries-down",
-    /^S\d has been in view \d since then, and doesn't ask for the next one$/,
+    /^S\d stays in view \d from this point on, and doesn't ask for the next one$/,
   ],
   [
     "waits-for-its-saved-view",
     "vr-2/view-outlives-a-crash",
-    /^S1 restarts, is in view 1, and goes on asking though the others answer from view 0$/,
+    /^S1 restarts in view 1 and keeps sending requests, although the others reply from view 0$/,
   ],
 ])("%s in %s", async (name, test, text) => {
   const mutant = vr.mutants.find((each) => each.name === name)!;

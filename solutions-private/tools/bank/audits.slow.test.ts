@@ -30,7 +30,7 @@ test("a run that passes fails in its audit, whose token repeats it and is explai
   expect(again.outcome.traceHash).toBe(outcome.traceHash);
   expect(diagnose(again.trace.events, outcome.violation!).broken[0].rule).toBe("saved-before-answered");
   expect(auditNote(outcome)).toMatch(
-    /At \d\.\d+ s the tester left the test's story, cut the power .* S\d and S\d first/,
+    /At \d\.\d+ s the tester stopped following the test's script\. It cut power to .* S\d and S\d first/,
   );
 });
 

@@ -56,7 +56,7 @@ test.each(WRONG)(
     const { stdout } = await raftlab(["test", test, "--seeds", "1..2", "--no-shrink", "--all", ...impl]);
     const said = message.slice(0, message.indexOf("\n  Replay:"));
     // Only a terminal shows the lines that ran.
-    expect(stdout.replace(/\n {2}This ran in .*(\n.+)*/g, "")).toContain(said);
+    expect(stdout.replace(/\n {2}This code ran on .*(\n.+)*/g, "")).toContain(said);
   },
 );
 

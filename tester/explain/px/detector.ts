@@ -110,7 +110,7 @@ export class Watch {
       const before = this.proposals.get(key);
       if (before !== undefined && before !== command) {
         const first = this.proposers.get(key)!;
-        const what = `${who} proposes ${command} for slot ${slot} with ballot ${ballot}, and ${first === server ? "it" : this.findings.name(first)} had proposed ${before}`;
+        const what = `${who} proposes ${command} for slot ${slot} with ballot ${ballot}, but ${first === server ? "it" : this.findings.name(first)} had already proposed ${before}`;
         const rule = first === server ? "one-command-for-ballot-and-slot" : "ballots-are-unique";
         this.findings.add(rule, event, [server], what, { index: slot });
       }
@@ -129,13 +129,13 @@ export class Watch {
     const proposal = `${who} proposes ${command} for slot ${slot} with ballot ${candidacy.ballot}`;
     const owed = candidacy.owedAt(slot);
     if (owed.length > 0 && !owed.includes(command)) {
-      const what = `${proposal}, and the promises told it of ${owed[0]} there`;
+      const what = `${proposal}, but the promises reported ${owed[0]} for that slot`;
       this.findings.add("highest-ballot-wins", event, [server], what, { index: slot });
     }
     const own = candidacy.ownAt(slot);
     if (own === undefined || own.command === command) return;
     const isForgotten = own.incarnation !== this.seen[server].incarnation;
-    const what = `${proposal}, and it had ${own.verb} ${own.command} there with ballot ${own.ballot}${isForgotten ? ", before it crashed" : ""}`;
+    const what = `${proposal}, but it had ${own.verb} ${own.command} for that slot with ballot ${own.ballot}${isForgotten ? " before it crashed" : ""}`;
     this.findings.add(isForgotten ? "saved-before-answered" : "highest-ballot-wins", event, [server], what, {
       index: slot,
     });
@@ -185,7 +185,7 @@ export class Watch {
     const omitted = acceptor.omittedIn(told, from, arrival);
     if (omitted === undefined) return;
     const rule = omitted.incarnation === incarnation ? "promise-tells-what-was-accepted" : "saved-before-answered";
-    const what = `${who} promises ballot ${ballot} to ${whom}, and doesn't tell that it has ${omitted.verb} ${omitted.command} for slot ${omitted.slot} with ballot ${omitted.ballot}`;
+    const what = `${who} promises ballot ${ballot} to ${whom}, but doesn't report that it has ${omitted.verb} ${omitted.command} for slot ${omitted.slot} with ballot ${omitted.ballot}`;
     this.findings.add(rule, event, [server], what, { index: omitted.slot, ranAt: this.lostAt(server, omitted) });
   }
 
@@ -195,7 +195,7 @@ export class Watch {
     if (acceptor.promised.ballot <= ballot) return;
     const isSameLife = acceptor.promised.incarnation === incarnation;
     const rule = isSameLife ? "accept-at-the-promise-or-above" : "saved-before-answered";
-    const what = `${this.findings.name(server)}, which has promised ballot ${acceptor.promised.ballot}, answers a proposal of ballot ${ballot} with promised: ${reply.promised}`;
+    const what = `${this.findings.name(server)}, which has promised ballot ${acceptor.promised.ballot}, replies to a proposal with ballot ${ballot}, and its reply says promised: ${reply.promised}`;
     this.findings.add(rule, event, [server], what, { term: ballot, ranAt: this.lostAt(server, acceptor.promised) });
   }
 
@@ -243,7 +243,7 @@ export class Watch {
     const { leads, decided } = this.seen[server];
     const isTold = slot <= decided || leads !== undefined || this.servers === 1 || this.hasMajority(event);
     if (!isTold && this.unread === 0) {
-      const what = `${this.findings.name(server)} applies slot ${slot}, and nobody has told it that this is decided`;
+      const what = `${this.findings.name(server)} applies slot ${slot}, but no server has told it that the slot is decided`;
       this.findings.add("only-decided-is-applied", event, [server], what, { index: slot });
     }
     if (leads !== undefined && slot > decided && this.proposals.get(`${leads} ${slot}`) === command)
@@ -263,7 +263,7 @@ export class Watch {
     if (others === needed)
       acceptor.accepts(ballot, [{ slot, command: canonical(event.command) }], { incarnation, n, verb: "decided" });
     if (others >= needed || this.unread > 0 || this.hasMajority(event)) return;
-    const what = `${this.findings.name(server)} applies slot ${slot} after a yes from ${counted(others, "other")} for ballot ${ballot}, and needs ${needed}`;
+    const what = `${this.findings.name(server)} applies slot ${slot} after ${counted(others, "other server")} accepted it with ballot ${ballot}, but it needs ${needed}`;
     this.findings.add("majority-decides", event, [server], what, { index: slot });
   }
 
@@ -280,7 +280,7 @@ export class Watch {
       const why = isForgotten ? `, and a snapshot ends at slot ${place - 1}` : "";
       return this.findings.add(rule, { n, atUs }, [server], `${what}${why}`, { index, isHint: true });
     }
-    const what = `${this.findings.name(server)} applies ${command} at slot ${index}, and no leader has heard a majority accept that`;
+    const what = `${this.findings.name(server)} applies ${command} at slot ${index}, but no leader has seen a majority accept that command`;
     this.findings.add("only-decided-is-applied", { n, atUs }, [server], what, { index, isHint: true });
   }
 
@@ -311,7 +311,7 @@ export class Watch {
     if (promisers >= needed && ballot === term) return;
     const but =
       ballot === term
-        ? `${counted(promisers, "other has", "others have")} promised that`
+        ? `${counted(promisers, "other server has", "other servers have")} promised that ballot`
         : `its last Prepare had ballot ${ballot}`;
     const what = `${this.findings.name(server)} says in getState that it leads with ballot ${term}, but ${but}`;
     this.findings.add("majority-promises", event, [server], what, { term });

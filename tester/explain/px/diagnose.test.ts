@@ -48,7 +48,7 @@ test("a new leader that proposes something else is named, with both commands", (
     {
       rule: "highest-ballot-wins",
       servers: [2],
-      what: 'S2 proposes "b" for slot 1 with ballot 5, and the promises told it of "a" there',
+      what: 'S2 proposes "b" for slot 1 with ballot 5, but the promises reported "a" for that slot',
     },
   ]);
 });

@@ -11,10 +11,10 @@ export const { diagnose, brokenRules } = watchExplainer({
   Watch,
   hints: suspicions,
   hidden: ({ unread }) =>
-    unread === 0 ? [] : ["Some messages have other fields than those in starter/px: what they say can't be seen."],
+    unread === 0 ? [] : ["The tester can't read some messages, because their fields differ from those in starter/px."],
   standing({ change, applied }) {
     const progress = `; applied up to slot ${applied}`;
-    if (change?.kind !== "state") return (change ? "has heard no leader" : "never booted") + progress;
+    if (change?.kind !== "state") return (change ? "has not heard from a leader" : "never booted") + progress;
     return `${change.isLeader ? "leads with" : "has promised"} ballot ${change.term}${progress}`;
   },
 });

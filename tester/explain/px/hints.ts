@@ -55,7 +55,7 @@ export function suspicions(run: RunView, violation: Violation, watch: Watch): Fi
   if (prepares.length === 0) {
     const misled = heedsOldBallots(events, watch, atUs);
     if (misled !== undefined) return hint("accept-at-the-promise-or-above", [misled.server], misled.what);
-    return hint("leadership-is-sought", [], "nobody leads, and nobody has run for leader lately");
+    return hint("leadership-is-sought", [], "there is no leader, and no server has run for leader recently");
   }
   const runners = [...new Set(prepares.map(({ server }) => server))];
   const ballots = new Set(prepares.map(({ args }) => args));
@@ -93,7 +93,7 @@ function heedsOldBallots(
   const [misled] = [...heard].filter(([server, ballot]) => ballot < (promised.get(server) ?? 0));
   if (misled === undefined) return undefined;
   const [server, ballot] = misled;
-  const hears = `hears nothing above ballot ${ballot} any more, and doesn't run for leader`;
+  const hears = `no longer receives any ballot above ${ballot}, but doesn't run for leader`;
   return {
     server,
     what: `${watch.findings.name(server)}, which has promised ballot ${promised.get(server)}, ${hears}`,
@@ -121,22 +121,26 @@ function stuckUnder(
   const leads = `${watch.findings.name(server)} leads with ballot ${term}`;
   const refused = watch.refused.get(server);
   if (refused?.ballot === term) {
-    const words = `${leads}, and has been told that ballot ${refused.higher} is promised`;
+    const words = `${leads}, but was told that an acceptor has promised ballot ${refused.higher}`;
     return hint("pre-empted-leader-steps-down", [server], words);
   }
   if (!OF_COMMANDS.includes(law)) return [];
   const next = lastLifeOf(server, events).applied + 1;
   const slots = slotsOf(leader, watch);
   if (slots.includes(next)) {
-    return hint("proposals-are-driven-on", [server], `${leads}, and its proposal for slot ${next} isn't decided`);
+    return hint("proposals-are-driven-on", [server], `${leads}, but its proposal for slot ${next} isn't decided`);
   }
   if (slots.some((slot) => slot > next))
-    return hint("holes-are-filled", [server], `${leads}, and has proposed nothing for slot ${next}`);
+    return hint("holes-are-filled", [server], `${leads}, but has proposed nothing for slot ${next}`);
   const isSomebodyBehind = servers.some(
     (other) => other < watch.servers && lastLifeOf(other, events).applied < next - 1,
   );
   if (!isSomebodyBehind) return [];
-  return hint("decisions-reach-everybody", [], `${leads} and has applied all that it proposed, and others have not`);
+  return hint(
+    "decisions-reach-everybody",
+    [],
+    `${leads} and has applied everything it proposed, but other servers have not`,
+  );
 }
 
 /** Slots for which a leader has proposed something with its present ballot. */

@@ -6,15 +6,15 @@ export const RULES = {
   // Phase 1
   "promise-only-higher-ballots": rule(
     `${SIMPLE} §2.2 (P1a), ${MODERATE} (acceptor)`,
-    "an acceptor promises only a ballot that is higher than all it has promised before",
+    "an acceptor promises a ballot only if it is higher than every ballot it has promised before",
   ),
   "promise-tells-what-was-accepted": rule(
     `${SIMPLE} §2.2, ${MODERATE} (acceptor)`,
-    "a promise carries everything that the acceptor has accepted or knows to be decided, from the slot that was asked for",
+    "a promise reports everything the acceptor has accepted or knows to be decided, starting at the requested slot",
   ),
   "ballots-are-unique": rule(
     `${SIMPLE} §2.2`,
-    "no ballot is used by two servers, and no server uses one again, not even after a restart",
+    "two servers never use the same ballot, and a server never reuses one, even after a restart",
   ),
   "majority-promises": rule(
     `${SIMPLE} §2.2, ${MODERATE} (leader)`,
@@ -22,15 +22,15 @@ export const RULES = {
   ),
   "highest-ballot-wins": rule(
     `${SIMPLE} §2.2 (P2c), ${MODERATE} (leader)`,
-    "a new leader proposes for each slot the accepted command with the highest ballot, if a promise told of one",
+    "a new leader proposes for each slot the accepted command with the highest ballot, if any promise reported one",
   ),
   "holes-are-filled": rule(
     `${SIMPLE} §3`,
-    "a new leader proposes something for every slot below the last one in use, a no-op if nothing was accepted there",
+    "a new leader proposes something for every slot below the last one in use, using a no-op where nothing was accepted",
   ),
   "leadership-is-sought": rule(
     `${SIMPLE} §2.4, ${MODERATE} §3`,
-    "a server that hears no leader runs for leader with a ballot above all that it has seen, and again until there is one",
+    "a server that hears from no leader runs for leader with a ballot above any it has seen, and retries until there is a leader",
   ),
   "duels-end": rule(
     `${SIMPLE} §2.4, ${MODERATE} §3`,
@@ -44,45 +44,42 @@ export const RULES = {
   // Phase 2
   "accept-at-the-promise-or-above": rule(
     `${SIMPLE} §2.2 (P1a), ${MODERATE} (acceptor)`,
-    "an acceptor accepts a proposal exactly if its ballot isn't below the promised one, and thereby promises that ballot",
+    "an acceptor accepts a proposal if and only if its ballot is at least the promised one, and accepting also promises that ballot",
   ),
   "one-command-for-ballot-and-slot": rule(
     `${MODERATE} (acceptor)`,
-    "with one ballot, a leader proposes one command for a slot",
+    "a leader proposes only one command per slot with a given ballot",
   ),
   "majority-decides": rule(
     `${SIMPLE} §2.3, ${MODERATE} (leader)`,
-    "a command is decided once a majority of all servers has accepted it with one and the same ballot",
+    "a command is decided once a majority of all servers has accepted it with the same ballot",
   ),
   "only-decided-is-applied": rule(
     `${MODERATE} (replica)`,
-    "a replica applies a command only when it knows that it is decided",
+    "a replica applies a command only when it knows that the command is decided",
   ),
-  "applied-once-in-order": rule(
-    `${MODERATE} (replica)`,
-    "every decided command is applied once, in the order of the slots",
-  ),
+  "applied-once-in-order": rule(`${MODERATE} (replica)`, "every decided command is applied once, in slot order"),
   "proposals-are-driven-on": rule(
     `${SIMPLE} §2.4, ${MODERATE} (leader)`,
-    "a leader sends a proposal again until it is decided",
+    "a leader resends a proposal until it is decided",
   ),
   "decisions-reach-everybody": rule(
     `${SIMPLE} §2.3, ${MODERATE} §4.2`,
-    "a server that has missed decisions hears of them, or gets a snapshot",
+    "a server that has missed decisions learns them later or receives a snapshot",
   ),
   "start-keeps-its-word": rule(
     `${MODERATE} (replica)`,
-    "start takes a command only at the leader, and says the slot and the ballot with which it is proposed",
+    "start accepts a command only on the leader, and returns the slot and ballot of its proposal",
   ),
 
   // The disk
   "saved-before-answered": rule(
     `${SIMPLE} §2.5`,
-    "promises and accepted commands are saved before the answer that tells of them",
+    "an acceptor saves its promises and accepted commands before it replies",
   ),
   "forgotten-slots-are-in-a-snapshot": rule(
     `${MODERATE} §4.2`,
-    "a replica forgets only slots that its snapshot covers, and snapshot and state are saved together",
+    "a replica discards only slots that its snapshot covers, and saves the snapshot and its state together",
   ),
 
   // The k/v service
@@ -92,8 +89,8 @@ export const RULES = {
   ),
 
   // The program itself
-  "silent-when-killed": rule("", "after kill() nothing is sent, saved or applied"),
-  "messages-in-measure": rule("", "nothing is sent again and again without need or pause"),
+  "silent-when-killed": rule("", "after kill(), a server sends, saves and applies nothing"),
+  "messages-in-measure": rule("", "a server resends a message only when needed, and waits between retries"),
 } satisfies Record<string, Rule>;
 
 export type RuleName = keyof typeof RULES;

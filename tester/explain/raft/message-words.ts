@@ -7,7 +7,7 @@ export const messageWordsIn = (world: World): MessageWords => ({
   request(send, who, whom) {
     const request = world.requestOf(send);
     if (request?.kind === "vote") {
-      const log = request.log && `, its log ends at index ${request.log.index} (term ${request.log.term})`;
+      const log = request.log && `, with a log that ends at index ${request.log.index} (term ${request.log.term})`;
       const asks = isProbe(world, send) ? `asks ${whom} whether it would vote for it` : `asks ${whom} for its vote`;
       return `${who} ${asks} in term ${request.term}${log ?? ""}`;
     }
@@ -28,13 +28,13 @@ export const messageWordsIn = (world: World): MessageWords => ({
       return `${who} ${yes ? "would" : "wouldn't"} vote for ${whom}`;
     }
     if (request?.kind === "vote") {
-      return yes ? `${who} votes for ${whom} in term ${request.term}` : `${who} refuses ${whom} its vote${inTerm}`;
+      return yes ? `${who} votes for ${whom} in term ${request.term}` : `${who} refuses to vote for ${whom}${inTerm}`;
     }
     if (request?.kind !== "append") return undefined;
     const end = request.prevLogIndex + request.entries.length;
     return yes
-      ? `${who} answers ${whom} success up to index ${end}${inTerm}`
-      : `${who} refuses what ${whom} sends after index ${request.prevLogIndex}${inTerm}`;
+      ? `${who} accepts ${whom}'s entries up to index ${end}${inTerm}`
+      : `${who} rejects ${whom}'s AppendEntries after index ${request.prevLogIndex}${inTerm}`;
   },
 });
 
@@ -45,6 +45,6 @@ function isProbe({ calls }: World, { call }: { call: number }): boolean {
 function appendWords(request: RaftRequest & { kind: "append" }): string {
   const { prevLogIndex: prev, prevLogTerm, entries, leaderCommit } = request;
   const range = entries.length === 1 ? `entry ${prev + 1}` : `entries ${prev + 1} to ${prev + entries.length}`;
-  const what = entries.length === 0 ? "an AppendEntries without entries" : range;
-  return `${what}, after index ${prev} (term ${prevLogTerm})${typeof leaderCommit === "number" ? `, leaderCommit ${leaderCommit}` : ""}`;
+  const what = entries.length === 0 ? "an empty AppendEntries" : range;
+  return `${what} after index ${prev} (term ${prevLogTerm})${typeof leaderCommit === "number" ? `, leaderCommit ${leaderCommit}` : ""}`;
 }

@@ -10,11 +10,11 @@ export const RULES = {
   "vote-kept-in-its-term": rule("Raft §5.1, §5.2", "a server keeps its vote for as long as it stays in its term"),
   "vote-survives-a-crash": rule(
     "Raft §5.2, Figure 2 (votedFor)",
-    "a server's vote counts until its term is over, after a restart too: it is saved, read back, and looked at before the next vote",
+    "a vote lasts for the whole term, even across a restart: the server saves it, reads it back, and checks it before voting again",
   ),
   "vote-for-up-to-date-logs": rule(
     "Raft §5.4.1, Figure 2 (RequestVote 2)",
-    "a server votes only for a log that is at least as up to date as the one that it has saved or confirmed",
+    "a server votes only for a candidate whose log is at least as up to date as the log it has saved or confirmed",
   ),
   "no-vote-unasked": rule(
     "Raft §5.2, Figure 2 (votedFor)",
@@ -34,10 +34,10 @@ export const RULES = {
   ),
   "lower-term-refused": rule(
     "Raft §5.1, Figure 2 (AppendEntries 1, RequestVote 1)",
-    "a server refuses requests from a lower term",
+    "a server rejects requests from a lower term",
   ),
-  "one-current-term": rule("Raft §5.1", "a server's messages and getState give the same current term"),
-  "terms-only-grow": rule("Raft §5.1, Figure 2 (currentTerm)", "a server's term never goes back"),
+  "one-current-term": rule("Raft §5.1", "a server's messages and getState report the same current term"),
+  "terms-only-grow": rule("Raft §5.1, Figure 2 (currentTerm)", "a server's term never decreases"),
   "timer-reset-by-the-right-things": rule(
     "Raft §5.2, Figure 2 (Followers)",
     "only the current leader and a granted vote reset the election timer",
@@ -52,21 +52,21 @@ export const RULES = {
   ),
   "leader-leads-on": rule(
     "Raft §5.2, Figure 2 (Leaders)",
-    "a leader stays leader until it learns of a higher term, and no election timer of its own ends that",
+    "a leader stays leader until it learns of a higher term, even if its own election timer fires",
   ),
 
   // The log
   "append-tells-the-own-log": rule(
     "Raft §5.3, Figure 2 (AppendEntries)",
-    "a leader's AppendEntries, its saves and its applies all describe the same log",
+    "a leader's AppendEntries, its saved state and the entries it applies all describe the same log",
   ),
   "previous-entry-checked": rule(
     "Raft §5.3, Figure 2 (AppendEntries 2)",
-    "a follower accepts entries only if it has already stored the leader's entry before them",
+    "a follower accepts entries only if it has already stored the leader's entry at prevLogIndex",
   ),
   "refusal-changes-nothing": rule(
     "Raft §5.3, Figure 2 (AppendEntries 1, 2)",
-    "a refused AppendEntries changes neither the log nor the commit index",
+    "a rejected AppendEntries changes neither the log nor the commit index",
   ),
   "conflicts-removed": rule(
     "Raft §5.3, Figure 2 (AppendEntries 3)",
@@ -78,9 +78,9 @@ export const RULES = {
   ),
   "entries-stored-as-sent": rule(
     "Raft §5.3, Figure 2 (AppendEntries 4)",
-    "a follower stores and saves new entries as they were sent, before it answers success",
+    "a follower stores and saves new entries as they were sent, before it replies with success",
   ),
-  "one-entry-a-command": rule("Raft §5.3", "a command that was started once is in a log only once"),
+  "one-entry-a-command": rule("Raft §5.3", "a command that was started once appears in a log only once"),
   "applied-as-sent": rule("Raft §5.3", "a follower applies the command that its leader sends for that index"),
   "commit-to-the-last-new-entry": rule(
     "Raft §5.3, Figure 2 (AppendEntries 5)",
@@ -92,27 +92,27 @@ export const RULES = {
   ),
   "own-term-commits": rule(
     "Raft §5.4.2, Figure 8",
-    "a leader applies an older entry only after a majority has confirmed one of its own term",
+    "a leader applies an entry from an older term only after a majority has confirmed one from the leader's term",
   ),
   "match-index-is-acknowledged": rule(
     "Raft Figure 2 (matchIndex)",
-    "a follower confirms the entries that it was sent, and matchIndex is what it has confirmed, not what a log has got since",
+    "a follower confirms only the entries it was sent, and matchIndex records that confirmation, not a log's current length",
   ),
   "applied-once-in-order": rule(
     "Raft §5.3, Figure 2 (All Servers)",
-    "every server applies every committed entry once, in the order of the log",
+    "every server applies every committed entry once, in log order",
   ),
   "start-keeps-its-word": rule(
     "Raft §5.3",
-    "start takes a command only on the leader, and returns the index and the term that the command gets",
+    "start accepts a command only on the leader, and returns the index and term of its entry",
   ),
   "command-stays-as-taken": rule(
     "Raft §5.3",
-    "a command stays as it was when start took it: whoever changes the object later changes the log",
+    "a command must not change after start accepts it: modifying the object later modifies the log",
   ),
   "log-holds-commands-alone": rule(
     "Raft §5.3",
-    "Raft passes up only commands that clients started, and no entries of its own",
+    "Raft applies only commands that clients started, never entries of its own",
   ),
 
   // Persistence
@@ -123,14 +123,14 @@ export const RULES = {
   "confirmed-entries-survive": rule("Raft §5.6", "after a restart, a server still has the entries that it confirmed"),
   "restored-as-saved": rule(
     "Raft §5.6, Figure 2 (Persistent state)",
-    "after a restart, a server goes on with the term, vote, log and snapshot that it saved, and applies the entries after its snapshot again",
+    "after a restart, a server continues with the term, vote, log and snapshot that it saved, and reapplies the entries after its snapshot",
   ),
 
   // Snapshots
-  "old-snapshots-ignored": rule("Raft §7, Figure 13", "an old snapshot never takes a server back"),
+  "old-snapshots-ignored": rule("Raft §7, Figure 13", "an old snapshot never rolls a server back"),
   "snapshot-replaces-its-prefix": rule(
     "Raft §7, Figure 13 (6, 7)",
-    "a snapshot replaces the entries that it covers, and later entries stay only if they fit it",
+    "a snapshot replaces the entries that it covers, and later entries stay only if the log matches it",
   ),
   "positions-count-the-snapshot": rule(
     "Raft §7",
@@ -142,25 +142,25 @@ export const RULES = {
   ),
 
   // The k/v service
-  "operation-executed-once": rule("Raft §8", "an operation is executed once, no matter how often its clerk asks"),
+  "operation-executed-once": rule("Raft §8", "an operation is executed once, no matter how often its clerk retries"),
   "answered-when-applied": rule(
     "Raft §8",
-    "an operation is answered after it has been applied, and only by the server that started it",
+    "only the server that started an operation replies to it, and only after the operation is applied",
   ),
-  "reads-see-all-writes": rule("Raft §8", "a read sees every write that was answered before it began"),
+  "reads-see-all-writes": rule("Raft §8", "a read sees every write that completed before the read began"),
   "operations-mean-what-they-say": rule(
     "Raft §8",
     "a get returns the value, a put replaces it, an append adds to it, and a key that was never written is empty",
   ),
-  "waiters-woken": rule("Raft §8", "a server answers its waiting requests when it loses leadership"),
-  "clerk-tries-on": rule("Raft §8", "a clerk tries one server after another until one has answered its operation"),
+  "waiters-woken": rule("Raft §8", "a server replies to its waiting requests when it loses leadership"),
+  "clerk-tries-on": rule("Raft §8", "a clerk tries one server after another until one completes its operation"),
   "snapshot-holds-the-service": rule(
     "Raft §7, §8",
-    "a snapshot holds the whole state of the service, with the table of duplicates, and is read at boot and when it arrives",
+    "a snapshot holds the service's whole state, including the duplicate table, and the service loads it at boot and whenever one arrives",
   ),
 
   // The program itself
-  "requests-are-answered": rule("", "a handler answers every request, and its answer says yes or no"),
+  "requests-are-answered": rule("", "a handler replies to every request, and its reply says yes or no"),
   "no-error": rule("", "no error escapes from a handler, a timer or a promise"),
   "silent-when-killed": rule("", "after kill(), a server sends, saves and applies nothing"),
 } satisfies Record<string, Rule>;

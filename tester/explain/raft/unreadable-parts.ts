@@ -16,10 +16,10 @@ export function hiddenIn(world: World): string[] {
     }
     if (has("vote") && !world.hasVotes)
       sentences.push(
-        "The tester can't read the replies to requests for votes, so it can't see who got which vote. It looks for voteGranted.",
+        "The tester can't read the replies to vote requests, so it can't see who got which vote. It looks for voteGranted.",
       );
     if (world.hasGaps) {
-      sentences.push("The tester can't read all that leaders send, so it can't see what followers accept.");
+      sentences.push("The tester can't read everything that leaders send, so it can't see what followers accept.");
     } else if (has("append") && !world.hasSuccesses) {
       sentences.push(
         "The tester can't read the replies to AppendEntries, so it can't see what followers accept. It looks for success.",
@@ -29,7 +29,7 @@ export function hiddenIn(world: World): string[] {
   if (world.saves.unread > world.saves.read) {
     sentences.push(
       world.savedStates.isUnplaced
-        ? "The tester can't tell at which indices the entries of the saved log stand, so it can't see what is on disk."
+        ? "The tester can't tell which indices the saved log's entries have, so it can't see what is on disk."
         : "The tester can't read the saved state, so it can't see what is on disk. It looks for JSON with currentTerm, votedFor and log.",
     );
   }

@@ -34,7 +34,7 @@ function clerksIn(world: World): Waiting[] {
     const last = calls.findLast(({ isReturned }) => isReturned);
     if (last === undefined) return [];
     const to = nameOf(last.send.to, world.servers);
-    const text = `waits for its ${op} of ${args ?? JSON.stringify(key)}; has asked ${counted(calls.length, "time")}, and was told last by ${to}: ${brief(last.answer!.reply)}`;
+    const text = `waits for its ${op} of ${args ?? JSON.stringify(key)}; sent ${counted(calls.length, "request")}, and ${to} last replied ${brief(last.answer!.reply)}`;
     return [{ server, sinceUs: atUs, text }];
   });
 }
@@ -51,18 +51,18 @@ function waitingOf(server: Seen, world: World): Waiting {
   const asked = lastVote(world, server);
   const led = world.events.findLast((event) => event.kind === "state" && event.server === id && event.isLeader);
   if (led !== undefined && led.atUs > Math.max(asked?.atUs ?? -1, heard?.atUs ?? -1)) {
-    const text = `was elected for term ${(led as EventOf<"state">).term} then, doesn't lead any more, and has heard from no leader since${now}`;
+    const text = `led term ${(led as EventOf<"state">).term}; has no leader${now}`;
     return { server: id, sinceUs: led.atUs, text };
   }
   if (asked !== undefined && asked.atUs > (heard?.atUs ?? -1)) {
-    const stands = `is a candidate of term ${term}`;
-    const stood = `has heard from no leader; it stood for election in term ${asked.term} then, and is now in term ${term}`;
+    const stands = `is a candidate in term ${term}`;
+    const stood = `ran for election in term ${asked.term}; has no leader; now in term ${term}`;
     return { server: id, sinceUs: asked.atUs, text: asked.term === term ? stands : stood };
   }
   if (heard === undefined)
-    return { server: id, sinceUs: lastAt(world, id, "boot"), text: `has heard from no leader${now}` };
+    return { server: id, sinceUs: lastAt(world, id, "boot"), text: `has not heard from a leader${now}` };
   const leader = nameOf(heard.from, world.servers);
-  return { server: id, sinceUs: heard.atUs, text: `waits for the next message of ${leader}${now}` };
+  return { server: id, sinceUs: heard.atUs, text: `waits for the next message from ${leader}${now}` };
 }
 
 function lastAt(world: World, id: NodeId, kind: "crash" | "state" | "boot"): number {
@@ -96,5 +96,5 @@ function unanswered({ id, incarnation }: Seen, world: World): string {
     if (send.server === id && life === incarnation && send.to !== id) open.set(send.to, isSettled !== true);
   }
   const names = [...open].flatMap(([peer, isOpen]) => (isOpen ? nameOf(peer, world.servers) : []));
-  return names.length === 0 ? "" : `, no answer to its last message from ${names.sort().join(", ")}`;
+  return names.length === 0 ? "" : `; no reply from ${names.sort().join(", ")} to its last request`;
 }

@@ -61,7 +61,8 @@ function clientsPart(run: ServiceRun, subject: Operation, { what, n }: Violation
   );
   const server = subject.endedBy?.answer.server;
   const restore = server === undefined || write === subject ? undefined : run.restoreBefore(server, n);
-  const restores = restore === undefined ? [] : [lineAt(restore, `${run.name(server!)} begins from a snapshot`)];
+  const restores =
+    restore === undefined ? [] : [lineAt(restore, `${run.name(server!)} restores its state from a snapshot`)];
   const ending = write !== subject && applies.length === 0 ? attemptLines(run, write).slice(-1) : [];
   return [...applies, ...ending, ...restores, ...attemptLines(run, subject)];
 }
@@ -69,7 +70,7 @@ function clientsPart(run: ServiceRun, subject: Operation, { what, n }: Violation
 /** Attempts with the same outcome share a line. */
 function attemptLines(run: ServiceRun, operation: Operation): StoryLine[] {
   const outcomeOf = ({ arrival, answer, isReturned }: Attempt): string => {
-    if (answer === undefined) return arrival === undefined ? "never arrives" : "gets no answer";
+    if (answer === undefined) return arrival === undefined ? "never arrives" : "gets no reply";
     return `gets ${brief(answer.reply, 32)}${isReturned ? "" : ", but the reply is lost"}`;
   };
   const outcomes = [...new Set(operation.attempts.map(outcomeOf).reverse())].slice(0, ATTEMPTS_MAX).reverse();
@@ -80,7 +81,7 @@ function attemptLines(run: ServiceRun, operation: Operation): StoryLine[] {
     const times = same.length === 1 ? "" : ` (${same.length} times)`;
     return lineAt(
       answer ?? send,
-      `${run.name(send.server)}'s ${operation.invoke.op} at ${servers.join(", ")} ${outcome}${times}`,
+      `${run.name(send.server)}'s ${operation.invoke.op} request to ${servers.join(", ")} ${outcome}${times}`,
     );
   });
 }

@@ -45,14 +45,14 @@ function appliedAndMissed(run: ServiceRun, get: Operation): string | undefined {
   if (write === undefined || answer === undefined) return undefined;
   const { index } = write.entries[0];
   if (!run.appliesBetween(answer.server, 0, answer.n).some((apply) => apply.index === index)) return undefined;
-  return `${run.name(answer.server)} applied ${run.tell(write)} at index ${index}, and later answered the get without it.`;
+  return `${run.name(answer.server)} applied ${run.tell(write)} at index ${index}, but its later reply to the get left that write out.`;
 }
 
 function noEntry(run: ServiceRun, operation: Operation): string | undefined {
   if (operation.endedBy === undefined || REFUSAL.test(operation.endedBy.answer.reply)) return undefined;
   const { arrival, answer } = operation.endedBy;
   if (!run.hasLog(answer.server) || run.appliesBetween(answer.server, arrival.n, answer.n).length > 0) return undefined;
-  return `${run.name(answer.server)} applied no entry between the request and its answer to ${run.tell(operation)}.`;
+  return `${run.name(answer.server)} applied no entry between receiving ${run.tell(operation)} and replying to it.`;
 }
 
 /** Counts the repeats of the last request that got no reply. A get that reached no leader doesn't count: it changed nothing. */
@@ -88,20 +88,20 @@ function longestWait(run: ServiceRun, { invoke, attempts }: Operation, { atUs }:
   const applied = own.find((event) => event.kind === "apply" && text !== undefined && event.command.includes(text));
   const meanwhile =
     applied === undefined ? "" : ` It applied an entry with ${brief(text, 24)} at ${secondsOf(applied.atUs)}.`;
-  const got = `${run.name(send.to)} got ${run.name(invoke.server)}'s request at ${secondsOf(arrival.atUs)}`;
-  return `${got}, and left it unanswered for ${secondsOf(waitUs)}.${meanwhile}`;
+  const got = `${run.name(send.to)} received ${run.name(invoke.server)}'s request at ${secondsOf(arrival.atUs)}`;
+  return `${got} and left it unanswered for ${secondsOf(waitUs)}.${meanwhile}`;
 }
 
 /** Says where the last requests of an operation went, and what a leader did with them. */
 function whomItAsked(run: ServiceRun, { invoke, attempts }: Operation): string | undefined {
   const recent = attempts.slice(Math.floor(attempts.length / 2));
   if (recent.filter(({ send }) => run.hasLog(send.to)).length < 3) return undefined;
-  const requests = `last ${recent.length} requests of ${run.name(invoke.server)}'s ${invoke.op}`;
+  const requests = `last ${recent.length} requests for ${run.name(invoke.server)}'s ${invoke.op}`;
   const last = recent.findLast(({ isAtLeader }) => isAtLeader);
   if (last === undefined) return `The ${requests} went to ${followersAsked(run, recent)}`;
   const leader = last.send.to;
   const own = recent.filter(({ send, isAtLeader }) => isAtLeader && send.to === leader);
-  const got = `${run.name(leader)} got ${own.length === recent.length ? "all" : own.length} of the ${requests} while it called itself leader`;
+  const got = `${run.name(leader)} received ${own.length === recent.length ? "all" : own.length} of the ${requests} while it claimed to be leader`;
   const successor = run.successorOf(leader, last.arrival!.n);
   const replaced = successor === undefined ? "" : ` ${run.name(successor)} has replaced it as leader.`;
   const entries = counted(run.appliesBetween(leader, own[0].arrival!.n).length, "entry", "entries");
@@ -113,12 +113,12 @@ function followersAsked(run: ServiceRun, attempts: readonly Attempt[]): string {
   const asked = [...new Set(attempts.map(({ send }) => send.to))].sort((a, b) => a - b);
   if (asked.length > 1) return `${asked.map(run.name).join(", ")}. None reached a leader.`;
   const applied = run.appliedBy(asked[0], Infinity);
-  return `${run.name(asked[0])}. It ${applied === undefined ? "" : `has applied index ${applied}, and `}${lastAnswer(attempts)}.`;
+  return `${run.name(asked[0])}. It ${applied === undefined ? "" : `has applied up to index ${applied}, and `}${lastAnswer(attempts)}.`;
 }
 
 function lastAnswer(attempts: readonly Attempt[]): string {
   const reply = attempts.findLast(({ answer }) => answer !== undefined)?.answer!.reply;
-  return reply === undefined ? "answered none" : `last answered ${brief(reply, 40)}`;
+  return reply === undefined ? "never replied" : `last replied with ${brief(reply, 40)}`;
 }
 
 function timeSpent(run: ServiceRun): string | undefined {
@@ -133,7 +133,7 @@ function timeSpent(run: ServiceRun): string | undefined {
   const [send, apply, answer] = [0, 1, 2].map((i) =>
     (spans.reduce((sum, span) => sum + span[i], 0) / spans.length / 1_000).toFixed(1),
   );
-  return `On average, the clerk took ${send} ms to send the request that succeeded. The server took ${apply} ms to apply an entry, and ${answer} ms more to answer.`;
+  return `On average, the clerk took ${send} ms to send the request that succeeded. The server took ${apply} ms to apply an entry, and ${answer} ms more to reply.`;
 }
 
 /** Names the part that takes the most room in the largest snapshot that a server has now, if it has several. */
@@ -147,7 +147,7 @@ function largestField(run: ServiceRun): string | undefined {
   }));
   const [largest] = sizes.sort((a, b) => b.size - a.size);
   if (sizes.length < 2 || !snapshot.startsWith("{")) return undefined;
-  return `In ${run.name(server)}'s snapshot, ${brief(JSON.stringify(largest.name), 24)} takes ${largest.size} of ${snapshot.length} characters.`;
+  return `In ${run.name(server)}'s snapshot, ${brief(JSON.stringify(largest.name), 24)} takes up ${largest.size} of ${snapshot.length} characters.`;
 }
 
 /** Says when the server with the largest saved state last made a snapshot. */

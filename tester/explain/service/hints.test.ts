@@ -167,11 +167,11 @@ test("a stale read's hint and story name the write that it missed", () => {
   clients.get(2, "");
   expect(clients.found()).toEqual(["reads-see-all-writes"]);
   expect(clients.said()).toBe(
-    'S2 answers the get when it has applied index 0, and C0\'s append of "(one)" is at index 1',
+    'S2 replies to the get when it has applied only up to index 0, although C0\'s append of "(one)" is at index 1',
   );
   expect(clients.story()).toEqual([
     'S0 applies C0\'s append of "(one)" at index 1',
-    'C0\'s get at S2 gets {"value":""}',
+    'C0\'s get request to S2 gets {"value":""}',
   ]);
 });
 
@@ -182,15 +182,15 @@ test("a write that a server has applied and doesn't show is a fact, and no rule 
   clients.get(1, "(two)");
   expect(clients.found()).toEqual([]);
   expect(clients.facts()).toEqual([
-    'S1 applied C0\'s append of "(one)" at index 1, and later answered the get without it.',
-    'S1 applied no entry between the request and its answer to C0\'s get of "k".',
+    'S1 applied C0\'s append of "(one)" at index 1, but its later reply to the get left that write out.',
+    'S1 applied no entry between receiving C0\'s get of "k" and replying to it.',
   ]);
 });
 
 test("a leader applies a write, and doesn't answer", () => {
   const clients = new Clients();
   clients.waits();
-  expect(clients.said("operation")).toBe("S0 applies C0's append of \"late\", and doesn't answer it");
+  expect(clients.said("operation")).toBe("S0 applies C0's append of \"late\", but doesn't reply");
 });
 
 test("a leader applies an entry with the key of a get, and doesn't answer", () => {
@@ -199,7 +199,7 @@ test("a leader applies an entry with the key of a get, and doesn't answer", () =
   clients.waitsForGet();
   expect(clients.facts("operation")).toEqual([
     expect.stringMatching(
-      /^S0 got C0's request at .*, and left it unanswered for 4\.002 s\. It applied an entry with "k"/,
+      /^S0 received C0's request at .* and left it unanswered for 4\.002 s\. It applied an entry with "k"/,
     ),
   ]);
 });
@@ -210,7 +210,7 @@ test("a leader that refuses a get again and again isn't the clerk's fault", () =
   clients.refusedGet(8);
   expect(clients.found("operation")).not.toContain("clerk-tries-on");
   expect(clients.facts("operation")).toContain(
-    "S0 got all of the last 4 requests of C0's get while it called itself leader. It applied 0 entries after the first of them, and last answered {}.",
+    "S0 received all of the last 4 requests for C0's get while it claimed to be leader. It applied 0 entries after the first of them, and last replied with {}.",
   );
 });
 
@@ -236,14 +236,14 @@ describe("a get stalls", () => {
     const clients = grouped();
     clients.lead(0, true);
     clients.unansweredGet(0, 0, 2);
-    expect(clients.facts("operation").at(-1)).toMatch(/^S0 got 4 of the last 6 requests of C0's get/);
+    expect(clients.facts("operation").at(-1)).toMatch(/^S0 received 4 of the last 6 requests for C0's get/);
   });
 
   test("a client that polls one follower isn't told that it missed the leader", () => {
     const clients = grouped();
     clients.unansweredGet(0, 0);
     expect(clients.facts("operation").at(-1)).toBe(
-      "The last 4 requests of C0's get went to S0. It has applied index 0, and answered none.",
+      "The last 4 requests for C0's get went to S0. It has applied up to index 0, and never replied.",
     );
   });
 
@@ -264,7 +264,7 @@ describe("a get stalls", () => {
 test("a clerk asks only one follower", () => {
   const clients = new Clients();
   clients.refusedGet(8);
-  expect(clients.said("operation")).toBe("C0 asks S0 again and again, and no other server");
+  expect(clients.said("operation")).toBe("C0 keeps retrying S0 and tries no other server");
 });
 
 test.each([
@@ -276,7 +276,9 @@ test.each([
   clients.write(op, "(two)", () => clients.apply(2, "(two)"));
   clients.apply(3, "(one)");
   clients.get(0, value);
-  expect(clients.said()).toBe('C0\'s append of "(one)" is in the log at indices 1 and 3, and it takes effect again');
+  expect(clients.said()).toBe(
+    'C0\'s append of "(one)" is in the log at indices 1 and 3 and takes effect more than once',
+  );
 });
 
 test("a put that is executed again replaces what came after it", () => {
@@ -320,7 +322,7 @@ describe("a write is called done that no server has applied", () => {
     clients.lead(0, true);
     clients.write("append", "(one)", () => clients.asked({ ok: true }, () => clients.apply(1, "(other)")));
     expect(clients.said(LAW)).toBe(
-      'S0 answers C0\'s append of "(one)" with {"ok":true} when it applies index 1, which lacks that text',
+      'S0 replies to C0\'s append of "(one)" with {"ok":true} when it applies index 1, which doesn\'t contain that value',
     );
   });
 
@@ -366,6 +368,6 @@ describe("a write is called done that no server has applied", () => {
       clients.write("append", value, () => clients.asked({ code: 0 }, () => undefined));
     clients.write("append", "(three)", () => clients.asked({ code: 2 }, () => clients.lead(0, false)));
     expect(clients.found(LAW)).toEqual(["clerk-tries-on"]);
-    expect(clients.said(LAW)).toBe('C0 stops asking when S0 tells it {"code":2}');
+    expect(clients.said(LAW)).toBe('C0 stops retrying after S0 replies with {"code":2}');
   });
 });

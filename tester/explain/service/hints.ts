@@ -85,7 +85,7 @@ class Guesses {
     const isUnusual = new Set(usual).size < usual.length && !usual.includes(frameOf(operation));
     if (!REFUSAL.test(frameOf(operation)) && (!isUnusual || run.leadsAfter(endedBy.answer))) return undefined;
     const { server, reply } = endedBy.answer;
-    const what = `${run.name(invoke.server)} stops asking when ${run.name(server)} tells it ${brief(reply)}`;
+    const what = `${run.name(invoke.server)} stops retrying after ${run.name(server)} replies with ${brief(reply)}`;
     return hint("clerk-tries-on", ok!, what);
   }
 
@@ -99,16 +99,18 @@ class Guesses {
     // A program that packs its commands shows no text in any entry.
     if (this.violation.n !== ok.n && run.operations.every((each) => each.entries.length === 0)) return undefined;
     const { answer } = endedBy;
-    const told = `${run.name(answer.server)} answers ${run.tell(write)} with ${brief(answer.reply)}`;
+    const told = `${run.name(answer.server)} replies to ${run.tell(write)} with ${brief(answer.reply)}`;
     const applied = run
       .turnOf(answer)
       ?.effects.find((each): each is EventOf<"apply"> => each.kind === "apply" && each.n < answer.n);
     if (applied === undefined && this.isKeptFromLog(write, endedBy))
       return (
-        this.misread(write) ?? hint("operation-executed-once", answer, `${told} at once, and never saves or sends it`)
+        this.misread(write) ??
+        hint("operation-executed-once", answer, `${told} immediately, and never saves or replicates it`)
       );
-    const otherwise = run.leadsAfter(answer) ? "before any server has applied it" : "when it doesn't lead";
-    const when = applied === undefined ? otherwise : `when it applies index ${applied.index}, which lacks that text`;
+    const otherwise = run.leadsAfter(answer) ? "before any server has applied it" : "while it isn't the leader";
+    const when =
+      applied === undefined ? otherwise : `when it applies index ${applied.index}, which doesn't contain that value`;
     return this.misread(write) ?? hint("answered-when-applied", answer, `${told} ${when}`);
   }
 
@@ -150,9 +152,9 @@ class Guesses {
     const restore = endedBy && this.run.restoreBefore(endedBy.answer.server, ok!.n);
     const isRestored = restore !== undefined && restore.n > (entries[0]?.n ?? begun);
     const indices = listed(entries.map(({ index }) => String(index)));
-    const stands = entries.length > 1 ? ` is in the log at indices ${indices}, and it` : "";
+    const stands = entries.length > 1 ? ` is in the log at indices ${indices} and` : "";
     const rule = isRestored ? "snapshot-holds-the-service" : "operation-executed-once";
-    return hint(rule, entries.at(-1) ?? ok!, `${this.run.tell(write)}${stands} takes effect again`);
+    return hint(rule, entries.at(-1) ?? ok!, `${this.run.tell(write)}${stands} takes effect more than once`);
   }
 
   private putBehind(put: Operation, { ok }: Operation): Hint | undefined {
@@ -169,16 +171,16 @@ class Guesses {
     if (answer === undefined) return undefined;
     const server = run.name(answer.server);
     if (this.violation.law === "no-answer-without-majority")
-      return hint("reads-see-all-writes", answer, `${server} answers ${run.tell(get)} while it is cut off`);
+      return hint("reads-see-all-writes", answer, `${server} replies to ${run.tell(get)} while it is cut off`);
     const missed = run.missedBy(get);
     const applied = run.appliedBy(answer.server, answer.n);
     if (missed !== undefined && applied !== undefined && applied < missed.entries[0].index) {
-      const behind = `has applied index ${applied}, and ${run.tell(missed)} is at index ${missed.entries[0].index}`;
-      return hint("reads-see-all-writes", answer, `${server} answers the get when it ${behind}`);
+      const behind = `has applied only up to index ${applied}, although ${run.tell(missed)} is at index ${missed.entries[0].index}`;
+      return hint("reads-see-all-writes", answer, `${server} replies to the get when it ${behind}`);
     }
     const restore = run.restoreBefore(answer.server, answer.n);
     if (restore === undefined || restore.n < (missed?.entries[0].n ?? 0)) return undefined;
-    const what = `${server} begins from a snapshot, and later gives the wrong answer`;
+    const what = `${server} restores its state from a snapshot, and later returns the wrong value`;
     return hint("snapshot-holds-the-service", { ...restore, server: answer.server }, what);
   }
 
@@ -196,8 +198,8 @@ class Guesses {
       if (reason === undefined || isStopped || end.atUs - reason.atUs < PATIENCE_US) return undefined;
       const [at, server] = [{ ...reason, server: arrival.server }, run.name(arrival.server)];
       if (reason.kind === "apply")
-        return hint("answered-when-applied", at, `${server} applies ${run.tell(operation)}, and doesn't answer it`);
-      return hint("waiters-woken", at, `${server} loses the lead, and leaves ${run.tell(operation)} waiting`);
+        return hint("answered-when-applied", at, `${server} applies ${run.tell(operation)}, but doesn't reply`);
+      return hint("waiters-woken", at, `${server} loses leadership, but leaves ${run.tell(operation)} waiting`);
     });
   }
 
@@ -209,6 +211,6 @@ class Guesses {
     )
       return undefined;
     const [clerk, server] = [invoke.server, last[0].send.to].map(this.run.name);
-    return hint("clerk-tries-on", last.at(-1)!.send, `${clerk} asks ${server} again and again, and no other server`);
+    return hint("clerk-tries-on", last.at(-1)!.send, `${clerk} keeps retrying ${server} and tries no other server`);
   }
 }

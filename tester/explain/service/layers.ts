@@ -77,14 +77,14 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
   const groups = replicasIn(events);
   const own = groups.find((group) => group.has(violation.servers));
   if (own !== undefined && isAboutReplicas(events, violation)) {
-    const layer = `Layer: this law is about ${below}. If it passes its own labs, check that the service never changes a command.`;
+    const layer = `Layer: this law is about ${below}. If ${below} passes its own labs, check that the service never changes a command.`;
     return { ...own.diagnose(violation), layer };
   }
   const plain = { broken: [], story: [], waiting: [], hidden: [] };
   if (groups.length === 0) return { ...plain, layer: "" };
   const place = placeIn(violation.frames);
   if (place?.startsWith(`${protocol.replica.file}:`))
-    return { ...plain, layer: `Layer: the error is in ${below}. Check what the service hands to it, too.` };
+    return { ...plain, layer: `Layer: the error is in ${below}. Also check what the service passes to it.` };
   if (place !== undefined) return { ...plain, layer: "" };
   const broken = brokenRules(events)
     .filter(({ n }) => n <= violation.n)
@@ -93,9 +93,9 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
   if (broken.length > 0 && (events[0] as EventOf<"run">).facts.hasOwnMessages)
     return {
       ...plain,
-      layer: `${ABOUT_SERVICE}. A rule of ${below} was broken too, which may be unrelated: run its own labs.`,
+      layer: `${ABOUT_SERVICE}. The tester also saw a mistake in ${below}, which may be unrelated: run the tests for ${below}.`,
     };
-  if (broken.length > 0) return { ...plain, broken, layer: `${ABOUT_SERVICE}, but ${below} broke a rule first.` };
+  if (broken.length > 0) return { ...plain, broken, layer: `${ABOUT_SERVICE}, but ${below} made a mistake first.` };
   const last = events[violation.n];
   const isLate = last?.kind === "unmet" && last.demand === "operation";
   const leaderless = isLate && groups.find((group) => group.has(last.servers) && group.isLeaderless);

@@ -122,18 +122,14 @@ export class Watch {
     const starters = replica.starters.get(view)?.size ?? 0;
     const isFromBefore = replica.asked.view >= view && replica.asked.incarnation < replica.incarnation;
     if (starters < this.others && !isFromBefore && !replica.unread.has(view)) {
-      const what = `sends DoViewChange for view ${view} after StartViewChange from ${counted(starters, "other")}, and needs ${this.others}`;
+      const what = `sends DoViewChange for view ${view} after StartViewChange from ${counted(starters, "other replica")}, but needs ${this.others}`;
       this.add("start-view-change-first", event, what);
     }
     if (!this.begun.has(lastNormalView)) {
-      this.add(
-        "last-normal-view",
-        event,
-        `sends lastNormalView ${lastNormalView}, but nobody has been primary of that view`,
-      );
+      this.add("last-normal-view", event, `sends lastNormalView ${lastNormalView}, but that view never had a primary`);
     }
     if (opNumber !== undefined && opNumber < replica.opNumber) {
-      const what = `had told others of operations up to ${replica.opNumber}, and sends a log that ends at ${opNumber}`;
+      const what = `had reported operations up to ${replica.opNumber}, but sends a log that ends at ${opNumber}`;
       this.hasLost(event, replica, what);
     }
   }
@@ -155,7 +151,7 @@ export class Watch {
     this.add(
       "primary-by-turns",
       event,
-      `sends its log for view ${view} to ${names[0]}, and its primary is ${names[1]}`,
+      `sends its log for view ${view} to ${names[0]}, but the primary of that view is ${names[1]}`,
     );
   }
 
@@ -196,7 +192,7 @@ export class Watch {
   /** An answer to a replica that has lost its state, or has fallen behind. */
   private tellsItsState(event: EventOf<"answer">, replica: ReplicaSeen): void {
     if (replica.mayBeNormal || replica.asked.incarnation !== replica.incarnation) return;
-    const what = `asked for view ${replica.asked.view}, has had no word that it began, and answers ${brief(event.reply, 40)}`;
+    const what = `asked for view ${replica.asked.view} and hasn't heard that it started, but replies with ${brief(event.reply, 40)}`;
     this.add("answered-in-status-normal", event, what);
   }
 
@@ -210,25 +206,29 @@ export class Watch {
     const isFirst = replica.heard < view;
     replica.heard = Math.max(view, replica.heard);
     if (ownNumber <= opNumber || !isFirst || replica.longestStart > opNumber) return;
-    const what = `answers StartView with op-number ${ownNumber}, but the new log ends at ${opNumber}`;
+    const what = `replies to StartView with op-number ${ownNumber}, but the new log ends at ${opNumber}`;
     this.add("start-view-adopted", event, what);
   }
 
   /** PrepareOK. */
   private answersOk(event: EventOf<"answer">, replica: ReplicaSeen, view: number, opNumber: number): void {
     this.hasAnswers = true;
-    this.takesPart(event, replica, `answers PrepareOK in view ${view}`);
+    this.takesPart(event, replica, `sends PrepareOK in view ${view}`);
     const { asked, incarnation } = replica;
     if (asked.view > view && asked.incarnation < incarnation) {
-      const what = `answers PrepareOK in view ${view}, and had asked for view ${asked.view} before it crashed`;
+      const what = `sends PrepareOK in view ${view}, but had asked for view ${asked.view} before it crashed`;
       this.add("view-outlives-a-crash", event, what, [asked.n, replica.bootedAt]);
     } else if (asked.view > view && replica.normalIn < asked.view) {
-      this.add("old-view-is-over", event, `answers PrepareOK in view ${view}, and has asked for view ${asked.view}`);
+      this.add(
+        "old-view-is-over",
+        event,
+        `sends PrepareOK in view ${view}, but has already asked for view ${asked.view}`,
+      );
     } else if (replica.view > view) {
       this.add(
         "normal-in-the-same-view",
         event,
-        `answers PrepareOK in view ${view}, but its getState says view ${replica.view}`,
+        `sends PrepareOK in view ${view}, but its getState says view ${replica.view}`,
       );
     }
     replica.isNormalIn(view);
@@ -302,7 +302,11 @@ export class Watch {
     replica.mayHave(starting.prepared ?? Math.max(index, replica.opNumberAtMost + 1));
     if (starting.prepared !== index) return;
     if (index <= opNumber)
-      this.hasLost(event, replica, `had told others of operation ${opNumber}, and prepares a new one as ${index}`);
+      this.hasLost(
+        event,
+        replica,
+        `had reported operation ${opNumber}, but prepares a new operation with op-number ${index}`,
+      );
     replica.opNumber = index;
   }
 
@@ -315,13 +319,13 @@ export class Watch {
     // After a gap, the index itself may be the mistake.
     if (index <= committed || !this.hasCommitNumbers || index !== (applied ?? index - 1) + 1) return;
     if (!isPrimary) {
-      const what = `executes operation ${index}, but was sent no commit-number above ${committed}`;
+      const what = `executes operation ${index}, but has received no commit-number above ${committed}`;
       return this.add("executed-in-order", event, what);
     }
     if (!this.hasAnswers || !replica.started.has(canonical(event.command))) return;
     const backups = this.seen.filter((_, id) => (replica.prepared.get(`${view} ${id}`) ?? 0) >= index).length;
     if (backups >= this.others) return;
-    const what = `executes operation ${index} after PrepareOK from ${counted(backups, "backup")} in view ${view}, and needs ${this.others}`;
+    const what = `executes operation ${index} after PrepareOK from ${counted(backups, "backup")} in view ${view}, but needs ${this.others}`;
     this.add("commit-needs-f-backups", event, what);
   }
 
@@ -347,7 +351,7 @@ export class Watch {
     this.add(
       "majority-of-logs",
       event,
-      `${says} after DoViewChange from ${counted(senders, "other")}, and needs ${this.others}`,
+      `${says} after DoViewChange from ${counted(senders, "other replica")}, but needs ${this.others}`,
     );
   }
 }

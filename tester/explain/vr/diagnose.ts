@@ -13,7 +13,7 @@ export const { diagnose, brokenRules } = watchExplainer({
   hidden({ calls }) {
     const names = new Set([...calls.values()].map(({ message }) => message.name));
     const isHidden = calls.size > 0 && !names.has("prepare") && !names.has("startViewChange");
-    return isHidden ? ["The messages have other names than those in starter/vr: what they say can't be seen."] : [];
+    return isHidden ? ["The tester can't read the messages, because their names differ from those in starter/vr."] : [];
   },
   standing({ change, applied }) {
     const { term = 0, isLeader = false } = change?.kind === "state" ? change : {};

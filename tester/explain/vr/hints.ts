@@ -52,7 +52,7 @@ function ofShiftedLog(events: readonly TraceEvent[], servers: number, { law, n }
     if (place === undefined || place <= index) continue;
     const isCovered = events.some((event) => event.kind === "snapshot" && event.index === place - 1);
     const name = nameOf(server, servers);
-    const what = `${name} executes as operation ${index} what start had put at ${place}`;
+    const what = `${name} executes a command as operation ${index}, but start gave it op-number ${place}`;
     return {
       rule: isCovered ? "checkpoint-and-log-fit" : "prepared-in-order",
       servers: [server],

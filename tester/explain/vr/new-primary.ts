@@ -16,13 +16,13 @@ export function begins(replica: ReplicaSeen, view: number, opNumber: number, oth
   const logs: ToldLogs = replica.logs.get(view) ?? new Map();
   const isOlder = [...logs.values()].every((log) => log !== undefined && log.lastNormalView < replica.normalIn);
   if (isOlder && opNumber > replica.opNumberAtMost) {
-    const what = `begins view ${view} with a log that ends at ${opNumber}. It was in view ${replica.normalIn} itself, and only logs of earlier views were that long`;
+    const what = `starts view ${view} with a log that ends at ${opNumber}. Its own log is from view ${replica.normalIn}, and only logs from earlier views were that long`;
     return { rule: "best-log-wins", what };
   }
   const best = passedOver(logs, others, replica.normalAtMost, opNumber);
   if (best === undefined) return undefined;
-  const told = `was sent a log of view ${best.lastNormalView} that ends at ${best.opNumber}`;
-  const what = `begins view ${view} with a log that ends at ${opNumber}, and ${told}`;
+  const told = `had received a log from view ${best.lastNormalView} that ends at ${best.opNumber}`;
+  const what = `starts view ${view} with a log that ends at ${opNumber}, but ${told}`;
   return { rule: "best-log-wins", what };
 }
 
@@ -34,9 +34,9 @@ export function executes(replica: ReplicaSeen, index: number): Breach | undefine
   const told = [...(replica.logs.get(view)?.values() ?? [])];
   if (!told.some((log) => log?.commitNumber === index - 1)) return undefined;
   if (index > applied) {
-    const what = `executes operation ${index} first in view ${view}, and has never executed operation ${applied + 1}, which it was told is committed`;
+    const what = `executes operation ${index} first in view ${view}, but has never executed operation ${applied + 1}, which it was told is committed`;
     return { rule: "new-primary-executes", what };
   }
-  const what = `was sent commit-number ${index - 1} for view ${view}, and executes operation ${index} after operation ${applied}`;
+  const what = `received commit-number ${index - 1} for view ${view}, and executes operation ${index} after operation ${applied}`;
   return { rule: "highest-commit-number", what };
 }

@@ -69,16 +69,18 @@ export class Standstill {
   private ofRecovery(life: Life): Hint {
     const asked = life.events.filter((event) => event.kind === "send");
     const last = asked.at(-1);
-    const tell = (words: string): Hint => this.at(life.boot, life, "recovery-ends", `restarts, ${words}`);
-    if (last === undefined) return tell("and asks nobody for the log");
-    if (this.isLongAgo(last)) return tell(`and asks for nothing after ${secondsOf(last.atUs)}`);
+    const tell = (words: string): Hint => this.at(life.boot, life, "recovery-ends", `restarts${words}`);
+    if (last === undefined) return tell(" but never asks for the log");
+    if (this.isLongAgo(last)) return tell(` but sends no request after ${secondsOf(last.atUs)}`);
     const calls = new Set(asked.map(({ call }) => call));
     const answers = this.events.filter((event) => event.kind === "answer").filter(({ call }) => calls.has(call));
     const views = answers.flatMap(({ reply }) => replyOf(reply)?.view ?? []);
     const own = life.state?.term ?? 0;
     if (views.length === 0 || Math.max(...views) >= own)
-      return tell("and asks again and again without executing anything");
-    return tell(`is in view ${own}, and goes on asking though the others answer from view ${Math.max(...views)}`);
+      return tell(" and keeps sending requests, but never executes anything");
+    return tell(
+      ` in view ${own} and keeps sending requests, although the others reply from view ${Math.max(...views)}`,
+    );
   }
 
   /** A replica that recovers must not ask for a view, so it is never the one to blame. */
@@ -87,7 +89,7 @@ export class Standstill {
     const [latest] = waiting.sort((a, b) => b.state!.term - a.state!.term);
     if (latest === undefined || !this.isLongAgo(latest.state!) || isTryingOn(this.events, this.violation))
       return undefined;
-    const deed = `has been in view ${latest.state!.term} since then, and doesn't ask for the next one`;
+    const deed = `stays in view ${latest.state!.term} from this point on, and doesn't ask for the next one`;
     return this.at(latest.state!, latest, "silence-changes-the-view", deed);
   }
 
@@ -101,7 +103,7 @@ export class Standstill {
     if (sent === undefined) return undefined;
     if (!this.isLongAgo(sent))
       return heard.map((backup) => this.ofGap(backup, primary, taken.index)).find((hint) => hint);
-    const deed = `sends operation ${taken.index} for the last time, and never commits it`;
+    const deed = `sends operation ${taken.index} for the last time, but never commits it`;
     return this.at(sent, primary, "prepare-sent-again", deed);
   }
 
@@ -109,7 +111,7 @@ export class Standstill {
   private ofGap(backup: Life, primary: Life, opNumber: number): Hint | undefined {
     const last = lastAnswer(backup, primary);
     if (last === undefined || this.isLongAgo(last.event) || last.opNumber >= opNumber) return undefined;
-    const deed = `has operations only up to ${last.opNumber}, and ${nameOf(primary.id, this.servers)} has them up to ${opNumber}`;
+    const deed = `has operations only up to ${last.opNumber}, but ${nameOf(primary.id, this.servers)} has them up to ${opNumber}`;
     return this.at(last.event, backup, "state-transfer-catches-up", deed);
   }
 
@@ -122,13 +124,13 @@ export class Standstill {
     if (executed === undefined) return undefined;
     const last = lastAnswer(backup, primary);
     if (last !== undefined && !this.isLongAgo(last.event)) {
-      const deed = `has operation ${index}, which ${nameOf(primary.id, this.servers)} has committed, and doesn't execute it`;
+      const deed = `has operation ${index}, which ${nameOf(primary.id, this.servers)} has committed, but doesn't execute it`;
       return last.opNumber >= index
         ? this.at(last.event, backup, "commit-told-to-backups", deed)
         : this.ofGap(backup, primary, primary.applied);
     }
     if (this.wasSent(backup, executed.command)) return undefined;
-    const what = `${nameOf(backup.id, this.servers)} never gets operation ${index}, which ${nameOf(executed.server, this.servers)} executes here`;
+    const what = `${nameOf(backup.id, this.servers)} never receives operation ${index}, which ${nameOf(executed.server, this.servers)} executes at this point`;
     return { rule: "state-transfer-catches-up", n: executed.n, atUs: executed.atUs, servers: [backup.id], what };
   }
 

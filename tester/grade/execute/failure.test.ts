@@ -13,7 +13,7 @@ function failing(trace: string | undefined, what = VIOLATION.what): typeof FAILE
 test("without a trace the cause is the law, and the message what came before it", () => {
   const failure = failureOf(failing(undefined), "starter")!;
   expect(failure.cause).toBe("At most one leader per term");
-  expect(failure.message).toContain("  Before it:\n    0.911 s  S0 becomes leader of term 3");
+  expect(failure.message).toContain("  Last events:\n    0.911 s  S0 becomes leader of term 3");
   expect(failure.message).toMatch(/\n {2}Often: .*\n\n {2}Replay: {4}npx raftlab replay \S+$/);
 });
 

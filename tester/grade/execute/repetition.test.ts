@@ -108,7 +108,7 @@ test("a test that passed earns nothing then, and says why; one that failed keeps
     expected  the same events for the same seed, in every process
     got       others
 
-  Often: code that measures how deep it can recurse, or that goes on after a stack overflow.
+  Often: code that measures how deep it can recurse, or that continues after a stack overflow.
 
   Replay:    npx raftlab replay 2a/a/7`);
   expect(asMachinesMatter(FAILED_TEST, run)).toEqual({ ...FAILED_TEST, note: NOTE });

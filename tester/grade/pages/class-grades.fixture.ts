@@ -56,7 +56,7 @@ const CAUSES: readonly (readonly [cause: string, law: string, title: string, sou
     "Raft §5.3",
   ],
   [
-    "an operation is executed once, no matter how often its clerk asks",
+    "an operation is executed once, no matter how often its clerk retries",
     "linearizable",
     "Histories are linearizable",
     "",
@@ -225,7 +225,7 @@ function messageOf(token: string, title: string, source: string): string {
     expected  one leader
     got       S0 <term 3>, S2 <term 3>
 
-  Before it:
+  Last events:
     1.001 s  S0 → S1  RequestVote term 3
     1.002 s  S1 → S0  granted
     1.104 s  S2 → S1  RequestVote term 3

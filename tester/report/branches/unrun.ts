@@ -32,11 +32,11 @@ export function unrunText(branches: readonly SourceBranch[], options: UnrunOptio
   const counted = branches.filter(({ kind }) => kind !== "function" && kind !== "rest");
   const ran = counted.filter(({ count }) => count > 0).length;
   const head = line`The tests ran ${ran} of your ${counted.length} branches: see ${shownLine(lcov)}.`;
-  if (waitsFor !== undefined) return fitted(line`${head} Lab ${labName(waitsFor)} runs more.`, width);
+  if (waitsFor !== undefined) return fitted(line`${head} Lab ${labName(waitsFor)}'s tests run more.`, width);
   const unrun = worthALook(branches, options);
   if (unrun.length === 0) return fitted(head, width);
   const listed = unrun.slice(0, LISTED_MAX).sort((a, b) => a.file.localeCompare(b.file, "en") || a.line - b.line);
-  const why = isWhole ? line`untested or needless` : line`untested, needless, or for another lab part`;
+  const why = isWhole ? line`untested or unnecessary` : line`untested, unnecessary, or for another lab part`;
   return paragraph([
     fitted(head, width),
     fitted(line`This code never ran, so it is ${why}:`, width),

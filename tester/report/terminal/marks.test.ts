@@ -19,7 +19,7 @@ test("marks are added up for each test, and one that was never reached says so",
     { lab: "2c", scenario: "steered", runs: runs([held, odd], undefined, [held]) },
   ];
   expect(marksText(results, plain, 80).split("\n")).toEqual([
-    "How often each step reached its mark (a miss costs no points):",
+    "How often each test step reached its goal (a miss costs no points):",
     "2c/steered, 3 runs",
     "        2 of 4  a vote is held",
     "    never in 1  the voter crashes\\nbetween two saves, while its answer is still",
@@ -28,7 +28,9 @@ test("marks are added up for each test, and one that was never reached says so",
 });
 
 test("tests without marks get one sentence", () => {
-  expect(marksText([{ lab: "2a", scenario: "plain", runs: runs([]) }], plain, 80)).toBe("These tests left no marks.");
+  expect(marksText([{ lab: "2a", scenario: "plain", runs: runs([]) }], plain, 80)).toBe(
+    "These tests recorded no marks.",
+  );
 });
 
 test("the summary counts the passed tests that never reached a step, if the program may rename its messages", () => {
@@ -40,6 +42,6 @@ test("the summary counts the passed tests that never reached a step, if the prog
     { lab: "2a", verdict: "pass", runs: runs(held(0)) },
   ] as const;
   expect(missedLines(results, { mayRename: (lab) => lab === "5a" })).toEqual([
-    "1 test passed but missed a step, perhaps a renamed RPC (see --marks)",
+    "1 test passed but missed a step. Did you rename an RPC? See --marks.",
   ]);
 });

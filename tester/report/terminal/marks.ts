@@ -30,6 +30,6 @@ export function marksText(
       ? []
       : [line`${shownLine(`${lab}/${scenario}`)}, ${counted(runs.length, "run")}`, ...marks];
   });
-  if (tests.length === 0) return line`These tests left no marks.`;
-  return paragraph([paint.strong(line`How often each step reached its mark (a miss costs no points):`), ...tests]);
+  if (tests.length === 0) return line`These tests recorded no marks.`;
+  return paragraph([paint.strong(line`How often each test step reached its goal (a miss costs no points):`), ...tests]);
 }

@@ -57,9 +57,7 @@ function pointsLine({ lab, points }: LabScore, tests: readonly ScenarioResult[],
   const own = tests.filter((each) => each.lab === lab);
   const { earned } = scoreOf([...own, { points: total - points, earned: 0 }], courseSafetyCap());
   const isCapped = earned < scoreOf(own, undefined).earned;
-  const cap = isCapped
-    ? line` (no more, because ${shown(whyCapped(own.find((each) => each.cappedBy)!.cappedBy!))})`
-    : "";
+  const cap = isCapped ? line` (capped because ${shown(whyCapped(own.find((each) => each.cappedBy)!.cappedBy!))})` : "";
   const painter = earned === points ? options.paint.good : options.paint.bad;
   return painter(line`Lab ${labName(lab)}: ${earned} of ${total} points${cap}`);
 }
@@ -87,7 +85,7 @@ function beyondLines({ scenarios }: SuiteResult, scores: readonly LabScore[], op
   const ran = scenarios.filter((each) => isBeyond(each, options));
   const left = scores.filter((score) => isWhole(score, options)).flatMap(({ lab }) => options.beyond?.(lab) ?? []);
   if (ran.length > 0 || left.length === 0) return countLines(line`Beyond your course`, ran, options.paint);
-  return [line`Not run: ${counted(left.length, "test")} beyond your course (make with BEYOND=1, or --beyond)`];
+  return [line`Not run: ${counted(left.length, "test")} beyond your course (use BEYOND=1 or --beyond)`];
 }
 
 /** Counts the tests that passed although none of their runs reached one of their steps. */
@@ -99,7 +97,7 @@ export function missedLines(
   const { length } = passed.filter(({ runs }) => marksOfRuns(runs).some(({ reached }) => reached === 0));
   return length === 0
     ? []
-    : [line`${counted(length, "test")} passed but missed a step, perhaps a renamed RPC (see --marks)`];
+    : [line`${counted(length, "test")} passed but missed a step. Did you rename an RPC? See --marks.`];
 }
 
 function isWhole({ lab, points }: LabScore, { hiddenPoints }: SummaryOptions): boolean {
@@ -113,7 +111,7 @@ function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: Sum
   if (first !== undefined && (suite.scenarios.length === 1 || isBeyond(first, options))) return [];
   if (first !== undefined) {
     const { token } = first.shown!;
-    return [line`Fix ${shownLine(token)} first. This runs its test alone:`, line`  ${testCommand(token, impl)}`];
+    return [line`Fix ${shownLine(token)} first. To run only that test:`, line`  ${testCommand(token, impl)}`];
   }
   const last = scores.at(-1);
   const isDone =
@@ -186,7 +184,7 @@ function othersLines(suite: SuiteResult, options: SummaryOptions): Shown[] {
     ...count("pass", line`passed`),
     ...notRun(suite, options),
   ];
-  const more = others.length + (suite.leftOut ?? 0) > 0 ? " ALL=1 or --all shows all." : "";
+  const more = others.length + (suite.leftOut ?? 0) > 0 ? " See all with ALL=1 or --all." : "";
   return counts.length === 0 ? [] : clipped([line`Other tests: ${joined(counts, ", ")}.${more}`], OTHERS_ROWS, width);
 }
 

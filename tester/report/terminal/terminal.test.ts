@@ -83,7 +83,7 @@ test("tests that pass fill the rows that the note and the summary leave, and the
   const property = fc.property(fc.integer({ min: 1, max: 60 }), fc.option(path, { nil: undefined }), (count, note) => {
     const screen = printedSuite(passing("2b", count), note);
     const listed = screen.match(/^Passed {2}test \d+/gm)!.length;
-    const [, more = 0] = /^Passed {2}(\d+) more tests\. ALL=1 or --all shows all\.$/m.exec(screen) ?? [];
+    const [, more = 0] = /^Passed {2}(\d+) more tests\. See all with ALL=1 or --all\.$/m.exec(screen) ?? [];
     expect(listed + Number(more)).toBe(count);
     expect(rowsOf(screen)).toBeLessThanOrEqual(ROWS_MAX);
     if (listed < count) expect(rowsOf(screen)).toBe(ROWS_MAX);
@@ -107,7 +107,7 @@ test("errors in the code take at most 36 rows, and those that are left out are c
   const problems = Array.from({ length: 50 }, (_, i) => ({ file: "none.ts", line: i + 1, text: "error TS1: no" }));
   const screen = printed((report) => report.problems(problems));
   expect(rowsOf(screen)).toBe(ROWS_MAX);
-  expect(screen).toContain("none.ts:32:1 - error TS1: no\n… and 18 more. ALL=1 or --all shows them.\n");
+  expect(screen).toContain("none.ts:32:1 - error TS1: no\n… and 18 more. See all with ALL=1 or --all.\n");
   expect(printed((report) => report.problems(problems), { tellsAll: true })).toContain("none.ts:50:1");
 });
 
@@ -116,7 +116,7 @@ test("a story that is too long keeps its first and its last events", () => {
   const run = { ...FAILED, story };
   const failure = { ...resultWith([run], { verdict: "fail" }), account: accountOf(run) };
   expect(printed((report) => report.result(failure))).toMatch(
-    /Before it:\n {4}event 1\n[^]* {4}… \d+ more lines\n[^]* {4}event 60\n/,
+    /Last events:\n {4}event 1\n[^]* {4}… \d+ more lines\n[^]* {4}event 60\n/,
   );
 });
 

@@ -96,7 +96,7 @@ export class TerminalReport {
   /** A failure has been compared with other runs. */
   compared(result: ExplainedResult): void {
     const lines = this.isBrief ? [] : comparedLines(result.account!, this.failureOptions(result));
-    const head = line`Runs that help with ${shownLine(result.shown!.token)}:`;
+    const head = line`Runs that help you debug ${shownLine(result.shown!.token)}:`;
     if (lines.length > 0) this.paragraph(paragraph([head, ...lines]));
   }
 

@@ -33,7 +33,7 @@ FAILED in Lab 2A: No needless election
      1.204 s  2b/backup/2
 Unknown: The run took too much, once.
               2a/initial-election/1
-Given up
+Stopped early
               2a/initial-election/1
 Not run
               2a/initial-election`);

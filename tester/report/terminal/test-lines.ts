@@ -56,7 +56,7 @@ export function passedTable(
 ): Shown[] {
   const listed = results.length < rows ? results : results.slice(0, Math.max(0, rows - 2));
   const left = results.length - listed.length;
-  const more = line`${paint.good(line`Passed`)}  ${counted(left, "more test")}. ALL=1 or --all shows all.`;
+  const more = line`${paint.good(line`Passed`)}  ${counted(left, "more test")}. See all with ALL=1 or --all.`;
   const lines = listed.map((result) => passedLine(result, paint));
   return [paint.faint(tableHead(results[0].lab, numbers)), ...lines, ...(left === 0 ? [] : [more])];
 }
@@ -87,7 +87,7 @@ function reasonOf(result: ExplainedResult): Shown {
   if (run === undefined) return line`Not run`;
   if (verdict === "fail") return line`FAILED in Lab ${labName(result.lab)}${causeOf(result)}`;
   if (verdict === "not-started") return line`Not started: ${shown(run.violation?.what ?? "")}`;
-  return isComplete ? line`Unknown: ${shown(run.reason ?? "no verdict")}` : line`Given up`;
+  return isComplete ? line`Unknown: ${shown(run.reason ?? "no verdict")}` : line`Stopped early`;
 }
 
 /** `5.089 s  2a/re-election/1`: when in virtual time, and the run's token. */

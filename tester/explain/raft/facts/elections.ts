@@ -36,7 +36,7 @@ function nobodyAsks(end: Ending): Fact[] {
   if (end.world.servers === 1 && timers > 0)
     return fact(
       "alone",
-      `S0 is the only server, so no reply ever comes. It reached term ${term}, and ${end.up[0]?.isLeader ? "leads" : "doesn't lead"}`,
+      `S0 is the only server, so it never gets a reply. It reached term ${term}, and ${end.up[0]?.isLeader ? "is the leader" : "isn't the leader"}`,
     );
   const why =
     timers === 0
@@ -86,7 +86,7 @@ function samePace(end: Ending, asked: readonly SeenCall[]): Fact[] {
   if (paces.length < 2 || Math.max(...gaps) - Math.min(...gaps) > SAME_US) return [];
   return fact(
     "same-timeouts",
-    `${paces.length} servers each asked for votes exactly every ${ms(gaps[0])}, the last ${ELECTIONS} times`,
+    `${paces.length} servers each asked for votes exactly every ${ms(gaps[0])} in their last ${ELECTIONS} elections`,
   );
 }
 
@@ -112,7 +112,7 @@ function oneByOne(end: Ending, lately: readonly SeenCall[]): Fact[] {
   });
   if (delayed.length < AGAIN) return [];
   const [{ send, trigger }] = delayed;
-  const text = `${end.name(send.server)} asked ${end.name(send.to)} for its vote only after its call to ${end.name(trigger.to)} had ended without a reply`;
+  const text = `${end.name(send.server)} asked ${end.name(send.to)} for its vote only after its RPC to ${end.name(trigger.to)} had failed without a reply`;
   return fact("one-by-one", `${text}. ${delayed.length} requests were delayed like this ${LATELY}`);
 }
 
@@ -142,14 +142,14 @@ function votes(end: Ending, lately: readonly SeenCall[]): Fact[] {
   const answered = lately.filter(({ reply, isReturned }) => isReturned && reply?.yes !== undefined);
   const got = lately.filter(({ delivery }) => delivery !== undefined);
   if (got.length >= AGAIN && !end.world.isOneWay && got.every(({ answer }) => answer === undefined))
-    return fact("no-reply", `Servers got ${got.length} requests for votes ${LATELY}, and answered none`);
+    return fact("no-reply", `Servers received ${got.length} vote requests ${LATELY} and replied to none`);
   if (answered.length < AGAIN) return [];
   const granted = answered.filter(({ reply }) => reply!.yes).length;
-  const count = `Candidates got ${counted(answered.length, "reply", "replies")} ${LATELY}, and ${granted === 0 ? "none" : granted} granted the vote`;
+  const count = `Candidates received ${counted(answered.length, "reply", "replies")} ${LATELY}, and ${granted === 0 ? "none" : granted} granted the vote`;
   const refused = answered.find((call) => isFreeVoteRefused(end, call));
   if (refused === undefined) return fact("votes", count);
   const { send, request, delivery } = refused;
-  const example = `${end.name(send.to)} was in term ${delivery!.before.term}, and refused ${end.name(send.server)} its vote for term ${request!.term}`;
+  const example = `${end.name(send.to)} was in term ${delivery!.before.term} and refused to vote for ${end.name(send.server)} in term ${request!.term}`;
   return [...fact("votes", count), ...fact("refused-vote", `${example}, although its own log wasn't ahead`)];
 }
 

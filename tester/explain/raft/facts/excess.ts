@@ -31,10 +31,10 @@ function kindsOf(calls: readonly SeenCall[]): [count: number, what: string][] {
     confirmations.some((each) => returnedUs(each) < send.atUs && confirmedBy(each) > request.prevLogIndex);
   const count = (isOne: (call: SeenCall) => boolean): number => calls.filter(isOne).length;
   return [
-    [count(({ request }) => request?.kind === "vote"), "ask for a vote"],
-    [count(({ request }) => request?.kind === "install"), "carry a snapshot"],
-    [count(({ request }) => request?.kind === "append" && endOf(request) === request.prevLogIndex), "have no entries"],
-    [count(isRepeated), "repeat entries that it had already confirmed"],
+    [count(({ request }) => request?.kind === "vote"), "asked for a vote"],
+    [count(({ request }) => request?.kind === "install"), "carried a snapshot"],
+    [count(({ request }) => request?.kind === "append" && endOf(request) === request.prevLogIndex), "had no entries"],
+    [count(isRepeated), "repeated entries that the receiver had already confirmed"],
   ];
 }
 
@@ -44,11 +44,11 @@ export function compactionFacts(end: Ending): Fact[] {
   const given = end.eventsOf("snapshot", id);
   if (given.length === 0 || id >= end.world.servers) return [];
   const { disk, snapshot, savesNothing } = end.world.server(id);
-  const got = `${end.name(id)} got ${counted(given.length, "snapshot")} from its service, the last up to index ${given.at(-1)!.index}`;
-  if (!snapshot) return fact("no-compaction", `${got}. It never passed one to the persister as a snapshot`);
+  const got = `${end.name(id)} received ${counted(given.length, "snapshot")} from its service, most recently up to index ${given.at(-1)!.index}`;
+  if (!snapshot) return fact("no-compaction", `${got}. It never passed a snapshot to the persister`);
   if (disk === undefined || savesNothing) return [];
   return fact(
     "no-compaction",
-    `${got}. Its saved log has the entries from index ${disk.base + 1} to ${lastIndex(disk)}`,
+    `${got}. Its saved log holds the entries from index ${disk.base + 1} to ${lastIndex(disk)}`,
   );
 }

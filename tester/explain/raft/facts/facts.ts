@@ -99,6 +99,6 @@ function misplacedLog(end: Ending): Fact[] {
   const { server, first, base } = end.world.savedStates.misplaced;
   return fact(
     "misplaced-log",
-    `${end.name(server)} saved a log that begins with the command of index ${first}, beside a snapshot that ends at index ${base}`,
+    `${end.name(server)} saved a log that starts with the command for index ${first}, but its snapshot ends at index ${base}`,
   );
 }

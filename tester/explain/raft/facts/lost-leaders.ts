@@ -54,7 +54,7 @@ function occasionOf(end: Ending, trigger: Trigger, term: number | undefined): st
       ? "when one of its timers fired"
       : trigger.kind === "resume"
         ? "after a pause"
-        : "in an event without a message";
+        : "without receiving a message";
   const part = trigger.kind === "deliver" ? "request" : "reply";
   return `on a ${part} from ${end.name(trigger.from)}${term === undefined ? "" : ` with term ${term}`}`;
 }
@@ -69,13 +69,13 @@ function challenged(end: Ending, won: State, lost: State, { trigger }: Turn): Fa
   );
   const gapUs = lost.atUs - (sent.at(-1)?.send ?? won).atUs;
   if (gapUs >= GAP_US) {
-    const what = sent.length === 0 ? "no message at all" : `${counted(sent.length, "message")}, and then none`;
+    const what = sent.length === 0 ? "nothing" : `${counted(sent.length, "message")} and then nothing`;
     const text = `${leader}, sent ${follower} ${what} for ${ms(gapUs)}. Then ${follower} started an election`;
     return [...fact("no-heartbeat", text), ...openCall(end, won.server, lost)];
   }
   const heard = sent.findLast(({ delivery }) => delivery !== undefined && delivery.at.n < lost.n);
   if (heard === undefined) return [];
-  const refused = heard.reply?.yes === false ? "refused" : "got";
+  const refused = heard.reply?.yes === false ? "rejected" : "received";
   const text = `${follower} started an election ${ms(lost.atUs - heard.delivery!.at.atUs)} after it ${refused} a message from ${leader}`;
   return [...fact("needless-election", text), ...oldTimer(end, trigger, heard)];
 }
@@ -88,7 +88,7 @@ function openCall(end: Ending, leader: NodeId, lost: State): Fact[] {
     return [];
   return fact(
     "open-call",
-    `${end.name(leader)} had sent nothing at all since a call to ${end.name(send.to)} that got no reply`,
+    `${end.name(leader)} had sent nothing since an RPC to ${end.name(send.to)} that got no reply`,
   );
 }
 
@@ -104,6 +104,6 @@ function oldTimer(end: Ending, fire: EventOf<"fire">, { delivery }: SeenCall): F
   const more = alike > 1 ? `. ${end.name(fire.server)} had ${alike} such timers pending` : "";
   return fact(
     "old-timer",
-    `Its ${ms(timer.delayUs)} timer was set before that message came, and was never cleared${more}`,
+    `Its ${ms(timer.delayUs)} timer was set before that message arrived, and was never cleared${more}`,
   );
 }

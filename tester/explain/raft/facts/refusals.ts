@@ -16,23 +16,20 @@ export function refusals(end: Ending, link: { follower: Seen; lately: readonly S
   if (refused.length < AGAIN) return [];
   const { send, request, reply } = refused.at(-1)!;
   const { prevLogIndex: prev, prevLogTerm } = request;
-  const count = `${end.name(follower.id)} refused ${refused.length} AppendEntries from ${end.name(send.server)} ${LATELY}`;
+  const count = `${end.name(follower.id)} rejected ${refused.length} AppendEntries from ${end.name(send.server)} ${LATELY}`;
   if (reply!.term !== undefined && reply!.term !== request.term)
-    return fact("refusals", `${count}. They have term ${request.term}, and it answers with term ${reply!.term}`);
+    return fact("refusals", `${count}. The requests had term ${request.term}, and it replied with term ${reply!.term}`);
   const same = refused.filter((call) => call.request.prevLogIndex === prev).length;
   if (same < AGAIN)
-    return fact(
-      "refusals",
-      `${count}, while the index before their entries went from ${refused[0].request.prevLogIndex} to ${prev}`,
-    );
-  const where = `${same === refused.length ? "all" : same} after index ${prev} (term ${prevLogTerm})`;
+    return fact("refusals", `${count}, while prevLogIndex went from ${refused[0].request.prevLogIndex} to ${prev}`);
+  const where = `${same === refused.length ? "all" : same} with prevLogIndex ${prev} (term ${prevLogTerm})`;
   return fact("refusals", `${count}, ${where}${ownEntry(end, follower, request)}`);
 }
 
 function ownEntry(end: Ending, follower: Seen, { prevLogIndex: prev, prevLogTerm, term }: AppendRequest): string {
   const { id, disk, savesNothing, incarnation, hasSaved } = follower;
   if (prev === 0 && (disk?.base ?? 0) === 0)
-    return prevLogTerm === 0 ? ". Every log matches there" : ". No log has an entry there";
+    return prevLogTerm === 0 ? ". Every log matches at that index" : ". No log has an entry at that index";
   if (disk === undefined || savesNothing) {
     const confirmed = end.calls.filter(
       ({ send, request, reply }) => send.to === id && request?.term === term && reply?.yes === true,
@@ -41,11 +38,11 @@ function ownEntry(end: Ending, follower: Seen, { prevLogIndex: prev, prevLogTerm
     return upTo >= prev ? ". It had confirmed that index before" : ". It has never confirmed that index to this leader";
   }
   const own = termOfEntry(disk, prev);
-  if (prev < disk.base) return `. Its saved snapshot reaches up to index ${disk.base}`;
+  if (prev < disk.base) return `. Its saved snapshot covers up to index ${disk.base}`;
   if (own === undefined) return `. Its saved log ends at index ${lastIndex(disk)}${lostSnapshot(end, follower)}`;
-  if (own !== prevLogTerm) return `. It has saved term ${own} there`;
+  if (own !== prevLogTerm) return `. Its saved entry at that index has term ${own}`;
   if (prev === disk.base) return ". That is the last entry of its saved snapshot";
-  return `. It has saved that very entry${incarnation > 1 && !hasSaved ? ", before its restart" : ""}`;
+  return `. It has saved exactly that entry${incarnation > 1 && !hasSaved ? ", but not since its restart" : ""}`;
 }
 
 /** Mentions the last snapshot that a follower got, if its saved log ends before that. */
@@ -54,5 +51,5 @@ function lostSnapshot(end: Ending, { id, disk }: Seen): string {
     ({ send, request, delivery }) => send.to === id && request?.kind === "install" && delivery,
   );
   const index = endOf(got.at(-1)?.request) ?? 0;
-  return index > lastIndex(disk!) ? `, although it got a snapshot up to index ${index}` : "";
+  return index > lastIndex(disk!) ? `, although it received a snapshot up to index ${index}` : "";
 }

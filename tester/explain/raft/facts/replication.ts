@@ -62,7 +62,7 @@ function noMessages(end: Ending, { leader, follower, sent, lately }: Link): Fact
       `${from} leads term ${leader.term}, but sent ${to} nothing ${sent.length === 0 ? "in that term" : LATELY}`,
     );
   if (lately.length < AGAIN || end.world.isOneWay || lately.some(({ answer }) => answer !== undefined)) return [];
-  return fact("no-reply", `${to} got ${lately.length} requests from ${from} ${LATELY}, and answered none`);
+  return fact("no-reply", `${to} received ${lately.length} requests from ${from} ${LATELY} and replied to none`);
 }
 
 function sameSnapshot(end: Ending, { leader, follower, lately }: Link): Fact[] {
@@ -92,7 +92,7 @@ function notSent(end: Ending, { id, term }: Seen, links: readonly Link[]): Fact[
   const last = since.at(-1)!.request!;
   const form =
     last.kind === "append"
-      ? `. The last has ${counted(last.entries.length, "entry", "entries")} after index ${last.prevLogIndex}`
+      ? `. The last one has ${counted(last.entries.length, "entry", "entries")} after index ${last.prevLogIndex}`
       : "";
   return fact(
     "not-sent",
@@ -118,7 +118,7 @@ function notApplied(end: Ending, leader: Seen, links: readonly Link[]): Fact[] {
   if (end.world.servers === 1)
     return fact(
       "alone",
-      `S0 is the only server, so no reply ever comes. It took index ${index}, and has applied up to index ${applied}`,
+      `S0 is the only server, so it never gets a reply. It accepted a command at index ${index}, but has applied only up to index ${applied}`,
     );
   // Copies of an earlier term's entries commit nothing by themselves (Raft §5.4.2).
   if (!sent.some(isOwn)) return [];
@@ -143,7 +143,7 @@ function notOffered(end: Ending, { leader, follower, sent, lately }: Link): Fact
   if (Math.max(offered, highest(sent, confirmedBy)) < applied)
     return fact(
       "not-offered",
-      `${has} its ${lately.length} requests to ${to} ${LATELY} ${offered === 0 ? "have no entries" : `reach only up to index ${offered}`}`,
+      `${has} its ${lately.length} requests to ${to} ${LATELY} ${offered === 0 ? "had no entries" : `went only up to index ${offered}`}`,
     );
   const told = highest(lately, commitIn);
   return told < applied
@@ -159,7 +159,7 @@ function followerBehind(end: Ending, { follower, lately }: Link): Fact[] {
   if (accepted.length < AGAIN || !(Math.min(confirmed, told) > appliedBy(follower))) return [];
   return fact(
     "not-applied",
-    `${end.name(follower.id)} confirmed index ${confirmed} and got leaderCommit ${told}, but has applied only up to index ${appliedBy(follower)}`,
+    `${end.name(follower.id)} confirmed index ${confirmed} and received leaderCommit ${told}, but has applied only up to index ${appliedBy(follower)}`,
   );
 }
 

@@ -25,5 +25,5 @@ export function timersSince(end: Ending, { id }: Seen, { n }: TraceEvent): strin
   if (pending.length === 0) return "It has no pending timer";
   if (cleared > fired) return `Since then it has cleared a timer ${counted(cleared, "time")} before it fired`;
   if (fired > 0) return `Since then its timers have fired ${counted(fired, "time")}`;
-  return `Its next timer is set for ${ms(Math.min(...pending.map(({ delayUs }) => delayUs)))}`;
+  return `Its shortest pending timer is set for ${ms(Math.min(...pending.map(({ delayUs }) => delayUs)))}`;
 }

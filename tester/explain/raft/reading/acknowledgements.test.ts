@@ -58,7 +58,7 @@ test("a commit that no acknowledgement allows", () => {
   for (let upTo = 1; upTo < 7; upTo++) stage.acknowledges(upTo);
   stage.acknowledges(7, 8);
   expect(found(stage)).toEqual([
-    "S0, leader of term 1, applies index 8, but no follower has confirmed that index in this term. The reply that it just got from S1 is for entries up to index 7",
+    "S0, leader of term 1, applies index 8, but no follower has confirmed that index in this term. The reply it just received from S1 is for entries up to index 7",
   ]);
 });
 

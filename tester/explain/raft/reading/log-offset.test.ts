@@ -51,7 +51,7 @@ test("a log that was cut without its snapshot can be read, and says so", () => {
   const world = cutAt(stage, 3, figure13(4, 4));
   expect(world.read(JSON.stringify(figure13(4, 4)))).toMatchObject({ base: 3, entries: [{ command: '"command 4"' }] });
   expect(brokenRules(stage.events).map(({ what }) => what)).toContain(
-    "S0 saves a state that begins after index 3, and passes no snapshot to the persister with it",
+    "S0 saves a log that starts after index 3, but passes no snapshot to the persister with it",
   );
 });
 
@@ -119,10 +119,10 @@ test("a log that was cut one entry too late is a fact", () => {
   for (let i = 0; i < 9; i++) save(stage, { ...figure13(3, 4), lastIncludedIndex: 3 }, "up to 3");
   const { facts, hidden } = diagnose(stage.events, stage.violation("start-keeps-its-promise"));
   expect(facts![0].text).toBe(
-    "S0 saved a log that begins with the command of index 3, beside a snapshot that ends at index 3.",
+    "S0 saved a log that starts with the command for index 3, but its snapshot ends at index 3.",
   );
   expect(hidden).toContain(
-    "The tester can't tell at which indices the entries of the saved log stand, so it can't see what is on disk.",
+    "The tester can't tell which indices the saved log's entries have, so it can't see what is on disk.",
   );
 });
 
@@ -181,7 +181,7 @@ describe("the item before the first entry may come or go with the first snapshot
 
     test("a snapshot that isn't saved is still missed", () => {
       expect(ofSnapshots(goesOn(state, 2))).toContain(
-        "S0 saves a state that begins after index 2, and passes no snapshot to the persister with it",
+        "S0 saves a log that starts after index 2, but passes no snapshot to the persister with it",
       );
     });
   });

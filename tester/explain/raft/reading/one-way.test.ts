@@ -21,7 +21,7 @@ function ask(stage: TraceBuilder, candidate: number, isYes: boolean): void {
 
 test.each([
   [false, []],
-  [true, ["S0, having voted for S1 in term 1, votes for S2"]],
+  [true, ["S0 voted for S1 in term 1, but now votes for S2 in the same term"]],
 ])("answers that are messages of their own are read as answers: a second yes is %s", (isYes, told) => {
   const stage = new TraceBuilder();
   ask(stage, 1, true);

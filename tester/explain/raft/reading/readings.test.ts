@@ -45,7 +45,7 @@ test.each([
   stage.deliver(second);
   stage.answer(second, reply(2, true));
   expect(brokenRules(stage.events).map(({ rule, what }) => [rule, what])).toEqual([
-    ["one-vote-a-term", "S0, having voted for S1 in term 2, votes for S2"],
+    ["one-vote-a-term", "S0 voted for S1 in term 2, but now votes for S2 in the same term"],
   ]);
 });
 

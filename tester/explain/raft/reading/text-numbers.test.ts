@@ -15,6 +15,6 @@ test.each([
     stage.state(0, 12);
   }
   expect(brokenRules(stage.events).map(({ what }) => what)).toEqual([
-    "S0, having voted for S1 in term 12, votes for S2",
+    "S0 voted for S1 in term 12, but now votes for S2 in the same term",
   ]);
 });

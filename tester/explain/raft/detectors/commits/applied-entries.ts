@@ -62,7 +62,7 @@ export class AppliedEntries extends Detector {
     const what = `${this.name(id)} applies index ${index} ${applied === 0 ? "first" : index === applied ? "twice" : `right after index ${applied}`}`;
     const [since, install] = [this.appliedAt.get(id) ?? bootAt, this.installs.get(id)];
     const isRewound = install !== undefined && install.n > since && install.index === index - 1 && index <= applied;
-    const after = isRewound ? `, after it got an old snapshot up to index ${install.index}` : "";
+    const after = isRewound ? `, after it received an old snapshot up to index ${install.index}` : "";
     this.report("applied-once-in-order", apply, [id], what + after, { index, ranAt: [n, since] });
   }
 
@@ -73,7 +73,7 @@ export class AppliedEntries extends Detector {
     // A program may save its commit index, too.
     if (now.incarnation > 1 && now.save !== undefined && world.savedStates.mayTellCommit(now.save.state, index)) return;
     if (!known.isTold && now.incarnation > 1) {
-      const what = `${this.name(now.id)}, restarted, applies index ${index} before anybody has told it what is committed`;
+      const what = `After its restart, ${this.name(now.id)} applies index ${index} before any leader has told it what is committed`;
       return this.report("commit-to-the-last-new-entry", apply, [now.id], what, {
         ...more,
         ranAt: [apply.n, now.bootAt],
@@ -83,7 +83,7 @@ export class AppliedEntries extends Detector {
     if (known.lacking !== undefined) return this.reportMismatch(apply, known.lacking, scene);
     const told =
       known.told < index
-        ? `the highest leaderCommit that it got is ${known.told}`
+        ? `the highest leaderCommit it has received is ${known.told}`
         : `its leader has sent it entries only up to index ${known.matched}`;
     const what = `${this.name(now.id)} applies index ${index}, but in term ${known.term} ${told}`;
     this.report("commit-to-the-last-new-entry", apply, [now.id], what, more);
@@ -95,7 +95,7 @@ export class AppliedEntries extends Detector {
     const from = this.name(lacking.from);
     const answer = turn.effects.find((each) => each.kind === "answer" && isOfTurn(turn, each));
     const isRefused = answer?.kind === "answer" && world.replyOf(answer).yes === false;
-    const what = `${this.name(now.id)} ${isRefused ? "refuses" : "gets"} what ${from} sends after index ${lacking.index}, where its saved log differs, but applies index ${apply.index}`;
+    const what = `${this.name(now.id)} ${isRefused ? "rejects" : "receives"} an AppendEntries from ${from} that doesn't match its saved log at index ${lacking.index}, but still applies index ${apply.index}`;
     const rule = isRefused ? "refusal-changes-nothing" : "previous-entry-checked";
     this.report(rule, apply, [now.id, lacking.from], what, { index: apply.index, term: now.term });
   }

@@ -78,7 +78,7 @@ export class LeaderCommits extends Detector {
     // An entry that isn't on the disk yet may be of the leader's term.
     const newest = disk === undefined || savesNothing ? told.toldTermOf(counted) : termOfEntry(disk, counted);
     if (newest === undefined || newest >= term - 1) return;
-    const what = `${this.name(id)}, leader of term ${term}, applies index ${apply.index}, but the newest entry that a majority has confirmed is of term ${newest}`;
+    const what = `${this.name(id)}, leader of term ${term}, applies index ${apply.index}, but the newest entry that a majority has confirmed is from term ${newest}`;
     this.report("own-term-commits", apply, [id], what, { index: apply.index, term });
   }
 
@@ -114,9 +114,9 @@ export class LeaderCommits extends Detector {
   private lastReply({ index }: EventOf<"apply">, term: number, { turn: { trigger }, call }: Scene): string {
     const sent = endOf(call?.request);
     if (trigger.kind !== "return" || sent === undefined) return "";
-    const reply = `. The reply that it just got from ${this.name(trigger.from)}`;
-    if (call!.request!.term !== term) return `${reply} is for a request of term ${call!.request!.term}`;
-    if (call!.reply?.yes === false) return `${reply} is a refusal`;
+    const reply = `. The reply it just received from ${this.name(trigger.from)}`;
+    if (call!.request!.term !== term) return `${reply} is for a request from term ${call!.request!.term}`;
+    if (call!.reply?.yes === false) return `${reply} is a rejection`;
     return sent < index ? `${reply} is for entries up to index ${sent}` : "";
   }
 }

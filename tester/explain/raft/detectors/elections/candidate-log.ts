@@ -25,7 +25,7 @@ export class CandidateLog extends Detector {
     const asks = `${this.name(now.id)} asks for votes in term ${term} with a log that ends at ${endWords(end)}`;
     const blame = (what: string, ranAt?: number[]): void =>
       this.report("request-vote-tells-the-own-log", send, [now.id], what, { term, ranAt });
-    if (end.term >= term && end.index > 0) return blame(`${asks}, which is no earlier term`);
+    if (end.term >= term && end.index > 0) return blame(`${asks}, but its last entry must be from an earlier term`);
     if (own === undefined || isSame(end, own)) return;
     const isSaved = own.how === "saved";
     // A log that is saved anew in this turn may have changed after the request was made.
@@ -35,7 +35,7 @@ export class CandidateLog extends Detector {
       const ranAt = [now.bootAt, send.n];
       this.report("restored-as-saved", send, [now.id], `After its restart, ${what}`, { term, ranAt });
     } else if (isBehind(end, own)) blame(what, [send.n, (isSaved ? now.save?.n : now.told.witness) ?? send.n]);
-    else if (isInvented(now, end, world)) blame(`${what}, and nobody has sent it that entry`);
+    else if (isInvented(now, end, world)) blame(`${what}, and no server has sent it that entry`);
     if (!isSaved) now.told.forget();
   }
 }
@@ -53,7 +53,7 @@ function isLostInRestart({ incarnation, booted, cutAfter }: Seen, end: LogEnd): 
   return incarnation > 1 && booted !== undefined && end.index < Math.min(lastIndex(booted), cutAfter) && end.term === 0;
 }
 
-/** Whether a server can't have an entry: it made none in that term, and nobody has sent it one. */
+/** Whether a server can't have an entry: it made none in that term, and no server has sent it one. */
 function isInvented({ id, led, hasUnread }: Seen, { index, term }: LogEnd, world: World): boolean {
   if (index === 0 || hasUnread || led.has(term)) return false;
   return ![...world.calls.values()].some(({ send, delivery, request }) => {

@@ -35,10 +35,10 @@ export class OneVote extends Detector {
     if (next.votedFor !== null) return;
     const vote = `the vote for ${this.name(votedFor)} in term ${term}`;
     if (!now.hasSaved && now.incarnation > 1) {
-      const what = `${this.name(now.id)}, restarted, saves its state without ${vote}, which it had saved before the crash`;
+      const what = `After its restart, ${this.name(now.id)} saves its state without ${vote}, which it had saved before the crash`;
       this.report("vote-survives-a-crash", save, [now.id], what, { term, ranAt: [now.bootAt, save.n] });
     } else {
-      const what = `${this.name(now.id)} saves its state without ${vote}, and is still in that term`;
+      const what = `${this.name(now.id)} saves its state without ${vote}, although it is still in that term`;
       this.report("vote-kept-in-its-term", save, [now.id], what, { term });
     }
   }
@@ -74,9 +74,15 @@ export class OneVote extends Detector {
     const unread = { ...more, ranAt: [now.bootAt, answer.n] };
     const isSelf = first.candidate === id;
     const isCleared = this.cleared.has(`${id} ${term}`);
-    const having = `${this.name(id)}, having ${isSelf ? "asked for votes itself" : `voted for ${this.name(first.candidate)}`} in term ${term}`;
+    const voted = `${this.name(id)} ${isSelf ? "ran for election" : `voted for ${this.name(first.candidate)}`} in term ${term}`;
     if (first.incarnation === now.incarnation) {
-      this.report("one-vote-a-term", answer, [id, candidate], `${having}, votes for ${other}`, more);
+      this.report(
+        "one-vote-a-term",
+        answer,
+        [id, candidate],
+        `${voted}, but now votes for ${other} in the same term`,
+        more,
+      );
     } else if (booted === undefined) {
       // The disk can't be read. The trace shows only whether the server saved at all.
       const rule = first.isSaved ? "vote-survives-a-crash" : "saved-before-answered";
@@ -85,17 +91,23 @@ export class OneVote extends Detector {
         rule,
         answer,
         [id],
-        `${having} ${how}, votes for ${other} after it`,
+        `${voted} ${how}, but votes for ${other} in the same term after its restart`,
         first.isSaved ? unread : unsaved,
       );
     } else if (booted.term === term && booted.votedFor === first.candidate) {
       // The server didn't read the vote back, or it ignores it. The trace doesn't show which.
-      const what = `${having} and having saved that, votes for ${other} after its restart`;
+      const what = `${voted} and saved that vote, but votes for ${other} in the same term after its restart`;
       this.report("vote-survives-a-crash", answer, [id, candidate], what, unread);
     } else if (isCleared) {
-      this.report("vote-kept-in-its-term", answer, [id], `${having}, votes for ${other} after a restart`, more);
+      this.report(
+        "vote-kept-in-its-term",
+        answer,
+        [id],
+        `${voted}, but votes for ${other} in the same term after a restart`,
+        more,
+      );
     } else if (!isSelf) {
-      const what = `${having} without saving it, votes for ${other} after its restart`;
+      const what = `${voted} without saving the vote, and votes for ${other} in the same term after its restart`;
       this.report("saved-before-answered", answer, [id, candidate], what, unsaved);
     }
   }

@@ -27,10 +27,10 @@ export class SilentHandlers extends Detector {
     if (calls.some((call) => sent.has(sentAs(call.send.to, call.send.server, call.delivery!.at.atUs)))) return;
     const answers = calls.flatMap(({ answer }) => answer ?? []);
     if (answers.length === 0) {
-      const what = `${handler} has been called ${calls.length} times since then, and has never returned`;
+      const what = `${handler} is called ${calls.length} times from this point on, and never returns`;
       this.report("requests-are-answered", at, [send.to], what);
     } else if (answers.every(({ reply }) => reply === "null")) {
-      const what = `${handler} returns nothing, so a candidate can't learn whether it has the vote`;
+      const what = `${handler} returns nothing, so a candidate can't learn whether it got the vote`;
       this.report("requests-are-answered", at, [send.to], what);
     }
   }

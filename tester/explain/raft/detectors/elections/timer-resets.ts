@@ -21,7 +21,7 @@ export class TimerResets extends Detector {
     // A candidate that hears of a higher term begins to wait as a follower.
     const wasCandidate = now.stood.has(before.term) && term > before.term;
     if (kind === "vote" && answer !== undefined && world.replyOf(answer).yes === false && !wasCandidate) {
-      const what = `${name} refuses ${from} its vote in term ${term}, but clears a timer and sets a new one`;
+      const what = `${name} refuses to vote for ${from} in term ${term}, but clears a timer and sets a new one`;
       this.report("timer-reset-by-the-right-things", trigger, [now.id], what, { term });
     }
   }

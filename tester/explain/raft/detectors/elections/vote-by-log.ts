@@ -30,7 +30,7 @@ export class VoteByLog extends Detector {
     const isAlone = turn.waited.filter(({ kind }) => kind === "deliver").length <= 1;
     if (end === undefined || own === undefined || !isAlone || !isBehind(end, own)) return;
     if (own.how === "saved" && (before.disk === undefined || !isBehind(end, logEnd(before.disk)))) return;
-    const what = `${this.name(now.id)} has ${own.how} ${endWords(own)}, and votes in term ${term} for ${this.name(candidate)}, whose request says that its log ends at ${endWords(end)}`;
+    const what = `${this.name(now.id)} has ${own.how} ${endWords(own)}, but votes in term ${term} for ${this.name(candidate)}, whose request says its log ends at ${endWords(end)}`;
     this.report("vote-for-up-to-date-logs", answer, [now.id, candidate], what, { term });
   }
 }

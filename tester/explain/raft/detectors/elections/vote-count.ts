@@ -81,7 +81,7 @@ export class VoteCount extends Detector {
     this.elected.delete(now.id);
     if (isOver || leadsLater(world, last)) return;
     const others = last.voters.filter((id) => id !== now.id).map((id) => this.name(id));
-    const what = `${this.name(now.id)} has the votes of ${others.join(" and ")} and its own for term ${last.term}, but getState never says that it leads`;
+    const what = `${this.name(now.id)} has votes from ${others.join(" and ")} and itself in term ${last.term}, but getState never says that it leads`;
     this.report("majority-elects", last.at, [now.id], what, { term: last.term, ranAt: [last.at.n, last.stoodAt] });
   }
 
@@ -101,8 +101,8 @@ export class VoteCount extends Detector {
   private reportTooFewVotes(state: EventOf<"state">, votes: number, { now, world, turn, call }: Scene): void {
     const { term } = state;
     const isStale = turn.trigger.kind === "return" && call?.request?.kind === "vote" && call.request.term !== term;
-    const after = isStale ? `, right after a reply to its request of term ${call.request!.term}` : "";
-    const what = `${this.name(now.id)} becomes leader of term ${term} with ${votes} of ${world.servers} votes in that term, its own included${after}`;
+    const after = isStale ? `, right after a reply to its request from term ${call.request!.term}` : "";
+    const what = `${this.name(now.id)} becomes leader of term ${term} with ${votes} of ${world.servers} votes in that term, including its own${after}`;
     this.report("majority-elects", state, [now.id], what, {
       term,
       ranAt: [state.n, this.stoodAt.get(now.id) ?? state.n],

@@ -41,8 +41,10 @@ export class AppendSuccess extends AppendDetector {
     const { prevLogIndex: prev, prevLogTerm } = request;
     const own = termOfEntry(had, prev);
     const where =
-      own === undefined ? `its saved log ends at index ${lastIndex(had)}` : `it has saved term ${own} there`;
-    const did = `answers success to ${this.name(call.send.server)} for entries after index ${prev} (term ${prevLogTerm}), but ${where}`;
+      own === undefined
+        ? `its saved log ends at index ${lastIndex(had)}`
+        : `its saved entry at that index has term ${own}`;
+    const did = `replies with success to ${this.name(call.send.server)} for entries after index ${prev} (term ${prevLogTerm}), but ${where}`;
     // The entry may be in memory only: the server has applied that index, or it is still busy with another request.
     const mayBeUnsaved = now.applied >= prev || !isSettled(now, answer.call);
     if (mayBeUnsaved) this.lagging.add(now.id);
@@ -54,7 +56,7 @@ export class AppendSuccess extends AppendDetector {
     const { call, request, had, has } = success;
     const { prevLogIndex: prev, prevLogTerm } = request;
     if (![had, has].every(({ base, baseTerm }) => prev === base && prev > 0 && baseTerm !== prevLogTerm)) return;
-    const did = `answers success to ${this.name(call.send.server)} for entries after index ${prev} (term ${prevLogTerm}), but has saved term ${has.baseTerm} for the snapshot that ends there`;
+    const did = `replies with success to ${this.name(call.send.server)} for entries after index ${prev} (term ${prevLogTerm}), but has saved term ${has.baseTerm} for the snapshot that ends there`;
     this.blame("previous-entry-checked", success, did, prev);
   }
 
@@ -76,7 +78,7 @@ export class AppendSuccess extends AppendDetector {
     // If a term has two entries for one index, the follower may have had the other one, and rightly kept it.
     const earlier = savedEntry(had, index);
     if (!call.delivery!.isSettled || (earlier?.term === own.term && earlier.command === own.command)) return;
-    const did = `gets ${brief(sent.command!)} for index ${index} from ${this.name(call.send.server)}, but saves ${brief(own.command!)} there`;
+    const did = `receives ${brief(sent.command!)} for index ${index} from ${this.name(call.send.server)}, but saves ${brief(own.command!)} there`;
     this.blame("entries-stored-as-sent", success, did, index);
   }
 
@@ -85,8 +87,10 @@ export class AppendSuccess extends AppendDetector {
     const { call, answer, had, has } = success;
     const own = termOfEntry(has, index);
     const onDisk =
-      own === undefined ? `its saved log ends at index ${lastIndex(has)}` : `it has saved term ${own} there`;
-    const did = `answers success to ${this.name(call.send.server)} for index ${index} (term ${sent}), but ${onDisk}`;
+      own === undefined
+        ? `its saved log ends at index ${lastIndex(has)}`
+        : `its saved entry at that index has term ${own}`;
+    const did = `replies with success to ${this.name(call.send.server)} for index ${index} (term ${sent}), but ${onDisk}`;
     const isStored = isInMemory(world, now, answer.n, index, sent);
     const isLogSaved =
       firstIn(turn, "save") !== undefined && (had.term === has.term || lastIndex(had) !== lastIndex(has));

@@ -12,7 +12,7 @@ export class AppliedAsSent extends Detector {
     const { index, command } = apply;
     const sent = request.entries[index - request.prevLogIndex - 1]?.command;
     if (sent === undefined || canonical(sent) === canonical(command) || request.term < before.term) return;
-    const what = `${this.name(now.id)} gets ${brief(sent)} for index ${index} from ${this.name(send.server)}, but applies ${brief(command)} there`;
+    const what = `${this.name(now.id)} receives ${brief(sent)} for index ${index} from ${this.name(send.server)}, but applies ${brief(command)} there`;
     this.report("applied-as-sent", apply, [now.id, send.server], what, { term: request.term, index });
   }
 }

@@ -30,7 +30,7 @@ export class LateCuts extends Detector {
     if (!own.every(({ request }) => fits(request as AppendRequest, had))) return;
     const call = own.find(({ request }) => endOf(request) === end && (request as AppendRequest).entries.length > 0);
     if (call === undefined) return;
-    const what = `${this.name(now.id)} cuts its log from index ${lastIndex(had)} to ${end} on entries of ${this.name(call.send.server)} that end at index ${end} and match its own`;
+    const what = `${this.name(now.id)} truncates its log from index ${lastIndex(had)} to ${end}, although ${this.name(call.send.server)}'s entries up to index ${end} match its own`;
     this.report("matching-entries-kept", save, [now.id, call.send.server], what, { index: end + 1 });
   }
 }

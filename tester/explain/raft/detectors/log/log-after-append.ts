@@ -34,7 +34,7 @@ export class LogAfterAppend extends AppendDetector {
       return index > had.base && termOfEntry(had, index) !== entry.term;
     });
     if (entries.length === 0 || !isChanged) return;
-    const did = `refuses the entries that ${this.name(append.call.send.server)} sends after index ${prev} in term ${term}, and stores them all the same`;
+    const did = `rejects the entries that ${this.name(append.call.send.server)} sends after index ${prev} in term ${term}, but stores them anyway`;
     this.blame("refusal-changes-nothing", append, did, prev + 1);
   }
 
@@ -44,13 +44,13 @@ export class LogAfterAppend extends AppendDetector {
     const from = this.name(append.call.send.server);
     const conflict = entries.findIndex(({ term }, i) => (savedEntry(had, prev + 1 + i)?.term ?? term) !== term);
     if (conflict >= 0 && newEnd > end && oldEnd > end) {
-      const did = `overwrites index ${prev + 1 + conflict} with what ${from} sends, and keeps what followed the old entry`;
+      const did = `overwrites index ${prev + 1 + conflict} with an entry from ${from}, but keeps the entries that followed the old one`;
       this.blame("conflicts-removed", append, did, end + 1);
     } else if (newEnd > Math.max(oldEnd, end)) {
-      const did = `had saved entries up to index ${oldEnd} and gets some up to index ${end} from ${from}, but saves a log that ends at index ${newEnd}`;
+      const did = `had saved entries up to index ${oldEnd} and receives entries up to index ${end} from ${from}, but saves a log that ends at index ${newEnd}`;
       this.blame("entries-stored-as-sent", append, did, end + 1);
     } else if (conflict < 0 && newEnd < oldEnd && oldEnd > end && end >= had.base) {
-      const did = `cuts its log from index ${oldEnd} to ${newEnd} on entries of ${from} that end at index ${end} and match its own`;
+      const did = `truncates its log from index ${oldEnd} to ${newEnd}, although ${from}'s entries up to index ${end} match its own`;
       this.blame("matching-entries-kept", append, did, newEnd + 1);
     }
   }

@@ -27,8 +27,9 @@ export class ReportedLogs extends AppendDetector {
     const { prevLogIndex: prev, prevLogTerm } = request;
     const own = told.toldTermOf(prev);
     if (told.end === undefined || own === prevLogTerm || (own === undefined && !told.isWhole)) return;
-    const has = own === undefined ? `entries only up to index ${told.end.index}` : `an entry of term ${own} there`;
-    const did = `answers success to ${this.name(call.send.server)} for entries after index ${prev} (term ${prevLogTerm}), but has sent or confirmed ${has}`;
+    const has =
+      own === undefined ? `entries only up to index ${told.end.index}` : `an entry with term ${own} at that index`;
+    const did = `replies with success to ${this.name(call.send.server)} for entries after index ${prev} (term ${prevLogTerm}), but has sent or confirmed ${has}`;
     this.blame("previous-entry-checked", append, did, prev);
   }
 
@@ -37,7 +38,7 @@ export class ReportedLogs extends AppendDetector {
     const { prevLogIndex: prev, prevLogTerm } = append.request;
     const { short } = told;
     if (told.toldTermOf(prev) !== prevLogTerm || short === undefined || short.end >= prev) return;
-    const did = `has confirmed index ${prev}, has then taken a message whose last entry is index ${short.end}, and refuses what ${this.name(append.call.send.server)} sends after index ${prev}`;
+    const did = `confirmed index ${prev}, then accepted a message that ends at index ${short.end}, and now rejects ${this.name(append.call.send.server)}'s AppendEntries after index ${prev}`;
     this.blame("matching-entries-kept", append, did, prev);
   }
 }

@@ -50,7 +50,7 @@ function differenceOf(
   applied: JsonText | undefined,
 ): string | undefined {
   if (saved !== undefined && saved.term !== sent.term)
-    return `term ${sent.term}, but it has saved term ${saved.term} there`;
+    return `term ${sent.term}, but its saved entry at that index has term ${saved.term}`;
   const [how, own] = saved === undefined ? ["applied", applied] : ["saved", saved.command];
   if (own === undefined || sent.command === undefined || own === sent.command) return undefined;
   if (canonical(own) === canonical(sent.command)) return undefined;

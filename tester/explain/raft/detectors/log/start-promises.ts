@@ -21,7 +21,7 @@ export class StartPromises extends Detector {
       own.delete(command);
       // The index proves nothing: the log may have lost entries before it since.
       if (log.entries[at].term === term || turn.waited.length > 0) continue;
-      const what = `${this.name(now.id)} has taken ${brief(command)} at index ${index} in term ${term}, and saves it at index ${log.base + 1 + at} as of term ${log.entries[at].term}`;
+      const what = `${this.name(now.id)} accepted ${brief(command)} at index ${index} in term ${term}, but saves it at index ${log.base + 1 + at} with term ${log.entries[at].term}`;
       this.report("start-keeps-its-word", save, [now.id], what, { index, ranAt: [n] });
     }
   }
@@ -55,7 +55,7 @@ export class StartPromises extends Detector {
     if (turn.isCut || before.disk === undefined || now.disk === undefined) return;
     const index = lastIndex(now.disk);
     if (index !== lastIndex(before.disk) + 1 || now.disk.entries.at(-1)?.command !== start.command) return;
-    const what = `${this.name(now.id)} says that it doesn't lead and can't take a command, and saves it at index ${index} all the same`;
+    const what = `${this.name(now.id)} returns isLeader: false from start, but saves the command at index ${index} anyway`;
     this.report("start-keeps-its-word", start, [now.id], what, { index });
   }
 }

@@ -29,7 +29,7 @@ export class ForgottenEntries extends Detector {
     const { index, term } = request.log;
     if (!isUntouched || term > had.term || (term === had.term && index >= had.index)) return;
     this.confirmed.delete(now.id);
-    const what = `${this.name(now.id)} had confirmed index ${had.index} (term ${had.term}) before its crash, and stands for election after it with a log that ends at index ${index}`;
+    const what = `${this.name(now.id)} had confirmed index ${had.index} (term ${had.term}) before its crash, but after its restart it runs for election with a log that ends at index ${index}`;
     this.report("confirmed-entries-survive", send, [now.id], what, { term: request.term, ranAt: [now.bootAt, had.n] });
   }
 }

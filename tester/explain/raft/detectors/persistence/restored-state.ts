@@ -10,7 +10,7 @@ export class RestoredState extends Detector {
     if (turn.trigger.kind !== "boot" || turn.isCut || now.booted === undefined) return;
     const { term } = now.booted;
     if (now.term >= term) return;
-    const what = `${this.name(now.id)} had saved term ${term}, and begins in term ${now.term} after its restart`;
+    const what = `${this.name(now.id)} had saved term ${term}, but starts in term ${now.term} after its restart`;
     this.report("restored-as-saved", turn.trigger, [now.id], what, { term });
   }
 
@@ -21,16 +21,16 @@ export class RestoredState extends Detector {
     if (had === undefined || has === undefined || has.base !== had.base || now.cutAfter < lastIndex(had)) return;
     const [name, ranAt] = [this.name(now.id), [now.bootAt, save.n]];
     if (lastIndex(has) < lastIndex(had)) {
-      const what = `${name} had saved its log up to index ${lastIndex(had)}, and saves it up to index ${lastIndex(has)} after its restart`;
+      const what = `${name} had saved its log up to index ${lastIndex(had)}, but saves it only up to index ${lastIndex(has)} after its restart`;
       return this.report("restored-as-saved", save, [now.id], what, { index: lastIndex(had), ranAt });
     }
     const changed = had.entries.findIndex(({ term }, i) => has.entries[i].term !== term);
     if (changed >= 0) {
       const index = had.base + 1 + changed;
-      const what = `${name} had saved index ${index} as of term ${had.entries[changed].term}, and saves it as of term ${has.entries[changed].term} after its restart`;
+      const what = `${name} had saved index ${index} with term ${had.entries[changed].term}, but saves it with term ${has.entries[changed].term} after its restart`;
       this.report("restored-as-saved", save, [now.id], what, { index, ranAt });
     } else if (has.baseTerm !== had.baseTerm) {
-      const what = `${name} had saved term ${had.baseTerm} for index ${had.base}, and saves term ${has.baseTerm} for it after its restart`;
+      const what = `${name} had saved term ${had.baseTerm} for index ${had.base}, but saves term ${has.baseTerm} for it after its restart`;
       this.report("restored-as-saved", save, [now.id], what, { index: had.base, ranAt });
     }
   }
@@ -42,8 +42,8 @@ export class RestoredState extends Detector {
     // A log may keep entries that its snapshot covers. Then the service gets only the entries after those.
     const hasSnapshots = world.events.slice(0, apply.n).some((each) => hasSnapshot(each, now.id));
     if (index > booted.base && hasSnapshots && keepsTail(world) !== false) return;
-    const over = booted.base === 0 ? "without a snapshot" : `over a snapshot up to index ${booted.base}`;
-    const what = `${this.name(now.id)}, restarted ${over}, applies index ${index} first`;
+    const over = booted.base === 0 ? "without a snapshot" : `with a snapshot up to index ${booted.base}`;
+    const what = `${this.name(now.id)} restarted ${over}, but the first entry it applies is index ${index}`;
     this.report("restored-as-saved", apply, [now.id], what, { index, ranAt: [now.bootAt, apply.n] });
   }
 }

@@ -21,14 +21,14 @@ export class SavedBeforeAnswered extends Detector {
     const { request, send } = call;
     const { term, yes } = world.replyOf(answer);
     if (term !== undefined && term > disk.term) {
-      const what = `${this.name(id)} answers ${this.name(send.server)} in term ${term}, but hasn't saved that term`;
+      const what = `${this.name(id)} replies to ${this.name(send.server)} in term ${term}, but hasn't saved that term`;
       this.report("saved-before-answered", answer, [id, send.server], what, {
         term,
         ranAt: [this.enteredAt.get(`${id} ${term}`) ?? answer.n],
       });
     }
     if (request.kind === "vote" && yes === true && disk.term === request.term && disk.votedFor === null) {
-      const what = `${this.name(id)} grants ${this.name(send.server)} its vote in term ${request.term}, and hasn't saved it`;
+      const what = `${this.name(id)} grants ${this.name(send.server)} its vote in term ${request.term}, but hasn't saved the vote`;
       this.report("saved-before-answered", answer, [id, send.server], what, { term: request.term });
     }
     if (request.kind === "install") this.checkSnapshot(answer, call, request, now);
@@ -38,7 +38,7 @@ export class SavedBeforeAnswered extends Detector {
     const [disk, index] = [now.disk!, request.lastIncludedIndex];
     const isOld = (call.delivery?.before.term ?? 0) > request.term;
     if (isOld || lastIndex(disk) >= index || now.applied < index) return;
-    const what = `${this.name(now.id)} answers ${this.name(call.send.server)} for a snapshot up to index ${index}, and has saved one up to ${disk.base}`;
+    const what = `${this.name(now.id)} acknowledges ${this.name(call.send.server)}'s snapshot up to index ${index}, but its saved snapshot ends at index ${disk.base}`;
     this.report("saved-before-answered", answer, [now.id, call.send.server], what, { index });
   }
 }

@@ -11,11 +11,11 @@ export class AppliedSnapshots extends SnapshotDetector {
     if (right !== undefined && right !== index && turn.trigger.kind === "deliver") {
       // If the leader sent it under a wrong index, the leader is to blame.
       if (sent !== undefined && sent !== right) return;
-      const what = `${this.name(now.id)} passes up a snapshot up to index ${right} as one up to index ${index}`;
+      const what = `${this.name(now.id)} delivers a snapshot that ends at index ${right} to its service, but labels it index ${index}`;
       this.report("positions-count-the-snapshot", apply, [now.id], what, { index });
     }
     if (index > now.applied || turn.trigger.kind === "boot" || now.applied === 0) return;
-    const what = `${this.name(now.id)}, which has applied up to index ${now.applied}, passes up a snapshot up to index ${index}`;
+    const what = `${this.name(now.id)}, which has applied up to index ${now.applied}, delivers a snapshot that ends at index ${index} to its service`;
     this.report("old-snapshots-ignored", apply, [now.id], what, { index });
   }
 }

@@ -26,11 +26,15 @@ export class InstalledSnapshots extends SnapshotDetector {
     if (lastIndex(had) < applied && applied > index) return;
     if (has.base === had.base) {
       if (lastIndex(has) >= lastIndex(had) || index > has.base) return;
-      return this.blame(save, `throws entries away on a snapshot up to index ${index}, which it has applied`, index);
+      return this.blame(
+        save,
+        `discards entries when it receives a snapshot up to index ${index}, which it has already applied`,
+        index,
+      );
     }
     if (has.base !== index) return;
     if (has.baseTerm !== term) {
-      const what = `${this.name(id)} treats index ${index}, the last that a snapshot covers, as an entry of term ${has.baseTerm}, but its term is ${term}`;
+      const what = `${this.name(id)} treats index ${index}, the last that a snapshot covers, as an entry with term ${has.baseTerm}, but its term is ${term}`;
       this.report("positions-count-the-snapshot", save, [id], what, { index });
     }
     this.checkLaterEntries(change, term, isLogOnDisk);
@@ -43,10 +47,10 @@ export class InstalledSnapshots extends SnapshotDetector {
       const what = thrownAway(this.name(save.server), had, has);
       this.report("snapshot-replaces-its-prefix", save, [save.server], what, { index });
     } else if (lastIndex(had) < index && lastIndex(has) > index && isLogOnDisk) {
-      const what = `${this.name(save.server)}, whose log ends at index ${lastIndex(had)}, takes a snapshot up to index ${index}, and has entries after it all the same`;
+      const what = `${this.name(save.server)}, whose log ends at index ${lastIndex(had)}, installs a snapshot up to index ${index}, but then has entries after that index`;
       this.report("snapshot-replaces-its-prefix", save, [save.server], what, { index });
     } else if (own !== undefined && own !== term && lastIndex(has) > index) {
-      const did = `keeps entries after index ${index}, whose own entry there is of another term than the snapshot's`;
+      const did = `keeps entries after index ${index}, although its entry at that index has a different term than the snapshot`;
       this.blame(save, did, index);
     }
   }

@@ -21,19 +21,19 @@ export class LogCuts extends Detector {
     const term = termOfEntry(had, index);
     if (term === undefined) return;
     if (has.baseTerm !== term) {
-      const what = `${name} saves term ${has.baseTerm} for index ${index}, the last that its snapshot covers, whose term was ${term}`;
+      const what = `${name} saves term ${has.baseTerm} for index ${index}, the last one that its snapshot covers, but that entry had term ${term}`;
       this.report("positions-count-the-snapshot", save, [save.server], what, { index });
     }
     const rest = had.entries.slice(index - had.base);
     if (isPrefix(rest, has.entries)) return;
-    const what = `${name} had saved entries up to index ${lastIndex(had)} and cuts its log at index ${index}, but the entries that it saves after that index are ${has.entries.length < rest.length ? "fewer" : "different"}`;
+    const what = `${name} had saved entries up to index ${lastIndex(had)} and compacts its log up to index ${index}, but saves ${has.entries.length < rest.length ? "fewer" : "different"} entries after that index`;
     this.report("snapshot-replaces-its-prefix", save, [save.server], what, { index });
   }
 }
 
 /** Says that a server dropped entries which fit a leader's snapshot. */
 export function thrownAway(name: string, had: Saved, has: Saved): string {
-  return `${name} takes a snapshot up to index ${has.base}, and throws away its entries from index ${lastIndex(has) + 1} to ${lastIndex(had)}, which fit it`;
+  return `${name} installs a snapshot up to index ${has.base} and discards its entries from index ${lastIndex(has) + 1} to ${lastIndex(had)}, although its log matches the snapshot`;
 }
 
 function isPrefix(prefix: readonly SeenEntry[], log: readonly SeenEntry[]): boolean {

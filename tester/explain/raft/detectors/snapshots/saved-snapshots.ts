@@ -26,10 +26,10 @@ export class SavedSnapshots extends SnapshotDetector {
     if (index > had.base && save.snapshot === undefined) {
       // A state may be saved in two steps: first with the snapshot, and then without the entries that it covers.
       if ((this.snapshots.indexOf(now.snapshot) ?? 0) >= index) return;
-      const what = `${name} saves a state that begins after index ${index}, and passes no snapshot to the persister with it`;
+      const what = `${name} saves a log that starts after index ${index}, but passes no snapshot to the persister with it`;
       this.report("snapshot-saved-with-its-state", save, [now.id], what, { index, ranAt });
     } else if (covers !== undefined && covers > index && !isCutLater(save, has, scene)) {
-      const what = `${name} saves a snapshot up to index ${covers} with a state that begins after index ${index}`;
+      const what = `${name} saves a snapshot up to index ${covers} with a log that starts after index ${index}`;
       this.report("snapshot-saved-with-its-state", save, [now.id], what, { index: covers });
     } else if (index < had.base) {
       this.reportEarlierBase(save, had.base, index, now);
@@ -40,10 +40,10 @@ export class SavedSnapshots extends SnapshotDetector {
   private reportEarlierBase(save: EventOf<"save">, had: number, index: number, now: Seen): void {
     const name = this.name(now.id);
     if (now.incarnation > 1 && !now.hasSaved && save.snapshot === undefined) {
-      const what = `${name} had saved a log that begins after index ${had}, and saves one that begins after index ${index} after its restart`;
+      const what = `${name} had saved a log that starts after index ${had}, but saves one that starts after index ${index} after its restart`;
       return this.report("restored-as-saved", save, [now.id], what, { index, ranAt: [now.bootAt, save.n] });
     }
-    const what = `${name}, whose snapshot covers index ${had}, goes back to one that covers index ${index}`;
+    const what = `${name}, whose snapshot ends at index ${had}, goes back to one that ends at index ${index}`;
     this.report("old-snapshots-ignored", save, [now.id], what, { index });
   }
 
@@ -56,11 +56,11 @@ export class SavedSnapshots extends SnapshotDetector {
     const from = command === undefined ? undefined : this.applied.get(`${now.id} ${command}`);
     if (from !== undefined && from <= has.base) {
       const index = has.base + 1 + at;
-      const what = `${this.name(now.id)} saves the entry of index ${from}, which its snapshot up to ${has.base} covers, at index ${index}`;
+      const what = `${this.name(now.id)} saves entry ${from} at index ${index}, although its snapshot up to index ${has.base} covers that entry`;
       this.report("positions-count-the-snapshot", save, [now.id], what, { index });
     }
     if (trigger.kind === "snapshot" && trigger.index <= has.base && lastIndex(has) < lastIndex(had)) {
-      const what = `${this.name(now.id)} gets a snapshot up to index ${trigger.index}, which its own one up to ${has.base} covers, and cuts its log again`;
+      const what = `${this.name(now.id)} already has a snapshot up to index ${has.base}, but trims its log again when it receives one up to index ${trigger.index}`;
       this.report("old-snapshots-ignored", save, [now.id], what, { index: has.base });
     }
   }

@@ -28,7 +28,7 @@ export class SentSnapshots extends SnapshotDetector {
   private checkTerm(send: EventOf<"send">, request: InstallRequest, { id, disk }: Seen): void {
     const { lastIncludedIndex: index, lastIncludedTerm: told } = request;
     if (disk === undefined || disk.base !== index || disk.baseTerm === told) return;
-    const what = `${this.name(id)} sends a snapshot up to index ${index}, whose term it says is ${told}, and has saved term ${disk.baseTerm} for it`;
+    const what = `${this.name(id)} sends a snapshot up to index ${index} with lastIncludedTerm ${told}, but has saved term ${disk.baseTerm} for it`;
     this.report("positions-count-the-snapshot", send, [id], what, { index });
   }
 
@@ -41,7 +41,7 @@ export class SentSnapshots extends SnapshotDetector {
     const [{ index }] = same;
     // If nobody has seen what the snapshot covers, the saved log may begin before its end.
     if (told > index && texts.every((text) => this.snapshots.indexOf(text) === undefined)) return;
-    const what = `${this.name(send.server)} sends the snapshot up to index ${index} as one up to index ${told}`;
+    const what = `${this.name(send.server)} sends a snapshot that ends at index ${index}, but labels it index ${told}`;
     this.report("positions-count-the-snapshot", send, [send.server], what, { index });
   }
 }

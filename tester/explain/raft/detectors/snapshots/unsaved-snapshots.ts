@@ -12,7 +12,7 @@ export class UnsavedSnapshots extends SnapshotDetector {
     const left = this.unsaved.get(now.id);
     if (left !== undefined && left.at.atUs < save.atUs) {
       this.unsaved.delete(now.id);
-      const what = `${this.name(now.id)} gets a snapshot up to index ${left.index}, and saves its state without it`;
+      const what = `${this.name(now.id)} receives a snapshot up to index ${left.index}, but saves its state without it`;
       this.report("snapshot-saved-with-its-state", left.at, [now.id], what, { index: left.index });
     }
     if (trigger.kind === "snapshot" && now.snapshot !== trigger.snapshot) {
@@ -27,7 +27,7 @@ export class UnsavedSnapshots extends SnapshotDetector {
     const covers = this.snapshots.indexOf(now.snapshot);
     if (now.applied !== 0 || now.incarnation === 1 || covers === undefined || covers < index) return;
     if (booted?.base !== index - 1 || save === undefined || world.savedStates.mayTellCommit(save.state, covers)) return;
-    const what = `${this.name(now.id)} is restarted with a snapshot up to index ${covers} and a state that begins after index ${booted.base}`;
+    const what = `${this.name(now.id)} restarts with a snapshot up to index ${covers} and a saved log that starts after index ${booted.base}`;
     this.report("snapshot-saved-with-its-state", apply, [now.id], what, { index });
   }
 }

@@ -55,7 +55,7 @@ export class HigherTerm extends Detector {
     if (answer === undefined || term <= before.term || now.term >= term) return;
     const isYes = world.replyOf(answer).yes === true;
     if (!isYes && kind !== "append") return;
-    const what = `${this.name(now.id)}, in term ${before.term}, ${isYes ? "says yes to" : "answers"} a request from ${this.name(send.server)} with term ${term}, and stays in term ${now.term}`;
+    const what = `${this.name(now.id)}, in term ${before.term}, ${isYes ? "accepts" : "replies to"} a request from ${this.name(send.server)} with term ${term}, but stays in term ${now.term}`;
     this.report("higher-term-adopted", answer, [now.id], what, { term });
   }
 
@@ -63,7 +63,7 @@ export class HigherTerm extends Detector {
     const term = reply?.term;
     if (term === undefined || turn.trigger.atUs - send.atUs > PATIENCE_US || this.replies.has(now.id)) return;
     if (!before.isLeader || request.term !== before.term || term <= before.term || now.term >= term) return;
-    const what = `${this.name(now.id)}, leader of term ${before.term}, gets a reply with term ${term} from ${this.name(send.to)}, and stays in term ${now.term}`;
+    const what = `${this.name(now.id)}, leader of term ${before.term}, receives a reply with term ${term} from ${this.name(send.to)}, but stays in term ${now.term}`;
     this.replies.set(now.id, { at: turn.trigger, incarnation: now.incarnation, term, what });
   }
 

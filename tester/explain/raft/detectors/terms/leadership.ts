@@ -31,7 +31,7 @@ export class Leadership extends Detector {
     const sinceUs = trigger.atUs - PATIENCE_US;
     const near = [...world.seen.keys()].filter((id) => (this.answeredUs.get(`${now.id} ${id}`) ?? -Infinity) > sinceUs);
     if (near.length + 1 < world.majority.size) return;
-    const what = `${this.name(now.id)}, leader of term ${now.term}, gives up on a timer of its own, although a majority answers it`;
+    const what = `${this.name(now.id)}, leader of term ${now.term}, steps down when one of its timers fires, although a majority is replying to it`;
     this.report("leader-leads-on", trigger, [now.id], what, { term: now.term });
   }
 
@@ -39,11 +39,11 @@ export class Leadership extends Detector {
     const { turn, now, before } = scene;
     const leader = `${this.name(now.id)}, leader of term ${before.term}`;
     if (now.isLeader && !asksForVotes(scene)) {
-      const what = `${leader}, learns of term ${now.term}, and goes on as its leader`;
+      const what = `${leader}, learns of term ${now.term}, but remains leader in that term`;
       this.report("leader-steps-down", turn.trigger, [now.id], what, { term: now.term });
     } else if (turn.trigger.kind === "fire" && asksForVotes(scene) && now.term === before.term + 1) {
       // A term that is higher still came from a request that had waited for a lock.
-      const what = `${leader}, stands for election in term ${now.term} on a timer of its own`;
+      const what = `${leader}, starts an election for term ${now.term} when one of its timers fires`;
       this.report("leader-leads-on", turn.trigger, [now.id], what, {
         term: now.term,
         ranAt: [turn.trigger.n, this.changedAt.get(now.id) ?? turn.trigger.n],

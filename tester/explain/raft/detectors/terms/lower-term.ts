@@ -12,7 +12,7 @@ export class LowerTerm extends Detector {
     const { before, incarnation } = call.delivery;
     const { term, kind } = call.request;
     if (world.replyOf(answer).yes !== true || before.term <= term || incarnation !== now.incarnation) return;
-    const did = kind === "vote" ? "grants" : "answers success to";
+    const did = kind === "vote" ? "grants" : "replies with success to";
     const what = `${this.name(now.id)}, in term ${before.term}, ${did} a request from ${this.name(call.send.server)} with term ${term}`;
     this.report("lower-term-refused", answer, [now.id, call.send.server], what, { term });
   }
@@ -29,7 +29,7 @@ export class LowerTerm extends Detector {
     // After a pause, a server handles together all requests that have waited.
     const isOld = (each: Trigger): boolean => each.kind === "deliver" && (world.requestOf(each)?.term ?? term) < term;
     if (waited.length > 0 && waited.every(isOld)) {
-      const what = `${stepsDown} ${counted(waited.length, "request of an earlier term", "requests of earlier terms")}`;
+      const what = `${stepsDown} ${counted(waited.length, "request from an earlier term", "requests from earlier terms")}`;
       this.report("lower-term-refused", trigger, [now.id], what, { term });
     }
   }

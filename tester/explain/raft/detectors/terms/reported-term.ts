@@ -53,12 +53,12 @@ export class ReportedTerm extends Detector {
     const [answer, state] = [firstIn(turn, "answer"), firstIn(turn, "state")];
     const told = answer === undefined || world.calls.get(answer.call)?.isProbe ? 0 : (world.replyOf(answer).term ?? 0);
     if (told > Math.max(now.term, heard))
-      this.blame(answer!, `answers with term ${told}, while getState says that it is in term ${now.term}`);
+      this.blame(answer!, `replies with term ${told}, while getState says that it is in term ${now.term}`);
     const got = termOfTrigger(turn.trigger, call);
     // A timeout may raise the term right after the message. Then the disk agrees with getState.
     const isAhead = now.term > heard && now.disk?.term !== now.term;
     if (state !== undefined && got === heard && heard > before.term && isAhead && !now.isLeader)
-      this.blame(state, `gets a message with term ${heard}, but getState then says that it is in term ${now.term}`);
+      this.blame(state, `receives a message with term ${heard}, but getState then says that it is in term ${now.term}`);
   }
 
   private blame(at: Extract<TraceEvent, { server: NodeId }>, did: string): void {

@@ -10,7 +10,7 @@ export class TermsGrow extends Detector {
   protected override onSave(save: EventOf<"save">, { now, world }: Scene): void {
     const [had, has] = [now.disk, world.read(save.state)];
     if (had === undefined || has === undefined || has.term >= had.term) return;
-    const what = `${this.name(now.id)} had saved term ${had.term}, and saves term ${has.term}`;
+    const what = `${this.name(now.id)} had saved term ${had.term}, but now saves term ${has.term}`;
     this.report("terms-only-grow", save, [now.id], what, { term: has.term });
   }
 
@@ -20,7 +20,7 @@ export class TermsGrow extends Detector {
     if (term > (had?.term ?? 0)) this.highest.set(now.id, state);
     if (turn.trigger.kind === "boot") {
       if (had === undefined || had.term <= term || !hasSpokenSince(had, world)) return;
-      const what = `${this.name(now.id)} was in term ${had.term} before its crash, and is in term ${term} after its restart`;
+      const what = `${this.name(now.id)} was in term ${had.term} before its crash, but is in term ${term} after its restart`;
       const isSaved = now.booted === undefined ? (now.save?.n ?? 0) > 0 : now.booted.term >= had.term;
       this.report("terms-only-grow", state, [now.id], what, { term, ranAt: isSaved ? [state.n, had.n] : [had.n] });
     } else if (term < now.term) {
