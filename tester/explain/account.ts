@@ -1,4 +1,4 @@
-/** Puts a run and its diagnosis into words. The terminal, the page, files and grades only lay these words out. */
+/** Turns a run and its diagnosis into text. The terminal, the timeline page, files and grades only lay this text out. */
 import { counted } from "../base/text/counted";
 import { joined, line, listed, shown, shownLine, type Shown } from "../base/text/shown";
 import type { Diagnosis, StoryLine } from "./diagnosis";
@@ -8,44 +8,44 @@ import type { Violation } from "../run/result";
 import { displayed, type Displayed } from "../base/text/displayed";
 import { nameOf, secondsOf } from "../engine/trace/event";
 
-/** The rule that was broken first, or that may have been. */
+/** The first rule that was broken, or is suspected to have been broken. */
 interface Origin {
-  /** The events of the run prove it; otherwise it is a hint. */
+  /** Whether the run's events prove it. If not, it is only a hint. */
   isCertain: boolean;
-  /** Number of the event at which it shows, and its instant. */
+  /** The number and the time of the event that shows the mistake. */
   n: number;
   at: Shown;
   what: Shown;
-  /** Whether it says more than the law. */
+  /** Whether `what` differs from the violation's own message. */
   isNews: boolean;
 }
 
-/** A failure in words; a text is empty where there is nothing to say. */
+/** The text of a failure report. A field is empty if there is nothing to say. */
 export interface Failure {
-  /** The law, and where it stands. */
+  /** The law's title and source. */
   title: Shown;
-  /** `at 1.204 s, S0 and S2` */
+  /** The time and the servers: `at 1.204 s, S0 and S2`. */
   place: Shown;
   violation: Displayed<Violation>;
-  /** By what failures can be put together: the words of the rule that was broken first, or else the law's title. */
+  /** The key for grouping failures: the text of the first broken rule if it is certain, or else the law's title. */
   cause: string;
   origin?: Origin | undefined;
-  /** A server that was busy all the time, though no command came, and its lines; absent where there is none. */
+  /** A server that was constantly busy although no command arrived, with the source lines responsible. */
   storm?: { what: Shown; frames: readonly Shown[] } | undefined;
   /** `Broken first: a server votes … (Raft §5.2)`, `Perhaps: …` or `The tester found no earlier mistake.` */
   rule: Shown;
-  /** What was counted in the trace, a sentence each; at most one beside a certain cause. */
+  /** Facts counted in the trace, one sentence each. There is at most one if the cause is certain. */
   facts: readonly Shown[];
-  /** The events that led to it; none where the diagnosis knows too little, and `before` counts. */
+  /** The events that led to the failure. Empty if the diagnosis knows too little, in which case `before` is shown. */
   story: readonly Displayed<StoryLine>[];
-  /** The events that came before it, a line each. */
+  /** The last events before the failure, one line each. */
   before: readonly Shown[];
-  /** For each server that waited for something at the end; nothing where the cause is certain. */
+  /** A line for each server that was waiting for something at the end. Empty if the cause is certain. */
   waiting: readonly Shown[];
-  /** What can't be seen for the submission's own shapes, where that may have hidden the origin. */
+  /** The parts of the submission's messages and saved state that the tester can't read, if they may hide the cause. */
   hidden: readonly Shown[];
   logs: readonly Shown[];
-  /** `Often: …`; nothing where an event of the run points at a rule. */
+  /** The `Often: …` line. Empty if an event of the run already points to a rule. */
   often: Shown;
   /** `Read: …` */
   readAgain: Shown;
@@ -53,13 +53,13 @@ export interface Failure {
 
 export interface Account {
   run: RunOutcome;
-  /** As programs read it. */
+  /** The diagnosis in machine-readable form. */
   diagnosis?: Diagnosis | undefined;
-  /** Absent where no law was broken. */
+  /** Absent if no law was broken. */
   failure?: Failure;
 }
 
-/** Laws that need no guess: the student's stack frames say more than a rule could, and a dialect's rule names itself. */
+/** Laws that need no hint: the student's stack trace says more than a rule could, and a dialect's law already names its rule. */
 const OWN_ERRORS: ReadonlySet<string> = new Set([
   "submission",
   "endless-event",
@@ -68,7 +68,7 @@ const OWN_ERRORS: ReadonlySet<string> = new Set([
   ...dialects.map(({ changed }) => changed),
 ]);
 
-/** Builds the account of a run, with a diagnosis or without. */
+/** Builds the account of a run: the text that reports show. The diagnosis is optional. */
 export function accountOf(run: RunOutcome, diagnosis?: Diagnosis): Account {
   const { violation: found, stats } = run;
   if (found === undefined) return { run };
@@ -92,7 +92,7 @@ export function accountOf(run: RunOutcome, diagnosis?: Diagnosis): Account {
   };
 }
 
-/** Returns the first rule of the diagnosis. Beside an error in the student's code, only a certain rule is named. */
+/** Returns the first rule of the diagnosis. If the student's code raised an error, returns the rule only if it is certain. */
 function originOf({ law, what }: Violation, diagnosis: Diagnosis | undefined): Origin | undefined {
   const first = diagnosis?.broken[0];
   if (first === undefined) return undefined;
@@ -121,7 +121,7 @@ const FACTS_MAX = 3;
 
 type Explained = Pick<Failure, "rule" | "facts" | "story" | "waiting" | "hidden" | "readAgain">;
 
-/** What the diagnosis tells beside the rule. `servers` counts those of the run. */
+/** Returns the fields of a failure that come from the diagnosis. `servers` is the number of servers in the run. */
 function explained(
   { law }: Violation,
   origin: Origin | undefined,
@@ -168,14 +168,14 @@ function ruleOf({ isCertain }: Origin, { words, source }: Diagnosis["broken"][nu
   return line`${isCertain ? "Broken first" : "Perhaps"}: ${withSource(shown(words), shown(source))}`;
 }
 
-/** A law or a rule, and where it stands. */
+/** Appends the source of a law or rule in parentheses, if it has one. */
 export function withSource(words: Shown, source: Shown): Shown {
   return source.length === 0 ? words : line`${words} (${source})`;
 }
 
-/** When a law was broken, and by whom. `all` counts the servers of the run. */
+/** Formats when a law was broken and by which servers. `all` is the number of servers in the run. */
 function placeOf({ atUs, servers }: Violation, all: number): Shown {
-  // A run that was killed counts no servers, and no clerks speak of it.
+  // A killed run reports zero servers. Its violation names no clerks, so treat every node as a server.
   const names = [...new Set(servers)].map((id) => nameOf(id, all === 0 ? id + 1 : all));
   return names.length === 0 ? line`at ${secondsOf(atUs)}` : line`at ${secondsOf(atUs)}, ${listed(names)}`;
 }

@@ -3,8 +3,8 @@ import type { NodeId } from "../engine/trace/event";
 import type { RunView } from "./run-view";
 
 /**
- * What can have led to a violation: of each server the events up to one, found by walking back from the violation's
- * servers along the messages that reached them (Lamport's «happened before»). Of a violation without servers all of them.
+ * The events that can have caused a violation (Lamport's "happened before"): a prefix of each server's events, found by following
+ * messages backward from the violation's servers. If the violation names no server, all earlier events count.
  */
 export class Past {
   private readonly until = new Map<NodeId, number>();
@@ -24,7 +24,7 @@ export class Past {
     }
   }
 
-  /** Whether the event of that number, if it is this server's, is part of it. */
+  /** Whether this server's event `n` is in the causal past. */
   has(server: NodeId, n: number): boolean {
     return n <= this.of(server);
   }

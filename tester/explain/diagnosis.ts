@@ -1,84 +1,81 @@
 import type { NodeId, TraceEvent } from "../engine/trace/event";
 import type { Violation } from "../laws/violation";
 
-/**
- * A protocol has rules where the tester has laws: a law says what must never be seen; a rule says what a server must do so
- * that it isn't.
- */
+/** A rule of a protocol. A law says what must never happen, and a rule says what a server must do to prevent that. */
 export interface Rule {
-  /** The rule itself, as one would say it of a server. */
+  /** The rule as a clause, such as "a server's term never decreases". */
   words: string;
-  /** Where it stands. */
+  /** The section of the paper that states the rule. */
   source: string;
 }
 
-/** An entry of a protocol's table of rules. */
+/** Creates an entry for a protocol's table of rules. */
 export function rule(source: string, words: string): Rule {
   return { words, source };
 }
 
-/** A rule that a server broke, and the event at which it shows. */
+/** A rule that a server broke, and the event that shows it. */
 export interface Broken extends Rule {
   /** The rule's name in its protocol. */
   rule: string;
   servers: NodeId[];
-  /** Number and virtual instant of the event. */
+  /** The event's number and virtual time. */
   n: number;
   atUs: number;
   /** One sentence, with the message or the state that shows it: `S2 voted for S1 in term 3, but now votes for S0 in the same term`. */
   what: string;
-  /** It fits how the run ended; what a server did wrong wasn't seen for certain. */
+  /** Set if this is a guess: it is consistent with how the run ended, but the trace doesn't prove it. */
   isHint?: true | undefined;
-  /** The events whose turns the finding rests on, the most telling first. If absent, that is the turn of event `n`. */
+  /** The events whose turns support the finding, most relevant first. Defaults to event `n`. */
   ranAt?: number[] | undefined;
 }
 
-/** Something that was counted in the trace. It blames no rule, and is true whatever the mistake is. */
+/** Something that was counted in the trace. It blames no rule, so it is true regardless of the bug. */
 export interface Fact {
   kind: string;
   /** A whole sentence: `No server ever asked for a vote.` */
   text: string;
 }
 
-/** An event that matters, in words. */
+/** The description of one event that led to a failure. */
 export interface StoryLine {
   n: number;
   atUs: number;
   text: string;
 }
 
-/** For liveness: what a server was waiting for when the run ended, and since when. */
+/** For a liveness failure: what a server was waiting for when the run ended, and since when. */
 export interface Waiting {
   server: NodeId;
   sinceUs: number;
   text: string;
 }
 
-/** What a broken run comes from, as far as its trace shows it. Never a verdict. */
+/** The cause of a failed run, as far as the trace shows it. It never affects the verdict. */
 export interface Explanation {
-  /** The rules broken, the likeliest origin of the violation first; none where the trace shows none. */
+  /** The broken rules, with the most likely cause of the violation first. Empty if the trace shows none. */
   broken: Broken[];
-  /** The most telling first. */
+  /** Sorted with the most useful fact first. */
   facts?: Fact[] | undefined;
   /** At most twelve events that led to the violation, in order. */
   story: StoryLine[];
-  /** The story has all that matters, however short it is, so the run's last events aren't shown in its place. */
+  /** Set if the story is complete even though it is short. The report then doesn't replace it with the run's last events. */
   isStoryWhole?: true | undefined;
-  /** One for each server where progress was owed; else empty. */
+  /** One item for each server if the run failed to make progress. Otherwise empty. */
   waiting: Waiting[];
-  /** What the submission's own message shapes keep from view, a sentence each. */
+  /** A sentence for each part of the submission's messages or saved state that the tester can't read. */
   hidden: string[];
-  /** For a service that tells its layers: whether the replica or the service is at fault, in a sentence; `""` if neither. */
+  /** For a layered service: a sentence that says whether the replica or the service is at fault, or `""` if that is unknown. */
   layer?: string | undefined;
 }
 
-/** An explanation, and where a student reads on. */
+/** An explanation, plus a pointer into the handouts. */
 export interface Diagnosis extends Explanation {
-  /** The section of the handouts to read again: `labs/2a/README.md, «Hints»`; `""` for none. */
+  /** The handout section to read, such as `labs/2a/README.md, "Hints", 7`, or `""` for none. */
   readAgain: string;
 }
 
-/** Both functions are pure, so they also work on a trace that was read from a file. */
+/** A protocol's diagnosis. Both functions are pure, so they also work on a trace that was read from a file. */
 export interface Explainer {
   /** Explains a failed run. The trace ends at the violation. */
   diagnose(events: readonly TraceEvent[], violation: Violation): Explanation;

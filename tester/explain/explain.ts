@@ -1,4 +1,4 @@
-/** The one way into the diagnosis for commands: they explain a result first, and report/ prints what that gives. */
+/** The commands' only entry point to the diagnosis. They explain a result here, and then pass it to report/ for printing. */
 import { protocolIn } from "../protocols/protocols";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
@@ -8,13 +8,13 @@ import { traceOf } from "./parsed-trace";
 import { readAgainFor } from "./read-again";
 import { explainRun } from "./service/explain-service";
 
-/** A run, and its trace as JSONL if it left one. */
+/** A run, and its trace as JSONL if it has one. */
 interface TracedRun {
   shown: RunOutcome;
   trace?: string | undefined;
 }
 
-/** A test's result with the account of the run that it shows. A test that finished no run has no account. */
+/** A test's result, plus the account (report text) of the run that it shows. A test with no finished run has no account. */
 export type ExplainedResult = ScenarioResult & { account: Account | undefined };
 
 export interface ExplainedSuite extends SuiteResult {
@@ -30,7 +30,7 @@ export function explain({ shown: run, trace }: TracedRun): Account {
   return account;
 }
 
-/** Adds its account to a result. */
+/** Returns a copy of a result with its account added. */
 export function withAccount<Result extends Pick<ScenarioResult, "shown" | "trace">>(
   result: Result,
 ): Result & Pick<ExplainedResult, "account"> {
@@ -53,7 +53,7 @@ function diagnosisOf(run: RunOutcome, jsonl: string | undefined): Diagnosis | un
   return { ...explanation, readAgain: readAgainFor(explanation.broken[0]?.rule, protocolIn(events).name) };
 }
 
-/** A diagnosis reads what a program wrote, and may stumble over it. The verdict stands without it. */
+/** Runs the diagnosis and catches its errors. It parses data that the submission wrote, and the verdict doesn't depend on it. */
 function diagnoseSafely(...[events, violation]: Parameters<typeof explainRun>): Explanation {
   try {
     return explainRun(events, violation);

@@ -14,7 +14,7 @@ import * as vr from "./vr/diagnose";
 
 const EXPLAINERS: Readonly<Partial<Record<string, Explainer>>> = { raft, vr, px };
 
-/** For a protocol without an explainer: it tells what happened, and names no rule. */
+/** The fallback for a protocol without an explainer. It lists what happened, and names no rule. */
 const PLAIN: Explainer = {
   diagnose: (events, violation) => ({
     broken: [],
@@ -25,13 +25,13 @@ const PLAIN: Explainer = {
   brokenRules: () => [],
 };
 
-/** Leaves out the rules that the dialect doesn't owe. */
+/** Wraps an explainer to leave out the rules that don't apply in a dialect. */
 function inDialect(explainer: Explainer, { changed, without }: Dialect): Explainer {
   const isOwed = ({ rule }: Broken): boolean => !without.includes(rule);
   return {
     diagnose: (events, violation) => {
       const found = explainer.diagnose(events, violation);
-      // A breach of the changed rule explains itself. The paper's rules would only mislead.
+      // A violation of the dialect's changed rule explains itself. The paper's rules would only mislead.
       return { ...found, broken: violation.law === changed ? [] : found.broken.filter(isOwed) };
     },
     brokenRules: (events) => explainer.brokenRules(events).filter(isOwed),
@@ -45,7 +45,7 @@ function explainerOf(events: readonly TraceEvent[]): Explainer {
   return dialect === undefined ? explainer : inDialect(explainer, dialect);
 }
 
-/** Lists the rules of its own protocol that a run broke. */
+/** Lists the rules that a run broke, using the explainer for the run's protocol. */
 export function brokenRules(events: readonly TraceEvent[]): Broken[] {
   const [run] = events;
   if (run?.kind !== "run" || groupsIn(run).length === 0) return explainerOf(events).brokenRules(events);
@@ -57,14 +57,14 @@ export function brokenRules(events: readonly TraceEvent[]): Broken[] {
   return found.sort((a, b) => a.n - b.n);
 }
 
-/** Gives a rule that was broken in a group's own trace the numbers and names of the whole run. */
+/** Translates a finding from one group's trace to the event numbers and server names of the whole run. */
 export function brokenInWhole(broken: Broken, view: GroupView, places: readonly number[]): Broken {
   const servers = broken.servers.map((id) => view.nodeOf(id));
   const ranAt = broken.ranAt && { ranAt: broken.ranAt.map((n) => places[n]) };
   return { ...broken, servers, n: places[broken.n], what: view.renamed(broken.what), ...ranAt };
 }
 
-/** Explains a failed run in the terms of its own protocol. */
+/** Explains a failed run, using the explainer for the run's protocol. */
 export function diagnose(events: readonly TraceEvent[], violation: Violation): Explanation {
   return explainerOf(events).diagnose(events, violation);
 }

@@ -1,25 +1,25 @@
-/** Collects what the detectors find, before it is ranked. */
+/** Collects the detectors' findings before they are ranked. */
 import { nameOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import type { Broken, Rule as RuleWords } from "./diagnosis";
 
 /**
- * A broken rule, by its name in its protocol's table. A hint alone is no alarm: a correct program may cause one now and
- * then.
+ * A broken rule, identified by its name in the protocol's table. A hint alone proves nothing: a correct program may occasionally
+ * cause one.
  */
 export interface Finding<Rule extends string = string> extends Omit<Broken, "words" | "source"> {
   rule: Rule;
-  /** Index or term that it is about, to be compared with the violation's. */
+  /** The log index or term that the finding is about, for comparison with the violation's. */
   index?: number;
   term?: number;
-  /** It is certain only if this law was broken by the same event. */
+  /** If set, the finding is certain only if the same event also broke the law with this name. */
   provenBy?: string;
-  /** The number of an earlier event that it refers to. */
+  /** The number of an earlier event that the finding refers to. */
   earlier?: number;
   /** The server has already lost what it hadn't saved, so the finding matters without another crash. */
   isMissed?: true;
 }
 
-/** A finding with the words of its rule. @param rules the protocol's table */
+/** Adds the rule's text and source to a finding. `rules` is the protocol's table. */
 export function brokenFrom<Rule extends string>(
   rules: Readonly<Record<Rule, RuleWords>>,
   { rule, servers, n, atUs, what, isHint, ranAt }: Finding<Rule>,
@@ -28,17 +28,17 @@ export function brokenFrom<Rule extends string>(
 }
 
 /**
- * A server may break a rule again and again, and some of these breaches have no effect. For each rule and server, only the
- * first ones and the last ones are kept.
+ * A server may break a rule many times, often harmlessly. For each rule and server, we keep only this many of the first and of
+ * the last findings.
  */
 const FIRST_MAX = 25;
 const LAST_MAX = 25;
 
-/** Where detectors say what they found. */
+/** The collection that detectors add their findings to. */
 export class Findings<Rule extends string = string> {
-  /** In the order of the trace. */
+  /** The findings, in trace order. */
   private readonly kept = new Set<Finding<Rule>>();
-  /** The last ones of each rule and server, without the first ones. */
+  /** For each rule and server, the most recent findings beyond the first FIRST_MAX. */
   private readonly last = new Map<string, Finding<Rule>[]>();
   private readonly counts = new Map<string, number>();
 
@@ -48,7 +48,7 @@ export class Findings<Rule extends string = string> {
     return [...this.kept];
   }
 
-  /** S0, S1, …, C0. */
+  /** Returns a node's display name, such as S0 or C0. */
   name(node: NodeId): string {
     return nameOf(node, this.servers);
   }

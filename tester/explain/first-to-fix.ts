@@ -1,13 +1,17 @@
-/** Chooses the result that a student reads first. A lab part lists its tests in the order in which one builds it. */
+/**
+ * Chooses the result that a student reads first. A lab part lists its tests in the order in which students build the features.
+ */
 import type { ExplainedResult } from "./explain";
 
-/** A failure with a doubtful cause waits for the results of this many further tests. A count, so timing decides nothing. */
+/**
+ * The number of later tests to wait for when a failure's cause is uncertain. It is a count, so timing can't affect the choice.
+ */
 const LOOK_AHEAD = 10;
 
 /**
- * Returns the first test that fails or reaches a gap, or a test soon after it that proves what the first only suggests.
- * @param results of one lab part, in its order
- * @param isAll whether no more results will come; otherwise returns undefined while those could change the choice
+ * Returns the first test that fails or reaches a `todo`, or a test soon after it that proves what the first only suggests.
+ * @param results the results of one lab part, in order
+ * @param isAll whether all results are in. If not, returns undefined while later results could change the choice.
  */
 export function firstToFix(results: readonly ExplainedResult[], isAll = true): ExplainedResult | undefined {
   const index = results.findIndex(({ verdict }) => verdict === "fail" || verdict === "not-started");
@@ -17,7 +21,7 @@ export function firstToFix(results: readonly ExplainedResult[], isAll = true): E
   return later.find((each) => explains(each, first)) ?? (isAll || later.length === LOOK_AHEAD ? first : undefined);
 }
 
-/** Whether a failure has no witness of its own, and something that another failure could share. */
+/** Whether a failure has no evidence for its cause, but has a suspected rule or a safety law that another failure could share. */
 function isInDoubt({ account, shown }: ExplainedResult): boolean {
   if (account?.failure === undefined) return false;
   const { violation, origin, facts, storm } = account.failure;
@@ -25,7 +29,10 @@ function isInDoubt({ account, shown }: ExplainedResult): boolean {
   return origin !== undefined || shown?.breaksSafety === true;
 }
 
-/** A certain cause explains a failure that suspects the same rule, or breaks the same law of safety. Slowness has many causes. */
+/**
+ * Whether the first result's certain cause explains the second failure. The second must suspect the same rule or break the same
+ * safety law. Liveness laws don't count, because stalls have many causes.
+ */
 function explains({ account }: ExplainedResult, { account: doubtful, shown }: ExplainedResult): boolean {
   if (account?.failure?.origin?.isCertain !== true) return false;
   const isSameLaw = shown?.breaksSafety === true && shown.violation?.law === account.run.violation?.law;

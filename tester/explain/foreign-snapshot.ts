@@ -1,4 +1,4 @@
-/** A server that saves or passes up a text which is no snapshot may only have been sent that text. Then its sender is to blame. */
+/** Blames the sender when a server saves or delivers a string that isn't a real snapshot, but that another server sent to it. */
 import { brief } from "../engine/trace/brief";
 import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trace/event";
 import { isTurn } from "../engine/trace/turns";
@@ -6,10 +6,10 @@ import type { Violation } from "../laws/violation";
 import type { Finding } from "./finding";
 import type { RunView } from "./run-view";
 
-/** The hint without its rule, which each protocol names itself. */
+/** A hint without its rule, because each protocol has its own name for that rule. */
 type SentText = Omit<Finding, "rule">;
 
-/** Returns the message that brought the text, if its sender had saved a snapshot and didn't send that one. */
+/** Returns a hint about the message that carried the string, if its sender had saved a snapshot and sent something else. */
 export function sentForeignSnapshot(run: RunView, { law, n }: Violation): SentText | undefined {
   const last = run.events[n];
   const text = last?.kind === "save" || last?.kind === "applySnapshot" ? last.snapshot : undefined;
@@ -30,7 +30,7 @@ export function sentForeignSnapshot(run: RunView, { law, n }: Violation): SentTe
   return { ...at, servers: [message.server], what, isHint: true };
 }
 
-/** Returns the request or the answer that a server was handling when it caused an event. */
+/** Returns the request or reply that a server was handling when it caused an event. */
 function messageBehind(effect: TraceEvent, { items, calls }: RunView): EventOf<"send" | "answer"> | undefined {
   const turn = items.filter(isTurn).find(({ effects }) => effects.some(({ n }) => n === effect.n));
   const trigger = turn?.trigger;

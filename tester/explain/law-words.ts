@@ -4,10 +4,10 @@ import type { Law } from "../laws/law";
 import { lawsOf, protocols } from "../protocols/protocols";
 import { carriedFrom } from "../course/lab-part";
 
-/** What is said of a law, whatever broke it. */
+/** The fixed text of a law, which doesn't depend on the run. */
 export type LawWords = Pick<Law, "title" | "source" | "often">;
 
-/** What is demanded of the program itself, beside what the laws see in a trace. */
+/** Requirements on the program itself, which no law can check in a trace. */
 const OF_PROGRAMS: { readonly [name: string]: LawWords } = {
   "same-run-same-events": {
     title: "The same run always has the same result",
@@ -16,14 +16,14 @@ const OF_PROGRAMS: { readonly [name: string]: LawWords } = {
   },
 };
 
-/** Of all protocols. Of two with one name the first protocol's counts. */
+/** The laws of all protocols. If two have the same name, the first protocol's law wins. */
 const everyLaw: readonly Law[] = protocols.flatMap((protocol) => lawsOf(protocol));
 
 const WORDS = new Map<string, LawWords>([...Object.entries(OF_PROGRAMS), ...Object.entries(DEMANDS)]);
 
 const UNNAMED: LawWords = { title: "A law was broken", source: "" };
 
-/** A law of a lab part. Two lab parts may each have a law of this name, and the title tells them apart. */
+/** Finds a law defined by a lab part. If two parts have a law with this name, the title in `said` picks one. */
 function lawOfLab(name: string, said?: LawWords): Law | undefined {
   const named = labNames()
     .flatMap((lab) => carriedFrom(labPart(lab)).laws ?? [])
@@ -32,8 +32,8 @@ function lawOfLab(name: string, said?: LawWords): Law | undefined {
 }
 
 /**
- * The words of a law, or of a scenario's demand, by its name: the kit's own, and nothing that came out of a run.
- * @param said the words that a run brought, to tell which protocol's they are
+ * Returns the kit's own text for a law or a scenario's demand. The result never contains text that came from a run.
+ * @param said the text that the run reported, used only to identify the protocol
  */
 export function wordsOfLaw(name: string, said?: LawWords): LawWords & { often: string } {
   const ofKit = WORDS.get(name) ?? everyLaw.find((law) => law.name === name);

@@ -1,4 +1,4 @@
-/** Counts the messages at the end of a run of VR or Paxos that stalled. */
+/** Counts the messages at the end of a stalled VR or Paxos run. */
 import { groupBy } from "../base/group-by";
 import { brief } from "../engine/trace/brief";
 import { methodName, nameOf, secondsOf } from "../engine/trace/event";
@@ -16,7 +16,7 @@ export function messageFacts(run: RunView, violation: Violation): Fact[] {
   return ["leader", "same-term", "agreement", "recovery"].includes(violation.law) ? recentCalls(run, violation) : [];
 }
 
-/** Counts the last requests by method, and quotes the last answer to the most frequent one. */
+/** Counts the recent requests by method, and quotes the last reply for the most frequent method. */
 function recentCalls({ calls, servers }: RunView, { atUs }: Violation): Fact[] {
   const recent = [...calls.values()].filter(({ send }) => send.server < servers && send.atUs > atUs - RECENT_US);
   const groups = [...groupBy(recent, ({ send }) => send.method).values()];
@@ -39,7 +39,7 @@ function recentCalls({ calls, servers }: RunView, { atUs }: Violation): Fact[] {
   ];
 }
 
-/** Says when the first server that left the leader's term had last heard from that leader. */
+/** Reports when the first server to leave the leader's term had last heard from that leader. */
 function lastHeard({ events, servers }: RunView): Fact[] {
   const states = events.filter((event) => event.kind === "state");
   const leader = states.findLast(({ isLeader, term }) => isLeader && states.some((other) => other.term > term));

@@ -1,4 +1,4 @@
-/** Parses a run's trace once for the diagnosis, the log and the page. */
+/** Caches a run's parsed trace, which the diagnosis, the log and the timeline page all use. */
 import { Trace } from "../engine/trace/trace";
 import type { RunOutcome } from "../run/outcome";
 

@@ -1,6 +1,6 @@
 /**
- * How the runs of each protocol are drawn, one line each. Apart from protocols.ts, as every page of a run carries this:
- * laws and diagnosis would make it several times as long.
+ * The picture of each protocol. This list is separate from protocols.ts because every timeline page bundles it, and the laws and
+ * the diagnosis would make that bundle several times larger.
  */
 import { familyOf } from "../protocols/family";
 import type { Picture } from "./picture";
@@ -11,7 +11,7 @@ import { picture as vr } from "./vr/picture";
 
 const pictures: readonly Picture[] = [raft, vr, px, plain];
 
-/** The picture for a protocol of that name; that of any protocol where it has none of its own. */
+/** Returns the named protocol's picture, or the generic picture if it has none. */
 export function pictureOf(protocol: string): Picture {
   return pictures.find((each) => each.protocol === familyOf(protocol)) ?? plain;
 }

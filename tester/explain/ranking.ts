@@ -3,17 +3,17 @@ import { DEMANDS } from "../laws/demands";
 import type { Finding } from "./finding";
 import type { Past } from "./causal-past";
 
-/** The most rules that a diagnosis names. */
+/** The maximum number of rules in a diagnosis. */
 const BROKEN_MAX = 6;
 
-/** Whether progress was owed and didn't come, rather than something wrong happened. */
+/** Whether the violation is a liveness failure (expected progress didn't happen) rather than a safety failure. */
 export function isAboutProgress({ law }: Pick<Violation, "law">): boolean {
   return law in DEMANDS && law !== "own" && !law.startsWith("no-");
 }
 
 /**
- * The likeliest origin first. What goes wrong goes on to break more, so the first of what was sure comes first; what no
- * message can have carried to the violation stands behind that, and hints, the strongest first, behind what is sure.
+ * Sorts findings with the most likely cause first. One mistake leads to others, so the earliest certain finding wins. Certain
+ * findings outside the violation's causal past come next. Hints come last, in their given order, which is strongest first.
  */
 export function ranked<F extends Finding>(found: readonly F[], past: Past): F[] {
   const rank = ({ isHint, servers, n }: Finding): number => {

@@ -6,7 +6,7 @@ import { RULES as RULES_OF_VR } from "./vr/rule";
 
 const names = Object.keys(RULES);
 
-/** Whether a handout has the section, and the hint of that number. */
+/** Whether the handout has the section, and the hint with that number. */
 function stands(passage: string): boolean {
   const [, file, section, hint] = /^(labs\/[\w-]+\/README\.md), "(.+)"(?:, (\d+))?$/.exec(passage) ?? [];
   const text = readFileSync(join(__dirname, "..", "..", file), "utf8");

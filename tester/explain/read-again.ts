@@ -1,7 +1,7 @@
-/** For each rule, the passage of a handout that helps most. */
+/** Maps each rule to the most helpful passage of a handout. */
 import { defaultProtocol, labPart, labsAbout } from "../course/registry";
 
-/** The passage to read again: `labs/2b/README.md, "Hints", 7`; `""` if there is none. */
+/** Returns the passage for a rule, such as `labs/2b/README.md, "Hints", 7`, or `""` if there is none. */
 export function readAgainFor(rule: string | undefined, protocol = defaultProtocol()): string {
   for (const lab of labsAbout(protocol)) {
     const passage = rule === undefined ? undefined : labPart(lab).teaches[rule];

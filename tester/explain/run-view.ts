@@ -1,17 +1,17 @@
-/** A run as its trace shows it whatever the protocol: turns of servers, and the two ends of each call. */
+/** A protocol-independent view of a trace: the servers' turns, and the request and reply of each RPC. */
 import type { EventOf, TraceEvent, NodeId } from "../engine/trace/event";
 import { turnsOf, type Turn } from "../engine/trace/turns";
 
 export interface RunView {
   readonly events: readonly TraceEvent[];
-  /** Of the cluster; clerks come on top. */
+  /** The number of servers, not counting clerks. */
   readonly servers: number;
   readonly items: readonly (Turn | TraceEvent)[];
-  /** By number; `answer` is the last one, where a request arrived more than once. */
+  /** The RPCs by call number. If a request arrived more than once, `answer` is the last reply. */
   readonly calls: ReadonlyMap<number, { send: EventOf<"send">; answer?: EventOf<"answer"> }>;
 }
 
-/** @param events a whole trace: the first one is its `run` event */
+/** @param events a complete trace, starting with its `run` event */
 export function viewOf(events: readonly TraceEvent[]): RunView {
   const calls = new Map<number, { send: EventOf<"send">; answer?: EventOf<"answer"> }>();
   for (const event of events) {
@@ -22,7 +22,7 @@ export function viewOf(events: readonly TraceEvent[]): RunView {
   return { events, servers: (events[0] as EventOf<"run">).servers, items: turnsOf(events), calls };
 }
 
-/** Returns the last `state` event of each server that is up and says that it leads. */
+/** Returns the last `state` event of each server that is up and claims to be leader. */
 export function leadersAtEnd(events: readonly TraceEvent[]): EventOf<"state">[] {
   const leaders = new Map<NodeId, EventOf<"state">>();
   for (const event of events) {

@@ -1,37 +1,36 @@
-/** What a picture knows of one server at one instant, whatever its protocol. */
+/** The protocol-independent state that a picture shows for one server at one point in time. */
 import type { JsonText } from "../engine/trace/event";
 
-/** Drawn as a line, a ladder and a band. A protocol maps its own roles to these. */
+/** A server's role. Each protocol maps its own roles to these, and the timeline draws them as a line, a ladder and a band. */
 export type Role = "follower" | "candidate" | "leader";
 
-/** A value and where it comes from; without a value nobody knows it. */
+/** A value that was observed or inferred. If `value` is absent, it is unknown. */
 export interface Known<T> {
   value?: T;
   isInferred?: true;
 }
 
-/** An entry of a log. */
 export interface Entry {
   term: number | undefined;
   command: JsonText;
-  /** Where the entry itself says it. */
+  /** Present if the entry stores its own index. */
   index?: number | undefined;
 }
 
-/** The entries of a log, from one index on. */
+/** The entries of a log, starting at some index. */
 export interface Log {
-  /** Index of the first entry; what is before lies in a snapshot. */
+  /** The index of the first entry. Earlier entries are in a snapshot. */
   first: number;
-  /** `entries` may hold further ones, which came later: logs that only grow share them. */
+  /** The number of entries. `entries` may be longer, because later versions of a growing log share the same array. */
   length: number;
   entries: readonly Entry[];
 }
 
-/** One server at one instant. What it says of a server that is down is what it was. */
+/** One server at one point in time. For a server that is down, the fields hold its last state. */
 export interface ServerState {
   isUp: boolean;
   isPaused: boolean;
-  /** Cut off from at least one other, by a partition or a cut link. */
+  /** Whether a partition or a cut link separates the server from at least one other server. */
   isCut: boolean;
   role: Known<Role>;
   term: Known<number>;
@@ -42,7 +41,7 @@ export interface ServerState {
 
 export const inferred = <T>(value: T): Known<T> => ({ value, isInferred: true });
 
-/** Before its first boot. */
+/** The state of a server before its first boot. */
 export const BLANK_STATE: ServerState = {
   isUp: false,
   isPaused: false,

@@ -1,4 +1,4 @@
-/** Goes through a run, event by event, and knows of each server what the interface shows. A protocol adds what it knows. */
+/** Replays a run's events and tracks each server's state as the interface shows it. A protocol's subclass can track more. */
 import type { Fault, NodeId, TraceEvent } from "../engine/trace/event";
 import type { Inspected } from "../engine/trace/inspected";
 import { fieldsOf } from "../engine/trace/json-text";
@@ -17,7 +17,7 @@ export class Servers<S extends ServerState = ServerState> {
     this.states = Array.from({ length: servers }, () => blank);
   }
 
-  /** Takes the next event, and then what the servers were seen to remember after it. */
+  /** Processes the next event, followed by the servers' fields as inspected after that event. */
   take(event: TraceEvent, told: readonly Inspected[]): void {
     if (event.kind === "fault") this.fault(event);
     else if ("server" in event && event.server < this.servers) this.ofServer(event.server, event);
@@ -55,10 +55,10 @@ export class Servers<S extends ServerState = ServerState> {
     this.states[id] = { ...this.blank, isUp: true, isCut: this.states[id].isCut };
   }
 
-  /** Its own fields that have changed. */
+  /** Called with the inspected fields of a server that have changed. */
   protected tell(_id: NodeId, _told: { [name: string]: unknown }): void {}
 
-  /** A change of what every protocol's servers have. */
+  /** Updates the fields that all protocols share. */
   private known(id: NodeId, change: Partial<ServerState>): void {
     this.change(id, change as Partial<S>);
   }
@@ -67,7 +67,7 @@ export class Servers<S extends ServerState = ServerState> {
     const isServer = (node: NodeId): boolean => node < this.servers;
     if (fault.verb === "disconnect") fault.nodes.forEach((node) => this.disconnected.add(node));
     if (fault.verb === "reconnect") fault.nodes.forEach((node) => this.disconnected.delete(node));
-    // Cut off from a clerk alone it still has its cluster.
+    // A server that is cut off only from a clerk can still reach its cluster.
     if (fault.verb === "cut" && fault.link.every(isServer)) this.cuts.set(fault.link.join(), fault.link);
     if (fault.verb === "mend") this.cuts.delete(fault.link.join());
     if (fault.verb === "partition") this.groups = fault.sides.map((side) => side.filter(isServer));
@@ -82,7 +82,7 @@ export class Servers<S extends ServerState = ServerState> {
     });
   }
 
-  /** Of two groups it is the smaller one that is cut off; of two as large both are. */
+  /** Whether a server is cut off. In a partition, that is the smaller side, or both sides if they have the same size. */
   private isCut(id: NodeId): boolean {
     if (this.disconnected.has(id) || [...this.cuts.values()].some((pair) => pair.includes(id))) return true;
     const own = this.groups.find((group) => group.includes(id));

@@ -5,14 +5,15 @@ import type { StoryLine } from "./diagnosis";
 import type { Finding } from "./finding";
 import type { RunView } from "./run-view";
 
-/** Most lines of a story. */
+/** The maximum number of lines in a story, which is the list of events under "What led to this". */
 const LINES_MAX = 12;
-/** How far one walk goes back, in messages. */
+/** The maximum number of messages to follow backward from an event. */
 const STEPS_MAX = 4;
 
 /**
- * Returns the few events that led to a violation. It follows the messages back from the violation and from the first broken rule.
- * Then it adds the elections, the entry's history and the faults of those servers. It tells only what happened: the finding says what was wrong with it.
+ * Returns the few events that led to a violation. It follows messages backward from the violation and from the first broken rule,
+ * and then adds the elections, the entry's history and the faults of the servers involved. The lines only describe what happened;
+ * the finding explains what was wrong.
  */
 export function storyOf(
   run: RunView,
@@ -34,7 +35,7 @@ export function storyOf(
   return story.lines();
 }
 
-/** Replaces each run of equal lines by its first one, with a count. */
+/** Collapses consecutive identical lines into the first one, with a count. */
 export function folded(lines: readonly StoryLine[]): StoryLine[] {
   return lines.flatMap((line, i) => {
     if (line.text === lines[i - 1]?.text) return [];
@@ -45,7 +46,7 @@ export function folded(lines: readonly StoryLine[]): StoryLine[] {
 }
 
 class StoryBuilder {
-  /** Event → how much it matters (0: most). */
+  /** The priority of each candidate event, by event number. 0 is the highest. */
   private readonly marks = new Map<number, number>();
   private readonly turnOf = new Map<number, Turn>();
   private readonly teller: Teller;
@@ -62,7 +63,7 @@ class StoryBuilder {
     this.marks.set(n, Math.min(weight, this.marks.get(n) ?? weight));
   }
 
-  /** Back along the messages, up to the first that nobody's message caused. */
+  /** Marks the chain of messages that caused an event, back to the first one that no other message caused. */
   walk(from: number, weight: number): void {
     let n: number | undefined = from;
     for (let step = 0; n !== undefined && step < STEPS_MAX; step++) {
@@ -80,7 +81,7 @@ class StoryBuilder {
     return trigger.kind === "boot" || trigger.kind === "start" ? trigger.n : undefined;
   }
 
-  /** The next crash and restart of the server that broke the rule. They are often what made the mistake matter. */
+  /** Marks the next crash and restart of the server that broke the rule. They are often what exposed the mistake. */
   addRestart(server: number | undefined, from: number, until: number): void {
     const own = this.run.events.slice(from, until).filter((event) => "server" in event && event.server === server);
     for (const kind of ["crash", "boot"]) {
@@ -89,7 +90,7 @@ class StoryBuilder {
     }
   }
 
-  /** Marks who became leader in a term, or else the last two leaders. */
+  /** Marks the last two elections, considering only `term` if it is given. */
   addLeaders(term: number | undefined, until: number): void {
     const won = this.run.events
       .slice(0, until + 1)
@@ -97,7 +98,7 @@ class StoryBuilder {
     for (const { n } of won.slice(-2)) this.mark(n, 5);
   }
 
-  /** Where an entry was taken, and who had applied it. */
+  /** Marks the events in which a leader accepted an entry at `index`, and in which servers applied it. */
   addEntry(index: number | undefined, until: number): void {
     if (index === undefined) return;
     for (const event of this.run.events.slice(0, until + 1)) {
@@ -106,7 +107,7 @@ class StoryBuilder {
     }
   }
 
-  /** The last injuries: of these servers, of all whose messages are told, and of the network. */
+  /** Marks the faults of the network, of the given servers, and of every server whose reply is in the story. */
   addInjuries(violators: readonly number[], until: number): void {
     const told = [...this.marks.keys()].map((n) => this.run.events[n]);
     const servers = [...violators, ...told.flatMap((event) => (event.kind === "answer" ? [event.server] : []))];
@@ -122,7 +123,7 @@ class StoryBuilder {
     }
   }
 
-  /** The weightiest, of equals the latest, in order. */
+  /** Returns the events with the highest priority, in trace order. The later event wins a tie. */
   lines(): StoryLine[] {
     const told = [...this.marks].flatMap(([n, weight]) => {
       const line = this.teller.sentence(this.run.events[n]);

@@ -1,4 +1,4 @@
-/** The explainer of a protocol whose rules one watch checks, event by event: VR and Paxos. */
+/** Builds the explainer for a protocol whose rules a single class checks event by event. VR and Paxos use it. */
 import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 import type { MessageWords } from "../engine/trace/teller";
 import type { Violation } from "../laws/violation";
@@ -11,21 +11,21 @@ import { isAboutProgress, ranked } from "./ranking";
 import { viewOf, type RunView } from "./run-view";
 import { storyOf } from "./story";
 
-/** Notes each rule that a server certainly breaks. */
+/** Records each rule that a server certainly breaks. */
 interface Watching<Name extends string> {
   readonly findings: Findings<Name>;
   see(event: TraceEvent): void;
 }
 
-/** The parts in which such protocols differ. */
+/** The protocol-specific parts of the explainer. */
 interface Watched<Name extends string, Watch extends Watching<Name>> {
   rules: Readonly<Record<Name, Rule>>;
   words: MessageWords;
-  /** @param others so many other servers make a majority with one */
+  /** @param others the number of other servers that one server needs for a majority */
   Watch: new (servers: number, others: number) => Watch;
-  /** Guesses at rules that the run doesn't prove to be broken. */
+  /** Returns guesses: rules that the run suggests were broken, but doesn't prove. */
   hints(run: RunView, violation: Violation, watch: Watch): Finding<Name>[];
-  /** Says what the program's own messages keep from view. */
+  /** Describes which of the program's messages the tester can't read. */
   hidden(watch: Watch): string[];
   /** Describes a server that isn't down at the end of a run. */
   standing(life: LastLife): string;
@@ -65,11 +65,11 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
   };
 }
 
-/** A server from its last boot to the end of a run. */
+/** A server's activity from its last boot to the end of the run. */
 interface LastLife {
-  /** Its events, from the boot on. */
+  /** The server's events, starting with the boot. */
   events: TraceEvent[];
-  /** The last one that changed its term, its role or whether it is up. */
+  /** The last event that changed its term, its role or whether it is up. */
   change: EventOf<"boot" | "crash" | "state"> | undefined;
   /** The last index that it applied, or 0. */
   applied: number;

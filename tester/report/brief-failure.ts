@@ -1,4 +1,4 @@
-/** A failed run in a given number of rows: the cause first, and then as much of the rest as fits. */
+/** Fits a failure report into a given number of rows: the cause first, then as much of the rest as fits. */
 import { counted } from "../base/text/counted";
 import { line, shown, shownLine, type Shown } from "../base/text/shown";
 import type { Account, Failure } from "../explain/account";
@@ -11,18 +11,18 @@ import { WIDTH } from "./terminal/width";
 
 const EMPTY = line``;
 
-/** Lines after a blank one, cut at the end. */
+/** Returns a part that shows a blank line and then as many of the lines as fit. */
 function text(lines: readonly Shown[], width: number): Part {
   return (rows) => (lines.length === 0 || rows < 2 ? [] : [EMPTY, ...clipped(lines, rows - 1, width)]);
 }
 
-/** Lines after a blank one, whole or not at all. */
+/** Returns a part that shows a blank line and then all of the lines. It is dropped if it doesn't fit. */
 function whole(lines: readonly (Shown | undefined)[], width: number): Part {
   const told = lines.flatMap((each) => (each === undefined || each.length === 0 ? [] : [line`  ${each}`]));
   return () => text(told, width)(Infinity);
 }
 
-/** Items under a heading. If not all fit, the first and the last ones stay, and a line counts those between them. */
+/** Returns a part that lists items under a heading. If they don't all fit, a count replaces the items in the middle. */
 function list(heading: Shown, items: readonly Shown[], options: FailureOptions, firstShare = 1 / 3): Part {
   const { paint, width = WIDTH } = options;
   const lines = items.map((item) => paint.speaker(itemLine(item, width)));
@@ -41,7 +41,7 @@ function list(heading: Shown, items: readonly Shown[], options: FailureOptions, 
   };
 }
 
-/** The law, when it was broken, and what was seen. `leastRows` is enough for that without the details. */
+/** Returns the part that shows the broken law, when it broke and what happened. `leastRows` fits it without the details. */
 function lawPart({ title, place, violation }: Failure, options: FailureOptions): { law: Part; leastRows: number } {
   const { paint, width = WIDTH } = options;
   const heading = clipped([line`  Broken law: ${title}, ${place}`], 3, width);
@@ -49,7 +49,7 @@ function lawPart({ title, place, violation }: Failure, options: FailureOptions):
   const [ownLine, callers] = [frames.slice(0, 2), frames.slice(2)];
   const law: Part = (rows) => {
     const room = rows - 1 - heading.length;
-    // A long message leaves room for the student's own line.
+    // Clip a long message so that the student's source line still fits.
     const own = clipped(ownLine, room - 1, width);
     const seen = [...clipped([what], room - own.length, width), ...own];
     const details = clipped(compared, Infinity, width);
@@ -60,7 +60,7 @@ function lawPart({ title, place, violation }: Failure, options: FailureOptions):
   return { law, leastRows: 1 + heading.length + clipped([what], 3, width).length + clipped(ownLine, 4, width).length };
 }
 
-/** The student's lines that ran. Fewer rows than these would show too little of them. */
+/** The minimum number of rows in which it is useful to show the student's lines that ran. */
 const RAN_ROWS_MIN = 5;
 
 function ranPart({ ran = [], width = WIDTH, impl, paint }: FailureOptions): Part {
@@ -70,7 +70,7 @@ function ranPart({ ran = [], width = WIDTH, impl, paint }: FailureOptions): Part
   };
 }
 
-/** Returns at most `rows` rows. `replay` and the timeline have all that is left out. */
+/** Returns the failure report in at most `rows` rows. `replay` and the timeline show everything that is left out. */
 export function briefFailure({ run, failure }: Account, options: FailureOptions, rows: number): Shown[] {
   if (failure === undefined) return [];
   const { width = WIDTH } = options;
@@ -88,7 +88,7 @@ export function briefFailure({ run, failure }: Account, options: FailureOptions,
   const hidden = list(line`Not seen:`, failure.hidden, options);
   const logs = list(line`What the servers printed:`, failure.logs.map(shown), options, 0);
   const advice = whole([failure.often, failure.readAgain], width);
-  // An error in the student's own line is its own cause.
+  // An error thrown by the student's code explains itself, so it comes first.
   const top = failure.violation.frames.length > 0 ? [law, cause] : [cause, law];
   const parts = [...top, moreFacts, guess, ran, audit, evidence, story, waiting, hidden, logs, advice];
   const claims = [
@@ -111,14 +111,14 @@ export function briefFailure({ run, failure }: Account, options: FailureOptions,
     [waiting, rows],
     [hidden, rows],
   ] as const;
-  // The heading above needs no blank line after it.
+  // Drop the first blank line, which would follow the heading.
   return shared(parts, claims, rows + 1, width).slice(1);
 }
 
-/** The most rows for a command or a path. They are never divided, because somebody wants to copy them. */
+/** The maximum number of rows for a command or a path. We never insert line breaks into them, because users copy them. */
 const COPIED_ROWS = 4;
 
-/** The one command to type next, and the page. Both show the whole failure. */
+/** Returns the replay command and the timeline's path. Both show the full failure. */
 export function briefFoot(token: string, { impl, timeline, width = WIDTH }: FailureOptions): Shown[] {
   const fits = (text: Shown): boolean => rowsOf([text], width) <= COPIED_ROWS;
   const [replay, shortReplay] = [impl, "FOLDER"].map((folder) => line`  Replay:    ${replayCommand(token, folder)}`);

@@ -6,10 +6,10 @@ import { replayCommand } from "./run-commands";
 import { WIDTH } from "./terminal/width";
 import type { Mark } from "./timeline/timeline-data";
 
-/** Longest sentence that is shown whole. */
+/** Longer sentences are truncated. */
 const TEXT_MAX = 240;
 
-/** The nearest run that passes, and where the two part. */
+/** Describes the most similar passing run, and the point where it diverges from the failing run. */
 export function contrastLines({ token, without, parting }: Contrast, impl: string, width = WIDTH): Shown[] {
   const lines = [line`  Passes:    ${replayCommand(token, impl)}`];
   const add = (text: Shown) => lines.push(fitted(line`             ${cutShown(text, TEXT_MAX)}`, width));
@@ -22,7 +22,7 @@ export function contrastLines({ token, without, parting }: Contrast, impl: strin
   return lines;
 }
 
-/** Marks the event at which a run parts from the nearest one that passes. */
+/** Adds a mark for the event at which the failing run diverges from the most similar passing run. */
 export function withParting(marks: readonly Mark[], contrast: Contrast | undefined): Mark[] {
   const parting = contrast?.parting;
   if (parting === undefined) return [...marks];

@@ -1,4 +1,4 @@
-/** A run that failed, as a terminal shows it. */
+/** Formats a failed run for the terminal. */
 import type { Contrast, Smaller } from "../run/result";
 import { fitted } from "./terminal/fitted";
 import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
@@ -13,48 +13,47 @@ import type { Paint } from "./terminal/paint";
 import { quotedFrom, withPaths } from "./source-lines";
 import { WIDTH } from "./terminal/width";
 
-/** What the text of a failure depends on, apart from the run. */
+/** Options for formatting a failure. */
 export interface FailureOptions {
   paint: Paint;
-  /** The submission's folder, as it was given. */
+  /** The submission's folder, as the user typed it. */
   impl: string;
-  /** The folder with the code that ran, where that isn't `impl`: lines of it are quoted. */
+  /** The folder to quote source lines from, if the code that ran isn't in `impl`. */
   sources?: string | undefined;
-  /** Columns of what it is printed on; 80 if absent. */
+  /** The output width in columns. Defaults to 80. */
   width?: number | undefined;
-  /** File that shows the whole run, where there is one. */
+  /** The path of the run's timeline page. */
   timeline?: string | undefined;
-  /** A smaller run that fails in the same way, where there is one. */
+  /** A smaller run that fails in the same way. */
   smaller?: Smaller | undefined;
-  /** The nearest run that passes, where there is one. */
+  /** The most similar run that passes. */
   contrast?: Contrast | undefined;
-  /** The lines that ran where the rule was broken. */
+  /** The student's lines that ran when the rule was broken. */
   ran?: readonly RanEvent[] | undefined;
-  /** The course has a playground that can show the run. */
+  /** Whether the course has a playground that can show the run. */
   isOnline?: boolean | undefined;
 }
 
-/** Most lines that are shown of what the servers printed: the last ones. The timeline has them all. */
+/** The number of lines to show from the end of the servers' output. The timeline has all of them. */
 const LOGS_MAX = 8;
-/** Longest line that is shown whole. */
+/** Longer lines are truncated. */
 const LINE_MAX = 160;
 
-/** Nothing, as a line. */
 const EMPTY = line``;
 
-/** One line of a section. */
+/** Indents, truncates and wraps one item of a section. */
 export function itemLine(text: Shown, width: number): Shown {
   return fitted(line`    ${cutShown(text, LINE_MAX)}`, width);
 }
 
-/** Lines under a heading, with a blank line before it; nothing where there are none. */
+/** Returns a blank line, the heading and the lines, or nothing if there are no lines. */
 function section(heading: Shown, lines: readonly Shown[], width: number, paint: Paint["speaker"] = (text) => text) {
   if (lines.length === 0) return [];
   const told = lines.map((text) => paint(itemLine(text, width)));
   return [EMPTY, line`  ${heading}`, ...told];
 }
 
-/** What was seen. Where the student's own code is named, its line stands below. */
+/** Formats what happened. If the violation points to the student's code, the source line is quoted below it. */
 export function violationLines(
   violation: Failure["violation"],
   { impl, sources = impl, width = WIDTH }: FailureOptions,
@@ -72,7 +71,7 @@ export function violationLines(
   };
 }
 
-/** Who was busy without a reason, and in which line. */
+/** Reports a server that was busy for no reason, and quotes the source line responsible. */
 export function stormLines({ storm }: Failure, { impl, sources = impl, width = WIDTH }: FailureOptions): Shown[] {
   if (storm === undefined) return [];
   const [place] = storm.frames;
@@ -81,26 +80,26 @@ export function stormLines({ storm }: Failure, { impl, sources = impl, width = W
   return [line`  ${storm.what}`, ...lines];
 }
 
-/** What the servers printed, the last `max` lines of it. */
+/** Returns a section with the last `max` lines of the servers' output. */
 export function logSection(logs: readonly string[], paint: Paint, width = WIDTH, max = LOGS_MAX): Shown[] {
   const last = logs.slice(-max).map(shown);
   const extent = last.length < logs.length ? line`, the last ${last.length} of ${logs.length} lines` : "";
   return section(line`What the servers printed${extent}:`, last, width, paint.speaker);
 }
 
-/** What a likely cause is, and where to read on: together, with a blank line before them. */
+/** Returns a blank line followed by the "Often:" and "Read:" lines, or nothing if both are empty. */
 export function adviceSection({ often, readAgain }: Pick<Failure, "often" | "readAgain">): Shown[] {
   const lines = [often, readAgain].filter((text) => text.length > 0).map((text) => line`  ${text}`);
   return lines.length === 0 ? [] : [EMPTY, ...lines];
 }
 
-/** The rule that was broken first, or may have been, and the event that shows it. */
+/** Returns the first broken (or suspected) rule, and the event that shows it. */
 export function causeLines({ rule, origin }: Failure): Shown[] {
   const event = origin?.isNews === true ? [line`    ${origin.at}  ${origin.what}.`] : [];
   return [...(rule.length === 0 ? [] : [line`  ${rule}`]), ...event];
 }
 
-/** The events that led to the failure, and their heading. */
+/** Returns the heading and the list of events that led to the failure. */
 export function storyOf({ story, before }: Failure): [Shown, readonly Shown[]] {
   if (story.length === 0) return [line`Last events:`, before];
   return [line`What led to this:`, story.map(({ atUs, text }) => line`${secondsOf(atUs)}  ${text}`)];
@@ -122,7 +121,7 @@ function failureLines(failure: Failure, audit: Shown | undefined, options: Failu
     ...apart(audit === undefined ? [] : [line`  ${audit}`]),
     ...apart([...causeLines(failure), ...facts.map((fact) => line`  ${fact}`)]),
     ...ranLines(options.ran ?? [], { ...options, width, maxLines: RAN_LINES_MAX }),
-    // These can be many: the rule stands before them.
+    // This list can be long, so it comes after the rule.
     ...section(line`What the clients did:`, evidence, width),
     ...section(...storyOf(failure), width, paint.speaker),
     ...section(line`At the end:`, waiting, width, paint.speaker),
@@ -132,10 +131,10 @@ function failureLines(failure: Failure, audit: Shown | undefined, options: Failu
   ];
 }
 
-/** The runs that a failure has been compared with. */
+/** Returns the "Passes:" and "Smaller:" lines. */
 export function comparedLines({ failure }: Account, options: FailureOptions): Shown[] {
   const { impl, smaller, contrast, width = WIDTH } = options;
-  // Where the cause is certain, the run that passes is on the page.
+  // If the cause is certain, only the timeline page shows the passing run.
   const isContrasted = contrast !== undefined && failure?.origin?.isCertain !== true;
   return [
     ...(isContrasted ? contrastLines(contrast, impl, width) : []),
@@ -144,14 +143,14 @@ export function comparedLines({ failure }: Account, options: FailureOptions): Sh
 }
 
 /**
- * A failed run, for people: law → when and who → what, expected and got → the rule broken first → the few events
- * that led to it → what was printed → one likely cause, and what to read again → replay → timeline. A blank line before it, none after it, no new line at the end.
+ * Returns the full report of a failed run. The order is: law, time and servers, what happened, first broken rule, events that led
+ * to it, server output, advice, replay command, timeline. The text starts with a blank line and has no trailing newline.
  */
 export function failureText(account: Account, options: FailureOptions): Shown {
   const { run, failure } = account;
   const { impl, timeline, isOnline } = options;
   const lines = failure === undefined ? [] : failureLines(failure, auditNote(run), options);
-  // A command is never divided: somebody wants to copy it.
+  // Commands are never wrapped, because users copy them.
   lines.push(EMPTY, line`  Replay:    ${replayCommand(run.token, impl)}`);
   lines.push(...comparedLines(account, options));
   if (isOnline) lines.push(line`  Browser:   ${linkCommand(run.token, impl)}`);

@@ -18,31 +18,30 @@ import { ALL } from "../engine/trace/turns";
 import { wrapped } from "./terminal/fitted";
 import { TOPIC_NAMES, topicOf, type Topic } from "./topics";
 
-/** Width of a server's column where no terminal says another; longer texts are wrapped. */
+/** The width of a server's column when the terminal's width is unknown. Longer text wraps. */
 const COLUMN = 36;
-/** Where columns would be narrower there are none: each line names its server. */
+/** The minimum column width. Below it, the log uses no columns and each line starts with its server's name. */
 const COLUMN_MIN = 22;
-/** Width of a server's name where there are no columns. */
+/** The width of a server's name in a log without columns. */
 const NAME = 5;
-/** Lines that one event may take. */
+/** The maximum number of lines for one event. */
 const LINES_MAX = 4;
-/** Width of the column of instants. */
+/** The width of the time column. */
 const INSTANT = 12;
 
-/** How a log is laid out. */
 export interface LogLayout {
-  /** Width of the terminal, in characters, that all columns share. Without it each has its own width. */
+  /** The terminal's width, which all columns share. If absent, each column has a fixed width. */
   width?: number | undefined;
-  /** What is shown; everything by default. */
+  /** The topics to show. Defaults to all. */
   topics?: ReadonlySet<Topic>;
-  /** Colours a text by what it is about; the text says the same without. */
+  /** Colors a text by topic. The log must also be readable without color. */
   paint?: (topic: Topic, text: Shown) => Shown;
 }
 
-/** Blanks before a line that goes on: it stands further in than what an event begins with. */
+/** The indentation of an event's continuation lines. */
 const GOES_ON = 2;
 
-/** Lines of at most `width` columns; what is too long ends in an ellipsis. */
+/** Wraps a text to `width` columns. If it needs too many lines, the last one ends in an ellipsis. */
 function wrap(text: Shown, width: number): Shown[] {
   const [first, ...others] = linesOf(text);
   const further = others.map((each) => line`${blanks(GOES_ON)}${each}`);
@@ -55,14 +54,14 @@ function instant(us: number): Shown {
   return padded(aligned(secondsOf(us), INSTANT - 2), INSTANT);
 }
 
-/** Width of a column; `undefined` where there is no room for columns. */
+/** Returns the width of a column, or undefined if columns don't fit. */
 function columnOf(nodes: number, width: number | undefined): number | undefined {
   if (width === undefined) return COLUMN;
   const column = Math.floor((width - INSTANT) / nodes);
   return column < COLUMN_MIN ? undefined : column;
 }
 
-/** Returns a function that is given each event in order. A reply is about what its call was. */
+/** Returns a function that gives each event's topic. Call it on the events in order: a reply has the topic of its request. */
 function topicsIn(events: readonly TraceEvent[], servers: number): (event: TraceEvent) => Topic | undefined {
   const { topics } = protocolIn(events);
   const ofCalls = new Map<number, Topic | undefined>();
@@ -74,10 +73,8 @@ function topicsIn(events: readonly TraceEvent[], servers: number): (event: Trace
 }
 
 /**
- * A whole run as text: an instant (virtual), a column a server, and then one a clerk. What concerns all stands between
- * dashes. Plain, and with columns of one width, unless `layout` says otherwise.
- *
- * `verdict` lines stand at the top.
+ * Formats a whole run as text, with a column for the virtual time and one for each server and clerk. Events that affect the whole
+ * cluster appear between dashes. The `verdict` lines come first.
  */
 export function logText(events: readonly TraceEvent[], verdict: readonly string[], layout: LogLayout = {}): Shown {
   const servers = events[0]?.kind === "run" ? events[0].servers : 1;
@@ -94,7 +91,7 @@ export function logText(events: readonly TraceEvent[], verdict: readonly string[
     const topic = topicOfNext(event);
     if (topic !== undefined && !topics.has(topic)) continue;
     const painted = topic === undefined ? (text: Shown) => text : (text: Shown) => paint(topic, text);
-    // A message that is lost or held stands in its sender's column.
+    // A lost or held message appears in its sender's column.
     const node = "server" in event ? event.server : "from" in event ? event.from : ALL;
     const told = shown(teller.line(event));
     const placed = column === undefined ? listed(node, names, told, layout.width!) : inColumn(node, told, column);
@@ -110,19 +107,19 @@ function blanks(count: number): Shown {
   return padded(line``, count);
 }
 
-/** The lines of one event, each with the blanks before it. */
+/** The lines of one event, each with its indentation. */
 type Placed = { indent: number; text: Shown }[];
 
-/** Behind the server's name. */
+/** Lays out an event after its server's name, for a log without columns. */
 function listed(node: NodeId, names: readonly Shown[], text: Shown, width: number): Placed {
   if (node === ALL) return inColumn(node, text, width);
-  // What a piece happens to begin with may be a command.
+  // Escape each piece again, because a wrapped piece may start with text that CI reads as a command.
   const pieces = wrap(text, width - INSTANT - NAME).map((each) => trimmed(shownLine(each)));
   return pieces.map((each, i) => ({ indent: 0, text: line`${padded(i === 0 ? names[node] : line``, NAME)}${each}` }));
 }
 
 function inColumn(node: NodeId, text: Shown, column: number): Placed {
   if (node === ALL) return [{ indent: 0, text: line`---- ${joined(linesOf(text), " ")} ----` }];
-  // What a piece happens to begin with may be a command.
+  // Escape each piece again, because a wrapped piece may start with text that CI reads as a command.
   return wrap(text, column - 2).map((each) => ({ indent: node * column, text: trimmed(shownLine(each)) }));
 }

@@ -5,9 +5,8 @@ import { withSource, type Account } from "../explain/account";
 import { adviceSection } from "./failure";
 
 /**
- * A failed run without anything that the submission had a say in: the law, when it was broken and by which servers, the
- * rule that was broken first. Terms, indices, commands and places in the code are the submission's to choose: a hidden
- * run's seed could be read from them.
+ * Describes a failed run using nothing that the submission controls: only the law, the time, the servers and the first broken
+ * rule. A submission could leak a hidden run's seed through terms, indices, commands or source locations.
  */
 export function outlineText({ failure, run }: Account): Shown {
   if (failure === undefined) return line``;
@@ -22,7 +21,7 @@ export function outlineText({ failure, run }: Account): Shown {
   ]);
 }
 
-/** Of a violation what an outline says: for programs. */
+/** Strips a violation down to the information in its outline, for machine-readable output. */
 export function outlineOf(violation: Violation): Violation {
   const { law, atUs, servers } = violation;
   const words = wordsOfLaw(law, violation);

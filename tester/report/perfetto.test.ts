@@ -4,7 +4,7 @@ import { Trace } from "../engine/trace/trace";
 import { perfettoOf, type PerfettoFile, type TraceRecord } from "./perfetto";
 import { breachesOfFormat } from "./trace-event-format.fixture";
 
-/** Two servers and a clerk: a vote, a loss, a pause, a crash, a handler that waits, operations. */
+/** A run with two servers and a clerk. It has a vote, a lost message, a pause, a crash, a waiting handler and operations. */
 const STORY: [number, Happening][] = [
   [0, runEvent({ lab: "3a", seed: 7, servers: 2 })],
   [0, { kind: "boot", server: 0, incarnation: 1 }],
@@ -82,7 +82,7 @@ test("terms of a leader, outages, events, arrows, operations and handlers that w
   ]);
 });
 
-/** Ways to break a file, and what the rules say. */
+/** Ways to corrupt a file, each with the error that the format check must report. */
 const BREAKS: [string, (events: TraceRecord[]) => void, RegExp][] = [
   ["half a microsecond", (events) => (events.at(-1)!.ts! += 0.5), /expected int/],
   ["a slice without its length", (events) => delete first(events, "X").dur, /dur/],

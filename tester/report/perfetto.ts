@@ -8,12 +8,12 @@ import { Teller } from "../engine/trace/teller";
 import { partOf } from "../engine/trace/turns";
 
 /**
- * One record of the Trace Event Format, which Perfetto (ui.perfetto.dev) and chrome://tracing open. Instants and
- * durations are integer microseconds, here of virtual time. perfetto-rules.ts holds a file to the format.
+ * One record of the Trace Event Format, which Perfetto (ui.perfetto.dev) and chrome://tracing read. Times and durations are whole
+ * microseconds of virtual time. trace-event-format.fixture.ts checks files against the format.
  */
 export interface TraceRecord {
   name: string;
-  /** Phase: M metadata, X slice, i instant, C counter, b and e ends of an async slice, s and f ends of a flow. */
+  /** The phase: M metadata, X slice, i instant, C counter, b and e start and end of an async slice, s and f of a flow. */
   ph: "M" | "X" | "i" | "C" | "b" | "e" | "s" | "f";
   pid: number;
   tid: number;
@@ -21,28 +21,27 @@ export interface TraceRecord {
   dur?: number;
   cat?: string;
   id?: number;
-  /** Of an instant: how far its line reaches (global, process, thread). */
+  /** The scope of an instant event: global, process or thread. */
   s?: "g" | "p" | "t";
-  /** Of a flow's end: it binds to the slice around it. */
+  /** Binds the end of a flow to the enclosing slice. */
   bp?: "e";
   args?: Record<string, unknown>;
 }
 
-/** A whole file. */
 export interface PerfettoFile {
   displayTimeUnit: "ms";
   otherData: Record<string, string | number>;
   traceEvents: TraceRecord[];
 }
 
-/** An event takes no virtual time: so wide is it drawn, µs, unless the node's next one comes sooner. */
+/** The width at which an event is drawn, unless the node's next event comes sooner. Events take no virtual time. */
 const SLICE_US = 100;
 
-/** The tester's process; a node's is its number more than {@link FIRST_NODE}. No process may be 0. */
+/** The tester's process ID. A node's ID is {@link FIRST_NODE} plus its number. Perfetto reserves ID 0. */
 const TESTER = 1;
 const FIRST_NODE = 2;
 
-/** Threads of a process. Numbers of threads are unique in the whole file, as Perfetto wants them. */
+/** The threads of each process. Perfetto requires thread IDs to be unique across the whole file. */
 const THREADS = { events: "events", role: "term and role", up: "down or paused" } as const;
 type Thread = keyof typeof THREADS;
 const THREAD_NAMES = Object.keys(THREADS) as Thread[];
@@ -55,13 +54,13 @@ function tidOf(pid: number, thread: Thread): number {
   return pid * 10 + THREAD_NAMES.indexOf(thread);
 }
 
-/** An interval under way. */
+/** An interval that has started but not ended. */
 interface Open {
   name: string;
   fromUs: number;
 }
 
-/** Where a message left or a handler began: the node, when, and what it is called. */
+/** The node, time and method at which a message was sent or a handler started. */
 interface Departure {
   node: NodeId;
   atUs: number;
@@ -72,17 +71,17 @@ function parsed(json: JsonText): unknown {
   return parseJson(json) ?? json;
 }
 
-/** Draws one trace. */
+/** Converts one trace to records. */
 class TraceWriter {
   readonly records: TraceRecord[] = [];
   private readonly teller: Teller;
-  /** By node: the slice of the event under way. */
+  /** The slice of each node's current event. */
   private readonly slices = new Map<NodeId, TraceRecord>();
   private readonly roles = new Map<NodeId, Open>();
   private readonly outages = new Map<NodeId, Open>();
   private readonly requests = new Map<number, Departure>();
   private readonly replies = new Map<number, Departure>();
-  /** Deliveries that have not been answered yet, by call. */
+  /** The delivered requests that have no reply yet, by call number. */
   private readonly handlers = new Map<number, Departure[]>();
   private readonly operations = new Map<number, Open & { node: NodeId }>();
   private lastId = 0;
@@ -121,7 +120,7 @@ class TraceWriter {
     this.records.push({ name, ph: "X", cat, pid, tid: tidOf(pid, thread), ts: fromUs, dur: toUs - fromUs });
   }
 
-  /** An async slice: what waits while its node does other things. */
+  /** Adds an async slice, for something that waits while its node does other work. */
   private async(node: NodeId, cat: string, name: string, fromUs: number, toUs: number, args: object): void {
     const pid = pidOf(node);
     const common = { cat, name, pid, tid: tidOf(pid, "events"), id: ++this.lastId };
@@ -140,7 +139,7 @@ class TraceWriter {
   private ofNode(event: TraceEvent, node: NodeId, text: string): void {
     this.outage(event, node);
     const part = partOf(event);
-    // A node that resumes is handed what has waited: these are its next effects.
+    // A resumed node handles the events that queued up during the pause, and `effect` gives those a slice.
     if (part === "trigger" && event.kind !== "resume") this.slice(event, node, text);
     else if (part === "effect" || part === "error") this.effect(event, node, text);
     this.role(event, node);
@@ -161,7 +160,7 @@ class TraceWriter {
     return slice;
   }
 
-  /** What comes later than the last event's begin was held up by a pause: it gets a slice of its own. */
+  /** Adds an effect to the node's current slice. An effect at a later time was delayed by a pause, and gets its own slice. */
   private effect(event: TraceEvent, node: NodeId, text: string): void {
     const before = this.slices.get(node);
     const slice = before?.ts === event.atUs ? before : this.slice(event, node, "after the pause");
@@ -220,7 +219,7 @@ class TraceWriter {
     } else if (event.kind === "return") this.flow(this.replies.get(event.call), node, atUs);
   }
 
-  /** An arrow. A message that never arrives has none. */
+  /** Draws a message as an arrow. A message that never arrives has no arrow. */
   private flow(from: Departure | undefined, node: NodeId, atUs: number): void {
     if (from === undefined) return;
     const common = { cat: "message", name: from.method, id: ++this.lastId };
@@ -251,7 +250,7 @@ class TraceWriter {
     }
   }
 
-  /** What goes on when the run ends. */
+  /** Ends all intervals that are still open when the run ends. */
   private close(atUs: number): void {
     for (const [node, role] of this.roles) this.interval(node, "role", "role", role, atUs);
     for (const [node, outage] of this.outages) this.interval(node, "up", "fault", outage, atUs);
@@ -261,7 +260,7 @@ class TraceWriter {
     }
   }
 
-  /** By instant; at the same one slices come first, so that arrows find what they bind to. */
+  /** Sorts the records by time. Slices come first among records with the same time, so that arrows can bind to them. */
   private ordered(): TraceRecord[] {
     const rank = ({ ph }: TraceRecord): number => (ph === "X" ? 0 : ph === "e" ? 2 : 1);
     const sorted = this.records.sort((a, b) => a.ts! - b.ts! || rank(a) - rank(b));
@@ -270,7 +269,7 @@ class TraceWriter {
   }
 }
 
-/** Events of one node don't overlap: each is drawn up to its next one at the widest. */
+/** Shortens each event's slice so that it doesn't overlap the same node's next event. */
 function fitSlices(sorted: readonly TraceRecord[]): void {
   const next = new Map<number, { ts: number; after: number }>();
   for (const record of [...sorted].reverse()) {
@@ -299,7 +298,7 @@ function metadata(nodes: number, servers: number): TraceRecord[] {
   });
 }
 
-/** A run as a file for Perfetto: a process a server and a clerk, and one for the tester. */
+/** Converts a run to a Perfetto file, with one process for each server, each clerk and the tester. */
 export function perfettoOf(events: readonly TraceEvent[], token: string, violation?: Violation): PerfettoFile {
   const servers = events[0]?.kind === "run" ? events[0].servers : 1;
   const nodes = Math.max(servers - 1, ...events.flatMap((event) => (event.kind === "boot" ? [event.server] : []))) + 1;

@@ -3,7 +3,7 @@ import { paintFor } from "./terminal/paint";
 import { problemsText } from "./problems";
 
 const plain = paintFor(false);
-/** The starter's own 12th line. */
+/** Line 12 of the starter. */
 const SOURCE = readFileSync("starter/raft.ts", "utf8").split("\n")[11].trim();
 
 test("type errors are worded as tsc does, with a path to click on and the student's line", () => {

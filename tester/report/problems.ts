@@ -1,4 +1,4 @@
-/** What keeps a submission from being judged: errors of types, imports that aren't allowed, missing files. */
+/** Formats the problems that keep a submission from being tested: type errors, forbidden imports and missing files. */
 import type { Problem } from "../run/result";
 import { pathIn, quotedLine } from "./source-lines";
 import { fitted } from "./terminal/fitted";
@@ -7,7 +7,7 @@ import type { Paint } from "./terminal/paint";
 import { clipped, rowsOf } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
 
-/** As tsc words it: `raft.ts(12,5): error TS2322: …`. Sentences without a place stand alone. */
+/** Formats a problem as tsc does: `raft.ts(12,5): error TS2322: …`. A problem without a location is printed as it is. */
 export function problemLine({ file, line, column, text }: Problem): Shown {
   if (file === undefined || line === undefined) return shown(text);
   return words`${shownLine(file)}(${line},${column ?? 1}): ${ranked(text)}`;
@@ -17,21 +17,21 @@ function ranked(text: string): Shown {
   return /^(error|warning)\b/.test(text) ? shown(text) : words`error: ${shown(text)}`;
 }
 
-/** As tsc words it on a terminal: `starter/raft.ts:12:5 - error TS2322: …`. Without `impl`, without a folder. */
+/** Formats a problem as tsc does on a terminal: `starter/raft.ts:12:5 - error TS2322: …`. `impl` adds the folder. */
 export function clickableLine({ file, line, column = 1, text }: Problem, impl?: string): Shown {
   if (file === undefined || line === undefined) return shown(text);
   const path = impl === undefined ? shownLine(file) : pathIn(impl, file);
   return words`${path}:${line}:${column} - ${ranked(text)}`;
 }
 
-/** The same with the student's line below. */
+/** Formats a problem, and quotes the student's source line below it. */
 function problemLines(problem: Problem, impl: string, width: number): Shown[] {
   const { file, line } = problem;
   const quoted = file === undefined || line === undefined ? [] : quotedLine(impl, file, line, width);
   return [fitted(clickableLine(problem, impl), width), ...quoted];
 }
 
-/** What kept the submission from being judged: the first problems that fit into `rows`, and how many are left. */
+/** Formats as many problems as fit in `rows`, followed by a count of the rest. */
 export function problemsText(
   problems: readonly Problem[],
   impl: string,
@@ -46,7 +46,7 @@ export function problemsText(
     width,
   );
   const all = problems.map((problem) => problemLines(problem, impl, width));
-  // One row is blank, and one may count the rest.
+  // Reserve one row for a blank line and one for the count of the rest.
   const room = rows - closing.length - 2;
   let used = 0;
   const told = all.filter((lines, i) => (used += rowsOf(lines, width)) <= room || i === 0);
@@ -55,7 +55,7 @@ export function problemsText(
   return paragraph([...clipped(told.flat(), room, width), ...rest, words``, ...closing.map(paint.bad)]);
 }
 
-/** What is most likely a mistake, each with the student's line below it. */
+/** Formats warnings, each with the student's source line below it. */
 export function warningsText(warnings: readonly Problem[], impl: string, width = WIDTH): Shown {
   return paragraph(warnings.flatMap((each) => problemLines(each, impl, width)));
 }

@@ -1,4 +1,4 @@
-/** The student's lines that ran in the events of a finding, as a terminal shows them. */
+/** Formats, for the terminal, the student's lines that ran in a finding's events. */
 import { aligned, line, padded, shownLine, type Shown } from "../base/text/shown";
 import { secondsOf } from "../engine/trace/event";
 import type { RanEvent, RanLine } from "./branches/lines-that-ran";
@@ -9,7 +9,7 @@ import { pathIn } from "./source-lines";
 import { columnsOf, cutTo, wrapped } from "./terminal/fitted";
 import type { Paint } from "./terminal/paint";
 
-/** The most rows, with the headings. */
+/** The maximum number of rows, including headings. */
 export const RAN_LINES_MAX = 22;
 
 /** Deeper code isn't indented further. */
@@ -18,13 +18,13 @@ const DEPTH_MAX = 2;
 interface RanOptions {
   maxLines: number;
   width: number;
-  /** The submission's folder, as it was given. */
+  /** The submission's folder, as the user typed it. */
   impl: string;
   paint: Paint;
 }
 
 interface Layout extends RanOptions {
-  /** The columns of a line's number. */
+  /** The width of the line numbers. */
   digits: number;
   /** The lines that may take two rows. */
   long: ReadonlySet<RanLine>;
@@ -47,14 +47,14 @@ export function ranLines(events: readonly RanEvent[], options: RanOptions): Show
   ]);
 }
 
-/** Returns the rare tests that are long, and then as many other long lines as there is room for, tests first. */
+/** Returns the lines that get two rows: all long rare conditions, then as many other long lines as fit, conditions first. */
 function longLines(picked: readonly RanEvent[], { maxLines, width }: RanOptions): Set<RanLine> {
   const long = picked.flatMap(({ lines }) => lines.filter((each) => isLong([each], width)));
   const others = long.filter(({ rare }) => !rare).sort((a, b) => Number(!a.outcome) - Number(!b.outcome));
   return new Set([...long.filter(({ rare }) => rare), ...others.slice(0, maxLines - heightOf(picked, width))]);
 }
 
-/** A long path gives way to the file's name. `taken` counts the other columns of its row. */
+/** Returns a file's path, or only its name if the path doesn't fit. `taken` is the number of columns already used in the row. */
 function pathOf(file: string, taken: number, { impl, width }: RanOptions): Shown {
   const path = pathIn(impl, file);
   return taken + columnsOf(path) <= width ? path : shownLine(file);
@@ -67,7 +67,7 @@ function heading({ name, atUs, trigger, lines }: RanEvent, hasLegend: boolean, o
   return cutTo(line`${start}${pathOf(lines[0].file, start.length + end.length, options)}${end}`, options.width);
 }
 
-/** A dash marks where the function begins, and its first row with room for it names the function. */
+/** Formats the lines of one function. A dash marks its first row, and its name is added to the first row with enough space. */
 function functionRows(lines: readonly RanLine[], layout: Layout): Shown[] {
   const { width, paint, long } = layout;
   const joined = rowsOf(lines, width);
@@ -86,7 +86,7 @@ function functionRows(lines: readonly RanLine[], layout: Layout): Shown[] {
   });
 }
 
-/** What stands before the code: `128 false*` or `171-173`, and a blank for each level of indentation. */
+/** Returns the label before the code, such as `128 false*` or `171-173`, plus one space for each level of nesting. */
 function labelOf(row: Row, depth: number, { digits }: Layout): Shown {
   const [{ line: first, outcome, rare }] = row;
   const number = aligned(first, digits);

@@ -1,7 +1,7 @@
 /**
- * What `--json FILE` writes. This schema is its single source; docs/reference/json.md explains it.
+ * The schema of the file that `--json FILE` writes. docs/reference/json.md explains it.
  *
- * A reader must look at `format` first. Fields may be added under the same number; one that changes or goes makes it 2.
+ * Readers must check `format` first. Adding a field keeps the format number; changing or removing one increments it.
  */
 import * as z from "zod";
 import { outcomeSchema, verdictSchema, violationSchema as violation } from "../run/outcome-schema";
@@ -64,7 +64,7 @@ const ranSchema = z.strictObject({
   ),
 });
 
-/** What a run's place in the file says already is left out. */
+/** A run, without the fields that its position in the file already implies. */
 const runSchema = outcomeSchema
   .omit({ logsLines: true, lab: true, scenario: true })
   .extend({
@@ -115,5 +115,5 @@ export const resultsSchema = z.strictObject({
   wallMs: ms,
 });
 
-/** One invocation of `raftlab test` or `raftlab replay`. */
+/** The results of one `raftlab test` or `raftlab replay` command. */
 export type Results = z.infer<typeof resultsSchema>;

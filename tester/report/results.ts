@@ -2,12 +2,12 @@ import type { RunOutcome } from "../run/outcome";
 import type { KitIdentity } from "../run/result";
 import { thoroughnessOfTests } from "../run/thoroughness";
 import { linesOfFailure } from "./branches/failure-lines";
-// Types only: the schema's library is loaded by those alone who read such a file.
+// Import only the type, so that the schema library is loaded only by code that reads such a file.
 import type { Results } from "./results-schema";
 import { labScores } from "./terminal/summary";
 import type { ExplainedResult, ExplainedSuite } from "../explain/explain";
 
-/** What the file says apart from the results themselves. */
+/** The fields of the results file that don't come from the suite. */
 export interface ResultsContext {
   kit: KitIdentity;
   seeds: { choice: string; base: number };
@@ -17,9 +17,9 @@ export interface ResultsContext {
 
 type Run = Results["scenarios"][number]["runs"][number];
 
-/** What a run's place in the file says already is left out, and what only a grader needs. */
+/** Drops the fields that the run's position in the file implies, and those that only the grader needs. */
 function runOf({ lab, scenario, logsLines, ...run }: RunOutcome): Run {
-  // Of a run that passed nobody reads what was printed, and thousands of them would fill a disk.
+  // Drop a passing run's output: it is rarely read, and thousands of runs would fill a disk.
   return run.verdict === "pass" ? { ...run, story: [], logs: [] } : run;
 }
 
@@ -39,7 +39,7 @@ function scenarioOf(result: ExplainedResult): Results["scenarios"][number] {
   return { lab, scenario, title, points, earned, verdict, isComplete, seedsPlanned, wallMs, runs };
 }
 
-/** The results as `--json` writes them. */
+/** Returns the results in the format that `--json` writes. */
 export function resultsOf(suite: ExplainedSuite, { kit, seeds, verdict, exitCode }: ResultsContext): Results {
   const { impl, submissionHash, problems, scenarios, isInterrupted, fault, wallMs } = suite;
   return {

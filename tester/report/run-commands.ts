@@ -1,56 +1,56 @@
 import { BUILT } from "../base/outputs";
 import { line, shownLine, type Shown } from "../base/text/shown";
 
-/** The submission's folder when nobody says another. */
+/** The default folder of the submission. */
 export const DEFAULT_IMPL = "starter";
 
-/** Whether that is the folder that a command looks in by itself: the starter, or that of another protocol in it. */
+/** Whether commands use this folder by default: the starter, or another protocol's starter inside it. */
 function isStarter(impl: string): boolean {
   return /(^|\.raftlab\/kits\/\w+\/)starter(\/[a-z]+)?$/.test(impl);
 }
 
-/** A word of a command line, in any shell, Windows' too. */
+/** Quotes a command-line argument if necessary, in a way that works in every shell, including on Windows. */
 export function quoted(word: string): Shown {
   return /^[\w./\\:@+,=-]+$/.test(word) ? shownLine(word) : line`"${shownLine(word)}"`;
 }
 
-/** Where the files of failed runs are, from the kit's folder. */
+/** The folder for the files of failed runs, relative to the kit's folder. */
 export const FAILURES = `${BUILT}/failures`;
-/** Longest token that anybody wants to copy. */
+/** The maximum length of a token that is printed in a command. A longer one is stored in a file. */
 const TOKEN_MAX = 120;
-/** The ending of a file that holds a token. */
+/** The extension of a file that holds a token. */
 export const TOKEN_FILE = ".token";
 
-/** The file in which a token is kept that is too long to be typed, from the kit's folder; `undefined` for a short one. */
+/** Returns the path of the file that stores a long token, relative to the kit's folder, or undefined for a short token. */
 export function tokenFile(token: string): string | undefined {
   if (token.length <= TOKEN_MAX) return undefined;
   const run = token.split("+")[0].replace(/[^\w-]/g, "-");
   return `${FAILURES}/${run}-${digestOf(token)}${TOKEN_FILE}`;
 }
 
-/** FNV-1a, hex: this runs in browsers too. */
+/** Returns an FNV-1a hash in hex. We avoid node:crypto because this code also runs in browsers. */
 function digestOf(text: string): string {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
   return (hash >>> 0).toString(16).padStart(8, "0");
 }
 
-/** What to type to see a run again. */
+/** Returns the command that replays a run. */
 export function replayCommand(token: string, impl: string): Shown {
   return runCommand("replay", token, impl);
 }
 
-/** What to type for an address that shows a run in a browser. */
+/** Returns the command that prints a link for viewing a run in a browser. */
 export function linkCommand(token: string, impl: string): Shown {
   return runCommand("link", token, impl);
 }
 
-/** What to type to have a run's log in a file. */
+/** Returns the command that writes a run's log to a file. */
 export function exportCommand(token: string, impl: string): Shown {
   return line`${runCommand("export", token, impl)} --to log --out run.log`;
 }
 
-/** What to type to run the test of a run alone: `npx raftlab test 2a/initial-election`. */
+/** Returns the command that runs only this run's test: `npx raftlab test 2a/initial-election`. */
 export function testCommand(token: string, impl: string): Shown {
   const [, protocol, test] = /^(?:([\w-]+):)?([\w-]+\/[\w-]+)/.exec(token)!;
   const command = runCommand("test", test, impl);

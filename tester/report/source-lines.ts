@@ -1,4 +1,4 @@
-/** Places in a submission's own files: paths that one can click on, and the line that stands there. */
+/** Turns locations in a submission's files into clickable paths and quoted source lines. */
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { decodeText } from "../base/text/decode";
@@ -6,51 +6,51 @@ import { cutShown, dressed, line, shownLine, trimmed, type Shown } from "../base
 import { languageOfFile } from "../submission/languages";
 import { isLent } from "../submission/lent";
 
-/** `raft.ts:88:39` or `util/log.ts:3`, as the tester names a place. */
+/** Matches a source location as the tester prints it: `raft.ts:88:39` or `util/log.ts:3`. */
 const PLACE = /(?<![\p{L}\w./\\-])([\p{L}\w-][\p{L}\w./-]{0,99}\.m?ts):(\d+)/gu;
 
-/** Whether a name is that of a submission's file. A path with folders may be another's, or may be complete already. */
+/** Whether `file` names a file of the submission. A path with folders may belong to other code, or already be complete. */
 function isOwn(impl: string, file: string): boolean {
   return !file.includes("/") || (!file.includes("..") && existsSync(join(impl, file)));
 }
 
-/** Loose files in another language are named as if they lay in the folder of their package. Returns the name that they have on disk. */
+/** Returns a file's actual path in the submission. A top-level Go file is reported as if it were in its package's folder. */
 function onDisk(impl: string, file: string): string {
   const isLoose =
     languageOfFile(file) !== undefined && !existsSync(join(impl, file)) && existsSync(join(impl, basename(file)));
   return isLoose ? basename(file) : file;
 }
 
-/** A submission's file, from where the command was typed. */
+/** Returns the path of a submission's file, relative to the folder in which the command was run. */
 export function pathIn(impl: string, file: string): Shown {
   return shownLine(`${impl.replace(/[\\/]+$/, "")}/${onDisk(impl, file)}`);
 }
 
-/** A text in which the places of a submission have the folder before them. */
+/** Prefixes each of the submission's source locations in a text with the submission's folder. */
 export function withPaths(text: Shown, impl: string): Shown {
   return dressed(text, (plain) =>
     plain.replace(PLACE, (place, file: string) => (isOwn(impl, file) ? pathIn(impl, place) : place)),
   );
 }
 
-/** The student's line at a place, to stand below it; none where it can't be read. */
+/** Returns the student's source line with its number, or nothing if it can't be read. */
 export function sourceLine(impl: string, file: string, number: number): Shown[] {
   let text: string | undefined;
   try {
     const whole = decodeText(readFileSync(join(impl, onDisk(impl, file)))).text;
     text = isLent(whole) ? undefined : whole.split(/\r\n?|\n/)[number - 1]?.trim();
   } catch {
-    // A zip, or a file that has gone since: the place itself is told anyway.
+    // The submission is a zip file, or the file was deleted. The caller still prints the location.
   }
   return text === undefined || text === "" ? [] : [trimmed(line`${number} | ${shownLine(text)}`)];
 }
 
-/** The same, indented and cut to a width. */
+/** Returns {@link sourceLine}, indented and truncated to `width`. */
 export function quotedLine(impl: string, file: string, number: number, width: number): Shown[] {
   return sourceLine(impl, file, number).map((source) => line`        ${cutShown(source, width - 8)}`);
 }
 
-/** The student's line at the first place that a text names. */
+/** Quotes the student's source line at the first location that a text mentions. */
 export function quotedFrom(text: string, impl: string, width: number): Shown[] {
   const place = [...text.matchAll(PLACE)].find(([, file]) => isOwn(impl, file));
   return place === undefined ? [] : quotedLine(impl, place[1], Number(place[2]), width);

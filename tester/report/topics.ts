@@ -1,6 +1,6 @@
 import type { TraceEvent } from "../engine/trace/event";
 
-/** What the lines of a log are about, and what a person reads of it. In the order in which they are listed. */
+/** The topics of log lines, with their descriptions, in display order. */
 const TOPICS = {
   vote: "RequestVote requests and replies",
   log: "AppendEntries requests and replies",
@@ -18,12 +18,11 @@ const TOPICS = {
 
 export type Topic = keyof typeof TOPICS;
 
-/** All of them, in order. */
 export const TOPIC_NAMES = Object.keys(TOPICS) as Topic[];
 
 /**
- * What an event is about; `undefined` for a run's first and last, which belong to all.
- * @param ofCall the topic of the call that the event belongs to, if that has a topic of its own
+ * Returns an event's topic, or undefined for the first and last events of a run, which are always shown.
+ * @param ofCall the topic of the RPC that the event belongs to, if it has a specific one
  */
 export function topicOf({ kind }: TraceEvent, ofCall: Topic = "rpc"): Topic | undefined {
   switch (kind) {

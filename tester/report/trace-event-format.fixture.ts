@@ -1,14 +1,15 @@
 /**
- * The rules of the Trace Event Format as far as the exported files use it, written down to hold a file to them.
+ * Checks an exported file against the parts of the Trace Event Format that we use.
  * The format: https://docs.google.com/document/d/1CvAClvFfyA5R-PhYUmn5OOQtYMH4h6I0nSsKchNAySU/preview
- * What Perfetto makes of it: https://perfetto.dev/docs/getting-started/other-formats and https://perfetto.dev/docs/faq
+ * How Perfetto reads it: https://perfetto.dev/docs/getting-started/other-formats and https://perfetto.dev/docs/faq
  *
- * The format demands: `ph`, `ts`, `pid`, `tid` by phase; `dur` of X; an id of async events and flows; an instant's scope among
- * g, p, t; that slices of a thread nest (Perfetto moves others to a track of their own); that a flow's end binds to the
- * slice around it only with `bp: "e"`, else to the next one.
- * Stricter than it, so that no reader has to guess: metadata first, everything in order of time (Perfetto sorts stably, and
- * an arrow binds to the slice that is open when it comes), integer microseconds, no process 0 (Perfetto's idle
- * task), no thread number in two processes, no async slice or arrow without its end.
+ * The format requires `ph`, `ts`, `pid` and `tid` (depending on the phase), `dur` for X, an id for async events and flows, and a
+ * scope of g, p or t for an instant. Slices of a thread must nest, or Perfetto moves them to a separate track. The end of a flow
+ * binds to the enclosing slice only with `bp: "e"`, and otherwise to the next slice.
+ *
+ * This check is stricter, so that no viewer has to guess. Metadata must come first, and the rest in time order (Perfetto sorts
+ * stably, and an arrow binds to the slice that is open at that point). Times must be whole microseconds. No process may have ID 0
+ * (Perfetto's idle task), no thread ID may appear in two processes, and every async slice and arrow must end.
  */
 import * as z from "zod";
 
@@ -17,7 +18,7 @@ const common = { name: z.string().min(1), pid: id, tid: id };
 const timed = { ...common, ts: z.int().nonnegative() };
 const args = z.record(z.string(), z.unknown());
 
-/** Fields by phase: those that it demands, those that it allows, and no others. */
+/** The required and optional fields of each phase. No other fields are allowed. */
 const record = z.discriminatedUnion("ph", [
   z.strictObject({ ...timed, ph: z.literal("X"), dur: z.int().nonnegative(), cat: z.string(), args: args.optional() }),
   z.strictObject({ ...timed, ph: z.literal("i"), s: z.enum(["g", "p", "t"]), cat: z.string(), args: args.optional() }),
@@ -43,7 +44,7 @@ const file = z.strictObject({
 type Checked = z.infer<typeof record>;
 type OfPhase<P extends Checked["ph"]> = Extract<Checked, { ph: P }>;
 
-/** What breaks the format in a file, in sentences; none for a good one. */
+/** Returns a message for each format violation in a file, or an empty list if the file is valid. */
 export function breachesOfFormat(text: string): string[] {
   const whole = file.safeParse(JSON.parse(text));
   if (!whole.success) return [`the file: ${z.prettifyError(whole.error)}`];
@@ -62,14 +63,14 @@ function ofPhase<P extends Checked["ph"]>(records: readonly Checked[], ph: P): O
   return records.filter((each): each is OfPhase<P> => each.ph === ph);
 }
 
-/** Metadata come before what they name. */
+/** Checks that metadata comes before all other records. */
 function metadataFirst(records: readonly Checked[]): string[] {
   const first = records.findIndex(({ ph }) => ph !== "M");
   const late = records.slice(first).filter(({ ph }) => ph === "M");
   return late.map(({ name, pid }) => `${name} of process ${pid} comes after other events`);
 }
 
-/** Every process and thread has one name, and a thread belongs to one process. */
+/** Checks that every process and thread has exactly one name, and that each thread belongs to one process. */
 function named(records: readonly Checked[]): string[] {
   const processes = new Map<number, number>();
   const threads = new Map<number, number>();
@@ -95,7 +96,7 @@ function inOrder(records: readonly Checked[]): string[] {
   });
 }
 
-/** Slices of one thread lie within one another, or apart. */
+/** Checks that any two slices of a thread are either nested or disjoint. */
 function nested(records: readonly Checked[]): string[] {
   const stacks = new Map<number, number[]>();
   const slices = ofPhase(records, "X").sort((a, b) => a.ts - b.ts || b.dur - a.dur);
@@ -106,7 +107,7 @@ function nested(records: readonly Checked[]): string[] {
   });
 }
 
-/** An async slice and a flow have one end each, the first not after the second, under one id, category and name. */
+/** Checks that each async slice or flow has one start followed by one end, with the same id, category and name. */
 function pairs(records: readonly Checked[], first: "b" | "s", second: "e" | "f"): string[] {
   const open = new Map<string, number>();
   const closed = new Set<string>();
@@ -123,7 +124,7 @@ function pairs(records: readonly Checked[], first: "b" | "s", second: "e" | "f")
   return [...wrong, ...[...open.keys()].map((key) => `${first} of ${key} without ${second}`)];
 }
 
-/** Both ends of an arrow are tied to the slice around them: there must be one. */
+/** Checks that both ends of each arrow are inside a slice that they can bind to. */
 function bound(records: readonly Checked[]): string[] {
   const slices = new Map<number, { ts: number; end: number }[]>();
   return records.flatMap((each) => {

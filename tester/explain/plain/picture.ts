@@ -1,4 +1,4 @@
-/** How a run of any protocol is drawn: what the interface shows of servers, and messages as they are. */
+/** The generic picture for any protocol. It shows the state visible through the interface, and messages as raw JSON. */
 import { inWords, plainLabel, type Picture } from "../picture";
 import { BLANK_STATE } from "../server-state";
 import { Servers } from "../server-tracker";

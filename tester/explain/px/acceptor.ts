@@ -1,32 +1,32 @@
-/** What one server has let others know of its acceptor's state. */
+/** Tracks the acceptor state that one server has revealed in its messages. */
 import type { JsonText, NodeId } from "../../engine/trace/event";
 import type { Promised, SlotCommand } from "../../protocols/px/message";
 
-/** When a server said something: its life and the event. */
+/** The incarnation and the event in which a server revealed something. */
 interface Moment {
   incarnation: number;
   n: number;
 }
 
-/** A command that a server has accepted. A leader shows that only by deciding it with one answer less than a majority. */
+/** A command that a server accepted. A leader reveals this only by deciding the command with one reply short of a majority. */
 export interface Said extends Moment {
   ballot: number;
   command: JsonText;
   verb: "accepted" | "decided";
 }
 
-/** Something that an answer should have told. */
+/** An accepted command that a promise should have reported. */
 export interface Omission extends Said {
   slot: number;
 }
 
 export class Acceptor {
-  /** The highest ballot that an answer of this server has promised, and the life in which it did. */
+  /** The highest ballot that this server has promised in a reply, and when it did so. */
   promised = { ballot: -1, incarnation: 0, n: 0 };
-  /** To whom it has promised a ballot. */
+  /** The candidate that each ballot was promised to. */
   readonly promisedTo = new Map<number, NodeId>();
   readonly accepted = new Map<number, Said>();
-  /** The highest ballot with which this server itself has proposed something for a slot. It may have accepted that, unseen. */
+  /** The highest ballot with which this server proposed a command for each slot. It may have accepted that proposal silently. */
   readonly proposed = new Map<number, number>();
 
   promises(ballot: number, { incarnation, n }: Moment): void {
@@ -41,8 +41,8 @@ export class Acceptor {
   }
 
   /**
-   * The first command from slot `from` on that this server has accepted, and that its promise says nothing of. An older ballot
-   * will do where the command is the same: what is known to be decided needn't be accepted anew.
+   * Returns the first command at or after slot `from` that this server accepted but left out of its promise. Reporting the same
+   * command with an older ballot is fine, because a command known to be decided needn't be accepted again.
    */
   omittedIn({ accepted, decided, snapshot }: Promised, from: number, before: number): Omission | undefined {
     const told = new Map(accepted.map((each) => [each.slot, each]));

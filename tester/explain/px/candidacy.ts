@@ -1,21 +1,21 @@
-/** One server's attempt to lead with one ballot: the promises that reached it, and what they told. */
+/** One server's attempt to become leader with one ballot: the promises it received, and what they reported. */
 import type { JsonText, NodeId } from "../../engine/trace/event";
 import type { Acceptor, Said } from "./acceptor";
 import type { Promised } from "../../protocols/px/message";
 
 export class Candidacy {
-  /** Who promised, in the order in which the promises arrived. */
+  /** The promises, in order of arrival. */
   private readonly promises: { from: NodeId; told: Promised }[] = [];
   private isVague = false;
 
-  /** @param needed so many promises of others make a majority */
+  /** @param needed the number of promises from other servers that make a majority */
   constructor(
     readonly ballot: number,
     private readonly needed: number,
     private readonly own: Acceptor,
   ) {}
 
-  /** @param isSure whether what it was told is known, and not only that it was promised something */
+  /** Records a promise. `isSure` is false if we know that a promise arrived, but not what it reported. */
   hear(from: NodeId, told: Promised, isSure: boolean): void {
     this.isVague ||= !isSure;
     if (!this.promises.some((each) => each.from === from)) this.promises.push({ from, told });
@@ -26,7 +26,7 @@ export class Candidacy {
     return this.promises.length;
   }
 
-  /** Returns the commands of which it must propose one for a slot, or none if the slot is free. It may use any majority of promises. */
+  /** Returns the commands that the leader may propose for a slot, given any majority of the promises. Empty means any command. */
   owedAt(slot: number): JsonText[] {
     const told = this.promises.map(({ told: { decided, accepted } }) => {
       const known = decided.find((each) => each.slot === slot);
@@ -34,14 +34,16 @@ export class Candidacy {
     });
     const sorted = told.map((each) => each ?? { ballot: -1, command: "" }).sort((a, b) => a.ballot - b.ballot);
     const possible = sorted.slice(this.needed - 1);
-    // Its own acceptor may have something newer, which nobody has seen.
+    // The candidate's own acceptor may hold a newer command that no message has revealed.
     const own = Math.max(this.own.accepted.get(slot)?.ballot ?? 0, this.own.proposed.get(slot) ?? 0);
     return this.isVague || possible.some(({ ballot }) => ballot < own)
       ? []
       : possible.map(({ command }) => command).reverse();
   }
 
-  /** What its own acceptor has accepted for a slot, with a higher ballot than all that the promises tell of. */
+  /**
+   * Returns the command that the candidate itself accepted for a slot, if its ballot is higher than any that the promises report.
+   */
   ownAt(slot: number): Said | undefined {
     const own = this.own.accepted.get(slot);
     if (own === undefined || own.ballot >= this.ballot || this.isVague) return undefined;

@@ -1,4 +1,4 @@
-/** Notes each rule that a server of Multi-Paxos certainly breaks. It doesn't judge messages of other shapes than the starter's. */
+/** Records each rule that a Multi-Paxos server certainly breaks. It ignores messages whose format differs from the starter's. */
 import { counted } from "../../base/text/counted";
 import { canonical } from "../../engine/trace/canonical";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
@@ -11,43 +11,43 @@ import type { RuleName } from "./rule";
 interface Call {
   send: EventOf<"send">;
   request: PaxosRequest;
-  /** More than one where the network repeated the request: any of them may be the one that returned. */
+  /** There are several if the network duplicated the request. Any of them may be the reply that the sender received. */
   answers: Reply[];
-  /** The events at which it arrived. A handler may answer later, so only what the server said before then binds it. */
+  /** The events at which the request arrived. A handler may reply later, so only promises made before the arrival bind it. */
   arrivals: number[];
 }
 
-/** One server, as far as the run has shown it. */
+/** The state of one server, as far as the run has revealed it. */
 interface Seen {
   incarnation: number;
   bootedAt: number;
   acceptor: Acceptor;
   candidacy?: Candidacy;
-  /** The ballot by which it leads, as `getState` says. */
+  /** The ballot with which the server leads, according to `getState`. */
   leads?: number | undefined;
-  /** Somebody has told it that the slots up to this one are decided, in any of its lives: it may have saved that. */
+  /** The highest slot that the server was told is decided. This survives restarts, because the server may have saved it. */
   decided: number;
 }
 
 export class Watch {
   readonly findings: Findings<RuleName>;
   readonly calls = new Map<number, Call>();
-  /** Who is known to have accepted a command with one ballot for a slot: `12 3`. */
+  /** The servers known to have accepted each proposal, keyed by `ballot slot`. */
   private readonly acceptors = new Map<string, Set<NodeId>>();
-  /** What was applied first at each slot, and by whom. */
+  /** The first apply event for each slot. */
   private readonly applied = new Map<number, EventOf<"apply">>();
-  /** What each leader's proposals were refused for last: an acceptor has promised a higher ballot. */
+  /** Each leader's last rejected ballot, and the higher ballot that the acceptor had promised. */
   readonly refused = new Map<NodeId, { ballot: number; higher: number }>();
-  /** Calls of the replicas that can't be read. */
+  /** The number of replica messages that can't be read. */
   unread = 0;
   private readonly seen: Seen[];
-  /** What was proposed with a ballot for a slot: `12 3`. */
+  /** The proposed commands, keyed by `ballot slot`. */
   private readonly proposals = new Map<string, string>();
   private readonly proposers = new Map<string, NodeId>();
-  /** The last slots of the service's snapshots. */
+  /** The last slot of each of the service's snapshots. */
   private readonly snapshots = new Set<number>();
 
-  /** @param needed so many other servers make a majority with a leader */
+  /** @param needed the number of other servers that form a majority together with the leader */
   constructor(
     readonly servers: number,
     private readonly needed: number,
@@ -122,7 +122,7 @@ export class Watch {
     }
   }
 
-  /** The first proposal for a slot: a command that may be decided there must be proposed again. */
+  /** Checks a leader's first proposal for a slot. If a command may already be decided there, the leader must propose it again. */
   private takesOver(event: EventOf<"send">, candidacy: Candidacy, slot: number, command: string): void {
     const { server } = event;
     const who = this.findings.name(server);
@@ -160,7 +160,7 @@ export class Watch {
     }
   }
 
-  /** A promise: its ballot must be the highest so far, and it must tell what was accepted. */
+  /** Checks a promise: its ballot must be the highest so far, and it must report the accepted commands. */
   private promises(
     event: EventOf<"answer">,
     candidate: NodeId,
@@ -211,7 +211,7 @@ export class Watch {
       candidacy.hear(event.from, promise, call.answers.length === 1);
   }
 
-  /** An answer to a proposal reaches its leader. */
+  /** Records a reply to a proposal when it reaches the leader. */
   private accepted(
     { from }: EventOf<"return">,
     call: Call,
@@ -224,7 +224,7 @@ export class Watch {
     for (const { slot } of proposals) this.acceptorsOf(ballot, slot).add(from);
   }
 
-  /** For something that a crash has lost: the turn that should have saved it, and the boot that should have read it. */
+  /** For state lost in a crash, returns the event that should have saved it and the boot that should have restored it. */
   private lostAt(server: NodeId, { incarnation, n }: { incarnation: number; n: number }): number[] | undefined {
     const seen = this.seen[server];
     return incarnation === seen.incarnation ? undefined : [n, seen.bootedAt];
@@ -253,13 +253,13 @@ export class Watch {
     else if (canonical(first.command) !== command) this.differ(first, event);
   }
 
-  /** A leader applies its own proposal, and nobody has told it that the slot is decided. */
+  /** Checks a leader that applies its own proposal without having been told that the slot is decided. */
   private decides(event: EventOf<"apply">, ballot: number): void {
     const { server, index: slot, n } = event;
     const { acceptor, incarnation } = this.seen[server];
     const others = [...this.acceptorsOf(ballot, slot)].filter((id) => id !== server).length;
     const { needed } = this;
-    // With one answer less than a majority it must have counted itself.
+    // With one reply short of a majority, the leader must have counted itself.
     if (others === needed)
       acceptor.accepts(ballot, [{ slot, command: canonical(event.command) }], { incarnation, n, verb: "decided" });
     if (others >= needed || this.unread > 0 || this.hasMajority(event)) return;
@@ -267,7 +267,7 @@ export class Watch {
     this.findings.add("majority-decides", event, [server], what, { index: slot });
   }
 
-  /** Two servers apply different commands. This is only a hint, because a leader may have misled the one that is wrong. */
+  /** Reports two servers that apply different commands. This is only a hint, because a leader may have misled the wrong one. */
   private differ(first: EventOf<"apply">, second: EventOf<"apply">): void {
     const [isFirst, isSecond] = [first, second].map((event) => this.hasMajority(event));
     if (isFirst === isSecond) return;
@@ -284,7 +284,7 @@ export class Watch {
     this.findings.add("only-decided-is-applied", { n, atUs }, [server], what, { index, isHint: true });
   }
 
-  /** The first slot for which anybody has proposed a command. */
+  /** Returns the lowest slot for which any server proposed this command. */
   private placeOf(command: string): number {
     const slots = [...this.proposals].flatMap(([key, proposed]) =>
       proposed === command ? [Number(key.split(" ")[1])] : [],
@@ -292,7 +292,7 @@ export class Watch {
     return Math.min(...slots);
   }
 
-  /** Whether a majority is known to have accepted this command with one ballot; whoever proposes it accepts it. */
+  /** Whether a majority is known to have accepted this command with one ballot. The proposer counts as accepting it. */
   private hasMajority({ index, command }: EventOf<"apply">): boolean {
     return [...this.proposals].some(([key, proposed]) => {
       const isIt = key.endsWith(` ${index}`) && proposed === canonical(command);
@@ -318,7 +318,7 @@ export class Watch {
   }
 }
 
-/** The last slot that a message tells the decision of. */
+/** Returns the highest slot that a message reports as decided. */
 function lastOf({ decided, snapshot }: Pick<Promised, "decided" | "snapshot">): number {
   return Math.max(snapshot, ...decided.map(({ slot }) => slot));
 }

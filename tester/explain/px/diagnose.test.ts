@@ -5,7 +5,7 @@ import { brokenRules, diagnose } from "./diagnose";
 const accepted = (slot: number, ballot: number, command: string): object => ({ slot, ballot, command });
 const promise = (accepted: object[] = []): object => ({ decisions: { from: 1, commands: [] }, accepted });
 
-/** `from` asks `to` to promise a ballot, and gets this answer. */
+/** `from` asks `to` to promise a ballot, and receives `reply`. */
 function prepares(stage: TraceBuilder, from: number, to: number, ballot: number, reply: object): void {
   const call = stage.call(from, to, "Replica.prepare", { ballot, from: 1 });
   stage.answer(call, reply);
@@ -25,7 +25,7 @@ function proposes(
   stage.return(call);
 }
 
-/** S0 leads with ballot 3 and gets "a" accepted by S1. Then S2 runs with ballot 5. */
+/** S0 leads with ballot 3, and S1 accepts its command "a". Then S2 runs for leader with ballot 5. */
 function secondLeader(told: object[], command: string): TraceBuilder {
   const stage = new TraceBuilder();
   prepares(stage, 0, 1, 3, { promised: 3, promise: promise() });

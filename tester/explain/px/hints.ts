@@ -1,4 +1,4 @@
-/** What is likely to have kept a run of Multi-Paxos from going on. Hints only: nothing here is proven. */
+/** Guesses why a Multi-Paxos run failed or stalled. These are only hints: nothing here is proven. */
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
 import { isAboutProgress } from "../ranking";
@@ -11,7 +11,7 @@ import { lastLifeOf } from "../watch-explainer";
 import { RULES, type RuleName } from "./rule";
 import type { Watch } from "./detector";
 
-/** What a law or a demand points at by itself. */
+/** The rule that each law or demand suggests, without further evidence. */
 const LAWS: { readonly [law: string]: RuleName } = {
   "index-of-start": "start-keeps-its-word",
   "start-keeps-its-promise": "start-keeps-its-word",
@@ -25,12 +25,12 @@ const LAWS: { readonly [law: string]: RuleName } = {
   traffic: "messages-in-measure",
 };
 
-/** The demands that a command or an operation gets through. */
+/** The demands that require a command or an operation to complete. */
 const OF_COMMANDS: readonly string[] = ["agreement", "operation", "longest-wait"];
 
-/** The last part of a run, in which what hangs can be seen to hang. */
+/** The time span at the end of a run that we examine for a stall. */
 const RECENT_US = 2_000_000;
-/** So many ballots in that time, and none that lasted, are a duel. */
+/** This many ballots within RECENT_US, with no lasting leader, indicate dueling proposers. */
 const DUEL = 5;
 
 type Prepare = EventOf<"send">;
@@ -77,7 +77,7 @@ function recentPrepares(events: readonly TraceEvent[], watch: Watch, untilUs: nu
   );
 }
 
-/** A server that has heard of nothing but lower ballots than it has promised, and yet doesn't miss a leader. */
+/** Finds a server that receives only ballots below its promise, but still doesn't run for leader. */
 function heedsOldBallots(
   events: readonly TraceEvent[],
   watch: Watch,
@@ -100,7 +100,7 @@ function heedsOldBallots(
   };
 }
 
-/** Who says that it leads when the run ends. One that has reached nobody lately leads nobody. */
+/** Returns the server that claims to be leader at the end. A server whose recent messages reached no one doesn't count. */
 function lastLeader(events: readonly TraceEvent[], watch: Watch, untilUs: number): EventOf<"state"> | undefined {
   const leaders = leadersAtEnd(events);
   const heard = events.filter((event) => event.kind === "deliver" && event.atUs > untilUs - RECENT_US);
@@ -109,7 +109,7 @@ function lastLeader(events: readonly TraceEvent[], watch: Watch, untilUs: number
   return leaders.filter(isHeard).sort((a, b) => b.term - a.term)[0];
 }
 
-/** A leader is there and nothing goes on: it is refused, has left a slot out, or gave a proposal up. */
+/** Explains a stall under a leader: its ballot was rejected, it skipped a slot, or it abandoned a proposal. */
 function stuckUnder(
   leader: EventOf<"state">,
   events: readonly TraceEvent[],
@@ -143,7 +143,7 @@ function stuckUnder(
   );
 }
 
-/** Slots for which a leader has proposed something with its present ballot. */
+/** Returns the slots for which a leader has made a proposal with its current ballot. */
 function slotsOf({ server, term }: EventOf<"state">, watch: Watch): number[] {
   return [...watch.calls.values()].flatMap(({ send, request }) => {
     const isIts = send.server === server && request.kind === "accept" && request.ballot === term;

@@ -1,4 +1,4 @@
-/** How a run of Multi-Paxos is drawn: ballots and slots, and messages by what they carry. */
+/** Defines how a Multi-Paxos run is drawn. It uses ballots and slots, and labels messages by their content. */
 import { methodName } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import { inWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";
@@ -27,7 +27,7 @@ function gistOf({ method, part, json }: Labelled): Gist | undefined {
   return promise === undefined ? "no" : "yes";
 }
 
-/** `prepare b7`, `promises b7`, `accept b7 +2`, `accepts`. */
+/** Returns a label such as `prepare b7`, `promises b7` or `accept b7 +2`. */
 function labelOf({ method, part, json }: Labelled): string {
   const { ballot, promised, promise, proposals } = fieldsOf(json);
   if (!method.startsWith("Replica.")) return plainLabel({ method, part, json });

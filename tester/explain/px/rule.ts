@@ -1,4 +1,4 @@
-/** The rules of Multi-Paxos that a program can break, by the names under which a diagnosis names them. */
+/** The Multi-Paxos rules that a program can break, keyed by the names that the diagnosis uses. */
 import { MODERATE, SIMPLE } from "../../protocols/px/law-words";
 import { rule, type Rule } from "../diagnosis";
 
@@ -82,7 +82,7 @@ export const RULES = {
     "a replica discards only slots that its snapshot covers, and saves the snapshot and its state together",
   ),
 
-  // The k/v service
+  // The key/value service
   "operation-executed-once": rule(
     `${MODERATE} (replica)`,
     "a request that is decided in more than one slot is executed once",

@@ -141,7 +141,7 @@ export const RULES = {
     "a server passes a snapshot to the persister together with the state that belongs to it",
   ),
 
-  // The k/v service
+  // The key/value service
   "operation-executed-once": rule("Raft §8", "an operation is executed once, no matter how often its clerk retries"),
   "answered-when-applied": rule(
     "Raft §8",

@@ -1,4 +1,4 @@
-/** Adds a service's own facts and story to an explanation. The messages between replicas don't explain what a client saw. */
+/** Adds service-level facts and events to an explanation, because messages between replicas don't explain what a client saw. */
 import { brief } from "../../engine/trace/brief";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { isIdle, Teller } from "../../engine/trace/teller";
@@ -13,14 +13,14 @@ import { SERVICE_RULES } from "./hints";
 import { diagnoseLayers, hasLayers, isAboutReplicas } from "./layers";
 import { ServiceRun, type Attempt, type Operation } from "./service-run";
 
-/** A story tells so many faults and so many of a client's attempts, the last ones. */
+/** The story includes at most this many of the last faults, and of a client's last attempts. */
 const FAULTS_MAX = 3;
 const ATTEMPTS_MAX = 2;
 
-/** These demands limit a size or a time, and no single event explains that. */
+/** The demands that limit a size or a duration. No single event explains their failure. */
 const OF_AMOUNTS: readonly string[] = ["state-size", "snapshot-size", "no-snapshot", "operation-speed"];
 
-/** Explains a failed run, with a service on top or without. */
+/** Explains a failed run, with or without a service on top. */
 export function explainRun(events: readonly TraceEvent[], violation: Violation): Explanation {
   const below = (hasLayers(events) ? diagnoseLayers : diagnose)(events, violation);
   if (!events.some(({ kind }) => kind === "invoke")) return below;
@@ -38,7 +38,7 @@ export function explainRun(events: readonly TraceEvent[], violation: Violation):
 function storyOf(run: ServiceRun, violation: Violation): StoryLine[] {
   const { evidenceAt } = violation;
   const subject = run.subjectOf(violation);
-  // A law that names the events of its evidence has told the clients' part itself.
+  // If the law lists its own evidence, that evidence already describes what the clients did.
   const clients = evidenceAt === undefined && subject !== undefined ? clientsPart(run, subject, violation) : [];
   const told = [...(evidenceAt ?? clients.map(({ n }) => n)), ...(subject === undefined ? [] : [subject.invoke.n])];
   const faults = faultsSince(run, told.length === 0 ? 0 : Math.min(...told), violation);
@@ -49,7 +49,7 @@ function lineAt({ n, atUs }: TraceEvent, text: string): StoryLine {
   return { n, atUs, text };
 }
 
-/** Tells the write that a get missed or saw twice, the server's last restore, and the last attempts of the operation itself. */
+/** Describes the write that a get missed or saw twice, the server's last restore, and the operation's last attempts. */
 function clientsPart(run: ServiceRun, subject: Operation, { what, n }: Violation): StoryLine[] {
   const isNamed = ({ invoke }: Operation): boolean =>
     invoke.key === subject.invoke.key && !!invoke.value && what.includes(JSON.stringify(invoke.value));
@@ -67,7 +67,7 @@ function clientsPart(run: ServiceRun, subject: Operation, { what, n }: Violation
   return [...applies, ...ending, ...restores, ...attemptLines(run, subject)];
 }
 
-/** Attempts with the same outcome share a line. */
+/** Describes an operation's last attempts. Attempts with the same outcome share a line. */
 function attemptLines(run: ServiceRun, operation: Operation): StoryLine[] {
   const outcomeOf = ({ arrival, answer, isReturned }: Attempt): string => {
     if (answer === undefined) return arrival === undefined ? "never arrives" : "gets no reply";
@@ -86,7 +86,7 @@ function attemptLines(run: ServiceRun, operation: Operation): StoryLine[] {
   });
 }
 
-/** Groups what the tester does to several servers at once: that is one fault. */
+/** Groups events that the tester inflicts on several servers at the same time, so that they count as one fault. */
 function atOnce(events: readonly TraceEvent[]): TraceEvent[][] {
   const groups: TraceEvent[][] = [];
   for (const event of events) {
@@ -97,7 +97,9 @@ function atOnce(events: readonly TraceEvent[]): TraceEvent[][] {
   return groups;
 }
 
-/** Tells the last faults and the last change of leader since event `from`. Without a fault since then, it tells the one before. */
+/**
+ * Describes the last faults and the last leader change since event `from`. If no fault is that recent, describes the last one.
+ */
 function faultsSince({ events, view }: ServiceRun, from: number, { n }: Violation): StoryLine[] {
   const teller = new Teller([], view.servers, protocolIn(events).words);
   const past = events.slice(0, n + 1);

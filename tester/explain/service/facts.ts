@@ -1,4 +1,4 @@
-/** Counts what happened to the operation that failed. A fact blames nobody, so it is true whatever the mistake is. */
+/** Counts what happened to the failed operation. A fact assigns no blame, so it is true regardless of the bug. */
 import { counted } from "../../base/text/counted";
 import { brief } from "../../engine/trace/brief";
 import { secondsOf, type EventOf } from "../../engine/trace/event";
@@ -8,14 +8,14 @@ import type { Fact } from "../diagnosis";
 import { REFUSAL } from "./hints";
 import { textsIn, type Attempt, type Operation, type ServiceRun } from "./service-run";
 
-/** A call ends after 7 s at the latest, so a client that is silent for longer has stopped trying. */
+/** An RPC returns within 7 s, so a client that is silent for longer has stopped retrying. */
 const SILENCE_US = 8_000_000;
-/** A healthy server answers much sooner. */
+/** A healthy server replies much sooner than this. */
 const SLOW_US = 3_000_000;
-/** A test of speed measures at least so many operations. */
+/** A speed test measures at least this many operations. */
 const MEASURED = 20;
 
-/** Returns the facts, the most telling first. */
+/** Returns the facts, most useful first. */
 export function serviceFacts(run: ServiceRun, violation: Violation): Fact[] {
   const texts = textsOf(run, violation);
   return Object.entries(texts).flatMap(([kind, text]) => (text === undefined ? [] : { kind, text }));
@@ -55,7 +55,9 @@ function noEntry(run: ServiceRun, operation: Operation): string | undefined {
   return `${run.name(answer.server)} applied no entry between receiving ${run.tell(operation)} and replying to it.`;
 }
 
-/** Counts the repeats of the last request that got no reply. A get that reached no leader doesn't count: it changed nothing. */
+/**
+ * Counts the retries of the last request that got no reply. A get that reached no leader is ignored, because it changed nothing.
+ */
 function retries(run: ServiceRun, { invoke, attempts }: Operation): string | undefined {
   const unheard = attempts.filter(({ isReturned }) => isReturned === undefined);
   const last = unheard.findLast(({ send, isAtLeader }) => isAtLeader || !/get$/i.test(send.method))?.send;
@@ -68,7 +70,9 @@ function retries(run: ServiceRun, { invoke, attempts }: Operation): string | und
   return `${run.name(invoke.server)} sent the same request ${times} times: ${fates.filter(Boolean).join(", and ")}.`;
 }
 
-/** A call to a server that doesn't exist leaves no event, so this speaks only of the test's servers. */
+/**
+ * Reports a client that stopped sending. It mentions "this test's" servers because an RPC to a nonexistent one leaves no event.
+ */
 function silence(run: ServiceRun, { invoke, ok }: Operation, { atUs }: Violation): string | undefined {
   const last = run.between(invoke.server, invoke.n).findLast(({ kind }) => kind === "send") ?? invoke;
   if (ok !== undefined || atUs - last.atUs < SILENCE_US) return undefined;
@@ -92,7 +96,7 @@ function longestWait(run: ServiceRun, { invoke, attempts }: Operation, { atUs }:
   return `${got} and left it unanswered for ${secondsOf(waitUs)}.${meanwhile}`;
 }
 
-/** Says where the last requests of an operation went, and what a leader did with them. */
+/** Reports which servers received an operation's last requests, and what a leader did with them. */
 function whomItAsked(run: ServiceRun, { invoke, attempts }: Operation): string | undefined {
   const recent = attempts.slice(Math.floor(attempts.length / 2));
   if (recent.filter(({ send }) => run.hasLog(send.to)).length < 3) return undefined;
@@ -108,7 +112,7 @@ function whomItAsked(run: ServiceRun, { invoke, attempts }: Operation): string |
   return `${got}. It applied ${entries} after the first of them, and ${lastAnswer(own)}.${replaced}`;
 }
 
-/** A client may ask one follower on purpose, to see its state. So leaders are mentioned only if it asks several servers. */
+/** A client may query one follower on purpose, to see its state. So we mention leaders only if it tried several servers. */
 function followersAsked(run: ServiceRun, attempts: readonly Attempt[]): string {
   const asked = [...new Set(attempts.map(({ send }) => send.to))].sort((a, b) => a - b);
   if (asked.length > 1) return `${asked.map(run.name).join(", ")}. None reached a leader.`;
@@ -136,7 +140,7 @@ function timeSpent(run: ServiceRun): string | undefined {
   return `On average, the clerk took ${send} ms to send the request that succeeded. The server took ${apply} ms to apply an entry, and ${answer} ms more to reply.`;
 }
 
-/** Names the part that takes the most room in the largest snapshot that a server has now, if it has several. */
+/** Names the largest field of the largest current snapshot, if that snapshot has several fields. */
 function largestField(run: ServiceRun): string | undefined {
   const saves = run.events.filter((event): event is EventOf<"save"> => event.kind === "save" && !!event.snapshot);
   const newest = [...new Map(saves.map((save) => [save.server, save])).values()];
@@ -150,7 +154,7 @@ function largestField(run: ServiceRun): string | undefined {
   return `In ${run.name(server)}'s snapshot, ${brief(JSON.stringify(largest.name), 24)} takes up ${largest.size} of ${snapshot.length} characters.`;
 }
 
-/** Says when the server with the largest saved state last made a snapshot. */
+/** Reports when the server with the largest saved state last took a snapshot. */
 function lastSnapshot(run: ServiceRun): string | undefined {
   const saves = run.events.filter((event): event is EventOf<"save"> => event.kind === "save");
   const [largest] = [...new Map(saves.map((save) => [save.server, save])).values()].sort(

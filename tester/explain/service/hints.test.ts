@@ -8,7 +8,7 @@ import { explainRun } from "./explain-service";
 const CLERK = 3;
 const UNMET: Happening = { kind: "unmet", demand: "operation", servers: [CLERK], expected: "", got: "" };
 
-/** Clients of a key/value service, and what its servers apply. Appends are called by their texts. */
+/** Builds a trace of key/value clients and the entries that servers apply. Each append is identified by its value. */
 class Clients {
   private readonly trace = new Trace();
   private calls = 0;
@@ -20,12 +20,12 @@ class Clients {
     for (const server of [0, 1, 2]) this.trace.record(0, { kind: "boot", server, incarnation: 1 });
   }
 
-  /** An append that is applied at an index, and answered. */
+  /** Records an append that is applied at `index` and acknowledged. */
   append(index: number, value: string): void {
     this.write("append", value, () => this.apply(index, value));
   }
 
-  /** A write whose clerk goes on after what happens meanwhile. */
+  /** Records a write that returns after `meanwhile` has run. */
   write(op: "put" | "append", value: string, meanwhile: () => void): void {
     const operation = this.invoke(op, value);
     meanwhile();
@@ -41,7 +41,7 @@ class Clients {
     this.trace.record(this.now, { kind: "state", server, term, isLeader });
   }
 
-  /** S0 is asked, does something, and answers; in a turn of its own, or `atOnce`. */
+  /** S0 receives a request, runs `meanwhile` and replies. It replies in a later turn unless `isAtOnce` is set. */
   asked(reply: object, meanwhile: () => void, isAtOnce = false): void {
     const call = this.calls++;
     this.trace.record(this.now, { kind: "send", server: CLERK, to: 0, call, method: "KV.write", args: "{}" });
@@ -58,7 +58,7 @@ class Clients {
     this.trace.record(this.now, { kind: "save", server: 0, state: JSON.stringify({ log: [value] }), sizeBytes: 1 });
   }
 
-  /** A get that one server answers. */
+  /** Records a get to which server `from` replies. */
   get(from: number, value: string): void {
     const operation = this.invoke("get");
     const call = this.calls++;
@@ -69,7 +69,7 @@ class Clients {
     this.trace.record(this.now, { kind: "ok", server: CLERK, operation, value });
   }
 
-  /** A follower refuses an append, and the leader applies it, and says nothing for two seconds. */
+  /** A follower rejects an append. The leader applies it, but doesn't reply for two seconds. */
   waits(): void {
     this.trace.record(this.now, { kind: "state", server: 0, term: 1, isLeader: true });
     this.invoke("append", "late");
@@ -85,7 +85,7 @@ class Clients {
     this.trace.record(this.now + 2_000_000, { kind: "step", text: `call ${open} is still open` });
   }
 
-  /** The leader applies a get, and says nothing for four seconds. */
+  /** The leader applies a get, but doesn't reply for four seconds. */
   waitsForGet(): void {
     this.invoke("get");
     const call = this.calls++;
@@ -95,13 +95,13 @@ class Clients {
     this.trace.record(this.now + 4_000_000, { kind: "step", text: `call ${call} is still open` });
   }
 
-  /** A get that the leader refuses so often. */
+  /** Records a get that the leader rejects `times` times. */
   refusedGet(times: number): void {
     this.invoke("get");
     for (let i = 0; i < times; i++) this.asked({}, () => undefined, true);
   }
 
-  /** A get that asks these servers in turn, four times. None answers for nine seconds. */
+  /** Records a get that tries these servers in turn, four times, and receives no reply for nine seconds. */
   unansweredGet(...servers: number[]): void {
     this.invoke("get");
     for (const to of [...servers, ...servers, ...servers, ...servers]) {
@@ -112,7 +112,7 @@ class Clients {
     this.trace.record(this.now + 9_000_000, { kind: "step", text: "no answer has come" });
   }
 
-  /** A get that stands in the log, and is answered when it is applied. */
+  /** Records a get that goes through the log, and completes when it is applied. */
   getFromLog(index: number, value: string): void {
     const operation = this.invoke("get");
     this.asked({ value }, () =>
@@ -125,7 +125,7 @@ class Clients {
     return this.diagnosis(law).broken.map(({ rule }) => rule);
   }
 
-  /** The sentence about the first rule. */
+  /** Returns the text of the first finding. */
   said(law = "linearizable"): string | undefined {
     return this.diagnosis(law).broken[0]?.what;
   }

@@ -20,17 +20,17 @@ export const SERVICE_RULES = [
 type ServiceRule = (typeof SERVICE_RULES)[number];
 type Hint = Finding<ServiceRule>;
 
-/** The laws about what clerks were told. */
+/** The laws about the results that clerks received. */
 const HISTORY: readonly string[] = ["linearizable", "no-answer-without-majority", "answered-by-the-service"];
 
-/** A server that has applied an operation has had enough time to answer after this long. */
+/** After applying an operation, a server has this long to reply before we suspect it. */
 const PATIENCE_US = 1_000_000;
 
-/** A reply with a word of failure as a whole value, as in `"err":"ErrTimeout"`, or as a flag that is set. */
+/** Matches a reply that signals failure, either with a value such as `"err":"ErrTimeout"` or with a boolean flag. */
 export const REFUSAL =
   /"(?:err(?:or)?.?)?(?:timed?.?out|(?:wrong|not|lost).?leader(?:ship)?|fail(?:ed|ure)?|retry|try.?again)"(?::true|(?!:))|"(?:ok|success)":false/i;
 
-/** Returns at most one hint, and only of a rule that the protocol's table has. */
+/** Returns at most one hint, and only for a rule in the protocol's table. */
 export function serviceHints<Rule extends string>(
   view: RunView,
   violation: Violation,
@@ -73,7 +73,10 @@ class Guesses {
     return this.misread(subject) ?? firstOf([...named, ...writes], ofWrite) ?? this.stale(subject);
   }
 
-  /** A clerk stops at a refusal. Either the reply says so, or a follower sent it and leaders end such operations otherwise. */
+  /**
+   * Detects a clerk that treats a rejection as success. A reply counts as a rejection if it says so, or if it came from a
+   * follower and differs from the replies that leaders give to such operations.
+   */
   private misread(operation: Operation): Hint | undefined {
     const { run } = this;
     const { endedBy, invoke, ok } = operation;
@@ -89,14 +92,14 @@ class Guesses {
     return hint("clerk-tries-on", ok!, what);
   }
 
-  /** A write returns before any server has applied an entry with its text. */
+  /** Detects a write that returns before any server has applied an entry with its value. */
   private notApplied(write: Operation): Hint | undefined {
     const { run } = this;
     const { invoke, ok, entries, endedBy } = write;
     if (ok === undefined || !invoke.value || entries[0]?.n < ok.n) return undefined;
     if (endedBy === undefined)
       return hint("clerk-tries-on", ok, `${run.tell(write)} returns without a reply, and no server has applied it`);
-    // A program that packs its commands shows no text in any entry.
+    // If the program encodes its commands, no entry shows a value, so a missing value proves nothing.
     if (this.violation.n !== ok.n && run.operations.every((each) => each.entries.length === 0)) return undefined;
     const { answer } = endedBy;
     const told = `${run.name(answer.server)} replies to ${run.tell(write)} with ${brief(answer.reply)}`;
@@ -114,7 +117,7 @@ class Guesses {
     return this.misread(write) ?? hint("answered-when-applied", answer, `${told} ${when}`);
   }
 
-  /** Whether a server answers a write at once and never saves or sends its text, though it does so with other texts. */
+  /** Whether a server replies to a write immediately and never saves or sends its value, although it does so for other writes. */
   private isKeptFromLog(write: Operation, { arrival, answer }: Answered): boolean {
     const own = this.run.between(answer.server, 0);
     const written = own.flatMap((event) =>
@@ -126,13 +129,16 @@ class Guesses {
     return arrival.atUs === answer.atUs && isPlain && !isWritten(write) && this.run.operations.some(isWritten);
   }
 
-  /** Whether a text can only come from this write, because no other text and no key contains it. */
+  /** Whether this write's value is unique: no other value and no key contains it. */
   private isDistinct({ invoke: { value = "" } }: Operation): boolean {
     const texts = this.run.operations.flatMap(({ invoke }) => [invoke.key, invoke.value ?? ""]);
     return texts.filter((text) => text.includes(value)).length === 1;
   }
 
-  /** Whether a value shows a repeated write although another write has replaced its first entry, or lacks one that it replaced. */
+  /**
+   * Whether the value `seen` shows that a write ran again after another write to the same key. Either a put erased the later
+   * write, or an append reappeared after a put.
+   */
   private isRevived({ invoke: { op, key } }: Operation, entries: Operation["entries"], seen: string): boolean {
     return this.run.operations.some(({ invoke, entries: [first] }) => {
       if (invoke.key !== key || !(first?.index > entries[0].index && first.index < entries.at(-1)!.index)) return false;
@@ -140,7 +146,7 @@ class Guesses {
     });
   }
 
-  /** A get shows that a write took effect twice. */
+  /** Detects a get whose result shows that a write took effect twice. */
   private twice(write: Operation, { ok, endedBy }: Operation): Hint | undefined {
     const { op, value, n: begun } = write.invoke;
     const seen = ok!.value ?? "";
@@ -164,7 +170,7 @@ class Guesses {
     return hint("operations-mean-what-they-say", ok!, what);
   }
 
-  /** The server that answers a get is behind, or it has its state from a snapshot. */
+  /** Detects a get served by a server that is behind, or that restored its state from a snapshot. */
   private stale(get: Operation): Hint | undefined {
     const { run } = this;
     const answer = get.endedBy?.answer;
@@ -184,7 +190,7 @@ class Guesses {
     return hint("snapshot-holds-the-service", { ...restore, server: answer.server }, what);
   }
 
-  /** A leader takes a request and leaves it unanswered, though it applies the write or loses the lead. */
+  /** Detects a leader that doesn't reply to a request, even after it applies the write or loses leadership. */
   private unanswered(operation: Operation): Hint | undefined {
     const { run } = this;
     return firstOf(operation.attempts, ({ arrival, answer, isAtLeader }) => {

@@ -1,4 +1,4 @@
-/** Explains a run of a service layer by layer: it says whether the replicas below or the service above are at fault. */
+/** Explains a service's run by layer: it says whether the replicas or the service on top of them are at fault. */
 import { placeIn, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { groupsIn, GroupView } from "../../engine/trace/groups";
 import type { Violation } from "../../laws/violation";
@@ -9,7 +9,7 @@ import { brokenInWhole, brokenRules, diagnose } from "../explainers";
 import { isAboutProgress } from "../ranking";
 import { leadersAtEnd } from "../run-view";
 
-/** The demands that replicas meet without the service's help. */
+/** The demands that the replicas must meet without the service's help. */
 const OF_REPLICAS: readonly string[] = ["leader", "same-term", "calm", "agreement"];
 
 const ABOUT_SERVICE = "Layer: this law is about the service";
@@ -30,18 +30,18 @@ class Replicas {
     return servers.some((id) => this.view.group.servers.includes(id));
   }
 
-  /** Whether none of its servers leads at the end. */
+  /** Whether the group has no leader at the end of the run. */
   get isLeaderless(): boolean {
     return leadersAtEnd(this.events).length === 0;
   }
 
-  /** The protocol's diagnosis, with the numbers and names of the whole run. */
+  /** Returns the protocol's diagnosis, translated to the event numbers and server names of the whole run. */
   diagnose(violation: Violation): Explanation {
     const { view } = this;
     const n = this.places.filter((place) => place <= violation.n).length - 1;
     const servers = violation.servers.filter((id) => this.has([id])).map((id) => view.numberOf(id));
     const { broken, facts = [], story, waiting, hidden } = diagnose(this.events, { ...violation, n, servers });
-    // What the tester did has the run's names already.
+    // Events that describe the tester's actions already use the whole run's names.
     const renamed = ({ n, text }: StoryLine): string => ("text" in this.events[n] ? text : view.renamed(text));
     return {
       broken: broken.map((each) => brokenInWhole(each, view, this.places)),
@@ -89,7 +89,8 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
   const broken = brokenRules(events)
     .filter(({ n }) => n <= violation.n)
     .slice(0, 1);
-  // Such programs usually have several bugs, and the laws that would name the service's own are silent.
+  // Programs with their own message formats usually have several bugs, and the laws that would expose the service's bug can't
+  // read them.
   if (broken.length > 0 && (events[0] as EventOf<"run">).facts.hasOwnMessages)
     return {
       ...plain,
@@ -105,7 +106,10 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
   return { ...leaderless.diagnose({ ...violation, law: "leader", servers: last.servers }), layer };
 }
 
-/** Replicas can stall without breaking a rule, so a lack of progress doesn't show the layer. A lab may give the demand its own law. */
+/**
+ * Replicas can stall without breaking a rule, so a stall doesn't identify the layer. We check the event's demand, because a lab
+ * may report it under a law of its own.
+ */
 function layerWithoutFinding(last: TraceEvent | undefined, below: string): string {
   const isStall = last?.kind === "unmet" && isAboutProgress({ law: last.demand });
   return isStall ? `Layer: the cause may be in the service or in ${below}` : ABOUT_SERVICE;

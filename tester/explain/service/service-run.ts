@@ -1,15 +1,17 @@
-/** A run as its clients saw it, under any protocol: their operations, the calls that these made, and the entries that carry them. */
+/**
+ * A run from the clients' point of view, for any protocol: their operations, the RPCs they sent, and the matching log entries.
+ */
 import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { groupsIn } from "../../engine/trace/groups";
 import { isTurn, type Turn } from "../../engine/trace/turns";
 import type { Violation } from "../../laws/violation";
 import type { RunView } from "../run-view";
 
-/** One call of a client. If the network copied the request, this has its first arrival and its first answer. */
+/** One RPC of a client. If the network duplicated the request, this holds the first arrival and the first reply. */
 export interface Attempt {
   send: EventOf<"send">;
   arrival?: EventOf<"deliver">;
-  /** Whether `getState` called the server the leader when the request arrived. */
+  /** Whether `getState` reported the server as leader when the request arrived. */
   isAtLeader?: boolean;
   answer?: EventOf<"answer">;
   isReturned?: true;
@@ -23,7 +25,7 @@ export interface Operation {
   attempts: Attempt[];
   /** The attempt whose reply made the operation return. */
   endedBy?: Answered | undefined;
-  /** For each index whose command holds the text that it writes, the first event that applies this index. */
+  /** The first apply event for each index whose command contains the value that the operation writes. */
   entries: EventOf<"apply">[];
 }
 
@@ -49,12 +51,12 @@ export class ServiceRun {
 
   readonly name = (node: NodeId): string => nameOf(node, this.view.servers);
 
-  /** `C1's append of "x"`, `C0's get of "key"` or `C2's acquire` */
+  /** Describes an operation: `C1's append of "x"`, `C0's get of "key"` or `C2's acquire`. */
   tell({ invoke: { server, op, key, value = key, args } }: Operation): string {
     return `${this.name(server)}'s ${op}${args === undefined ? ` of ${JSON.stringify(value)}` : ""}`;
   }
 
-  /** Returns the operation that a violation is about: the one that returned wrongly, or the one that took longest. */
+  /** Returns the operation that a violation is about: the one that returned a wrong result, or the one that took longest. */
   subjectOf({ n, atUs, law, servers }: Violation): Operation | undefined {
     const named = this.operations.filter(({ invoke }) => servers.includes(invoke.server));
     if (law === "no-answer-without-majority") return named.findLast(({ ok }) => ok !== undefined);
@@ -81,7 +83,7 @@ export class ServiceRun {
     return this.restoreBefore(server, n) === undefined ? 0 : undefined;
   }
 
-  /** Returns the event at which a server last began from a snapshot, unless it has begun from nothing since. */
+  /** Returns the event at which a server last restored a snapshot, unless it has since restarted without one. */
   restoreBefore(server: NodeId, n: number): TraceEvent | undefined {
     const own = this.between(server, 0, n);
     const last = own.findLast(({ kind }) => kind === "applySnapshot" || kind === "boot");
@@ -96,7 +98,9 @@ export class ServiceRun {
     );
   }
 
-  /** Takes a server that led at event `n`. Returns the leader of its group's latest term, if that is another server. */
+  /**
+   * Given a server that was leader at event `n`, returns the leader of its group's latest term, if that is a different server.
+   */
   successorOf(leader: NodeId, n: number): NodeId | undefined {
     const group = groupsIn(this.events[0] as EventOf<"run">).find(({ servers }) => servers.includes(leader));
     const elections = this.events.filter(
@@ -112,7 +116,7 @@ export class ServiceRun {
     return this.view.items.find((item): item is Turn => isTurn(item) && item.effects.includes(effect));
   }
 
-  /** Whether a server leads at the end of the turn in which it answers. It reports its state last. */
+  /** Whether a server is leader at the end of the turn in which it replies. A turn records the server's state last. */
   leadsAfter(answer: EventOf<"answer">): boolean {
     const own = this.between(answer.server, 0, (this.turnOf(answer)?.effects.at(-1) ?? answer).n + 1);
     return own.findLast((event) => event.kind === "state")?.isLeader === true;
@@ -173,7 +177,7 @@ export function textsIn(json: string): string[] {
   return (json.match(/"(?:[^"\\]|\\.)*":?/g) ?? []).filter((text) => !text.endsWith(":"));
 }
 
-/** A write's first index, and how far into the command it is: one command may hold several writes. */
+/** Returns a write's position in the log: its first index, plus a fraction to order several writes within one command. */
 function placeOf({ entries: [{ index, command }], invoke }: Operation): number {
   return index + command.indexOf(JSON.stringify(invoke.value)) / command.length;
 }

@@ -4,7 +4,7 @@ import { Trace } from "../../engine/trace/trace";
 import { brokenRules } from "./diagnose";
 import { picture } from "./picture";
 
-/** The rules that a run of three replicas breaks. */
+/** Returns the rules that a run of three replicas breaks. */
 function brokenIn(...happenings: Happening[]): string[] {
   const trace = new Trace();
   const boots = [0, 1, 2].map((server): Happening => ({ kind: "boot", server, incarnation: 1 }));
@@ -17,7 +17,7 @@ const asks = (server: number, view: number, call: number): Happening => {
   return { kind: "send", server, to: 0, call, method: "Replica.startViewChange", args };
 };
 
-/** Replica 2 is sent an operation of view 0, and answers PrepareOK. */
+/** Replica 2 receives an operation of view 0, and replies with PrepareOK. */
 const prepared = (call: number): Happening[] => [
   { kind: "send", server: 0, to: 2, call, method: "Replica.prepare", args: '{"view":0,"opNumber":1}' },
   { kind: "answer", server: 2, to: 0, call, reply: '{"view":0,"opNumber":1}' },
@@ -51,7 +51,7 @@ test("a log that goes to another replica than the view's primary, and one that g
   expect(brokenIn(...asked, ...heard, sendsLog(2, 3, 3), sendsLog(0, 3, 4), sendsLog(2, 3, 5))).toEqual([]);
 });
 
-/** Replica 2 restarts, hears one answer to its Recovery, and asks for view 2. */
+/** Replica 2 restarts, receives one reply to its Recovery, and asks for view 2. */
 const recoversWith = (from: number): string[] =>
   brokenIn(
     { kind: "crash", server: 2, incarnation: 1, kept: 0, cut: 0 },
@@ -67,7 +67,7 @@ test("who recovers takes no part before a primary has answered, and needs f + 1 
   expect(recoversWith(0)).toEqual(["recovery-hears-the-primary"]);
 });
 
-/** Replica 1 is told for view 1 that operations up to 3 are committed, and executes one as its primary. */
+/** Replica 1 learns that operations up to 3 are committed, and executes an operation as primary of view 1. */
 const executesFirst = (index: number, before: number[]): string[] => {
   const args = JSON.stringify({ view: 1, replica: 2, lastNormalView: 0, opNumber: 4, commitNumber: 3 });
   const executed = before.map((each): Happening => ({ kind: "apply", server: 1, index: each, command: `"${each}"` }));
@@ -120,7 +120,7 @@ test("messages are drawn with view and op-number, and replicas with what they re
 });
 
 describe("correct code isn't accused", () => {
-  /** A request that arrives, and its answer, which hasn't returned yet. */
+  /** A request that is delivered, and a reply that hasn't reached the sender yet. */
   const call = (
     number: number,
     from: number,

@@ -1,6 +1,6 @@
 /**
- * Notes each rule that a replica of Viewstamped Replication certainly breaks. It reads messages by the starter's names. If a
- * program uses other names, the rules that need them stay silent.
+ * Records each rule that a Viewstamped Replication replica certainly breaks. It recognizes messages by the starter's names. If a
+ * program uses other names, the checks that need them report nothing.
  */
 import { counted } from "../../base/text/counted";
 import { brief } from "../../engine/trace/brief";
@@ -25,12 +25,12 @@ export class Watch {
   private readonly seen: ReplicaSeen[];
   /** Views that have had a primary, or whose StartView was sent. */
   private readonly begun = new Set([0]);
-  /** Whether backups answer in replies that can be read. */
+  /** Whether any backup has sent a PrepareOK that we can read. */
   private hasAnswers = false;
   /** Whether any message has had a commit-number under the starter's name. */
   private hasCommitNumbers = false;
 
-  /** @param others so many make a majority with a replica: f of 2f + 1 */
+  /** @param others the number of other replicas needed for a majority: f, out of 2f + 1 replicas */
   constructor(
     private readonly servers: number,
     private readonly others: number,
@@ -85,7 +85,7 @@ export class Watch {
     if (breach !== undefined) this.add(breach.rule, event, breach.what);
   }
 
-  // ---- what a replica says ----
+  // ---- Messages that a replica sends ----
 
   private send(event: EventOf<"send">, replica: ReplicaSeen): void {
     const message = messageOf(event.method, event.args);
@@ -111,7 +111,7 @@ export class Watch {
     if (name === "doViewChange") this.sendsLog(event, replica, message);
     if (view > replica.asked.view || replica.asked.incarnation !== replica.incarnation) {
       replica.asked = { view: Math.max(view, replica.asked.view), incarnation: replica.incarnation, n: event.n };
-      // The view may have begun, too, among what had waited for it.
+      // A message that queued up during the pause may already have started the view.
       replica.mayBeNormal = event.atUs === replica.resumedUs;
     }
   }
@@ -134,13 +134,13 @@ export class Watch {
     }
   }
 
-  /** A log has become shorter, either at a checkpoint or on the way to another view. */
+  /** Reports a log that became shorter, either at a checkpoint or while moving to another view. */
   private hasLost(event: TraceEvent & { server: NodeId }, { checkpointed, opNumber }: ReplicaSeen, what: string): void {
     if (checkpointed === opNumber) this.add("checkpoint-and-log-fit", event, `${what}, after a checkpoint`);
     else this.add("log-kept-until-replaced", event, what);
   }
 
-  /** A replica may send its log to everybody. So it is only wrong to send it twice to one backup, and to nobody else. */
+  /** Checks where a DoViewChange goes. Broadcasting it is legal, so we report only a repeat to one backup and to no one else. */
   private directs(event: EventOf<"send">, replica: ReplicaSeen, view: number): void {
     const primary = view % this.servers;
     const sent = replica.logSentTo.get(view) ?? [];
@@ -155,7 +155,7 @@ export class Watch {
     );
   }
 
-  /** Something that a replica may do only when it has recovered, if it has to. */
+  /** Reports an action that a recovering replica must not take until its recovery is complete. */
   private takesPart(event: TraceEvent & { server: NodeId }, replica: ReplicaSeen, deed: string): void {
     const { isRecovering, helpers } = replica;
     if (!isRecovering) return;
@@ -189,14 +189,14 @@ export class Watch {
     this.answersOk(event, replica, view, reply.opNumber);
   }
 
-  /** An answer to a replica that has lost its state, or has fallen behind. */
+  /** Checks a reply to a replica that has lost its state or fallen behind. */
   private tellsItsState(event: EventOf<"answer">, replica: ReplicaSeen): void {
     if (replica.mayBeNormal || replica.asked.incarnation !== replica.incarnation) return;
     const what = `asked for view ${replica.asked.view} and hasn't heard that it started, but replies with ${brief(event.reply, 40)}`;
     this.add("answered-in-status-normal", event, what);
   }
 
-  /** StartView replaces the log, however long it was. */
+  /** Checks that StartView replaces the replica's log, even if the old log was longer. */
   private adopts(
     event: EventOf<"answer">,
     replica: ReplicaSeen,
@@ -210,7 +210,7 @@ export class Watch {
     this.add("start-view-adopted", event, what);
   }
 
-  /** PrepareOK. */
+  /** Checks a PrepareOK. */
   private answersOk(event: EventOf<"answer">, replica: ReplicaSeen, view: number, opNumber: number): void {
     this.hasAnswers = true;
     this.takesPart(event, replica, `sends PrepareOK in view ${view}`);
@@ -235,7 +235,7 @@ export class Watch {
     replica.opNumber = opNumber;
   }
 
-  // ---- what a replica hears ----
+  // ---- Messages that a replica receives ----
 
   private deliver(event: EventOf<"deliver">, replica: ReplicaSeen): void {
     const call = this.calls.get(event.call);
@@ -252,7 +252,7 @@ export class Watch {
       replica.starters.set(view, (replica.starters.get(view) ?? new Set<NodeId>()).add(event.from));
       if (name === "doViewChange") replica.hearLog(view, event.from, toldLog(message));
     } else replica.hearPrimary({ ...message, view });
-    // Its log may be replaced now, or soon.
+    // These two messages may replace the replica's log, now or soon.
     if (name !== "startView" && name !== "doViewChange") return;
     replica.opNumber = 0;
     replica.mayBeNormal = true;
@@ -280,7 +280,7 @@ export class Watch {
     replica.prepared.set(key, Math.max(most, replica.prepared.get(key) ?? 0));
   }
 
-  /** Any f + 1 answers to Recovery are enough if the primary of their latest view is among them. It may ignore others. */
+  /** Records replies to Recovery. Any f + 1 replies suffice if they include the primary of their latest view. */
   private helps({ from, n }: EventOf<"return">, replica: ReplicaSeen, answers: readonly Reply[]): void {
     const { helpers } = replica;
     helpers.push(...answers.map(({ view = 0 }) => ({ from, view, n })));
@@ -290,9 +290,9 @@ export class Watch {
     if (isEnough || answers.some(({ view }) => view === undefined)) replica.isRecovering = false;
   }
 
-  // ---- what the interface shows ----
+  // ---- Events at the interface ----
 
-  /** The index that `start` returns may be the mistake, so it counts only if the replica's own Prepare has the same. */
+  /** The index that `start` returns may itself be wrong, so we trust it only if the replica's Prepare has the same op-number. */
   private started(event: EventOf<"started">, replica: ReplicaSeen): void {
     const { index, isLeader } = event;
     const { starting, opNumber } = replica;
@@ -316,7 +316,7 @@ export class Watch {
     this.note(event, executes(replica, index));
     replica.applied = index;
     replica.committedBefore = Math.max(index, replica.committedBefore);
-    // After a gap, the index itself may be the mistake.
+    // After a gap, the index itself may be wrong.
     if (index <= committed || !this.hasCommitNumbers || index !== (applied ?? index - 1) + 1) return;
     if (!isPrimary) {
       const what = `executes operation ${index}, but has received no commit-number above ${committed}`;

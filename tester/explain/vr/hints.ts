@@ -1,4 +1,4 @@
-/** What a failure of Viewstamped Replication is likely to come from, where no broken rule was seen. Hints only. */
+/** Guesses the cause of a Viewstamped Replication failure when no broken rule was observed. These are only hints. */
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
 import { sentForeignSnapshot } from "../foreign-snapshot";
@@ -11,7 +11,7 @@ import { RULES, type RuleName } from "./rule";
 
 type Hint = Pick<Finding<RuleName>, "rule" | "what"> & Partial<Finding<RuleName>>;
 
-/** What a law or a demand points at by itself. */
+/** The rule that each law or demand suggests, without further evidence. */
 const LAWS: { readonly [law: string]: RuleName } = {
   "index-of-start": "start-keeps-its-word",
   "start-keeps-its-promise": "start-keeps-its-word",
@@ -41,7 +41,7 @@ export function suspicions(run: RunView, violation: Violation): Finding<RuleName
   }
 }
 
-/** A replica executes an operation in the place of an earlier one: it lacks what stands between. */
+/** Detects a replica that executes an operation at too low an op-number, because its log lacks the operations in between. */
 function ofShiftedLog(events: readonly TraceEvent[], servers: number, { law, n }: Violation): Hint | undefined {
   const last = events[n];
   if (law !== "same-command-same-index" || last.kind !== "apply") return undefined;

@@ -1,4 +1,4 @@
-/** Compares what a new primary does with the DoViewChange messages that it was sent. */
+/** Compares a new primary's actions with the DoViewChange messages that it received. */
 import type { ReplicaSeen } from "./replica-seen";
 import type { RuleName } from "./rule";
 import { passedOver, type ToldLogs } from "./view-change-logs";
@@ -9,8 +9,8 @@ export interface Breach {
 }
 
 /**
- * Its StartView tells of a log up to `opNumber`.
- * @param others f of 2f + 1
+ * Checks a primary whose StartView carries a log that ends at `opNumber`.
+ * @param others f, out of 2f + 1 replicas
  */
 export function begins(replica: ReplicaSeen, view: number, opNumber: number, others: number): Breach | undefined {
   const logs: ToldLogs = replica.logs.get(view) ?? new Map();
@@ -26,7 +26,7 @@ export function begins(replica: ReplicaSeen, view: number, opNumber: number, oth
   return { rule: "best-log-wins", what };
 }
 
-/** Executes an operation that isn't the next one, as what it was told of commits explains. */
+/** Detects a new primary that executes an operation out of order, starting right after a commit-number that it received. */
 export function executes(replica: ReplicaSeen, index: number): Breach | undefined {
   const { applied, isPrimary } = replica;
   const view = replica.forming > 0 ? replica.forming : replica.view;

@@ -1,4 +1,4 @@
-/** How a run of Viewstamped Replication is drawn: status, view, op-number and commit-number, and messages by their names. */
+/** Defines how a Viewstamped Replication run is drawn: status, view, op-number, commit-number and message names. */
 import { methodName } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import { inWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";
@@ -14,12 +14,12 @@ interface VrState extends ServerState {
 
 type Fields = { [name: string]: unknown };
 
-/** The first of these fields that holds a number. */
+/** Returns the value of the first named field that holds a number. */
 function numberIn(fields: Fields, ...names: string[]): number | undefined {
   return names.map((name) => fields[name]).find((value): value is number => typeof value === "number");
 }
 
-/** A log in a class of its own can be read if it has one list, and no number but the one that says where the list begins. */
+/** Reads a log that has its own class. This works if the class has exactly one list, and either a base offset or no numbers. */
 function ownLogIn({ logSizes = {} }: Fields): { length?: number; base?: number | undefined } {
   const sizes = Object.entries(logSizes as Fields);
   const lists = sizes.flatMap(([, size]) => (Array.isArray(size) ? [size[0] as number] : []));
@@ -29,7 +29,7 @@ function ownLogIn({ logSizes = {} }: Fields): { length?: number; base?: number |
   return { length: lists[0], base: base?.[1] as number | undefined };
 }
 
-/** Reads a replica's own fields where they have the paper's names. */
+/** Reads a replica's own fields, if they have the paper's names. */
 class VrServers extends Servers<VrState> {
   private readonly fields: Fields[] = [];
 
@@ -41,7 +41,7 @@ class VrServers extends Servers<VrState> {
   protected override tell(id: number, told: Fields): void {
     const { log, ...others } = told;
     const fields = Object.assign((this.fields[id] ??= {}), others);
-    // Of a list that has changed come the number of members that stay, and the new ones.
+    // A changed list is encoded as the number of unchanged items, followed by the new items.
     if (Array.isArray(log)) fields.length = (log[0] as number) + log.length - 1;
     const own = ownLogIn(fields);
     const length = numberIn(fields, "length") ?? own.length;
@@ -80,7 +80,7 @@ const GISTS = new Map<string, Gist>([
   ["Replica.commit", "heartbeat"],
 ]);
 
-/** `prepare v2 #7`, `ok v2 #7`, `startViewChange v3`. */
+/** Returns a label such as `prepare v2 #7`, `ok v2 #7` or `startViewChange v3`. */
 function labelOf({ method, part, json }: Labelled): string {
   const message = messageOf(method, json);
   if (message === undefined) return plainLabel({ method, part, json });

@@ -1,4 +1,4 @@
-/** Why nothing goes on in a run of Viewstamped Replication. Each hint names what the trace shows, and without that there is none. */
+/** Guesses why a Viewstamped Replication run stalled. Every hint cites evidence from the trace. */
 import { nameOf, secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import { replyOf } from "../../protocols/vr/message";
@@ -6,22 +6,22 @@ import type { Finding } from "../finding";
 import { lastLifeOf } from "../watch-explainer";
 import type { RuleName } from "./rule";
 
-/** What has been the same for so long isn't just about to change. */
+/** A state that hasn't changed for this long counts as stuck. */
 const STUCK_US = 2_000_000;
 
-/** The demands that a command or an operation gets through. */
+/** The demands that require a command or an operation to complete. */
 const OF_OPERATIONS: readonly string[] = ["agreement", "operation", "longest-wait"];
 
 type Hint = Omit<Finding<RuleName>, "isHint">;
 
-/** What a replica has done in its present life. */
+/** A replica's activity since its last boot. */
 interface Life {
   id: NodeId;
   boot: EventOf<"boot">;
   events: TraceEvent[];
   state: EventOf<"state"> | undefined;
   applied: number;
-  /** It has restarted, and has neither executed anything nor become primary since. */
+  /** Whether the replica has restarted, and has neither executed anything nor become primary since. */
   isRecovering: boolean;
 }
 
@@ -59,7 +59,7 @@ export class Standstill {
     return this.violation.atUs - atUs > STUCK_US;
   }
 
-  /** Whether its messages still reached another replica at the end. */
+  /** Whether the replica's messages were still reaching another replica at the end of the run. */
   private isHeard({ id }: Life): boolean {
     const isFromIt = (event: TraceEvent): boolean =>
       event.kind === "deliver" && event.from === id && event.server !== id;
@@ -83,7 +83,7 @@ export class Standstill {
     );
   }
 
-  /** A replica that recovers must not ask for a view, so it is never the one to blame. */
+  /** Finds a replica that should ask for the next view. A recovering replica must not ask, so it is never blamed. */
   private ofViewChange(lives: readonly Life[]): Hint | undefined {
     const waiting = lives.filter(({ isRecovering, state }) => !isRecovering && state?.isLeader === false);
     const [latest] = waiting.sort((a, b) => b.state!.term - a.state!.term);
@@ -93,7 +93,7 @@ export class Standstill {
     return this.at(latest.state!, latest, "silence-changes-the-view", deed);
   }
 
-  /** The primary itself hasn't executed an operation that it took. */
+  /** Explains why the primary hasn't executed an operation that it accepted. */
   private ofPrimary(primary: Life, heard: readonly Life[]): Hint | undefined {
     const { events, state, applied } = primary;
     const taken = events.filter((event) => event.kind === "started").findLast(({ isLeader }) => isLeader);
@@ -107,7 +107,7 @@ export class Standstill {
     return this.at(sent, primary, "prepare-sent-again", deed);
   }
 
-  /** A backup still says at the end that its log is shorter than the primary's, which reaches `opNumber`. */
+  /** Detects a backup that, at the end of the run, still reports a log shorter than the primary's, which ends at `opNumber`. */
   private ofGap(backup: Life, primary: Life, opNumber: number): Hint | undefined {
     const last = lastAnswer(backup, primary);
     if (last === undefined || this.isLongAgo(last.event) || last.opNumber >= opNumber) return undefined;
@@ -115,7 +115,7 @@ export class Standstill {
     return this.at(last.event, backup, "state-transfer-catches-up", deed);
   }
 
-  /** The primary has executed an operation, and this backup hasn't. */
+  /** Explains why a backup hasn't executed an operation that the primary has. */
   private ofBackup(backup: Life, primary: Life): Hint | undefined {
     const index = backup.applied + 1;
     const executed = this.events.find(
@@ -134,7 +134,7 @@ export class Standstill {
     return { rule: "state-transfer-catches-up", n: executed.n, atUs: executed.atUs, servers: [backup.id], what };
   }
 
-  /** Whether a request or an answer with this command has reached a replica. It may have been packed, and then nobody knows. */
+  /** Whether a message with this command reached the replica. Also true if no message shows the command, which may be encoded. */
   private wasSent({ events }: Life, command: string): boolean {
     const carriers = this.events.flatMap((event) => {
       if (event.kind === "send") return event.args.includes(command) ? [`deliver ${event.call}`] : [];
@@ -145,14 +145,14 @@ export class Standstill {
   }
 }
 
-/** Returns a backup's last answer to the primary, if that says how far its log reaches. */
+/** Returns a backup's last reply to the primary, if that reply includes an op-number. */
 function lastAnswer(backup: Life, primary: Life): { event: TraceEvent; opNumber: number } | undefined {
   const event = backup.events.filter((each) => each.kind === "answer").findLast(({ to }) => to === primary.id);
   const opNumber = event && replyOf(event.reply)?.opNumber;
   return event === undefined || opNumber === undefined ? undefined : { event, opNumber };
 }
 
-/** Returns undefined for a replica that is down. */
+/** Returns a replica's activity since its last boot, or undefined if it is down. */
 function lifeOf(id: NodeId, all: readonly TraceEvent[]): Life | undefined {
   const {
     events: [boot, ...events],
@@ -165,7 +165,7 @@ function lifeOf(id: NodeId, all: readonly TraceEvent[]): Life | undefined {
   return { id, boot, events, state: states.at(-1), applied, isRecovering };
 }
 
-/** Whether the replicas that the violation names went through several views at the end. */
+/** Whether the replicas named in the violation went through several views at the end of the run. */
 function isTryingOn(events: readonly TraceEvent[], { servers, atUs }: Violation): boolean {
   const states = events.filter((event) => event.kind === "state");
   const recent = states.filter((state) => state.atUs > atUs - 3_000_000 && servers.includes(state.server));

@@ -1,4 +1,4 @@
-/** What one replica has let others know of itself. */
+/** The state that one replica has revealed in its messages. */
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { Message } from "../../protocols/vr/message";
 import type { ToldLog } from "./view-change-logs";
@@ -6,54 +6,56 @@ import type { ToldLog } from "./view-change-logs";
 export class ReplicaSeen {
   incarnation = 0;
   bootedAt = 0;
-  /** When its last pause ended: it handles then, one after another, what had arrived meanwhile. */
+  /** The time at which its last pause ended. At that time it handles all queued messages, one after another. */
   resumedUs = -1;
-  /** The view that `getState` shows, and whether it is the view's primary. */
+  /** The view that `getState` reports, and whether the replica is its primary. */
   view = 0;
   isPrimary = false;
-  /** Highest view for which it has sent StartViewChange or DoViewChange, with the life and the event in which it did. */
+  /** The highest view for which it sent StartViewChange or DoViewChange, with the incarnation and event number. */
   asked = { view: 0, incarnation: 1, n: 0 };
-  /** Whether something has reached it since then that may have made its status normal again. */
+  /** Whether it has received a message since `asked` that may have returned its status to normal. */
   mayBeNormal = true;
-  /** Where its log ended at least, as it said itself, and whether something may have replaced the log since. */
+  /** A lower bound on its op-number, from its own messages. Reset to 0 when a message may have replaced its log. */
   opNumber = 0;
-  /** Its log can't have ended later than here. */
+  /** An upper bound on its op-number. */
   opNumberAtMost = 0;
   /** `opNumber` at its latest checkpoint. */
   checkpointed = -1;
   /** The last operation that it has executed; unknown after a restart, until it executes one. */
   applied: number | undefined = 0;
-  /** The last view in which it was certainly in status normal. */
+  /** The last view in which its status was certainly normal. */
   normalIn = 0;
-  /** The latest view in which it can have been, in any of its lives. */
+  /** The highest view in which its status may have been normal, in any incarnation. */
   normalAtMost = 0;
-  /** The view of which it is to be primary, if such a message has just arrived. */
+  /** The view that it is to be primary of, if a view change message for that view has just arrived. Otherwise 0. */
   forming = 0;
-  /** Highest commit-number that it was told in this life. */
+  /** The highest commit-number that it has received in this incarnation. */
   committed = 0;
-  /** The highest operation that it has executed in any life. It may have saved that. */
+  /** The highest operation that it has executed in any incarnation. It may have saved that number. */
   committedBefore = 0;
-  /** The latest view whose log it may have got in this life, and the longest log that StartView brought for its newest view. */
+  /**
+   * The latest view whose log it may have received in this incarnation, and the longest log in a StartView for its newest view.
+   */
   heard = -1;
   longestStart = 0;
   private startedView = -1;
-  /** The last view of which `getState` has called it the primary, in any life. */
+  /** The last view in which `getState` reported it as primary, in any incarnation. */
   ledIn = -1;
-  /** Undefined until it sends Recovery in this life, and false once enough have answered. */
+  /** Undefined until it sends Recovery in this incarnation, and false once enough replicas have replied. */
   isRecovering: boolean | undefined;
   helpers: { from: NodeId; view: number; n: number }[] = [];
-  /** The views about which it has heard something that the tester can't read. */
+  /** The views for which it received a message that the tester can't read. */
   readonly unread = new Set<number>();
-  /** While `start` runs: its command, and the op-number of the Prepare that it has sent. */
+  /** While `start` is running: its command, and the op-number of the Prepare that it sent. */
   starting: { command: string; prepared?: number | undefined } | undefined;
-  /** To whom it has sent DoViewChange for a view, in this life. */
+  /** The recipients of its DoViewChange for each view, in this incarnation. */
   readonly logSentTo = new Map<number, NodeId[]>();
-  /** By view: the replicas that it has heard ask for it, and the logs that they sent. */
+  /** For each view: the replicas whose view change messages it received, and the logs that they sent. */
   readonly starters = new Map<number, Set<NodeId>>();
   readonly logs = new Map<number, Map<NodeId, ToldLog | undefined>>();
-  /** As primary: up to where each backup has answered in a view: `3 1` for view 3 and S1. */
+  /** As primary: the highest op-number that each backup has acknowledged, keyed by `view server`. */
   readonly prepared = new Map<string, number>();
-  /** The commands that it took as primary of `view`. */
+  /** The commands that it accepted as primary of `view`. */
   readonly started = new Set<string>();
 
   /** Notes a DoViewChange. If a replica sends two different logs for one view, its log is unknown. */
@@ -65,17 +67,17 @@ export class ReplicaSeen {
   }
 
   sends({ name, opNumber }: Message): void {
-    // A Recovery that is only sent again, after enough answers, begins nothing.
+    // A Recovery that is resent after enough replies have arrived doesn't start a new recovery.
     if (name === "recovery" && this.incarnation > 1) this.isRecovering ??= true;
     if (name === "prepare" && this.starting !== undefined) this.starting.prepared = opNumber;
   }
 
-  /** A message may have given it operations up to here; `undefined` where the message doesn't say. */
+  /** Records that a message may have brought operations up to `opNumber`, which is undefined if the message doesn't say. */
   mayHave(opNumber: number | undefined): void {
     this.opNumberAtMost = Math.max(opNumber ?? Infinity, this.opNumberAtMost);
   }
 
-  /** A message of a view that has begun: it may be in that view from now on, and have what the message brings. */
+  /** Records a message from a view that has started. The replica may now be in that view, and have the message's operations. */
   hearPrimary({ name, view, opNumber }: Message & { view: number }): void {
     this.normalAtMost = Math.max(view, this.normalAtMost);
     if (name !== "commit" && view >= this.normalIn) this.mayHave(opNumber);
@@ -85,7 +87,7 @@ export class ReplicaSeen {
     this.startedView = view;
   }
 
-  /** Its status was normal in this view. */
+  /** Records that the replica's status was normal in this view. */
   isNormalIn(view: number): void {
     this.normalIn = Math.max(view, this.normalIn);
     this.normalAtMost = Math.max(view, this.normalAtMost);

@@ -1,4 +1,4 @@
-/** The rules of Viewstamped Replication that a program can break, by the names under which a diagnosis names them. */
+/** The Viewstamped Replication rules that a program can break, keyed by the names that the diagnosis uses. */
 import { rule, type Rule } from "../diagnosis";
 
 export const RULES = {
@@ -82,7 +82,7 @@ export const RULES = {
     "the log continues right after the checkpoint, and a replica that needs older operations gets the checkpoint",
   ),
 
-  // The k/v service
+  // The key/value service
   "operation-executed-once": rule(
     "VR §4.1 step 2",
     "if a request isn't newer than the one in the client table, a replica resends the result instead of executing it again",
@@ -96,7 +96,7 @@ export const RULES = {
     "reads are ordered like writes unless the primary holds leases, because a primary that is cut off may have been replaced",
   ),
 
-  // Holes of the paper
+  // Gaps in the paper
   "view-outlives-a-crash": rule(
     "a gap in VR §4.3: Michael and others, DISC 2017",
     "a replica saves a view before it asks for it: if it forgets the view in a crash, it can be counted on both sides of the view change",

@@ -1,26 +1,26 @@
-/** What the DoViewChange messages of one view oblige its primary to. */
+/** Works out which log a new primary must choose, given the DoViewChange messages of its view. */
 import type { NodeId } from "../../engine/trace/event";
 
-/** A log as its replica describes it. */
+/** A log as described in a DoViewChange message. */
 export interface ToldLog {
   lastNormalView: number;
   opNumber: number;
   commitNumber: number;
 }
 
-/** By replica; `undefined` where one can't be read, or has told two things for one view. */
+/** The log of each replica. It is undefined if it can't be read, or if the replica sent two different logs for one view. */
 export type ToldLogs = ReadonlyMap<NodeId, ToldLog | undefined>;
 
-/** Among those of the latest last normal view the longest comes first (§4.2 step 3). */
+/** Sorts logs best first: by highest last normal view, then by length (§4.2 step 3). */
 function byRank(a: ToldLog, b: ToldLog): number {
   return b.lastNormalView - a.lastNormalView || b.opNumber - a.opNumber;
 }
 
 /**
- * The log that a new primary has passed over, if its new log can't be the right one. It may begin with the first f + 1 logs,
- * and its own, which nobody sees, may be one of them.
- * @param normalAtMost no view after this one can be the last normal view of its own log
- * @param opNumber where the log ends with which it begins
+ * Returns a better log that the new primary ignored, if its chosen log can't be correct. A primary may start with any f + 1 logs,
+ * and one of them may be its own, which no message shows.
+ * @param normalAtMost an upper bound on the last normal view of the primary's own log
+ * @param opNumber the end of the log that the primary chose
  */
 export function passedOver(
   logs: ToldLogs,

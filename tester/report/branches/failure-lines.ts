@@ -1,18 +1,20 @@
-/** The lines that ran in the turns on which the certain finding of a failed run rests. */
+/** Finds the student's lines that ran in the turns behind a failed run's certain finding. */
 import { nameOf, type TraceEvent } from "../../engine/trace/event";
 import type { Broken } from "../../explain/diagnosis";
 import type { ExplainedResult } from "../../explain/explain";
 import { traceOf } from "../../explain/parsed-trace";
 import { RunLines, type RanEvent } from "./lines-that-ran";
 
-/** Returns the boot of the accused server, if the finding is about its restart. */
+/** Returns the blamed server's last boot event, if the finding is about its restart. */
 function restartBefore({ n, servers, words, what }: Broken, events: readonly TraceEvent[]): number[] {
   if (!/\b(restart|crash|boot)/.test(`${words} ${what}`)) return [];
   const boots = events.slice(0, n + 1).filter((event) => event.kind === "boot" && event.server === servers[0]);
   return boots.length > 1 ? [boots.at(-1)!.n] : [];
 }
 
-/** The most telling turn comes first. There are none if the cause isn't certain, or the run wasn't inspected. */
+/**
+ * Returns the lines of each turn, most relevant turn first. Returns none if the cause is uncertain or the run wasn't inspected.
+ */
 export function linesOfFailure({
   account,
   trace,

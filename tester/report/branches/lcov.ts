@@ -1,7 +1,7 @@
 /** Writes coverage as an lcov tracefile, which editors and `genhtml` read. */
 import type { SourceBranch } from "./source-branches";
 
-/** @param pathOf gives the path under which an editor knows a file of the submission */
+/** @param pathOf maps a file of the submission to the path that an editor uses for it */
 export function lcovOf(branches: readonly SourceBranch[], pathOf: (file: string) => string): string {
   const files = [...new Set(branches.map(({ file }) => file))].sort();
   const records = files.flatMap((file) => {
@@ -26,7 +26,7 @@ function functionRecords(functions: readonly SourceBranch[]): string[] {
   ];
 }
 
-/** A dash stands for a branch whose decision was never reached. */
+/** Returns the BRDA records. A dash means that the branch's condition was never evaluated. */
 function branchRecords(branches: readonly SourceBranch[]): string[] {
   const sorted = [...branches].sort((a, b) => a.decidedAt - b.decidedAt);
   const counts = sorted.map(({ count }) => count);
@@ -38,7 +38,7 @@ function branchRecords(branches: readonly SourceBranch[]): string[] {
   return [...records, ...totals("BRF", "BRH", counts)];
 }
 
-/** A line has run as often as the busiest of the branches that have a statement on it. */
+/** Returns the DA records. A line's count is the highest count of any branch with a statement on that line. */
 function lineRecords(branches: readonly SourceBranch[]): string[] {
   const counts = new Map<number, number>();
   for (const { lines, count } of branches)

@@ -1,14 +1,14 @@
 /**
- * Weighs the lines of a turn by how likely each is to matter for the finding. A weight decides only what fits on the screen.
- * The numbers come from mechanical mutants: decision record 0082 has the method.
+ * Scores the lines of a turn by how likely each is to matter for the finding. The score only decides what fits on the screen. The
+ * weights were fitted on generated mutants (see decision record 0082).
  */
 import type { RanEvent, RanLine } from "./lines-that-ran";
 import { isSameFunction } from "./ran-line";
 
-/** Output for debugging. */
+/** Matches debug output. */
 const PRINTS = /^\s*(if \(\w*debug\w*\) )?(console\.\w+|(this\.)?(debug\w*|trace|dprintf|log))\(/i;
 
-/** Each subject as a finding speaks of it, and as code does. */
+/** For each topic, a pattern that matches it in a finding's text and a pattern that matches it in source code. */
 const SUBJECTS: readonly (readonly [said: RegExp, written: RegExp])[] = [
   [/\b(term|view|ballot)/, /term|view|ballot/i],
   [/\bvot/, /vote|grant/i],
@@ -23,18 +23,19 @@ const SUBJECTS: readonly (readonly [said: RegExp, written: RegExp])[] = [
 ];
 
 const OPERATORS = /[<>]=?(?= )|[=!]==?|&&|\|\||\+\+|--| [-+]=? |\[[^\]]/g;
-/** A statement that changes a field or a collection. */
+/** Matches a statement that changes a field or a collection. */
 const CHANGES = /^\s*[\w.#[\]]*[.\]][\w#]* ?([-+]?= |\+\+|--)|\.(push|splice|set|add|delete)\(/;
 
-/** Of the subjects that a sentence speaks of, the share that some code is about. */
+/** Returns the fraction of the sentence's topics that also appear in the code. */
 function closeness(code: string, sentence: string): number {
   const subjects = SUBJECTS.filter(([said]) => said.test(sentence));
   return subjects.filter(([, written]) => written.test(code)).length / Math.max(1, subjects.length);
 }
 
 /**
- * A helper that decides a test weighs nearly as much as that test: `if (this.hasMajority())` says little without it.
- * @param turn the position of the event among the turns of the finding
+ * Returns a line's score. A helper's return line scores nearly as high as the condition that calls it, because `if
+ * (this.hasMajority())` means little alone.
+ * @param turn the position of the event among the finding's turns
  */
 export function weightOf(line: RanLine, event: RanEvent, turn: number): number {
   const own = ownWeight(line, event, turn);

@@ -13,7 +13,7 @@ const told = ({ outcome, rare, text }: RanLine): string =>
 
 const WAIT = "await raftlab.sleep(10);";
 
-/** Runs this body when a server boots. @returns the body's lines in each of that server's first turns */
+/** Runs `body` when a server boots. Returns the body's lines that ran in each of that server's first turns. */
 async function turnsOf(...body: string[]): Promise<string[][]> {
   const { events, states, code } = await inspected(
     `${body.includes(WAIT) ? "async " : ""}begin() {\n${body.join("\n")}\n}`,

@@ -1,41 +1,41 @@
-/** Finds the lines of the submission that ran in any event of a run, from the branches that an inspected run has logged. */
+/** Finds the submission's lines that ran in any event, using the branches logged during an inspected run. */
 import type { Branch, Code } from "../../engine/realm/program";
 import { placeIn, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { loggedTurns, type LoggedTurn } from "./logged-turns";
 import { isSameFunction, type ListedLine } from "./ran-line";
 
-/** A line that ran, with what decides whether it is worth showing. */
+/** A line that ran, with the data used to decide whether to show it. */
 export interface RanLine extends ListedLine {
-  /** It is the first line of its function, or a statement goes on in it. */
+  /** Set if the line is the first line of its function, or continues a statement from an earlier line. */
   part?: "head" | "continuation" | undefined;
-  /** The share of the run's turns in which it ran, with this outcome if it has one. */
+  /** The fraction of the run's turns in which the line ran (with the same outcome, if it has one). */
   share: number;
 }
 
-/** The lines of one turn: file by file, function by function as they began, and in each from top to bottom. */
+/** The lines of one turn. Files and functions are in order of first execution, and lines are in source order. */
 export interface RanEvent {
   n: number;
   atUs: number;
   server: NodeId;
-  /** `S1` */
+  /** The server's name, such as `S1`. */
   name: string;
-  /** What began the turn. */
+  /** The kind of event that started the turn. */
   trigger?: TraceEvent["kind"] | undefined;
-  /** The words of the rule and of the finding that rests on it. */
+  /** The text of the broken rule, and the text of the finding. */
   finding: { words: string; what: string };
   lines: RanLine[];
 }
 
 const RARE_MAX = 3;
 
-/** As source maps count lines. */
+/** Matches the same line breaks that source maps count. */
 const LINE_BREAK = /\r\n?|[\n\u2028\u2029]/;
 
-/** A line that says nothing by itself. */
+/** Matches a line with no content of its own, such as `} else {`. */
 const BARE = /^\W*(else|try|do|finally|catch\s*(\(\w*\))?)?\W*$/;
 
-/** What a test came to in one turn, and in how many turns it came to that and to the opposite. */
+/** A condition's outcome in one turn, and the number of turns with the same and with the opposite outcome. */
 interface Tested {
   outcome: RanLine["outcome"];
   turns: number;
@@ -46,12 +46,12 @@ export class RunLines {
   private readonly turns: ReadonlyMap<number, LoggedTurn>;
   private readonly branches: readonly Branch[];
   private readonly texts: ReadonlyMap<string, string[]>;
-  /** In how many turns each branch ran, and how many turns there are. */
+  /** The number of turns in which each branch ran. `total` counts all turns. */
   private readonly counts = new Map<Branch, number>();
   private readonly total: number;
-  /** By `file:line`: the branches of the outermost test in that line. */
+  /** The branches of the outermost condition on each line, keyed by `file:line`. */
   private readonly tests = new Map<string, Branch[]>();
-  /** The places at which a statement begins. */
+  /** The `file:line` of every line where a statement starts. */
   private readonly statements: ReadonlySet<string>;
   private readonly known = new Map<string, RanLine[]>();
 
@@ -73,19 +73,19 @@ export class RunLines {
     }
   }
 
-  /** The turn that an event belongs to, as its trigger or as an effect. */
+  /** Returns the turn that event `n` belongs to, either as its trigger or as an effect. */
   turnAt(n: number): LoggedTurn | undefined {
     return this.turns.get(n);
   }
 
-  /** Turns that ran the same code get the same list. */
+  /** Returns the lines that ran in a turn. Turns that ran the same code share one cached list. */
   linesOf({ ran, frames }: LoggedTurn): RanLine[] {
     const key = `${ran} ${frames.join()}`;
     if (!this.known.has(key)) this.known.set(key, beforeThrow(this.listed(this.branchesIn(ran)), frames));
     return this.known.get(key)!;
   }
 
-  /** Only those of files that may be quoted. */
+  /** Returns the branches listed in `ran`, except those in files that must not be quoted. */
   private branchesIn(ran: string): Branch[] {
     const named = ran.split(",").slice(1);
     return named.flatMap((number) => this.branches[Number(number)] ?? []).filter(({ file }) => this.texts.has(file));
@@ -115,7 +115,7 @@ export class RunLines {
     };
     for (const branch of path) {
       const within = this.hostOf(branch, active);
-      // After an await, a loop's test may run though the code before the loop doesn't.
+      // After an await, a loop's condition may run in a turn in which the code before the loop doesn't.
       const decided = branch.kind === "block" || branch.kind === "no else" ? [branch.decidedAt] : [];
       for (const line of [...decided, ...branch.lines, ...(branch.moreLines ?? [])]) add(branch, line, within);
     }
@@ -135,14 +135,14 @@ export class RunLines {
     return { outcome, turns: this.countOf(taken), otherTurns: this.countOf(other) };
   }
 
-  /** A branch outside of all functions stands for itself. */
+  /** Returns the function that contains a branch, or the branch itself if it is outside any function. */
   private functionOf(branch: Branch): Branch {
     return branch.kind === "function" || branch.within === undefined
       ? branch
       : this.functionOf(this.branches[branch.within]);
   }
 
-  /** The function under which a branch is listed. A callback belongs to the function around it, if that ran too. */
+  /** Returns the function to list a branch under. A callback is listed under its enclosing function, if that also ran. */
   private hostOf(branch: Branch, active: ReadonlySet<Branch>): Branch {
     const own = this.functionOf(branch);
     const outer = own.within === undefined ? undefined : this.functionOf(this.branches[own.within]);
@@ -150,7 +150,7 @@ export class RunLines {
   }
 }
 
-/** An outcome is rare only if its test went the other way more often. */
+/** Marks the rarest outcomes. An outcome is rare only if the opposite outcome was more frequent. */
 function markRare(tested: ReadonlyMap<RanLine, Tested>): void {
   const unusual = [...tested].filter(([, { turns, otherTurns }]) => turns < otherTurns);
   unusual.sort(([, a], [, b]) => a.turns - b.turns || b.otherTurns - a.otherTurns);
@@ -168,7 +168,9 @@ function inReadingOrder(lines: readonly RanLine[]): RanLine[] {
     .map(({ line }) => line);
 }
 
-/** A branch is noted when it begins. So the lines below a throw are left out, in each function on its stack. */
+/**
+ * Drops the lines below a throw in each function on its stack. A branch is logged on entry, so it includes lines that never ran.
+ */
 function beforeThrow(lines: RanLine[], frames: readonly string[]): RanLine[] {
   const places = frames.map((frame) => placeIn([frame]) ?? "");
   const last = lines.filter(({ file, line }) => places.some((place) => place.startsWith(`${file}:${line}:`)));

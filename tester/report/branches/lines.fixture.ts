@@ -1,4 +1,4 @@
-/** For tests: small programs whose runs are inspected. */
+/** Test helpers that run small programs with inspection on. */
 import { findScenario } from "../../course/registry";
 import { programOf, raftWith } from "../../engine/realm/lone-server.fixture";
 import { LoadedProgram } from "../../engine/realm/realm";
@@ -8,7 +8,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { withAccount, type ExplainedResult } from "../../explain/explain";
 import { runOnce } from "../../run/run";
 
-/** Its term goes back at its third tick, so the cause is certain. Its first line is line 13 of raft.ts. */
+/** A Raft whose term decreases at its third tick, so the cause is certain. This code starts at line 13 of raft.ts. */
 export const FORGETFUL = `begin() {
   this.ticks = 0;
   setInterval(() => this.tick(), 100);
@@ -34,7 +34,7 @@ type Inspection = Pick<ExplainedResult, "account" | "trace"> & {
   code: LoadedProgram["program"];
 };
 
-/** Runs the first election with these members of raft.ts, and with further files or another raft.ts. */
+/** Runs the initial-election test on a Raft class with these members. `files` adds files or replaces raft.ts. */
 export async function inspected(members: string, files: Record<string, string> = {}): Promise<Inspection> {
   const code = await programOf({ "raft.ts": raftWith(members), ...files });
   const states: Inspected[] = [];

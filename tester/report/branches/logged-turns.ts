@@ -1,4 +1,4 @@
-/** Says for each event of a trace in which of the logged turns it was handled or done. */
+/** Maps each event of a trace to the logged turn that handled or produced it. */
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { isTrigger, partOf } from "../../engine/trace/turns";
@@ -6,23 +6,25 @@ import { isTrigger, partOf } from "../../engine/trace/turns";
 export interface LoggedTurn {
   server: NodeId;
   trigger: TraceEvent | undefined;
-  /** As {@link Inspected.ran}. */
+  /** See {@link Inspected.ran}. */
   ran: string;
-  /** The stack of the error that ended it, if one did. */
+  /** The stack of the error that ended the turn, if any. */
   frames: readonly string[];
 }
 
-/** A node's events that no turn has taken yet. */
+/** A node's events that have not been assigned to a turn yet. */
 interface Open {
   triggers: TraceEvent[];
   effects: TraceEvent[];
   isPaused: boolean;
 }
 
-/** A message waits for its turn, at least until the other events of its instant are recorded. */
+/** The kinds of trigger that are messages. A message's turn starts only after the other events at the same time are recorded. */
 const MESSAGES: ReadonlySet<string> = new Set(["deliver", "return", "noreply"]);
 
-/** By the number of each trigger and each effect. Unlike the trace alone, this tells the turns after a pause apart. */
+/**
+ * Returns the turn of each trigger and effect, by event number. Unlike the trace alone, this separates the turns after a pause.
+ */
 export function loggedTurns(events: readonly TraceEvent[], states: readonly Inspected[]): Map<number, LoggedTurn> {
   const turns = new Map<number, LoggedTurn>();
   const nodes = new Map<NodeId, Open>();

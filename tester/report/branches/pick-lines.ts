@@ -1,13 +1,16 @@
-/** Chooses the lines that fit on the screen, from all that ran in the turns of a finding. */
+/** Chooses which of the lines that ran in a finding's turns fit on the screen. */
 import { WIDTH } from "../terminal/width";
 import { weightOf } from "./line-weights";
 import type { RanEvent, RanLine } from "./lines-that-ran";
 import { heightOf } from "./rows";
 
-/** Only so many of the heaviest lines are tried. */
+/** The maximum number of lines to try, taken from the highest scores. */
 const TRIED_MAX = 200;
 
-/** The heaviest comes first, and of equal ones the earlier. A later turn doesn't repeat a line, unless its outcome differs. */
+/**
+ * Returns the lines by score, highest first; the earlier line wins a tie. A later turn repeats a line only if its outcome
+ * differs.
+ */
 function candidatesIn(events: readonly RanEvent[]): { line: RanLine; turn: number }[] {
   const seen = new Set<string>();
   const all = events.flatMap((event, turn) =>
@@ -21,7 +24,9 @@ function candidatesIn(events: readonly RanEvent[]): { line: RanLine; turn: numbe
   return all.sort((a, b) => b.weight - a.weight).slice(0, TRIED_MAX);
 }
 
-/** Returns the turns with the lines that fit into `maxLines` rows, headings included. A turn that gets none is left out. */
+/**
+ * Returns the turns with only the lines that fit in `maxLines` rows, including headings. Turns left with no lines are dropped.
+ */
 export function pickLines(events: readonly RanEvent[], maxLines: number, width = WIDTH): RanEvent[] {
   const picked = events.map(() => new Set<RanLine>());
   const shown = (): RanEvent[] =>

@@ -5,13 +5,13 @@ export interface ListedLine {
   /** Relative to the submission's folder. */
   file: string;
   line: number;
-  /** With its indentation. */
+  /** The source text, including its indentation. */
   text: string;
-  /** What its test came to. A test that ran several times may have come to both. */
+  /** The outcome of the line's condition. It is "both" if the condition ran several times with different outcomes. */
   outcome?: "true" | "false" | "both" | undefined;
-  /** It is one of the tests whose outcome was rarest in this run. */
+  /** Set if this outcome is among the rarest in the run. */
   rare?: true | undefined;
-  /** The function that it stands in: its first line, and its name if it has one. */
+  /** The enclosing function: its first line, and its name if it has one. */
   within: { line: number; name?: string | undefined };
 }
 
@@ -19,7 +19,7 @@ export function isSameFunction(a: ListedLine, b: ListedLine | undefined): boolea
   return a.file === b?.file && a.within.line === b.within.line;
 }
 
-/** Cuts a list into the lines of each function. */
+/** Groups the lines by function. */
 export function functionsOf<Line extends ListedLine>(lines: readonly Line[]): Line[][] {
   const starts = lines.filter((each, i) => !isSameFunction(each, lines[i - 1]));
   return starts.map((first) => lines.filter((each) => isSameFunction(each, first)));
@@ -29,13 +29,13 @@ export function indentOf({ text }: ListedLine): number {
   return text.length - text.trimStart().length;
 }
 
-/** For each line of a function: how many of the others' indentations are smaller. */
+/** Returns the nesting depth of each line: the number of distinct smaller indentations among the lines. */
 export function depthsOf(lines: readonly ListedLine[]): number[] {
   const indents = lines.map(indentOf);
   return indents.map((indent) => new Set(indents.filter((other) => other < indent)).size);
 }
 
-/** In another language than TypeScript, only the first line of each function is known. */
+/** Whether only the first line of each function is known, which is the case for languages other than TypeScript. */
 export function isOfFunctions(lines: readonly ListedLine[]): boolean {
   return !IMPORTABLE.test(lines[0].file);
 }

@@ -1,8 +1,8 @@
-/** Lays lines out in the rows of a terminal. Choosing the lines and printing them count rows alike. */
+/** Arranges source lines into terminal rows. The code that picks lines and the code that prints them both use this row count. */
 import type { RanEvent, RanLine } from "./lines-that-ran";
 import { indentOf, isSameFunction } from "./ran-line";
 
-/** The most columns before a row's text. */
+/** The maximum number of columns before a row's source text. */
 const MARGIN = 18;
 
 /** The lines that share a row. */
@@ -16,7 +16,9 @@ export function isLong(row: Row, width: number): boolean {
   return MARGIN + textOf(row).length > width;
 }
 
-/** Short neighbours share a row: the parts of one statement, or plain statements of one block. */
+/**
+ * Whether a line can join a row. Short adjacent lines can, if they are parts of one statement or simple statements in one block.
+ */
 function mayJoin(row: Row, line: RanLine, width: number): boolean {
   const last = row.at(-1)!;
   const isPlain = [...row, line].every(
@@ -37,7 +39,7 @@ export function rowsOf(lines: readonly RanLine[], width: number): Row[] {
   return rows;
 }
 
-/** Each turn has a heading, which names its first file, and a row for each further file. A long rare test has two rows. */
+/** Counts the rows needed: one heading for each file of each turn, plus the source rows. A long rare condition takes two rows. */
 export function heightOf(events: readonly Pick<RanEvent, "lines">[], width: number): number {
   const files = events.map(({ lines }) => new Set(lines.map(({ file }) => file)).size);
   const rows = events.flatMap(({ lines }) => rowsOf(lines, width));

@@ -1,14 +1,14 @@
-/** The branches of a submission's files. A file that several programs load, such as raft.ts below a service, counts once. */
+/** Merges branch coverage across programs. A file that several programs load, such as raft.ts under a service, counts once. */
 import type { Branch } from "../../engine/realm/program";
 import type { Coverage } from "../../run/coverage";
 
 export interface SourceBranch extends Omit<Branch, "within"> {
-  /** On how many seeds of a test it ran. */
+  /** The number of test seeds on which the branch ran. */
   count: number;
   within: SourceBranch | undefined;
 }
 
-/** An outer branch comes before those inside it. */
+/** Returns the merged branches. An outer branch comes before the branches inside it. */
 export function sourceBranches(programs: readonly Coverage[]): SourceBranch[] {
   const all = new Map<string, SourceBranch>();
   for (const { branches, counts } of programs) {

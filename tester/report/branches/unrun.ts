@@ -1,4 +1,4 @@
-/** Tells a student which branches no test ran: a few that are worth a look, and not those that later lab parts are for. */
+/** Shows a student a few branches that no test ran, leaving out code meant for later lab parts. */
 import { cutShown, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { isGivenLine } from "../../submission/given";
 import { pathIn } from "../source-lines";
@@ -8,22 +8,22 @@ import type { SourceBranch } from "./source-branches";
 
 const LISTED_MAX = 5;
 
-/** A gap, an assertion, or output for debugging. */
+/** Matches a todo, an assertion or debug output. */
 const NOT_MEANT_TO_RUN = /\btodo\(|\bthrow\b|\bconsole\./;
 
-/** A quoted line keeps so many characters, however long its file's path is. */
+/** The minimum number of characters to quote from a line, however long the file's path is. */
 const QUOTED_MIN = 30;
 
 export interface UnrunOptions {
   impl: string;
-  /** The lcov file, as the student can find it. */
+  /** The path of the lcov file, as shown to the student. */
   lcov: string;
   width: number;
-  /** The text of a line of the submission. */
+  /** Returns the text of a line of the submission. */
   textAt(file: string, line: number): string;
-  /** The last lab part that the code is written for, if its tests haven't run. They would reach many of the branches. */
+  /** The last lab part that the code implements, if its tests haven't run. Those tests would cover many of the branches. */
   waitsFor: string | undefined;
-  /** Every lab part has run, so no function is left for another. */
+  /** Whether every lab part has run, so that no function can be meant for another part. */
   isWhole: boolean;
 }
 
@@ -49,7 +49,7 @@ function isWorthALook(text: string): boolean {
   return !NOT_MEANT_TO_RUN.test(text) && !isGivenLine(text);
 }
 
-/** The outermost blocks that never ran, the largest first. */
+/** Returns the outermost blocks that never ran, largest first. */
 function worthALook(branches: readonly SourceBranch[], { textAt, isWhole }: UnrunOptions): SourceBranch[] {
   const linesIn = new Map<SourceBranch, number[]>();
   for (const branch of branches) {

@@ -1,33 +1,33 @@
-/** Fits texts into the width of a terminal, between words. */
+/** Wraps and truncates text to the width of a terminal. */
 import stringWidth from "string-width";
 import { cutShown, HANGING, paragraph, type Shown } from "../../base/text/shown";
 
-/** Printable ASCII: a column for each character. To look up the others takes much longer. */
+/** Matches printable ASCII, where each character is one column wide. Measuring other text is much slower. */
 const PLAIN = /^[ -~]*$/;
 
 export function columnsOf(text: string): number {
   return PLAIN.test(text) ? text.length : stringWidth(text);
 }
 
-/** At most `width` columns of a line. An ellipsis stands for the rest. */
+/** Truncates a line to `width` columns, with an ellipsis if anything is cut off. */
 export function cutTo(text: Shown, width: number): Shown {
   let max = Math.min(text.length, width);
   while (max > 1 && columnsOf(cutShown(text, max)) > width) max--;
   return cutShown(text, max);
 }
 
-/** Further to the right nothing goes on. */
+/** The maximum indentation of a continuation line. */
 const COLUMN_MAX = 16;
 
 /**
- * The same text in lines of at most `width` columns. What goes on in a further line stands below its own column, or at
- * least {@link HANGING} columns in: so nothing that a submission says can pass for a line of the kit's own.
+ * Wraps a text to `width` columns. A continuation line is aligned with the column it continues, and is indented by at least
+ * {@link HANGING}, so that a submission's text can't be mistaken for a line printed by the kit.
  */
 export function fitted(text: Shown, width: number): Shown {
   return paragraph(text.split("\n").flatMap((line) => linesFrom(line, width) as Shown[]));
 }
 
-/** The same line in lines of at most `width` columns, in which all but the first begin at `column`. */
+/** Wraps a line to `width` columns, with a hanging indent of `column`. */
 export function hung(text: Shown, width: number, column: number): Shown {
   return paragraph(wrapped(text, width, column) as Shown[]);
 }
@@ -36,10 +36,10 @@ function linesFrom(line: string, width: number): string[] {
   return wrapped(line, width, Math.max(HANGING, line.slice(0, COLUMN_MAX).lastIndexOf("  ") + 2));
 }
 
-/** Where a line may end: before blanks, and behind a comma of JSON. */
+/** Matches an unbreakable piece. A line may break before a space, or after a comma in JSON. */
 const PIECE = / *(?:[^ ,]|,(?!["{[]))+,?|,/g;
 
-/** A line in lines of at most `width` columns, all but the first behind so many blanks. Only a word that fits no line is divided. */
+/** Wraps a line to `width` columns, indenting continuation lines by `indent`. A word is split only if it fits on no line. */
 export function wrapped(line: string, width: number, indent: number): string[] {
   if (columnsOf(line) <= width) return [line];
   const further = " ".repeat(indent);

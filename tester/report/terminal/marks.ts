@@ -1,4 +1,4 @@
-/** The table of `raftlab test --marks`: how often each test's steering reached its points. */
+/** Formats the table of `raftlab test --marks`, which shows how often each step of a test reached its goal. */
 import { counted } from "../../base/text/counted";
 import { aligned, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { marksOfRuns, type Mark } from "../../engine/cluster/marks";
@@ -18,7 +18,7 @@ function markLine({ name, reached, missed }: Mark, paint: Paint, width: number):
   return reached === 0 ? paint.doubt(text) : text;
 }
 
-/** Returns the marks of each test that left any, added up over its runs. */
+/** Returns the marks of each test that recorded any, summed over its runs. */
 export function marksText(
   results: readonly Pick<ScenarioResult, "lab" | "scenario" | "runs">[],
   paint: Paint,

@@ -1,4 +1,4 @@
-/** What to write first, where a run came to a gap. */
+/** Tells a student what to write first when a run reaches a `todo`. */
 import type { Violation } from "../../run/result";
 import { fitted } from "./fitted";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
@@ -7,15 +7,15 @@ import { pathIn } from "../source-lines";
 import { labName } from "./test-lines";
 import { WIDTH } from "./width";
 
-/** A `todo`, and where it stands. */
+/** A `todo` and its location. */
 export type Gap = Pick<Violation, "todo" | "frames">;
 
-/** `starter/raft.ts:85`: where the gap is, or the entry file. */
+/** Returns the location of the `todo`, such as `starter/raft.ts:85`, or the entry file if the location is unknown. */
 function gapPlace({ frames }: Gap, impl: string): Shown {
   return pathIn(impl, /\(?([\w./-]+:\d+:\d+)\)?$/.exec(frames[0] ?? "")?.[1] ?? "raft.ts");
 }
 
-/** What to do first, when the first failure is a gap that is still to be filled. Never a stack trace. */
+/** Returns the message for a run that reached a `todo`. It never includes a stack trace. */
 export function notStartedText(gap: Gap, impl: string, paint: Paint, width = WIDTH): Shown {
   const { lab, what } = gap.todo ?? { lab: "2a", what: "the first gap" };
   const lines = [

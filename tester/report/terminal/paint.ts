@@ -2,31 +2,31 @@ import { createColors } from "picocolors";
 import { dressed, type Shown } from "../../base/text/shown";
 import type { Topic } from "../topics";
 
-/** Colours come last: in a text that isn't shown yet they would be escaped. */
+/** Colors a text. It takes escaped text, because escaping afterwards would destroy the color codes. */
 type Painter = (text: Shown) => Shown;
 
-/** As picocolors makes it. */
+/** A color function from picocolors. */
 type Colour = (text: string) => string;
 
 function painter(colour: Colour): Painter {
   return (text) => dressed(text, colour);
 }
 
-/** Colours, or none: colour never carries meaning alone. */
+/** The styles of a report. They may all be plain, so color must never be the only way to convey something. */
 export interface Paint {
   good: Painter;
   bad: Painter;
   doubt: Painter;
   strong: Painter;
   faint: Painter;
-  /** A line of several speakers: the first one's name in its own colour. */
+  /** Colors the first speaker's name in a line. Each speaker has its own color. */
   speaker: Painter;
 }
 
-/** As a line names them: S0, C1, net, tester. */
+/** Matches a speaker's name: S0, C1, net or tester. */
 const SPEAKER = /\b(?:[SC](\d+)|net|tester)\b/;
 
-/** `isColoured` false: plain text. */
+/** Returns the styles, which leave text plain if `isColoured` is false. */
 export function paintFor(isColoured: boolean): Paint {
   const c = createColors(isColoured);
   const servers = [c.cyan, c.yellow, c.magenta, c.green, c.blue, c.cyanBright, c.yellowBright];
@@ -41,12 +41,12 @@ export function paintFor(isColoured: boolean): Paint {
   };
 }
 
-/** What a stream may show: NO_COLOR and non-terminals get plain text (no-color.org). */
+/** Whether to use color on a stream. NO_COLOR (no-color.org) and non-terminals get plain text. */
 export function isColoured(stream: { isTTY?: boolean }, environment: NodeJS.ProcessEnv): boolean {
   return stream.isTTY === true && !environment.NO_COLOR && environment.TERM !== "dumb";
 }
 
-/** A colour a topic, for a log; none when not `isColoured`. */
+/** Returns a function that colors log text by topic, or leaves it plain if `isColoured` is false. */
 export function topicPaint(isColoured: boolean): (topic: Topic, text: Shown) => Shown {
   const c = createColors(isColoured);
   const colours: Record<Topic, Colour> = {

@@ -2,7 +2,7 @@ import { PassThrough } from "node:stream";
 import type { WriteStream } from "node:tty";
 import { noProgress, progressOn } from "./progress";
 
-/** A terminal of 80 columns that keeps what is written to it. */
+/** Returns a fake 80-column terminal that records what is written to it. */
 function terminal(): { stream: WriteStream; last: () => string } {
   const through = new PassThrough();
   const written: string[] = [];

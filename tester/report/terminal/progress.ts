@@ -1,12 +1,14 @@
 import type { SingleBar } from "cli-progress";
 
-/** Between two drawings. */
+/** The minimum time between redraws. */
 const INTERVAL_MS = 100;
 
-/** So many of the last drawings tell how fast it goes: what a journal had done already is forgotten soon. */
+/**
+ * The number of recent redraws used to estimate the speed. It is small, so that work resumed from a journal soon stops counting.
+ */
 const SPEED_OVER = 50;
 
-/** The time left, s, in words; what cli-progress gives for «not known yet» is no number. */
+/** Formats the remaining time. cli-progress passes something other than a number while the time is unknown. */
 function inWords(seconds: unknown): string {
   if (typeof seconds !== "number") return "";
   if (seconds < 60) return ", less than a minute left";
@@ -14,17 +16,16 @@ function inWords(seconds: unknown): string {
   return minutes < 100 ? `, about ${minutes} min left` : `, about ${Math.round(minutes / 60)} h left`;
 }
 
-/** How far it is, in a line that comes and goes. */
+/** A temporary line that shows progress. */
 export interface Progress {
   update(done: number, total: number): void;
-  /** Takes the line away, so that something else can be printed. */
+  /** Erases the line, so that something else can be printed. */
   clear(): void;
 }
 
-/** For what isn't a terminal. */
+/** Shows nothing. Used when the output isn't a terminal. */
 export const noProgress: Progress = { update: () => undefined, clear: () => undefined };
 
-/** A bar on a terminal. */
 class Bar implements Progress {
   private bar: SingleBar | undefined;
   private drawnAtMs = 0;
@@ -46,7 +47,7 @@ class Bar implements Progress {
   }
 
   private show(done: number, total: number): void {
-    // Loaded at the first need: runs that end at once show no bar.
+    // Load the library lazily, because short commands never show a bar.
     // eslint-disable-next-line @typescript-eslint/no-require-imports
     const { SingleBar } = require("cli-progress") as typeof import("cli-progress");
     this.bar = new SingleBar({
@@ -70,7 +71,7 @@ class Bar implements Progress {
   }
 }
 
-/** A bar, if `stream` is a terminal; `what` is counted. */
+/** Returns a progress bar if `stream` is a terminal. `what` names the unit being counted. */
 export function progressOn(stream: NodeJS.WriteStream, what = "runs"): Progress {
   return stream.isTTY ? new Bar(stream, what) : noProgress;
 }

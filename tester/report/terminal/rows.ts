@@ -1,29 +1,29 @@
-/** Counts the rows that a text takes on a terminal, and shares a number of rows out among the parts of a text. */
+/** Counts the terminal rows that a text needs, and divides the available rows among the parts of a report. */
 import { line, type Shown } from "../../base/text/shown";
 import { columnsOf, cutTo, fitted } from "./fitted";
 
-/** The rows of one screen. A lab part prints no more. */
+/** The height of one screen, which is the most that a lab part's report may use. */
 export const SCREEN_ROWS = 36;
 
-/** Counts also the rows into which the terminal itself wraps a line, such as a long command. */
+/** Counts rows, including the extra rows that the terminal uses to wrap a long line such as a command. */
 export function rowsOf(texts: readonly Shown[], width: number): number {
   const lines = texts.flatMap((text) => text.split("\n"));
   return lines.reduce((sum, each) => sum + Math.max(1, Math.ceil(columnsOf(each) / width)), 0);
 }
 
-/** Fits the texts into the width, and returns at most `rows` lines. An ellipsis stands for the rest. */
+/** Wraps the texts to `width` and returns at most `rows` lines, ending in an ellipsis if anything is cut off. */
 export function clipped(texts: readonly Shown[], rows: number, width: number): Shown[] {
   const lines = texts.flatMap((text) => fitted(text, width).split("\n") as Shown[]);
   if (lines.length <= rows || rows < 1) return lines.slice(0, Math.max(0, rows));
   return [...lines.slice(0, rows - 1), cutTo(line`${lines[rows - 1]} …`, width)];
 }
 
-/** A part of a text, which returns as much of itself as fits into a number of rows. */
+/** A part of a report: a function that returns as much of the part as fits in the given number of rows. */
 export type Part = (rows: number) => readonly Shown[];
 
 /**
- * Returns the lines of the parts, in at most `rows` rows.
- * @param claims the parts by priority, each with the most rows that it may take then; a part may claim more later
+ * Returns the lines of all parts, in at most `rows` rows.
+ * @param claims the parts in order of priority, each with a row limit. A part may appear again later with a higher limit.
  */
 export function shared(
   parts: readonly Part[],

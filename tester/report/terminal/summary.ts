@@ -16,42 +16,41 @@ import { WIDTH } from "./width";
 import { labName, labTitle, type Numbers } from "./test-lines";
 import type { Paint } from "./paint";
 
-/** Points of one lab, of the scenarios that were run. */
+/** A lab part's points, counting only the tests that were run. */
 export interface LabScore extends PartScore {
   lab: string;
 }
 
-/** What the last lines depend on, beside the results. */
 export interface SummaryOptions {
   paint: Paint;
-  /** The submission's folder, as it was given. */
+  /** The submission's folder, as the user typed it. */
   impl: string;
-  /** Columns; 80 if absent. */
+  /** The output width in columns. Defaults to 80. */
   width?: number;
-  /** How many tests of a lab part count. */
+  /** Returns the number of graded tests in a lab part. */
   testCount?: ((lab: string) => number) | undefined;
-  /** The failure or the gap to look at first. */
+  /** The failed or not-started test that the student should look at first. */
   first?: ScenarioResult | undefined;
-  /** The lab part after one that has all points; `undefined` after the last. */
+  /** Returns the lab part that follows `lab`, or undefined after the last one. */
   after?: ((lab: string) => string | undefined) | undefined;
   /** Present if the student follows another course's handout. */
   numbers?: Numbers | undefined;
-  /** The points of a lab part's hidden tests, which a handout doesn't have. */
+  /** Returns the points of a lab part's hidden tests, which the handout doesn't include. */
   hiddenPoints?: ((lab: string) => number) | undefined;
-  /** The names of a lab part's tests that go beyond the course. */
+  /** Returns the names of a lab part's tests that go beyond the course. */
   beyond?: ((lab: string) => readonly string[]) | undefined;
   /** Whether a lab part's tests look for messages by names that the program is free to change. */
   mayRename?: ((lab: string) => boolean) | undefined;
 }
 
-/** In the order in which the labs come. */
+/** Returns each lab part's score, in the order in which the parts were run. */
 export function labScores(scenarios: readonly ScenarioResult[]): LabScore[] {
   const labs = [...new Set(scenarios.map(({ lab }) => lab))];
   const testsOf = (lab: string): ScenarioResult[] => scenarios.filter((each) => each.lab === lab);
   return labs.map((lab) => ({ lab, ...scoreOf(testsOf(lab), courseSafetyCap()) }));
 }
 
-/** `Lab 2A: 70 of 100 points`. The total is that of the whole lab part, however many of its tests were run. */
+/** Formats `Lab 2A: 70 of 100 points`. The total covers the whole lab part, even if only some of its tests were run. */
 function pointsLine({ lab, points }: LabScore, tests: readonly ScenarioResult[], options: SummaryOptions): Shown {
   const total = LAB_POINTS - (options.hiddenPoints?.(lab) ?? 0);
   const own = tests.filter((each) => each.lab === lab);
@@ -69,7 +68,7 @@ export function hiddenLines(lab: string, points = 0): Shown[] {
     : [line`Lab ${labName(lab)} also has hidden tests, worth ${counted(points, "point")} of its ${LAB_POINTS}.`];
 }
 
-/** Counts tests that are worth no points. */
+/** Reports how many tests passed, for tests that are worth no points. */
 function countLines(what: Shown, results: readonly ScenarioResult[], paint: Paint): Shown[] {
   const passed = results.filter(({ verdict }) => verdict === "pass").length;
   const painter = passed === results.length ? paint.good : paint.bad;
@@ -80,7 +79,7 @@ function isBeyond({ lab, scenario }: ScenarioResult, { beyond }: SummaryOptions)
   return beyond?.(lab).includes(scenario) ?? false;
 }
 
-/** Says how the tests beyond the course went. After whole lab parts without them, it says how to run them. */
+/** Reports the results of the tests beyond the course. If a whole lab part ran without them, explains how to run them. */
 function beyondLines({ scenarios }: SuiteResult, scores: readonly LabScore[], options: SummaryOptions): Shown[] {
   const ran = scenarios.filter((each) => isBeyond(each, options));
   const left = scores.filter((score) => isWhole(score, options)).flatMap(({ lab }) => options.beyond?.(lab) ?? []);
@@ -104,7 +103,7 @@ function isWhole({ lab, points }: LabScore, { hiddenPoints }: SummaryOptions): b
   return points + (hiddenPoints?.(lab) ?? 0) === LAB_POINTS;
 }
 
-/** What to do next: run the first failure's test alone, or build the next lab part. */
+/** Suggests the next step: rerun the first failing test, or start the next lab part. */
 function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: SummaryOptions): Shown[] {
   const { first, impl, after, numbers } = options;
   if (first?.verdict === "not-started") return [];
@@ -126,7 +125,7 @@ function countedOf({ scenarios }: SuiteResult, options: SummaryOptions): Scenari
   return scenarios.filter((each) => !isOwnResult(each) && !isBeyond(each, options));
 }
 
-/** Says why tests have no result, and how many: `21 not run (you stopped the tests)`. */
+/** Reports how many tests have no result, and why: `21 not run (the tests were stopped)`. */
 function notRun(suite: SuiteResult, options: SummaryOptions): Shown[] {
   const { scenarios, leftOut = 0, isInterrupted, fault } = suite;
   const counting = countedOf(suite, options);
@@ -147,7 +146,7 @@ function isUnfinished({ verdict, isComplete }: ScenarioResult): boolean {
   return verdict === "unknown" && !isComplete;
 }
 
-/** A line for each lab part, then what it took, and what to do next. */
+/** Returns the summary: the points for each lab part, the number of runs and the time, and the next step. */
 export function summaryText(suite: SuiteResult, options: SummaryOptions): Shown {
   const { scenarios, wallMs } = suite;
   const { paint, width = WIDTH } = options;
@@ -166,10 +165,10 @@ export function summaryText(suite: SuiteResult, options: SummaryOptions): Shown 
 }
 
 const OTHERS_ROWS = 2;
-/** The most rows that {@link briefSummary} takes for one lab part, with the blank one before it. */
+/** The maximum height of {@link briefSummary} for one lab part, including the blank line before it. */
 export const BRIEF_SUMMARY_ROWS = 1 + OTHERS_ROWS + 1;
 
-/** Counts the tests beside the one that was shown. */
+/** Counts the verdicts of all tests except the one whose failure was shown. */
 function othersLines(suite: SuiteResult, options: SummaryOptions): Shown[] {
   const { first, width = WIDTH } = options;
   const others = suite.scenarios.filter(({ lab, scenario }) => lab !== first!.lab || scenario !== first!.scenario);
@@ -188,7 +187,7 @@ function othersLines(suite: SuiteResult, options: SummaryOptions): Shown[] {
   return counts.length === 0 ? [] : clipped([line`Other tests: ${joined(counts, ", ")}.${more}`], OTHERS_ROWS, width);
 }
 
-/** Follows the first failure: a line for all other tests, and the points. */
+/** Returns the summary that follows the first failure: one line for all other tests, then the points. */
 export function briefSummary(suite: SuiteResult, options: SummaryOptions): Shown {
   const { scenarios } = suite;
   const { first, paint, width = WIDTH } = options;
@@ -196,7 +195,7 @@ export function briefSummary(suite: SuiteResult, options: SummaryOptions): Shown
   const points = labScores(counting).map((score) => pointsLine(score, counting, options));
   const what = scenarios.some(isOwnResult) ? line`Your scenarios` : line`Beyond your course`;
   const scores = points.length > 0 ? points : countLines(what, scenarios, paint);
-  // A later suite of the same command has only one row.
+  // A later suite in the same command gets only one row.
   if (scenarios.every(({ lab }) => lab !== first!.lab))
     return paragraph(clipped([joined([...scores, ...notRun(suite, options)], ", ")], 1, width));
   return paragraph([line``, ...othersLines(suite, options), ...scores]);

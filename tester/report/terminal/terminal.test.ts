@@ -1,4 +1,4 @@
-/** A lab part fits on one screen, whatever its texts are. */
+/** Checks that a lab part's report fits on one screen, however long its texts are. */
 import fc from "fast-check";
 import { shown } from "../../base/text/shown";
 import { accountOf } from "../../explain/account";
@@ -8,7 +8,7 @@ import { paintFor } from "./paint";
 import { TerminalReport, type TerminalOptions } from "./terminal";
 
 const WIDTH = 80;
-/** make's last line is the 36th. */
+/** The 36th row is reserved for make's last line. */
 const ROWS_MAX = 35;
 
 function rowsOf(text: string): number {
@@ -96,7 +96,7 @@ test("an earlier lab part that passes takes one row of the same screen", () => {
   const [earlier, lines] = [passing("1a", 40), Array<string>(30).fill("word")];
   const failure = failureOf({ a: "a", b: "b", c: "c", d: "d", lines, frames: [], isHint: false });
   for (const last of [passing("2a", 40), [failure, failure]]) {
-    // The command sets a row aside for the points of each further lab part.
+    // The command reserves a row for the points of each additional lab part.
     const screen = printedSuite([...earlier, ...last], undefined, { rowsTaken: () => 2 });
     expect(screen).toMatch(/^Passed {2}40 tests of Lab 1A\n\n(Lab 2A|FAILED)/);
     expect(rowsOf(screen)).toBeLessThanOrEqual(ROWS_MAX);

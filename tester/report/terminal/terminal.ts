@@ -1,4 +1,4 @@
-/** Prints a suite's results. It is handed their explanations, and it writes no file. */
+/** Prints a suite's results. The caller supplies the explanations, and this module writes no files. */
 import type { Problem, ScenarioResult, SuiteResult } from "../../run/result";
 import { isOwnResult } from "../../course/own-scenario";
 import { fitted } from "./fitted";
@@ -19,28 +19,27 @@ import { groupedLines, labName, passedCount, passedLine, passedTable, tableHead 
 import { WIDTH } from "./width";
 import type { ExplainedResult } from "../../explain/explain";
 
-/** Where and how a report is printed. */
 export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   write: (text: Shown) => void;
-  /** Show what the servers printed in runs that passed, too. */
+  /** Also show the servers' output for runs that passed. */
   verbose: boolean;
-  /** Print every failure in full, as it comes. */
+  /** Print every failure in full as soon as it is known. */
   tellsAll?: boolean | undefined;
-  /** Fit the report on one screen. Returns the rows that others print on that screen. `verbose` and `tellsAll` win. */
+  /** If set, fit the report on one screen. Returns the rows used by other output. `verbose` and `tellsAll` override it. */
   rowsTaken?: (() => number) | undefined;
   progress?: Progress;
   /** Whether the course has a playground with this lab part. */
   isOnline?: (lab: string) => boolean;
-  /** Draws a failure that is about to be printed. Returns the path of its page, if there is one. */
+  /** Writes the timeline of a failure that is about to be printed. Returns the page's path, if there is one. */
   draw?: (failure: ExplainedResult) => string | undefined;
-  /** Returns the first gap of a lab part that the submission's text still has. */
+  /** Returns the first `todo` of a lab part that is still in the submission's source. */
   gapIn?: (lab: string) => Gap | undefined;
 }
 
-/** The most rows of a screen that warnings and a gap may take. */
+/** The maximum number of rows for warnings and the "Not started" message. */
 const PREFACE_ROWS = 7;
 
-/** Prints the first failure to fix as soon as it is known, and the other results as briefly as was asked for. */
+/** Prints the first failure to fix as soon as it is known, and the other results at the requested level of detail. */
 export class TerminalReport {
   private readonly progressLine: Progress;
   private readonly width: number;
@@ -49,14 +48,14 @@ export class TerminalReport {
   private part: ExplainedResult[] = [];
   /** The lab part whose table was printed last. */
   private tabled: string | undefined;
-  /** The failure or the gap to fix first, once it has been printed. */
+  /** The failed or not-started test to fix first, once it has been printed. */
   private first: ExplainedResult | undefined;
   /** The tokens of the failures that were printed. */
   private readonly told = new Set<string | undefined>();
-  /** The lab parts that have passed, and have a row each on the screen. */
+  /** The number of lab parts that passed. Each uses one row of the screen. */
   private partsPassed = 0;
   private doubts: readonly Problem[] = [];
-  /** What is printed next stands apart already. */
+  /** Whether the next text needs no blank line before it. */
   private hasGap = true;
 
   constructor(private readonly options: TerminalOptions) {
@@ -74,17 +73,17 @@ export class TerminalReport {
     this.print(problemsText(problems, impl, paint, this.width, this.isBrief ? this.freeRows() : Infinity));
   }
 
-  /** Likely mistakes. They stand before the first failure, if there is one. */
+  /** Stores warnings, to be printed before the first failure if there is one. */
   warnings(warnings: readonly Problem[]): void {
     this.doubts = warnings;
   }
 
-  /** Makes a failure the first to fix, before its test has a result. */
+  /** Prints a failure as the first to fix, before its test has finished. */
   early(failure: ExplainedResult): void {
     if (this.first === undefined) this.tellFirst(failure);
   }
 
-  /** Takes the results in the order of the tests. */
+  /** Receives one result. Results must arrive in the order of the tests. */
   result(result: ExplainedResult): void {
     if (result.lab !== this.part[0]?.lab) this.closePart();
     this.part.push(result);
@@ -93,7 +92,7 @@ export class TerminalReport {
     if (result.verdict === "fail" && this.options.tellsAll && !this.hasTold(result)) this.failed(result);
   }
 
-  /** A failure has been compared with other runs. */
+  /** Prints the similar passing run and the smaller failing run that were found for a failure. */
   compared(result: ExplainedResult): void {
     const lines = this.isBrief ? [] : comparedLines(result.account!, this.failureOptions(result));
     const head = line`Runs that help you debug ${shownLine(result.shown!.token)}:`;
@@ -104,13 +103,15 @@ export class TerminalReport {
     return this.told.has(run?.token);
   }
 
-  /** Prints what waited for the end of the lab part. On one screen, tests that passed wait until their room is known. */
+  /**
+   * Prints the output held back until the end of a lab part. In one-screen mode, passed tests wait until the free space is known.
+   */
   endPart(): void {
     if (this.first === undefined) this.choose(true);
     if (!this.isBrief) this.closePart();
   }
 
-  /** @param note stands before the summary */
+  /** Finishes the report. `note` is printed before the summary. */
   end(suite: SuiteResult, note?: Shown): void {
     this.endPart();
     const options = { ...this.options, first: this.first };
@@ -125,14 +126,14 @@ export class TerminalReport {
     this.progressLine.clear();
   }
 
-  /** An error of the kit's own. */
+  /** Reports an internal error of the kit. */
   fault(text: string): void {
     const words = line`tester: an error in raftlab, not in your code: ${shown(text)}`;
     this.paragraph(this.options.paint.bad(fitted(words, this.width)));
   }
 
   /**
-   * On one screen, tests that passed are shown only if none fails.
+   * Prints the rest of a lab part's results. In one-screen mode, passed tests are shown only if no test failed.
    * @param below the paragraphs that end the report; absent if another lab part follows
    */
   private closePart(below?: readonly Shown[]): void {
@@ -148,7 +149,7 @@ export class TerminalReport {
     for (const text of others) this.paragraph(text);
   }
 
-  /** The last lab part gets the rows that the paragraphs below it leave. An earlier one gets one row. */
+  /** Lists passed tests. The last lab part gets all rows that `below` leaves free, and an earlier part gets one row. */
   private passedBriefly(passed: readonly ScenarioResult[], below: readonly Shown[] | undefined): void {
     const { paint } = this.options;
     if (below === undefined) {
@@ -159,7 +160,9 @@ export class TerminalReport {
     this.paragraph(paragraph(passedTable(passed, rows, paint, this.options.numbers)));
   }
 
-  /** A test beyond the course is chosen only if no other test of its lab part fails. */
+  /**
+   * Prints the first failure to fix, if it is known. A test beyond the course is chosen only if no other test in its part fails.
+   */
   private choose(isAll: boolean): void {
     const counted = this.part.filter(({ lab, scenario }) => !this.options.beyond?.(lab).includes(scenario));
     const mayBeBeyond = isAll || counted.length === 0;
@@ -171,7 +174,7 @@ export class TerminalReport {
     const { impl, paint, gapIn } = this.options;
     this.first = first;
     const isGap = first.verdict === "not-started";
-    // A gap that no run reaches matters only if even the most basic test fails.
+    // A `todo` that no run reaches is worth mentioning only if even the most basic test fails.
     const gap = isGap ? first.shown?.violation : first === this.part[0] ? gapIn?.(first.lab) : undefined;
     const warnings = isGap || this.doubts.length === 0 ? [] : [warningsText(this.doubts, impl, this.width)];
     const gapText = gap === undefined ? [] : [notStartedText(gap, impl, paintFor(false), this.width)];
@@ -198,7 +201,7 @@ export class TerminalReport {
     this.print(failureText(result.account!, { ...this.failureOptions(result), timeline, isOnline }));
   }
 
-  /** Leaves room for the summary, which comes after the last test. */
+  /** Prints a shortened failure, leaving room for the summary that follows the last test. */
   private failedBriefly(result: ExplainedResult, rowsAbove: number): void {
     const options = { ...this.failureOptions(result), timeline: this.options.draw?.(result) };
     const foot = briefFoot(result.shown!.token, options);
@@ -207,7 +210,7 @@ export class TerminalReport {
     this.print(paragraph([...briefFailure(result.account!, options, rows), ...foot]));
   }
 
-  /** Prints a failure's heading, and returns its rows. */
+  /** Prints a failure's heading, and returns its height in rows. */
   private head({ title, lab, shown: run }: ExplainedResult): number {
     const number = this.options.numbers?.[lab];
     const part = line`Lab ${labName(lab)}${number === undefined ? "" : line`, your Lab ${shownLine(number)}`}`;
@@ -229,7 +232,7 @@ export class TerminalReport {
     return SCREEN_ROWS - above - this.options.rowsTaken!();
   }
 
-  /** With a blank line before it, unless there is one or nothing. */
+  /** Prints a text after a blank line, unless it is the first output or a blank line was just printed. */
   private paragraph(text: Shown): void {
     this.print(this.hasGap ? text : line`\n${text}`);
   }

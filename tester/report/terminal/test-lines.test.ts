@@ -39,7 +39,7 @@ Not run
               2a/initial-election`);
 });
 
-/** A run in which S0's term goes back. */
+/** Returns a result in which S0's term decreases. */
 function failedBackwards(token: string): ExplainedResult {
   const stage = new TraceBuilder();
   stage.state(0, 3);

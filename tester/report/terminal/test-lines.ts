@@ -1,4 +1,4 @@
-/** Tests in a line each: those that passed in a table, all others under what they broke. */
+/** Formats tests as one line each: passed tests in a table, and the others grouped by cause. */
 import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
 import type { ScenarioResult } from "../../run/result";
@@ -9,7 +9,7 @@ import type { Paint } from "./paint";
 import { WIDTH } from "./width";
 import type { ExplainedResult } from "../../explain/explain";
 
-/** The names of tests in the table are cut at this width, so that a line has 80 columns. */
+/** Test titles in the table are truncated to this width, so that a line fits in 80 columns. */
 const TITLE_WIDTH = 41;
 const NUMBERS = [
   ["time", 8],
@@ -18,7 +18,7 @@ const NUMBERS = [
   ["commits", 8],
 ] as const;
 
-/** `2a` as students know it: `2A`. */
+/** Returns a lab part's display name: `2A` for `2a`. */
 export function labName(lab: string): Shown {
   return shownLine(lab.toUpperCase());
 }
@@ -32,13 +32,13 @@ export function labTitle(lab: string, numbers?: Numbers): Shown {
   return line`Lab ${labName(lab)}${number === undefined ? "" : line` (your Lab ${shownLine(number)})`}`;
 }
 
-/** The head of a lab part's table. The numbers below it are those of the first seed's run. */
+/** Returns the header of a lab part's table. The table's numbers come from each test's first run. */
 export function tableHead(lab: string, numbers?: Numbers): Shown {
   const names = NUMBERS.map(([name, width]) => aligned(line`${name}`, width));
   return line`${padded(labTitle(lab, numbers), TITLE_WIDTH + 8)}${joined(names, "")}`;
 }
 
-/** `Passed  initial election      3.1 s    58    16840       0` */
+/** Formats a row such as `Passed  initial election      3.1 s    58    16840       0`. */
 export function passedLine({ title, runs }: ScenarioResult, paint: Paint): Shown {
   const { virtualUs, rpcs, bytes, commits } = runs[0].stats;
   const values = [line`${fixed(virtualUs / 1_000_000, 1)} s`, rpcs, bytes, commits];
@@ -47,7 +47,7 @@ export function passedLine({ title, runs }: ScenarioResult, paint: Paint): Shown
   return line`${paint.good(line`Passed`)}  ${name}${joined(numbers, "")}`;
 }
 
-/** Returns a lab part's table in at most `rows` lines, and in at least two. The last line counts the tests that don't fit. */
+/** Returns a lab part's table in at most `rows` lines, but at least two. The last line counts the tests that don't fit. */
 export function passedTable(
   results: readonly ScenarioResult[],
   rows: number,
@@ -61,18 +61,18 @@ export function passedTable(
   return [paint.faint(tableHead(results[0].lab, numbers)), ...lines, ...(left === 0 ? [] : [more])];
 }
 
-/** `Passed  22 tests of Lab 2A` */
+/** Formats `Passed  22 tests of Lab 2A`. */
 export function passedCount(results: readonly ScenarioResult[], paint: Paint): Shown {
   return line`${paint.good(line`Passed`)}  ${counted(results.length, "test")} of Lab ${labName(results[0].lab)}`;
 }
 
-/** The rule that was broken first, where the events of the run prove it. */
+/** Returns the first broken rule, if the run's events prove it. */
 function certainCause({ account }: ExplainedResult): string | undefined {
   const failure = account?.failure;
   return failure?.origin?.isCertain === true ? failure.cause : undefined;
 }
 
-/** The end of a failure's heading. It stands by itself, and tells two errors in the student's code apart. */
+/** Returns the cause for a group's heading. It includes the source location, so that different errors form different groups. */
 function causeOf(result: ExplainedResult): Shown {
   const cause = certainCause(result);
   if (cause !== undefined) return line`, broken first: ${shownLine(cause)}`;
@@ -81,7 +81,7 @@ function causeOf(result: ExplainedResult): Shown {
   return line`${place === undefined ? "" : line`, at ${shownLine(place)}`}: ${shownLine(title)}`;
 }
 
-/** Why a test has no points, in words that several tests may share. */
+/** Returns the reason why a test earned no points. Tests with the same reason are grouped. */
 function reasonOf(result: ExplainedResult): Shown {
   const { verdict, shown: run, isComplete } = result;
   if (run === undefined) return line`Not run`;
@@ -90,13 +90,13 @@ function reasonOf(result: ExplainedResult): Shown {
   return isComplete ? line`Unknown: ${shown(run.reason ?? "no verdict")}` : line`Stopped early`;
 }
 
-/** `5.089 s  2a/re-election/1`: when in virtual time, and the run's token. */
+/** Formats the virtual time of the failure and the run's token: `5.089 s  2a/re-election/1`. */
 function runLine({ lab, scenario, shown: run }: ExplainedResult): Shown {
   const at = run?.violation === undefined ? line`` : secondsOf(run.violation.atUs);
   return line`  ${aligned(at, 10)}  ${shownLine(run?.token ?? `${lab}/${scenario}`)}`;
 }
 
-/** Tests that didn't pass, a line each, under what they broke. */
+/** Lists the tests that didn't pass, one per line, grouped by reason. */
 export function groupedLines(results: readonly ExplainedResult[], paint: Paint, width = WIDTH): Shown[] {
   return [...groupBy(results, reasonOf)].flatMap(([reason, members]) => {
     const painter = members[0].verdict === "fail" ? paint.bad : paint.doubt;

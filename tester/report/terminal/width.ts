@@ -1,11 +1,11 @@
-/** How wide a report is. */
+/** Determines the width of a report. */
 
-/** Columns where nobody says another number: of a pipe, a file, a terminal that doesn't tell. */
+/** The default width, used for pipes, files and terminals that don't report their size. */
 export const WIDTH = 80;
-/** A narrower terminal wraps lines itself. */
+/** The minimum width. A narrower terminal wraps the lines itself. */
 const WIDTH_MIN = 40;
 
-/** Columns of a stream: what COLUMNS says, if somebody has set it for this command, or the terminal's own number. */
+/** Returns a stream's width: the value of COLUMNS if it is set, or else the terminal's width. */
 export function widthOf(stream: { columns?: number }, { COLUMNS }: NodeJS.ProcessEnv): number {
   const columns = Number(COLUMNS) || (stream.columns ?? 0);
   return columns >= 1 ? Math.max(WIDTH_MIN, columns) : WIDTH;
