@@ -1,19 +1,19 @@
-/** What a follower confirms beyond what its leader has sent it (Raft Figure 2, matchIndex). */
+/** Finds replies in which a follower confirms more entries than its leader sent it (Raft Figure 2, matchIndex). */
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import { endOf } from "./message";
 import type { World } from "./world";
 
 export interface Claim {
   at: EventOf<"answer">;
-  /** Number of the event with which it reached the leader. */
+  /** The number of the event in which the reply reached the leader. */
   heard: number;
   term: number;
-  /** What it says that it has, and the end of the message that it answers. */
+  /** The last index that the follower claims to have, and the last index of the request. */
   upTo: number;
   sent: number;
 }
 
-/** Those of a run, found once. */
+/** Caches each run's claims. */
 const found = new WeakMap<World, Claim[]>();
 
 function claimsIn(world: World): Claim[] {
@@ -29,7 +29,9 @@ function claimsIn(world: World): Claim[] {
   });
 }
 
-/** The last answer by which a follower had told its leader before event `n` that it has an index which it wasn't sent. */
+/**
+ * Returns the last reply, up to event `n`, in which the follower claimed to have `index` although the request ended before it.
+ */
 export function claimOf(
   world: World,
   { leader, term, follower, index }: { leader: NodeId; term: number; follower: NodeId; index: number },
@@ -43,7 +45,7 @@ export function claimOf(
   });
 }
 
-/** Whether the next entries that the leader sends begin after what it was told. If not, the number may mean something else. */
+/** Whether the leader's next AppendEntries starts after the claimed index. If not, the number may mean something else. */
 export function isBelieved(world: World, { at: { server, to }, heard, upTo }: Claim): boolean {
   for (let n = heard; n < world.events.length; n++) {
     const event = world.events[n];

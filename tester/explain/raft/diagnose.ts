@@ -32,7 +32,7 @@ export function diagnose(events: readonly TraceEvent[], violation: Violation): E
   const isOfElections = mayComeOfElections(events, violation);
   const likely = isOfElections ? found : found.filter(({ rule }) => rule !== OF_ELECTION_TIMES);
   const broken = ranked(likely, new Past(world, violation));
-  // A stall may have several causes, so its facts stand beside a certain one.
+  // A stall may have several causes, so we report its facts even if one cause is certain.
   const isCause = broken.some(({ isHint }) => isHint !== true);
   const facts = isCause && !isAboutProgress(violation) ? [] : factsOf(world, violation, isRenumbered);
   return {
@@ -44,7 +44,7 @@ export function diagnose(events: readonly TraceEvent[], violation: Violation): E
   };
 }
 
-/** Lists the rules that a run surely broke, in the order of the trace. A correct program breaks none. */
+/** Lists the rules that a run certainly broke, in trace order. A correct program breaks none. */
 export function brokenRules(events: readonly TraceEvent[]): Broken[] {
   const { world, findings } = look(events);
   const certain = findings.all.filter(({ provenBy }) => provenBy === undefined);
@@ -52,21 +52,21 @@ export function brokenRules(events: readonly TraceEvent[]): Broken[] {
   return holding.filter((finding) => isFelt(finding, events)).map((finding) => brokenFrom(RULES, finding));
 }
 
-/** A killed server that acts is its own witness. The detectors don't watch it. */
+/** Turns the violation of a server that acts after kill() into a finding. The detectors ignore killed servers. */
 function afterKill({ events }: World, { law, n, atUs, servers, what }: Violation): Finding[] {
   const kill = events.find((event) => event.kind === "kill" && event.server === servers[0]);
   if (law !== "killed-is-silent" || kill === undefined) return [];
   return [{ rule: "silent-when-killed", n, atUs, servers, what: what.replace(/\.$/, ""), ranAt: [n, kill.n] }];
 }
 
-/** The rule about when elections come. */
+/** The rule that governs when elections start. */
 const OF_ELECTION_TIMES: RuleName = "timer-reset-by-the-right-things";
-/** Longer than it takes a healthy majority to elect a leader. */
+/** More time than a healthy majority needs to elect a leader. */
 const ELECTION_US = 5_000_000;
-/** Breaking these rules only costs time. No law of safety can notice it. */
+/** The rules that affect only liveness. Breaking them can't violate a safety law. */
 const OF_TIME: readonly RuleName[] = [OF_ELECTION_TIMES, "requests-are-answered"];
 
-/** Whether a breach can have led to the violation. */
+/** Whether a finding can have led to the violation. */
 function matters(finding: Finding, { events }: World, violation: Violation): boolean {
   const { rule, n, provenBy } = finding;
   if (provenBy !== undefined && (provenBy !== violation.law || n !== violation.n)) return false;
@@ -76,30 +76,30 @@ function matters(finding: Finding, { events }: World, violation: Violation): boo
   return isFelt(finding, events);
 }
 
-/** Laws that a leader's work breaks, rather than its election. */
+/** The laws about a leader's work, as opposed to its election. */
 const OF_LEADERS_WORK: readonly string[] = ["agreement", "operation", "longest-wait", "end"];
 
 /**
- * Whether other election times could have prevented the violation. They couldn't prevent an error in the code. Nor do they
- * explain commands that weren't served while one server led steadily.
+ * Whether different election timing could have prevented the violation. It can't prevent an error in the code, and it doesn't
+ * explain commands that stalled under a stable leader.
  */
 function mayComeOfElections(events: readonly TraceEvent[], violation: Violation): boolean {
   const { law } = violation;
   return law !== "submission" && !(OF_LEADERS_WORK.includes(law) && isSteady(events, violation));
 }
 
-/** Whether somebody led, and nobody changed term or role, for as long as an election may take before a violation. */
+/** Whether there was a leader, and no server changed its term or role, during the last ELECTION_US before the violation. */
 function isSteady(events: readonly TraceEvent[], { atUs }: Violation): boolean {
   const isChanging = events.some((event) => event.kind === "state" && event.atUs > atUs - ELECTION_US);
   return !isChanging && leadersAtEnd(events).length > 0;
 }
 
-/** Whether a finding had an effect. An unsaved state has one only if the server crashes. */
+/** Whether a finding had an effect. Unsaved state has an effect only if the server crashes. */
 function isFelt({ rule, servers, n, isMissed: isKnown }: Finding, events: readonly TraceEvent[]): boolean {
   return rule !== "saved-before-answered" || isKnown === true || isMissed(events, servers[0], n);
 }
 
-/** Whether a server crashes before it saves anew: what it hadn't saved is gone then. */
+/** Whether a server crashes after event `n` and before its next save, and so loses its unsaved state. */
 function isMissed(events: readonly TraceEvent[], server: NodeId, n: number): boolean {
   const isEnd = (event: TraceEvent) => (event.kind === "save" || event.kind === "crash") && event.server === server;
   return events.slice(n + 1).find(isEnd)?.kind === "crash";

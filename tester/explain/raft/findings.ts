@@ -1,8 +1,8 @@
-/** What Raft's detectors find: breaches of Raft's own rules. */
+/** A finding about one of Raft's rules. */
 import * as general from "../finding";
 import type { RuleName } from "./rule";
 
 export type Finding = general.Finding<RuleName>;
 
-/** Where they say so. */
+/** The collection that Raft's detectors add their findings to. */
 export class Findings extends general.Findings<RuleName> {}

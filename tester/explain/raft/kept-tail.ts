@@ -1,12 +1,12 @@
-/** Whether a program keeps some entries that its snapshot covers. */
+/** Detects programs that keep some log entries even though a snapshot covers them. */
 import type { EventOf } from "../../engine/trace/event";
 import { lastIndex } from "./saved-state";
 import type { World } from "./world";
 
 /**
- * Such a log begins before the end of the snapshot that is saved with it. A mistake may look the same once, so it must be so each
- * time that the service hands a snapshot down. What a leader's snapshot does to a log is another matter.
- * @returns `undefined` where no snapshot shows it
+ * Whether the saved log starts before the end of the snapshot saved with it. A bug may cause this once, so it must hold for every
+ * snapshot from the service. Snapshots from a leader are ignored.
+ * @returns undefined if the run has no snapshot that shows the answer
  */
 export function keepsTail(world: World): boolean | undefined {
   let isSeen: true | undefined;

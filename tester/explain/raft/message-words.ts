@@ -1,4 +1,4 @@
-/** What Raft's messages say, as a story tells it. */
+/** Describes Raft's messages for the list of events that led to a failure. */
 import type { MessageWords } from "../../engine/trace/teller";
 import type { RaftRequest } from "./message";
 import type { World } from "./world";
@@ -15,7 +15,7 @@ export const messageWordsIn = (world: World): MessageWords => ({
     if (request?.kind === "install") {
       return `${who}, in term ${request.term}, sends ${whom} a snapshot up to index ${request.lastIncludedIndex}`;
     }
-    // What can't be read whole may be a heartbeat, or carry entries.
+    // A partly readable request may be a heartbeat or carry entries, so we don't describe it.
     return undefined;
   },
 

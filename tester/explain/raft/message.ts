@@ -1,13 +1,13 @@
-/** Raft's messages as Figure 2 has them, whatever a submission calls their parts (reading/messages.ts). */
+/** Raft's messages in the form of Figure 2. reading/messages.ts maps a submission's own field names to these types. */
 import type { JsonText, NodeId } from "../../engine/trace/event";
 
-/** An entry as a message or a saved state shows it; its command is JSON text, `undefined` where none is carried. */
+/** A log entry from a message or a saved state. `command` is JSON text, or undefined if the entry shows no command. */
 export interface SeenEntry {
   term: number;
   command?: JsonText | undefined;
 }
 
-/** Index and term of a log's last entry; 0 and 0 for an empty one. */
+/** The index and term of a log's last entry. Both are 0 for an empty log. */
 export interface LogEnd {
   index: number;
   term: number;
@@ -20,7 +20,7 @@ export function isBehind(one: LogEnd, other: LogEnd): boolean {
 
 /** A request between servers. Indices count from 1. */
 export type RaftRequest =
-  /** `log`: as the candidate tells it; absent where it doesn't, as in many programs of lab 2A. */
+  /** `log` is the end of the log that the candidate reports. Many Lab 2A programs don't send it. */
   | { kind: "vote"; term: number; candidate: NodeId; log?: LogEnd | undefined }
   | {
       kind: "append";
@@ -28,10 +28,10 @@ export type RaftRequest =
       prevLogIndex: number;
       prevLogTerm: number;
       entries: SeenEntry[];
-      /** `null` where other messages tell it; `undefined` where this one doesn't say it in a way that can be read. */
+      /** Null if other messages carry the commit index. Undefined if it can't be read from this one. */
       leaderCommit: number | null | undefined;
     }
-  /** A leader's sign of life that says nothing of its log; `isLoaded`: it may carry entries or a snapshot that can't be read. */
+  /** A leader's message with no log position. `isLoaded` means that it may carry entries or a snapshot that can't be read. */
   | { kind: "heartbeat"; term: number; isLoaded: boolean; leaderCommit?: number | null | undefined }
   | { kind: "install"; term: number; lastIncludedIndex: number; lastIncludedTerm: number; texts: string[] };
 
@@ -39,11 +39,11 @@ export type VoteRequest = Extract<RaftRequest, { kind: "vote" }>;
 export type AppendRequest = Extract<RaftRequest, { kind: "append" }>;
 export type InstallRequest = Extract<RaftRequest, { kind: "install" }>;
 
-/** A reply's term and yes or no, where it has them. */
+/** A reply's term, and whether it grants the vote or reports success. Either may be unknown. */
 export interface RaftReply {
   term?: number | undefined;
   yes?: boolean | undefined;
-  /** Up to which index a follower says that it has the leader's entries, where it says so. */
+  /** The last index that the follower claims to have from the leader, if the reply includes one. */
   upTo?: number | undefined;
 }
 
@@ -52,7 +52,7 @@ export function mayCarryMore(request: RaftRequest | undefined): boolean {
   return request === undefined || (request.kind === "heartbeat" && request.isLoaded);
 }
 
-/** The last index that a leader's message brings; `undefined` for another message. */
+/** Returns the last index that an AppendEntries or InstallSnapshot covers, or undefined for other messages. */
 export function endOf(request: RaftRequest | undefined): number | undefined {
   if (request?.kind === "install") return request.lastIncludedIndex;
   return request?.kind === "append" ? request.prevLogIndex + request.entries.length : undefined;

@@ -1,10 +1,10 @@
-/** Which broken rules can have led to a broken law. A program may break others in the same run, which have nothing to do with it. */
+/** Selects the broken rules that can have led to a broken law. The same run may also break unrelated rules. */
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "./findings";
 import type { RuleName } from "./rule";
 import type { World } from "./world";
 
-/** Rules by which a server loses its term or takes a lower one. */
+/** Breaking these rules can make a server lose its term or adopt a lower one. */
 const OF_TERMS: readonly RuleName[] = [
   "terms-only-grow",
   "lower-term-refused",
@@ -16,7 +16,10 @@ const OF_TERMS: readonly RuleName[] = [
 /** Rules that keep a server from voting twice in a term. */
 const OF_ONE_VOTE: readonly RuleName[] = ["one-vote-a-term", "vote-kept-in-its-term", "vote-survives-a-crash"];
 
-/** A second vote does harm only through a second leader, and that would have ended the run before one of these laws broke. */
+/**
+ * Laws that a second vote can't explain. A second vote does harm only by electing a second leader, which would have ended the run
+ * earlier.
+ */
 const AFTER_ELECTIONS = [
   "same-command-same-index",
   "committed-by-a-majority",
@@ -45,8 +48,8 @@ const ORIGINS: { readonly [law: string]: readonly RuleName[] } = {
 };
 
 /**
- * Leaves out what can't have led to the violation. Of what decides who leads, the findings about the very term count, if
- * there are any: in other terms the same mistake did no harm.
+ * Drops the findings that can't have led to the violation. For a law about elections, findings in the violation's term are
+ * preferred, because the same mistake did no harm in other terms.
  */
 export function originsOf(found: readonly Finding[], { events }: World, { law, n }: Violation): Finding[] {
   if (AFTER_ELECTIONS.includes(law))
@@ -57,7 +60,7 @@ export function originsOf(found: readonly Finding[], { events }: World, { law, n
   const last = events[Math.min(n, events.length - 1)];
   if (rules !== OF_REIGNS || last.kind !== "state") return possible;
   const own = possible.filter(({ term }) => term === last.term);
-  // What the program gets wrong from the start comes first: it may have led to the rest.
+  // Start from the rule that the program broke earliest in the run, because it may have caused the others.
   const first = [...possible].sort((a, b) => a.n - b.n).find(({ rule }) => own.some((each) => each.rule === rule));
   const from = own.find(({ rule }) => rule === first?.rule);
   return from === undefined ? possible : own.filter(({ n }) => n >= from.n);

@@ -1,4 +1,4 @@
-/** Drops the findings that rest on two sources which disagree. A Raft that hides its no-ops, for one, has two kinds of indices. */
+/** Drops findings that depend on two sources that disagree. For example, a Raft that hides its no-ops has two kinds of index. */
 import { canonical } from "../../engine/trace/canonical";
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { Finding } from "./findings";
@@ -9,7 +9,7 @@ import type { World } from "./world";
 export const OWN_INDICES =
   "The log and the service give a command different indices, so the tester can't look for mistakes in the log.";
 
-/** The rules that can be checked without comparing an index of the service with one of the log. */
+/** The rules that can be checked without comparing an index seen by the service with an index in the log. */
 const WITHOUT_INDICES: readonly RuleName[] = [
   "one-current-term",
   "one-vote-a-term",
@@ -29,7 +29,7 @@ const WITHOUT_INDICES: readonly RuleName[] = [
   "applied-once-in-order",
 ];
 
-/** Returns the findings that hold. The readers rely on `getState` and `start`, so a wrong answer of either misleads them too. */
+/** Returns the findings that can be trusted. The readers rely on `getState` and `start`, so a bug in either one misleads them. */
 export function comparable(found: readonly Finding[], isRenumbered: boolean): Finding[] {
   const ofTerms = found.filter(({ rule }) => rule === "one-current-term");
   if (ofTerms.length > 0) return ofTerms;
@@ -37,7 +37,9 @@ export function comparable(found: readonly Finding[], isRenumbered: boolean): Fi
   return found.filter(({ rule }) => !isOff || WITHOUT_INDICES.includes(rule));
 }
 
-/** Whether a log has an entry that is never passed up, and a command that always stands later in a log than the service is told. */
+/**
+ * Whether the log has an entry that is never applied, and a command whose log index is always above the index the service sees.
+ */
 export function hasOwnIndices(world: World): boolean {
   const told = toldIndices(world);
   const earliest = new Map<string, number>();
@@ -52,7 +54,7 @@ export function hasOwnIndices(world: World): boolean {
   );
 }
 
-/** Returns the indices that the service was told for each command that was started or applied. */
+/** Returns the indices that the service saw for each command that was started or applied. */
 function toldIndices({ events }: World): Map<string, Set<number>> {
   const told = new Map<string, Set<number>>();
   const asked = new Map<NodeId, Set<number>>();
@@ -70,7 +72,9 @@ function toldIndices({ events }: World): Map<string, Set<number>> {
 
 type Stretch = [before: number, entries: readonly SeenEntry[]];
 
-/** Returns the entries that were sent, or else those that each server saved last, with the index before the first. */
+/**
+ * Returns the entries that were sent or, if none were, each server's last saved log. Each list has the index before its start.
+ */
 function logsIn(world: World): Stretch[] {
   const sent: Stretch[] = [];
   const saves = new Map<NodeId, EventOf<"save">>();

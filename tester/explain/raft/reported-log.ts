@@ -1,53 +1,55 @@
-/** A server's log by what the server itself has said of it: for programs whose disks don't show it. */
+/** Reconstructs a server's log from its own messages, for programs whose saved state doesn't show the log. */
 import type { LogEnd, AppendRequest } from "./message";
 
 /**
- * The terms of a log's entries, as the server has sent or confirmed them since its first start. What `start` returns is no
- * witness of them. The log is unknown after anything that can't be read, and after two messages that disagree.
+ * The terms of the entries that a server has sent or confirmed since its first boot. The result of `start` isn't trusted for
+ * this. The log becomes unknown after an unreadable message, or after two messages that disagree.
  */
 export class ToldLog {
   private readonly terms: number[] = [];
   private isKnown = true;
-  /** The log may reach this far, with commands that the server hasn't sent yet, or entries that a conflict should have removed. */
+  /** An upper bound on the log's length. It allows for unsent commands, and for entries that a conflict should have removed. */
   private mayReach = 0;
-  /** The event with which the server last sent or confirmed a new entry. */
+  /** The event in which the server last sent or confirmed a new entry. */
   witness: number | undefined;
-  /** From this index on, a refusal may have removed entries that conflict with the leader's: a right program may do that. */
+  /** Entries from this index on may be gone: a correct follower may remove conflicting entries when it rejects a request. */
   private doubtFrom = Infinity;
-  /** It has taken messages that had no conflict and ended before the log did: nothing may go because of them. */
+  /** Set if the server accepted a conflict-free message that ended before its log did. Such a message must not remove entries. */
   short: { end: number } | undefined;
 
-  /** From now on nobody knows what it holds. */
+  /** Marks the log as unknown from now on. */
   forget(): void {
     this.isKnown = false;
   }
 
-  /** `undefined` for a log that isn't known there, or ends before. */
+  /** Returns the term at an index, or undefined if the entry is unknown or the log is shorter. */
   toldTermOf(index: number): number | undefined {
     if (!this.isKnown || index >= this.doubtFrom) return undefined;
     return index === 0 ? 0 : this.terms[index - 1];
   }
 
-  /** Where it ends at least: `undefined` for a log that isn't known. A wrong program may have cut it after a short message. */
+  /**
+   * A lower bound on the log's end, or undefined if the log is unknown. A buggy program may truncate it after a short message.
+   */
   get end(): LogEnd | undefined {
     const index = Math.min(this.terms.length, this.short?.end ?? Infinity, this.doubtFrom - 1);
     const term = this.toldTermOf(index);
     return term === undefined ? undefined : { index, term };
   }
 
-  /** Whether it ends there, and not later. */
+  /** Whether the log is known to end exactly at `end`. */
   get isWhole(): boolean {
     return (
       this.isKnown && this.doubtFrom === Infinity && this.short === undefined && this.mayReach <= this.terms.length
     );
   }
 
-  /** A leader has taken a command. */
+  /** Records that the server accepted a command as leader. */
   start(): void {
     this.mayReach = Math.max(this.mayReach, this.terms.length) + 1;
   }
 
-  /** A leader sends entries of its own log. */
+  /** Records that the server sent entries from its log as leader. */
   send({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, n: number): void {
     const differs = entries.some(({ term }, i) => (this.terms[prev + i] ?? term) !== term);
     if (this.toldTermOf(prev) !== prevLogTerm || this.doubtFrom < Infinity || differs) return this.forget();
@@ -55,14 +57,14 @@ export class ToldLog {
     entries.forEach(({ term }, i) => (this.terms[prev + i] = term));
   }
 
-  /** A follower has refused these entries in their leader's term. */
+  /** Records that the server rejected an AppendEntries from a current leader. */
   refuse({ prevLogIndex: prev, prevLogTerm }: AppendRequest): void {
     const own = this.toldTermOf(prev);
     if (own === prevLogTerm) this.forget();
     else if (own !== undefined) this.doubtFrom = prev;
   }
 
-  /** A follower has confirmed these entries (Figure 2, AppendEntries 2 to 4). */
+  /** Records that the server confirmed these entries (Figure 2, AppendEntries 2 to 4). */
   take({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, n: number): void {
     if (this.toldTermOf(prev) !== prevLogTerm) return this.forget();
     const end = prev + entries.length;

@@ -1,6 +1,5 @@
 /**
- * The rules that a program can break, each a rule of Figure 2 or of the sections beside it, by the name under which
- * a diagnosis names it.
+ * The Raft rules that a program can break, keyed by the names that the diagnosis uses. They come from Figure 2 and its sections.
  */
 import { rule, type Rule } from "../diagnosis";
 

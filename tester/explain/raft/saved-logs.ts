@@ -1,4 +1,4 @@
-/** Reads servers' logs from their disks, for a picture of a program whose own fields don't show them. */
+/** Reads servers' logs from their saved state, for drawing a program whose fields don't show its log. */
 import { brief } from "../../engine/trace/brief";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { groupsIn, GroupView } from "../../engine/trace/groups";
@@ -10,7 +10,7 @@ import { World } from "./world";
 
 const COMMAND_MAX = 120;
 
-/** Returns the states, with a field `savedLog` at each save that changes a log, if the picture needs that. */
+/** Returns the states. If the picture needs it, adds a `savedLog` field at each save that changes a log. */
 export function withSavedLogs(events: readonly TraceEvent[], states: readonly Inspected[]): readonly Inspected[] {
   const has = (name: string): boolean => states.some(({ fields }) => fields.includes(`"${name}":`));
   const hasSnapshots = events.some(({ kind }) => kind === "snapshot" || kind === "applySnapshot");
@@ -18,7 +18,7 @@ export function withSavedLogs(events: readonly TraceEvent[], states: readonly In
   try {
     return [...states, ...logsOfGroups(events)].sort((a, b) => a.n - b.n);
   } catch {
-    // The reader of saves guesses. If it gives up, the picture still has the messages.
+    // Reading saved state is heuristic. If it fails, the picture can still infer logs from the messages.
     return states;
   }
 }

@@ -1,19 +1,19 @@
 import type { NodeId } from "../../engine/trace/event";
 import type { LogEnd, SeenEntry } from "./message";
 
-/** A saved state as Figure 2 has it (reading/saves.ts). */
+/** A server's persistent state in the form of Figure 2. reading/saves.ts parses it. */
 export interface Saved {
   term: number;
-  /** `null` for no vote; `undefined` where that can't be read. */
+  /** Null if the server hasn't voted. Undefined if the vote can't be read. */
   votedFor: NodeId | null | undefined;
   /** The entries after `base`. */
   entries: SeenEntry[];
-  /** Index and term of the last entry that the snapshot covers; 0 for none. */
+  /** The index and term of the last entry that the snapshot covers, or 0 if there is no snapshot. */
   base: number;
   baseTerm: number;
 }
 
-/** Nothing saved: what a server begins with. */
+/** The state of a server that has never saved anything. */
 export const NOTHING: Saved = { term: 0, votedFor: null, entries: [], base: 0, baseTerm: 0 };
 
 export function lastIndex({ base, entries }: Saved): number {
@@ -25,7 +25,7 @@ export function savedEntry({ base, entries }: Saved, index: number): SeenEntry |
   return entries[index - base - 1];
 }
 
-/** The term of an entry; `undefined` where the log hasn't got it, or the snapshot covers it. */
+/** Returns the term at an index, or undefined if the index is before `base` or past the end of the log. */
 export function termOfEntry({ base, baseTerm, entries }: Saved, index: number): number | undefined {
   return index === base ? baseTerm : entries[index - base - 1]?.term;
 }

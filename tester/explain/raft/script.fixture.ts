@@ -5,15 +5,15 @@ import type { Broken } from "../diagnosis";
 import { brokenRules, diagnose } from "./diagnose";
 import { TraceBuilder, type Terms } from "./trace-builder.fixture";
 
-/** The named groups of lines that a file has defined so far. */
+/** The named blocks of lines that a script file has defined so far. */
 export type Definitions = Map<string, readonly string[]>;
 
-/** A line: `verb word… key=value…`. */
+/** One parsed statement: `verb word… key=value…`. */
 class Statement {
   readonly verb: string;
   readonly words: string[] = [];
   readonly texts = new Map<string, string>();
-  /** The keys that nobody has asked for yet. */
+  /** The keys that haven't been read yet. */
   readonly unread = new Set<string>();
 
   constructor(readonly line: string) {
@@ -27,7 +27,7 @@ class Statement {
     }
   }
 
-  /** The servers among its words: `S1->S0` gives 1 and 0. */
+  /** The servers that the statement names: `S1->S0` gives 1 and 0. */
   get servers(): NodeId[] {
     return this.words.flatMap((word) => (/^S\d+(->S\d+)?$/.test(word) ? word.match(/\d+/g)!.map(Number) : []));
   }
@@ -43,20 +43,20 @@ class Statement {
     return Number(this.text(key, otherwise));
   }
 
-  /** An index and a term: `prev=3/2`. */
+  /** Parses an index and a term: `prev=3/2`. */
   position(key: string): [index: number, term: number] {
     const [index, term] = this.text(key, "0/0").split("/").map(Number);
     return [index, term];
   }
 
-  /** The terms of entries, each with an optional command: `log=1,1,2:other`. */
+  /** Parses a list of entry terms, each with an optional command: `log=1,1,2:other`. */
   log(key: string): Terms {
     return [...this.text(key, "").matchAll(/(\d+)(?::(\{.*?\}|[^,]+))?/g)].map(([, term, command]) =>
       command === undefined ? Number(term) : { term: Number(term), command: valueOf(command) },
     );
   }
 
-  /** All the values that haven't been read, as the fields of a message or an event. */
+  /** Returns all values that haven't been read yet, as the fields of a message or an event. */
   fields(): Record<string, unknown> {
     return Object.fromEntries([...this.unread].map((key) => [key, valueOf(this.text(key))]));
   }
@@ -66,10 +66,10 @@ function valueOf(text: string): unknown {
   return text === "null" ? null : (parseJson(text) ?? text);
 }
 
-/** Builds one trace from statements, and answers the question in the last one. */
+/** Builds a trace from statements, and collects the output of `rules` and `diagnose`. */
 class Player {
   private trace = new TraceBuilder();
-  /** Calls by the name from `as=`. The newest has the empty name, too. */
+  /** Call numbers by the name given with `as=`. The newest call is also stored under the empty name. */
   private readonly calls = new Map<string, number>();
   readonly output: string[] = [];
 
@@ -150,7 +150,7 @@ class Player {
     this.output.push(...shown.map(({ rule, what, isHint }) => `${isHint ? "perhaps " : ""}${rule}: ${what}`));
   }
 
-  /** The law is broken by a new event, or with `here` by the last one. */
+  /** Diagnoses a violation at a new event or, with `here`, at the last event. */
   private diagnose(s: Statement): void {
     const [law, isHere] = [s.words[0], s.words.includes("here")];
     const violation = isHere ? this.trace.violationAtLast(law, s.servers) : this.trace.violation(law, s.servers);
@@ -167,7 +167,7 @@ class Player {
   }
 }
 
-/** Plays a case once for each of its variants, and returns the text that belongs below its dashes. */
+/** Plays a case once for each of its variants, and returns the output to compare with the text below its dashes. */
 export function outputOf(lines: readonly string[], definitions: Definitions): string {
   const isHead = (line: string): boolean => line.startsWith("variants ");
   const labels = lines.find(isHead)?.slice("variants ".length).split(" | ") ?? [""];

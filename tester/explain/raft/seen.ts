@@ -1,36 +1,36 @@
-/** What the trace has shown so far of each server and of each call. */
+/** The state of each server and each RPC, as far as the trace has revealed it. */
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { LogEnd, RaftReply, RaftRequest } from "./message";
 import { logEnd, type Saved } from "./saved-state";
 import type { ToldLog } from "./reported-log";
 import type { Trigger, Turn } from "../../engine/trace/turns";
 
-/** What a server was at one instant. */
+/** A server's term, role and saved state at one point in time. */
 export interface Standing {
-  /** As getState showed it. */
+  /** The term that getState reported. */
   term: number;
   isLeader: boolean;
-  /** What lies on its disk; `undefined` where that can't be read. */
+  /** The saved state, or undefined if it can't be read. */
   disk: Saved | undefined;
 }
 
-/** A call, and what became of it. */
+/** An RPC and its outcome. */
 export interface SeenCall {
   send: EventOf<"send">;
   request: RaftRequest | undefined;
-  /** It is a pre-vote or a similar question, in a term that its sender hasn't entered. */
+  /** Whether it is a pre-vote or a similar query, for a term that the sender hasn't entered. */
   isProbe: boolean;
-  /** Whether its sender led. Then it counts as a heartbeat, whatever it says. */
+  /** Whether the sender was leader. If so, the request counts as a heartbeat regardless of its content. */
   isByLeader: boolean;
-  /** The sender's life that sent it. */
+  /** The sender's incarnation when it sent the request. */
   incarnation: number;
   answer?: EventOf<"answer">;
-  /** The reply. It is empty if copies of the request got different answers. */
+  /** The parsed reply. It is empty if duplicates of the request got different replies. */
   reply?: RaftReply;
   isSettled?: true;
-  /** Whether its answer reached its sender. */
+  /** Whether the reply reached the sender. */
   isReturned?: true;
-  /** How the request reached its handler. */
+  /** Set once the request has reached its handler. */
   delivery?: Delivery;
 }
 
@@ -39,54 +39,54 @@ export interface Delivery {
   incarnation: number;
   before: Standing;
   isMerged: boolean;
-  /** Whether the server's disk showed its log then. */
+  /** Whether the server's saved log matched its log in memory at that time. */
   isSettled: boolean;
-  /** How many requests the server had been handed in this life, this one included. */
+  /** The number of requests that the server had received in this incarnation, including this one. */
   number: number;
 }
 
-/** One server or clerk, as the trace has shown it so far. */
+/** The state of one server or clerk, as far as the trace has revealed it. */
 export interface Seen extends Standing {
   id: NodeId;
   incarnation: number;
   /** The number of its last boot event. */
   bootAt: number;
   isUp: boolean;
-  /** The disk at the last boot, and whether anything was saved since. */
+  /** The saved state at the last boot, and whether anything was saved since. */
   booted: Saved | undefined;
   hasSaved: boolean;
-  /** Highest index applied in this life. */
+  /** The highest index applied in this incarnation. */
   applied: number;
-  /** Requests that it was handed in this life. */
+  /** The number of requests received in this incarnation. */
   heard: number;
-  /** Unanswered calls that may have changed its log in memory. */
+  /** The requests that it hasn't replied to, and that may have changed its log in memory. */
   pending: Set<number>;
-  /** The last command that it has taken and that no save has shown, and how often it has saved since. */
+  /** The last command that it accepted but that no save has shown yet, and the number of saves since. */
   taken: { index: number; saves: number } | undefined;
-  /** The lowest index after which an AppendEntries of this life may have cut its log. */
+  /** The lowest index after which an AppendEntries may have truncated its log in this incarnation. */
   cutAfter: number;
-  /** Last save, and the snapshot on disk. */
+  /** The last save, and the snapshot on disk. */
   save?: EventOf<"save">;
   snapshot?: string;
-  /** No server saves anything in this run, as in many programs before lab 2C. The logs are unknown then. */
+  /** Whether no server saves anything in this run, as in many programs before Lab 2C. The disks then don't show the logs. */
   savesNothing: boolean;
-  /** The tester has called `kill`. */
+  /** Whether the tester has called `kill`. */
   isKilled: boolean;
-  /** It was sent something in this life that can't be read, or not whole: what it knows of commits is unknown. */
+  /** Whether it received a message in this incarnation that can't be fully read. If so, its commit index is unknown. */
   hasUnread: boolean;
-  /** The last term in which it led and was sent such a message, which may have acknowledged something. */
+  /** The last term in which it received an unreadable message as leader. That message may have been an acknowledgment. */
   unreadReign: number;
-  /** The last term in which it didn't lead and was sent such a message, which may have been a vote. */
+  /** The last term in which it received an unreadable message while not leader. That message may have been a vote. */
   unreadCandidacy: number;
   /** Its log, as its own messages report it. */
   told: ToldLog;
-  /** Terms in which it stood for election in this life. */
+  /** The terms in which it was a candidate in this incarnation. */
   stood: Set<number>;
-  /** Terms that it has led in this life. */
+  /** The terms in which it was leader in this incarnation. */
   led: Set<number>;
 }
 
-/** Whether a server's disk shows its log: no command and no call except `but` may be in its memory only. */
+/** Whether a server's saved log matches its log in memory: no command or request, except call `but`, may still be unsaved. */
 export function isSettled({ pending, taken, savesNothing }: Seen, but?: number): boolean {
   return (
     !savesNothing &&
@@ -95,30 +95,30 @@ export function isSettled({ pending, taken, savesNothing }: Seen, but?: number):
   );
 }
 
-/** Returns how far a server's log reaches at least, by its own saves or else by its own messages. */
+/** Returns a lower bound on the end of a server's log, from its saved state or else from its own messages. */
 export function ownEnd(server: Seen): (LogEnd & { how: "saved" | "sent or confirmed" }) | undefined {
   const { disk, savesNothing, told } = server;
   if (disk === undefined || savesNothing) return told.end && { ...told.end, how: "sent or confirmed" };
   return isSettled(server) ? { ...logEnd(disk), how: "saved" } : undefined;
 }
 
-/** Returns the highest index that the service has. After a restart, it has what the snapshot covers. */
+/** Returns the highest index that the service has received. After a restart, that includes what the snapshot covers. */
 export function appliedBy({ applied, booted }: Seen): number {
   return Math.max(applied, booted?.base ?? 0);
 }
 
-/** Returns the term of the request or the reply that began a turn. */
+/** Returns the term of the request or reply that started a turn. */
 export function termOfTrigger({ kind }: Trigger, call: SeenCall | undefined): number | undefined {
   if (kind === "deliver") return call?.request?.term;
   return kind === "return" ? call?.reply?.term : undefined;
 }
 
-/** Whether an answer was given in the turn in which its request came. */
+/** Whether a reply was sent in the same turn in which its request arrived. */
 export function isOfTurn({ trigger, waited }: Turn, { call }: EventOf<"answer">): boolean {
   return [trigger, ...waited].some((each) => each.kind === "deliver" && each.call === call);
 }
 
-/** Whether the server answers a call before it gets another request. Then it decided by the log on its disk. */
+/** Whether the server replies before it receives another request. If so, it based the reply on the log that is on its disk. */
 export function isAnsweredAlone({ delivery }: SeenCall, { heard, incarnation }: Seen): boolean {
   return delivery !== undefined && delivery.incarnation === incarnation && delivery.number === heard;
 }

@@ -1,6 +1,6 @@
 /**
- * What each server remembers at each event: read from its own fields where they were told, else inferred from what it
- * sends, saves and applies, else unknown.
+ * Tracks each Raft server's state at each event. A value comes from the server's inspected fields if possible. Otherwise it is
+ * inferred from what the server sends, saves and applies, or left unknown.
  */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
@@ -9,38 +9,38 @@ import { Servers } from "../server-tracker";
 import { paperFieldsOf, withPaperNames } from "./paper-names";
 import type { Fields } from "./reading/json";
 
-/** A server of Raft: Figure 2. */
+/** A Raft server's state, as in Figure 2. */
 export interface RaftState extends ServerState {
-  /** `null`: it hasn't voted in this term. */
+  /** Null if the server hasn't voted in this term. */
   votedFor: Known<NodeId | null>;
-  /** As JSON; of a leader. */
+  /** A leader's nextIndex and matchIndex, as JSON. */
   nextIndex: Known<JsonText>;
   matchIndex: Known<JsonText>;
 }
 
 const BLANK: RaftState = { ...BLANK_STATE, votedFor: {}, nextIndex: {}, matchIndex: {} };
 
-/** Names of a field under which programs keep the last index that a snapshot covers. */
+/** Common field names for the last index that a snapshot covers. */
 export const SNAPSHOT_INDEX = ["lastIncludedIndex", "snapshotIndex"] as const;
 
-/** How a log on a disk has changed: after index `base`, so many entries stay, and these follow them. */
+/** A change to a saved log: the first `kept` entries after index `base` stay, and the entries in `later` follow them. */
 export interface SavedLog {
   base: number;
   kept: number;
   later: Entry[];
 }
 
-/** What is remembered of a server beside its state. */
+/** Bookkeeping for one server, in addition to its displayed state. */
 interface Aside {
-  /** Its Raft's fields as they were told last, in this incarnation. */
+  /** The latest inspected fields of its Raft object in this incarnation. */
   fields: Fields;
   entries: Entry[];
-  /** The log begins with an entry that stands for nothing, as index 0 does. */
+  /** Whether the log starts with a dummy entry, such as one for index 0. */
   hasDummy: boolean | undefined;
-  /** Whom it voted for, and in which term, as far as messages show. */
+  /** The server's last vote, as far as its messages show. */
   vote?: { term: number; candidate: NodeId };
   hasSnapshot: boolean;
-  /** The log on its disk, where saved-logs.ts has read it. That says more than messages do. */
+  /** The saved log, if saved-logs.ts has read it. It is more reliable than a log inferred from messages. */
   savedLog?: Log | undefined;
 }
 
@@ -66,10 +66,10 @@ function entryOf(told: unknown): Entry {
   return { term: integer(term), command: JSON.stringify(command ?? rest), index: integer(index) };
 }
 
-/** Goes through a run of Raft, event by event. */
+/** Replays a Raft run event by event. */
 class RaftServers extends Servers<RaftState> {
   private readonly asides: Aside[];
-  /** The servers' requests by call: what answers are read with. */
+  /** The servers' requests by call number, which we need to interpret the replies. */
   private readonly requests = new Map<number, { method: string; args: JsonText }>();
   constructor(servers: number) {
     super(servers, BLANK);
@@ -107,7 +107,7 @@ class RaftServers extends Servers<RaftState> {
     const { isCut, votedFor, log } = this.states[id];
     this.asides[id] = { ...newAside(), hasSnapshot, hasDummy, savedLog };
     const isFirst = incarnation === 1;
-    // What it saved it may have read again; what it kept in memory is gone.
+    // The server may have restored what it saved, but its volatile state is gone.
     this.states[id] = {
       ...BLANK,
       isUp: true,
@@ -168,7 +168,7 @@ class RaftServers extends Servers<RaftState> {
     if (said.success === true) this.accepted(id, paperFieldsOf(request.args));
   }
 
-  /** A follower took these entries in (Figure 2, AppendEntries 3 to 5). */
+  /** Records that a follower accepted these entries (Figure 2, AppendEntries 3 to 5). */
   private accepted(id: NodeId, { prevLogIndex, entries, leaderCommit }: Fields): void {
     const previous = integer(prevLogIndex);
     if (previous === undefined || !Array.isArray(entries)) return;
@@ -184,7 +184,7 @@ class RaftServers extends Servers<RaftState> {
     if (isLeader) this.holds(id, index, [{ term, command: "" }]);
   }
 
-  /** Its log has these entries from an index on. What lies between them and the known ones is unknown. */
+  /** Records that the log has these entries starting at `from`. If that leaves a gap, the earlier entries are forgotten. */
   private holds(id: NodeId, from: number, entries: readonly Entry[]): void {
     const { value: log, isInferred } = this.states[id].log;
     if (!isInferred || log === undefined || this.asides[id].savedLog !== undefined) return;
@@ -192,7 +192,7 @@ class RaftServers extends Servers<RaftState> {
     else if (entries.length > 0) this.change(id, { log: inferred(overwritten(log, from, entries)) });
   }
 
-  /** The commit index is at least this. */
+  /** Records that the commit index is at least `index`. */
   private commits(id: NodeId, index: number | undefined): void {
     if (index === undefined || "commitIndex" in this.asides[id].fields) return;
     const { commitIndex } = this.states[id];
@@ -204,7 +204,7 @@ class RaftServers extends Servers<RaftState> {
     this.commits(id, index);
   }
 
-  /** What was saved shows vote and log, where it is an object with fields of these names. */
+  /** Infers the vote and the log from a saved state, if it is an object with `votedFor` and `log` fields. */
   private save(id: NodeId, state: string): void {
     const { fields } = this.asides[id];
     if ("votedFor" in fields && "log" in fields) return;
@@ -215,7 +215,6 @@ class RaftServers extends Servers<RaftState> {
     this.change(id, { log: log === undefined ? {} : inferred(log) });
   }
 
-  /** Its own fields. */
   protected override tell(id: NodeId, told: Fields): void {
     Object.assign(this.asides[id].fields, told);
     const change: { -readonly [K in keyof RaftState]?: RaftState[K] } = { log: this.toldLog(id, told) };
@@ -234,7 +233,7 @@ class RaftServers extends Servers<RaftState> {
     this.change(id, change);
   }
 
-  /** Its log by its own fields, or else by its disk. */
+  /** Returns the log from the server's own fields, or else from its disk. */
   private toldLog(id: NodeId, told: Fields): Known<Log> {
     const aside = this.asides[id];
     let { log: own } = this.states[id];
@@ -254,7 +253,7 @@ class RaftServers extends Servers<RaftState> {
     return isOwnUnknown && aside.savedLog !== undefined ? inferred(aside.savedLog) : own;
   }
 
-  /** `undefined` where nobody knows which index its first entry has. */
+  /** Builds a log from entries. Returns undefined if the index of the first entry is unknown. */
   private logOf(id: NodeId, fields: Fields, entries: readonly Entry[]): Log | undefined {
     const aside = this.asides[id];
     const { value: before } = this.states[id].log;
@@ -277,7 +276,7 @@ function newAside(): Aside {
   return { fields: {}, entries: [], hasDummy: undefined, hasSnapshot: false };
 }
 
-/** A log of these entries. Where they go on from those of the log before, both share them. */
+/** Returns a log with these entries. If they extend `before`, the two logs share one array. */
 function grown(before: Log | undefined, first: number, entries: readonly Entry[]): Log {
   const { length } = entries;
   if (before?.first !== first || before.length > length || before.entries.length !== before.length) {
@@ -291,7 +290,7 @@ function grown(before: Log | undefined, first: number, entries: readonly Entry[]
   return { first, length, entries: before.entries };
 }
 
-/** The log with these entries from an index on: what conflicts goes, and all that follows it. */
+/** Returns the log with `later` written starting at index `from`. A conflict removes the old entries that follow. */
 function overwritten(log: Log, from: number, later: readonly Entry[]): Log {
   const entries = log.entries.slice(0, log.length);
   const before = entries.slice(0, Math.max(0, from - log.first));

@@ -1,17 +1,17 @@
-/** Adds to a finding the earlier turns of its server that prepared the accused one. A student sees their lines too. */
+/** Adds to a finding the server's earlier turn that set up the mistake, so that the student also sees that turn's lines. */
 import type { TraceEvent } from "../../engine/trace/event";
 import { isTurn, type Turn } from "../../engine/trace/turns";
 import type { Finding } from "./findings";
 import type { RuleName } from "./rule";
 import type { World } from "./world";
 
-/** A timer that should have been cleared breaks these rules. */
+/** The rules that a timer can break if it should have been cleared. */
 const OF_TIMERS: readonly RuleName[] = ["leader-leads-on", "silent-when-killed"];
 
-/** A log that a snapshot has left in disorder breaks these rules. */
+/** The rules that can break when a snapshot leaves the log at the wrong offset. */
 const OF_POSITIONS: readonly RuleName[] = ["append-tells-the-own-log", "one-entry-a-command", "applied-once-in-order"];
 
-/** A snapshot counts as recent if the server has saved at most so often since. */
+/** A snapshot counts as recent if the server has saved at most this many times since. */
 const SAVES_SINCE_MAX = 2;
 
 export function withSuspectTurns(finding: Finding, world: World): Finding {
@@ -22,7 +22,7 @@ export function withSuspectTurns(finding: Finding, world: World): Finding {
   return earlier === undefined ? finding : { ...finding, ranAt: [ranAt[0], earlier.n, ...ranAt.slice(1)] };
 }
 
-/** Returns the event that set the timer which began the last turn. */
+/** Returns the event that set the timer that started the last turn. */
 function timerSetIn(turns: readonly Turn[]): TraceEvent | undefined {
   const trigger = turns.at(-1)?.trigger;
   const isIt = (each: TraceEvent): boolean =>

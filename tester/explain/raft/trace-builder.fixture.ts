@@ -1,13 +1,13 @@
-/** For tests: traces made by hand, in the words of the paper. Each line of theirs is 1 ms later than the one before. */
+/** Builds traces by hand for tests, using the paper's terms. Each event happens 1 ms after the previous one. */
 import type { Violation } from "../../laws/violation";
 import type { Happening, NodeId, TraceEvent } from "../../engine/trace/event";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
 
-/** A log as terms: command `n` stands at index `n`, or what is given. */
+/** A log given as a list of terms. Unless an entry specifies a command, its command is its index. */
 export type Terms = readonly (number | { term: number; command: unknown })[];
 
-/** What is saved, apart from the term. */
+/** The saved state, apart from the term. */
 interface SavedFields {
   votedFor?: NodeId | null;
   log?: Terms;
@@ -38,7 +38,7 @@ export class TraceBuilder {
     return this.trace.record(this.trace.events.length * 1_000, happening);
   }
 
-  /** Its election timer fires: what it does next is done on that. */
+  /** Fires the server's election timer, which starts a new turn. */
   fire(server: NodeId): void {
     this.record({ kind: "fire", server, timer: 1 });
   }
@@ -71,7 +71,7 @@ export class TraceBuilder {
     this.record({ kind: "apply", server, index, command: JSON.stringify(command) });
   }
 
-  /** `from` asks `to` for its vote, and `to` is handed that. @returns the call, to be answered */
+  /** Sends and delivers a RequestVote. Returns the call number, for use with `answer`. */
   requestVote(from: NodeId, to: NodeId, term: number, lastLogIndex = 0, lastLogTerm = 0): number {
     return this.call(from, to, "Raft.requestVote", { term, candidateId: from, lastLogIndex, lastLogTerm });
   }
@@ -95,7 +95,7 @@ export class TraceBuilder {
     return this.call(from, to, "Raft.installSnapshot", args);
   }
 
-  /** Sends a request, which is handed to its receiver at once. */
+  /** Sends a request and delivers it immediately. */
   call(from: NodeId, to: NodeId, method: string, args: object): number {
     const call = this.send(from, to, method, args);
     this.deliver(call);
@@ -119,19 +119,19 @@ export class TraceBuilder {
     this.record({ kind: "answer", server: to, to: from, call, reply: JSON.stringify(reply) });
   }
 
-  /** The reply reaches whoever asked. */
+  /** Delivers the reply to the sender of the request. */
   return(call: number): void {
     const { from, to } = this.ends.get(call)!;
     this.record({ kind: "return", server: from, from: to, call });
   }
 
-  /** The run fails here, by a law. */
+  /** Adds a final event, and returns a violation of `law` at that event. */
   violation(law: string, servers: NodeId[] = []): Violation {
     this.record({ kind: "step", text: "the end" });
     return this.violationAtLast(law, servers);
   }
 
-  /** The last event has broken a law. */
+  /** Returns a violation of `law` at the last event. */
   violationAtLast(law: string, servers: NodeId[]): Violation {
     const { n, atUs } = this.events.at(-1)!;
     const words = { title: "", source: "", what: "it went wrong", expected: "", got: "", often: "" };

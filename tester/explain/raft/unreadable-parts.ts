@@ -1,6 +1,6 @@
 import type { World } from "./world";
 
-/** What the submission's own shapes keep from view, a sentence each. */
+/** Returns a sentence for each part of the submission's messages or saved state that the tester can't read. */
 export function hiddenIn(world: World): string[] {
   const sentences: string[] = [];
   const calls = [...world.calls.values()].filter(({ send }) => send.server < world.servers);

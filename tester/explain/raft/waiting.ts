@@ -8,8 +8,8 @@ import { appliedBy, type Seen } from "./seen";
 import type { World } from "./world";
 
 /**
- * What each server was waiting for at the end of a run in which progress was owed, and since when. What stands after the
- * semicolon was so at the end, and not since then.
+ * Describes what each server was waiting for at the end of a stalled run, and since when. The time applies only to the text
+ * before the first semicolon. The rest describes the end of the run.
  */
 export function waitingAt(world: World, violation: Violation): Waiting[] {
   if (
@@ -22,7 +22,7 @@ export function waitingAt(world: World, violation: Violation): Waiting[] {
   return [...servers.map((server) => waitingOf(server, world)), ...clerksIn(world)];
 }
 
-/** Clerks whose operation isn't answered, and what they were told last. */
+/** Describes the clerks with an unfinished operation, and the last reply that each received. */
 function clerksIn(world: World): Waiting[] {
   const open = new Map<number, EventOf<"invoke">>();
   for (const event of world.events) {
@@ -79,7 +79,7 @@ function lastAppend(world: World, id: NodeId): { atUs: number; from: NodeId } | 
   return last;
 }
 
-/** Its last election in this life: whoever restarts is a follower. */
+/** Returns the server's last election in this incarnation. Earlier ones don't count, because a server restarts as a follower. */
 function lastVote(world: World, { id, incarnation }: Seen): { atUs: number; term: number } | undefined {
   let last: { atUs: number; term: number } | undefined;
   for (const { request, send, isProbe, incarnation: life } of world.calls.values()) {
@@ -89,7 +89,7 @@ function lastVote(world: World, { id, incarnation }: Seen): { atUs: number; term
   return last;
 }
 
-/** Who hasn't answered the last message that a leader has sent it. */
+/** Lists the peers that haven't replied to the leader's last request. */
 function unanswered({ id, incarnation }: Seen, world: World): string {
   const open = new Map<NodeId, boolean>();
   for (const { send, isSettled, incarnation: life } of world.calls.values()) {

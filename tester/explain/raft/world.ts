@@ -1,4 +1,4 @@
-/** Replays a trace turn by turn, keeps what it shows of servers and calls, and shows each turn to the detectors. */
+/** Replays a trace turn by turn, tracks the state of servers and RPCs, and passes each turn to the detectors. */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Majority } from "../../engine/trace/majority";
 import { endOf, mayCarryMore, type RaftReply, type RaftRequest } from "./message";
@@ -13,38 +13,38 @@ import { majorityIn } from "../../protocols/protocols";
 export interface Scene {
   world: World;
   turn: Turn;
-  /** The server, up to the effect that is looked at. */
+  /** The server's state just before the effect being examined. */
   now: Seen;
   before: Standing;
-  /** The call that began the turn with a `deliver`, a `return` or a `noreply`. */
+  /** The RPC that started the turn, if the trigger is a `deliver`, a `return` or a `noreply`. */
   call: SeenCall | undefined;
 }
 
-/** Is shown a run, turn by turn. */
+/** Receives a run turn by turn. */
 export interface Observer {
   begin?(scene: Scene): void;
-  /** Before the effect counts in `scene.now`. */
+  /** Called before the effect is applied to `scene.now`. */
   effect?(effect: TraceEvent, scene: Scene): void;
-  /** Every effect of the turn counts in `scene.now`. */
+  /** Called after all of the turn's effects have been applied to `scene.now`. */
   end?(scene: Scene): void;
-  /** The trace has ended. */
+  /** Called at the end of the trace. */
   close?(world: World): void;
 }
 
-/** The run as its trace shows it, turn by turn. */
+/** The state of a run, reconstructed turn by turn from its trace. */
 export class World {
   readonly run: EventOf<"run">;
   readonly seen = new Map<NodeId, Seen>();
   readonly calls = new Map<number, SeenCall>();
   readonly items: readonly (Turn | TraceEvent)[];
-  /** Whether the replies to votes and to entries can be read. True if there are none. */
+  /** Whether the replies to RequestVote and to AppendEntries can be read. True if there are no such replies. */
   hasVotes = true;
   hasSuccesses = true;
-  /** Some entries can't be read, and so nobody knows what a success confirms. */
+  /** Whether some entries can't be read, so that we can't tell what a successful reply confirms. */
   hasGaps = false;
   /** Which of Figure 2's requests can be read in this run. */
   readonly sees = { vote: false, append: false };
-  /** How many requests could be read, and how many saves could or couldn't. */
+  /** The number of readable requests, and the numbers of readable and unreadable saves. */
   requests = 0;
   saves = { read: 0, unread: 0 };
 
@@ -53,7 +53,7 @@ export class World {
   readonly savedStates: Readings["savedStates"];
   private readonly readings: Readings;
   private readonly starts = new Map<JsonText, number>();
-  /** The newest text that was read: servers' saves are read by several detectors, one after the other. */
+  /** Caches the last parsed state, because several detectors read the same save in a row. */
   private newest: { state: string; saved: Saved | undefined } | undefined;
 
   constructor(trace: readonly TraceEvent[]) {
@@ -68,18 +68,18 @@ export class World {
     this.learnShapes();
   }
 
-  /** A saved state, where it can be read. */
+  /** Parses a saved state. Returns undefined if it can't be read. */
   read(state: string): Saved | undefined {
     if (this.newest?.state !== state) this.newest = { state, saved: this.savedStates.read(state) };
     return this.newest.saved;
   }
 
-  /** Returns a call's request, or undefined if it can't be read or isn't one of Figure 2. */
+  /** Returns a call's request, or undefined if it can't be read or isn't one of Raft's requests. */
   requestOf({ call }: Pick<EventOf<"send">, "call">): RaftRequest | undefined {
     return this.readings.messages.requestOf(call);
   }
 
-  /** Returns what an answer says. The parts that can't be read are undefined. */
+  /** Parses a reply. The parts that can't be read are undefined. */
   replyOf(answer: Pick<EventOf<"answer">, "call" | "reply">): RaftReply {
     return this.readings.replies.read(answer);
   }
@@ -89,7 +89,7 @@ export class World {
     return this.starts.get(command) ?? 0;
   }
 
-  /** Whether answers are separate messages. Then silence may be a refusal, and late answers arrive too. */
+  /** Whether replies are sent as separate messages. If so, silence may be a rejection, and late replies still arrive. */
   get isOneWay(): boolean {
     return this.readings.isOneWay;
   }
@@ -98,7 +98,9 @@ export class World {
     return this.run.servers;
   }
 
-  /** Given the indices of the other servers, returns the highest that a majority has, with the server itself; or 0. */
+  /**
+   * Given the other servers' indices, returns the highest index that a majority has, counting the server itself. Defaults to 0.
+   */
   reachedWith(others: readonly number[]): number {
     return [...others].sort((a, b) => b - a)[this.majority.size - 2] ?? 0;
   }
@@ -121,7 +123,7 @@ export class World {
     return seen;
   }
 
-  /** Shows the whole trace to the detectors, once. */
+  /** Replays the whole trace for the detectors. Call it only once. */
   show(detectors: readonly Observer[]): void {
     for (const item of this.items) {
       if (isTurn(item)) this.play(item, detectors);
@@ -133,7 +135,7 @@ export class World {
   private play(turn: Turn, all: readonly Observer[]): void {
     const now = this.server(turn.server);
     const { trigger } = turn;
-    // A killed server that acts breaks a law of the tester, not a rule of Raft.
+    // The detectors skip a killed server. If it still acts, it breaks one of the tester's laws, not a rule of Raft.
     now.isKilled ||= trigger.kind === "kill";
     const detectors = now.isKilled ? [] : all;
     if (trigger.kind === "boot") this.boot(now, trigger);
@@ -159,7 +161,7 @@ export class World {
     return call;
   }
 
-  /** Shows a trigger that waited while the server was paused. */
+  /** Processes a trigger that queued up while the server was paused. */
   private takeUp(trigger: Trigger, scene: Scene, detectors: readonly Observer[]): void {
     const call = this.callOf(trigger);
     const { now, before, turn } = scene;
@@ -186,9 +188,9 @@ export class World {
     this.noteUnknowns(call, now);
   }
 
-  /** Notes what a request may change in a server without the trace showing it. */
+  /** Records what a request may change in a server without the trace showing it. */
   private noteUnknowns({ request, send }: SeenCall, now: Seen): void {
-    // A message of the submission's own shape may do anything. It may even be an answer that travels alone.
+    // A message in the submission's own format may do anything. It may even be a reply sent as a separate message.
     const isUnknown = mayCarryMore(request) && send.server < this.servers;
     if (isUnknown) now[now.isLeader ? "unreadReign" : "unreadCandidacy"] = now.term;
     const isUnread = isUnknown && this.readings.messages.isOfLeaders(send.call);
@@ -255,14 +257,16 @@ export class World {
     now.disk = this.read(effect.state);
     now.save = effect;
     now.hasSaved = true;
-    // The first save may have been under way already.
+    // The first save may have started before the command was accepted.
     if (now.taken !== undefined && (++now.taken.saves > 1 || lastIndex(now.disk ?? NOTHING) >= now.taken.index))
       now.taken = undefined;
     this.saves[now.disk === undefined ? "unread" : "read"]++;
     if (effect.snapshot !== undefined) now.snapshot = effect.snapshot;
   }
 
-  /** A success also settles the earlier calls that it covers, because not every message needs an answer. */
+  /**
+   * Removes a request from `pending`. A success also removes the earlier requests that it covers, which may never get a reply.
+   */
   private settle(answer: EventOf<"answer">, { pending }: Seen): void {
     pending.delete(answer.call);
     const end = endOf(this.requestOf(answer));
@@ -275,7 +279,7 @@ export class World {
     }
   }
 
-  /** Updates the reported log. An answer that comes after the turn of its request proves nothing about the log. */
+  /** Updates the reported log. A reply sent in a later turn than its request proves nothing about the log. */
   private hearConfirmed(
     { request, delivery }: SeenCall,
     answer: EventOf<"answer">,
@@ -290,7 +294,7 @@ export class World {
     else told.forget();
   }
 
-  /** Forgets the reported log if entries got no answer in their turn. They may have changed the log anyway. */
+  /** Forgets the reported log if entries got no reply in their turn, because they may still have changed the log. */
   private doubtEntries({ trigger, waited }: Turn, { told }: Seen): void {
     const calls = [trigger, ...waited].map((each) => (each.kind === "deliver" ? this.calls.get(each.call) : undefined));
     const isOpen = calls.some((call) => {
@@ -312,7 +316,7 @@ export class World {
     }
   }
 
-  /** Whether votes and successes can be seen in this run. */
+  /** Determines whether votes and successful appends can be read in this run. */
   private learnShapes(): void {
     const read = { vote: { yes: 0, no: 0 }, append: { yes: 0, no: 0 } };
     for (const event of this.events) {
@@ -328,7 +332,7 @@ export class World {
   }
 }
 
-/** The part of a server that each boot begins anew. */
+/** Returns the fields of a server that are reset at each boot. */
 function newLife(disk: Saved | undefined) {
   return {
     term: disk?.term ?? 0,

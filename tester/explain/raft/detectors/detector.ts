@@ -5,8 +5,8 @@ import type { Findings } from "../findings";
 import type { Observer, Scene, World } from "../world";
 
 /**
- * Watches a run for breaches of one rule, or of a few that need the same memory. A detector overrides the hooks that it
- * needs. The `on…` hooks come before their effect counts in `scene.now`.
+ * Watches a run for violations of one rule, or of a few rules that need the same state. A detector overrides the hooks that it
+ * needs. The `on…` hooks run before their effect is applied to `scene.now`.
  */
 export abstract class Detector implements Observer {
   constructor(protected readonly findings: Findings) {}
@@ -30,12 +30,12 @@ export abstract class Detector implements Observer {
     else if (effect.kind === "applySnapshot") this.onApplySnapshot?.(effect, scene);
   }
 
-  /** S0, S1, …, C0. */
+  /** Returns a node's display name, such as S0 or C0. */
   protected name(node: NodeId): string {
     return this.findings.name(node);
   }
 
-  /** Records a broken rule. The server that broke it comes first among the servers. */
+  /** Records a broken rule. List the server that broke it first. */
   protected report(...finding: Parameters<Findings["add"]>): void {
     this.findings.add(...finding);
   }

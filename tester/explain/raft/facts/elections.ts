@@ -1,4 +1,4 @@
-/** Counts what keeps a cluster from electing a leader. */
+/** Collects facts about why a cluster fails to elect a leader. */
 import { counted } from "../../../base/text/counted";
 import { secondsOf, type TraceEvent } from "../../../engine/trace/event";
 import { isTurn } from "../../../engine/trace/turns";
@@ -9,7 +9,7 @@ import type { Seen, SeenCall } from "../seen";
 import { AGAIN, fact, LATELY, ms, type Ending } from "./ending";
 import { timersSince } from "./timers";
 
-/** This many elections at the same pace are no accident, even if a coarse ticker measures the timeouts. */
+/** This many elections with identical timing are not a coincidence, even if a coarse ticker measures the timeouts. */
 const ELECTIONS = 6;
 const TIMEOUT_MIN_US = 150_000;
 /** Timers fire up to a millisecond late. */
@@ -45,7 +45,7 @@ function nobodyAsks(end: Ending): Fact[] {
   return fact("no-candidate", `No server ever asked for a vote. ${why}`);
 }
 
-/** Returns the length of each timer that began an election. */
+/** Returns the delay of each timer that started an election. */
 function timeoutsOf(end: Ending): number[] {
   const delays = new Map(end.eventsOf("arm").map(({ server, timer, delayUs }) => [`${server} ${timer}`, delayUs]));
   const isAsking = (each: TraceEvent): boolean => each.kind === "send" && end.world.requestOf(each)?.kind === "vote";
@@ -55,7 +55,7 @@ function timeoutsOf(end: Ending): number[] {
   });
 }
 
-/** Finds election timeouts that are far too short. A short timer that seldom begins an election only checks whether one is due. */
+/** Finds election timeouts that are far too short. A short timer that rarely starts an election is just a polling timer. */
 export function shortTimeouts(end: Ending): Fact[] {
   const timeouts = timeoutsOf(end);
   const longest = timeouts.reduce((most, each) => Math.max(most, each), 0);
@@ -64,7 +64,7 @@ export function shortTimeouts(end: Ending): Fact[] {
   return fact("short-timeouts", `All ${timeouts.length} elections began when a timer of at most ${ms(longest)} fired`);
 }
 
-/** Finds elections that all begin after the same timeout. */
+/** Finds elections that all start after the same timeout. */
 function sameTimeouts(end: Ending, asked: readonly SeenCall[]): Fact[] {
   const timeouts = timeoutsOf(end);
   if (timeouts.length < ELECTIONS || new Set(timeouts).size > 1 || timeouts[0] < TIMEOUT_MIN_US)
@@ -75,7 +75,7 @@ function sameTimeouts(end: Ending, asked: readonly SeenCall[]): Fact[] {
   );
 }
 
-/** Finds servers that all stand for election at the same pace, whatever timer measures it. */
+/** Finds servers that all start elections at the same fixed interval, however they measure it. */
 function samePace(end: Ending, asked: readonly SeenCall[]): Fact[] {
   const paces = end.up.flatMap(({ id }) => {
     const own = asked.filter(({ send, isProbe }) => send.server === id && !isProbe).map(({ send }) => send.atUs);
@@ -103,7 +103,7 @@ function sameTerm(end: Ending, lately: readonly SeenCall[]): Fact[] {
   return [];
 }
 
-/** Finds requests that leave only when a call to another server has timed out. */
+/** Finds vote requests that are sent only after an RPC to another server has timed out. */
 function oneByOne(end: Ending, lately: readonly SeenCall[]): Fact[] {
   const requests = new Set<TraceEvent>(lately.map(({ send }) => send));
   const delayed = end.world.items.filter(isTurn).flatMap(({ trigger, effects }) => {
@@ -116,7 +116,7 @@ function oneByOne(end: Ending, lately: readonly SeenCall[]): Fact[] {
   return fact("one-by-one", `${text}. ${delayed.length} requests were delayed like this ${LATELY}`);
 }
 
-/** Finds a server that has had no reason to wait for a long time, and hasn't stood for election. */
+/** Finds a server whose election timeout should have expired long ago, but that hasn't started an election. */
 function silence(end: Ending, server: Seen): Fact[] {
   const { id, term, led, stood } = server;
   const reasons = end.calls.flatMap(({ send, request, delivery, isByLeader, reply }): TraceEvent[] => {
@@ -153,7 +153,7 @@ function votes(end: Ending, lately: readonly SeenCall[]): Fact[] {
   return [...fact("votes", count), ...fact("refused-vote", `${example}, although its own log wasn't ahead`)];
 }
 
-/** Whether a server refuses its vote for a term that is new to it, to a candidate whose log is up to date. */
+/** Whether a server refuses to vote for an up-to-date candidate in a term that is new to the server. */
 function isFreeVoteRefused({ world }: Ending, { request, reply, delivery }: SeenCall): boolean {
   if (request?.kind !== "vote" || reply?.yes !== false || delivery!.before.term >= request.term) return false;
   const { disk } = delivery!.before;

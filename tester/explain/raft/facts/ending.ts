@@ -1,20 +1,20 @@
-/** The end of a failed run, as the counters of facts look at it. */
+/** A view of the end of a failed run, shared by the functions that collect facts. */
 import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
 import type { Violation } from "../../../laws/violation";
 import type { Fact } from "../../diagnosis";
 import type { Seen, SeenCall } from "../seen";
 import type { World } from "../world";
 
-/** Most facts count only this much of a run's end. */
+/** Most facts consider only this last part of a run. */
 const TAIL_US = 2_000_000;
 export const LATELY = "in the last 2 s";
-/** This many attempts at the same thing are no accident. */
+/** This many attempts at the same thing are not a coincidence. */
 export const AGAIN = 3;
 
 export class Ending {
   /** The calls between servers. */
   readonly calls: readonly SeenCall[];
-  /** The servers that are up, and that no pause holds. */
+  /** The servers that are up and not paused. */
   readonly up: readonly Seen[];
 
   constructor(
@@ -38,7 +38,7 @@ export class Ending {
     return atUs > this.violation.atUs - TAIL_US;
   }
 
-  /** Returns the events of a kind, of one server or of all. */
+  /** Returns the events of one kind, for the server `id` or for all servers. */
   eventsOf<Kind extends TraceEvent["kind"]>(kind: Kind, id?: NodeId): EventOf<Kind>[] {
     const { events, servers } = this.world;
     return events.filter(

@@ -1,4 +1,4 @@
-/** Counts what there is too much of: messages, or entries in a saved log. */
+/** Collects facts about excess: too many messages, or too many entries in a saved log. */
 import { groupBy } from "../../../base/group-by";
 import { counted } from "../../../base/text/counted";
 import type { Fact } from "../../diagnosis";
@@ -9,7 +9,7 @@ import { AGAIN, fact, LATELY, type Ending } from "./ending";
 import { refusals } from "./refusals";
 import { confirmedBy } from "./replication";
 
-/** Looks at the link with the most requests. */
+/** Describes the recent traffic on the link with the most requests. */
 export function trafficFacts(end: Ending): Fact[] {
   const late = end.calls.filter(({ send }) => end.isLate(send));
   const links = groupBy(late, ({ send }) => `${send.server} ${send.to}`);

@@ -1,4 +1,4 @@
-/** Chooses the facts to count for a broken law. A fact blames no rule, so it is true whatever the mistake is. */
+/** Chooses which facts to collect for a broken law. A fact blames no rule, so it is true regardless of the bug. */
 import { brief } from "../../../engine/trace/brief";
 import { secondsOf } from "../../../engine/trace/event";
 import { POINTS } from "../../../laws/points";
@@ -37,17 +37,17 @@ const COUNTERS: Readonly<Partial<Record<string, readonly Counter[]>>> = {
   "snapshots-cover-what-was-applied": [foreignSnapshot],
 };
 
-/** These facts compare an index of the service with one of the log. */
+/** The facts that compare an index seen by the service with an index in the log. */
 const OF_INDICES = ["not-committed", "not-offered", "commit-not-told", "not-applied", "unsaved-entry", "misplaced-log"];
 
-/** @param isRenumbered the service and the log give a command different indices */
+/** @param isRenumbered whether the service and the log give a command different indices */
 export function factsOf(world: World, violation: Violation, isRenumbered: boolean): Fact[] {
   const end = new Ending(world, violation);
   const facts = [...misplacedLog(end), ...(COUNTERS[violation.law] ?? []).flatMap((count) => count(end))];
   return facts.filter(({ kind }) => !isRenumbered || !OF_INDICES.includes(kind));
 }
 
-/** Elections explain a stall only if leaders still change at the end, or if there is none. */
+/** Returns facts about elections, but only if the leader is still changing at the end or there is no leader. */
 function unsettled(end: Ending): Fact[] {
   if (end.eventsOf("state").some((state) => state.isLeader && end.isLate(state))) return lostLeaderFacts(end);
   const top = Math.max(...end.up.map(({ id, term }) => (end.violation.servers.includes(id) ? term : 0)));
@@ -75,7 +75,7 @@ function votesOfTerm(end: Ending): Fact[] {
   return votes.length === 0 ? [] : fact("votes", `In term ${last.term}, ${votes.join(", ")}`);
 }
 
-/** Quotes the command that a leader took at the index at which another one is applied. */
+/** Quotes the command that a leader accepted at an index where a different command was applied. */
 function takenAtIndex(end: Ending): Fact[] {
   const applied = end.world.events[end.violation.n];
   if (applied?.kind !== "apply") return [];
@@ -93,7 +93,7 @@ function foreignSnapshot({ world, violation }: Ending): Fact[] {
   return sent === undefined ? [] : fact("other-snapshot", sent.what);
 }
 
-/** A saved log disagrees with the index that is saved beside it. */
+/** Reports a saved log whose first entry doesn't follow the snapshot index saved with it. */
 function misplacedLog(end: Ending): Fact[] {
   if (end.world.savedStates.misplaced === undefined) return [];
   const { server, first, base } = end.world.savedStates.misplaced;

@@ -1,4 +1,4 @@
-/** Counts the disks that had an entry when it was first applied, if another entry has replaced it since (Raft §5.3, §5.6). */
+/** Counts the servers that had saved an entry when it was first applied, if another entry later replaced it (Raft §5.3, §5.6). */
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import type { Fact } from "../../diagnosis";
 import type { Saved } from "../saved-state";
@@ -19,7 +19,7 @@ export function lostEntry(end: Ending): Fact[] {
   });
   if (first === undefined || first.n >= n) return [];
   const disks = disksAt(world, first.n);
-  // A program that saves nothing yet has its logs in memory alone, and a snapshot may cover the entry.
+  // The disks prove nothing if the program keeps its logs only in memory, or if a snapshot may cover the entry.
   if (disks.size < world.servers || [...disks.values()].some((disk) => disk.base >= index || !isReadable(disk)))
     return [];
   const holders = [...disks].filter(([, disk]) => has(disk, first)).map(([server]) => server);

@@ -1,4 +1,4 @@
-/** Tells how the last leader lost its office, if nothing was wrong with it or its links. */
+/** Describes how a recent leader lost its leadership, when no fault affected it or its links. */
 import { counted } from "../../../base/text/counted";
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { isTurn, type Trigger, type Turn } from "../../../engine/trace/turns";
@@ -7,7 +7,7 @@ import { termOfTrigger, type SeenCall } from "../seen";
 import { AGAIN, fact, ms, type Ending } from "./ending";
 import { pendingTimers } from "./timers";
 
-/** No leader may send more than ten heartbeats a second, so a shorter silence is no gap. */
+/** A leader may send at most ten heartbeats per second, so a silence shorter than this is normal. */
 const GAP_US = 150_000;
 
 type State = EventOf<"state">;
@@ -18,7 +18,7 @@ export function lostLeaderFacts(end: Ending): Fact[] {
     .filter(({ isLeader }) => isLeader)
     .reverse()
     .slice(0, AGAIN)) {
-    // The reign ends when the leader's own state changes, or when another server enters a later term.
+    // Leadership ends when the leader's own state changes, or when another server enters a later term.
     const lost = states.find(({ n, server, term }) => n > won.n && (server === won.server || term > won.term));
     if (lost === undefined || isHurt(end, won, lost)) continue;
     const turn = end.world.items.filter(isTurn).find(({ effects }) => effects.includes(lost))!;
@@ -28,7 +28,7 @@ export function lostLeaderFacts(end: Ending): Fact[] {
   return [];
 }
 
-/** Whether a fault or a lost message explains the end of a reign. */
+/** Whether a fault or a lost message explains the loss of leadership. */
 function isHurt({ world }: Ending, won: State, lost: State): boolean {
   const isOfBoth = (id: NodeId): boolean => id === lost.server || lost.server === won.server;
   return world.events.slice(won.n, lost.n).some((event) => {
@@ -59,7 +59,7 @@ function occasionOf(end: Ending, trigger: Trigger, term: number | undefined): st
   return `on a ${part} from ${end.name(trigger.from)}${term === undefined ? "" : ` with term ${term}`}`;
 }
 
-/** A follower enters a later term on a timer of its own. */
+/** Describes a follower that entered a later term when one of its timers fired. */
 function challenged(end: Ending, won: State, lost: State, { trigger }: Turn): Fact[] {
   if (trigger.kind !== "fire") return [];
   const [leader, follower] = [`${end.name(won.server)}, leader of term ${won.term}`, end.name(lost.server)];
@@ -80,7 +80,7 @@ function challenged(end: Ending, won: State, lost: State, { trigger }: Turn): Fa
   return [...fact("needless-election", text), ...oldTimer(end, trigger, heard)];
 }
 
-/** The leader's last call went to another server, and was still open. */
+/** Reports a leader whose last RPC went to a different server and was still waiting for a reply. */
 function openCall(end: Ending, leader: NodeId, lost: State): Fact[] {
   const own = end.calls.filter(({ send }) => send.server === leader && send.n < lost.n);
   const { send, answer } = own.at(-1) ?? {};
@@ -92,14 +92,14 @@ function openCall(end: Ending, leader: NodeId, lost: State): Fact[] {
   );
 }
 
-/** The timer that started the election was set before the leader's last message came. */
+/** Reports an election timer that was set before the leader's last message arrived. */
 function oldTimer(end: Ending, fire: EventOf<"fire">, { delivery }: SeenCall): Fact[] {
   const pending = pendingTimers(end, fire.server, fire.n);
   const timer = pending.find((each) => each.timer === fire.timer);
-  // A shorter timer only checks whether an election is due.
+  // A shorter timer only polls for whether an election is due.
   if (timer === undefined || timer.delayUs < GAP_US || timer.n > delivery!.at.n) return [];
   const alike = pending.filter(({ delayUs }) => delayUs >= GAP_US).length;
-  // A loop that sleeps and then checks a flag has one such timer, and never clears any.
+  // A loop that sleeps and then checks a flag has one such timer and never clears it, which is correct.
   if (alike === 1 && end.eventsOf("disarm").length === 0) return [];
   const more = alike > 1 ? `. ${end.name(fire.server)} had ${alike} such timers pending` : "";
   return fact(

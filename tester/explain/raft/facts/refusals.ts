@@ -1,4 +1,4 @@
-/** Counts a follower's refusals of AppendEntries, and quotes what it has saved or confirmed at that index. */
+/** Counts the AppendEntries that a follower rejected, and quotes what it has saved or confirmed at prevLogIndex. */
 import type { Fact } from "../../diagnosis";
 import { endOf, type AppendRequest } from "../message";
 import { lastIndex, termOfEntry } from "../saved-state";
@@ -7,7 +7,7 @@ import { AGAIN, fact, LATELY, type Ending } from "./ending";
 
 type Refused = SeenCall & { request: AppendRequest };
 
-/** @param link the calls that a follower got from its leader lately */
+/** @param link a follower, and the RPCs that it recently received from its leader */
 export function refusals(end: Ending, link: { follower: Seen; lately: readonly SeenCall[] }): Fact[] {
   const { follower, lately } = link;
   const refused = lately.filter(

@@ -1,4 +1,4 @@
-/** Follows a command from a steady leader to its followers, and counts what happens at the step where it is stuck. */
+/** Follows a command from a stable leader to its followers, and collects facts about the step where it is stuck. */
 import { counted } from "../../../base/text/counted";
 import { brief } from "../../../engine/trace/brief";
 import { canonical } from "../../../engine/trace/canonical";
@@ -8,12 +8,12 @@ import { appliedBy, type Seen, type SeenCall } from "../seen";
 import { AGAIN, fact, LATELY, type Ending } from "./ending";
 import { refusals } from "./refusals";
 
-/** The calls of the leader's term to one follower. */
+/** The RPCs that the leader sent to one follower in its current term. */
 interface Link {
   leader: Seen;
   follower: Seen;
   sent: readonly SeenCall[];
-  /** The calls that the follower got lately. */
+  /** The RPCs that the follower received recently. */
   lately: readonly SeenCall[];
 }
 
@@ -76,7 +76,7 @@ function sameSnapshot(end: Ending, { leader, follower, lately }: Link): Fact[] {
   );
 }
 
-/** The last command that the leader took is in none of its messages. */
+/** Reports a leader whose last accepted command is in none of its messages. */
 function notSent(end: Ending, { id, term }: Seen, links: readonly Link[]): Fact[] {
   const started = end.eventsOf("started", id).findLast((each) => each.isLeader && each.term === term);
   const start = end.eventsOf("start", id).findLast(({ n }) => n < (started?.n ?? 0));
@@ -100,7 +100,7 @@ function notSent(end: Ending, { id, term }: Seen, links: readonly Link[]): Fact[
   );
 }
 
-/** A majority has confirmed an entry of the leader's term, and the leader hasn't applied it. */
+/** Reports an entry from the leader's term that a majority has confirmed, but that the leader hasn't applied. */
 function notApplied(end: Ending, leader: Seen, links: readonly Link[]): Fact[] {
   const heard = links.map(({ sent }) =>
     highest(
@@ -120,7 +120,7 @@ function notApplied(end: Ending, leader: Seen, links: readonly Link[]): Fact[] {
       "alone",
       `S0 is the only server, so it never gets a reply. It accepted a command at index ${index}, but has applied only up to index ${applied}`,
     );
-  // Copies of an earlier term's entries commit nothing by themselves (Raft §5.4.2).
+  // Replicating an entry from an earlier term doesn't commit it (Raft §5.4.2).
   if (!sent.some(isOwn)) return [];
   const who = links.filter((_, i) => heard[i] >= index).map(({ follower }) => end.name(follower.id));
   const told = highest(sent, commitIn);
@@ -131,7 +131,7 @@ function notApplied(end: Ending, leader: Seen, links: readonly Link[]): Fact[] {
   );
 }
 
-/** The leader has applied entries that it doesn't send to a follower, or that it doesn't call committed. */
+/** Reports a leader that has applied entries but doesn't send them to a follower, or doesn't report them as committed. */
 function notOffered(end: Ending, { leader, follower, sent, lately }: Link): Fact[] {
   const [from, to, applied] = [end.name(leader.id), end.name(follower.id), appliedBy(leader)];
   if (lately.length < AGAIN || appliedBy(follower) >= applied) return [];
@@ -163,7 +163,7 @@ function followerBehind(end: Ending, { follower, lately }: Link): Fact[] {
   );
 }
 
-/** Returns NaN if one number can't be read. Every comparison then fails, and no fact mentions it. */
+/** Returns the maximum, or NaN if any number can't be read. Comparisons with NaN are false, so no fact mentions it. */
 function highest(calls: readonly SeenCall[], numberOf: (call: SeenCall) => number): number {
   return calls.reduce((most, call) => Math.max(most, numberOf(call)), 0);
 }

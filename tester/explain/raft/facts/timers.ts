@@ -4,7 +4,7 @@ import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Seen } from "../seen";
 import { ms, type Ending } from "./ending";
 
-/** Returns the timers that a server has set before event `n`, and that have neither fired nor been cleared by then. */
+/** Returns a server's timers that are pending at event `n`: set, but neither fired nor cleared. */
 export function pendingTimers({ world }: Ending, id: NodeId, n = Infinity): EventOf<"arm">[] {
   const pending = new Map<number, EventOf<"arm">>();
   for (const event of world.events.slice(0, n)) {
@@ -16,7 +16,7 @@ export function pendingTimers({ world }: Ending, id: NodeId, n = Infinity): Even
   return [...pending.values()];
 }
 
-/** Says what became of a server's timers after an event. */
+/** Describes what happened to a server's timers after an event. */
 export function timersSince(end: Ending, { id }: Seen, { n }: TraceEvent): string {
   const [fired, cleared] = (["fire", "disarm"] as const).map(
     (kind) => end.eventsOf(kind, id).filter((each) => each.n > n).length,

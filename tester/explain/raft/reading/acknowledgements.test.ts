@@ -4,7 +4,7 @@ import { World } from "../world";
 
 const NOTHING = null as unknown as object;
 
-/** S0 leads term 1, has nine entries, and sends S1 the first eight. Nobody answers by a reply. */
+/** S0 leads term 1 with nine entries, and sends S1 the first eight. No handler returns a reply. */
 class Stage extends TraceBuilder {
   private readonly log = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((index) => ({ term: 1, command: `command ${index}` }));
 
@@ -21,13 +21,13 @@ class Stage extends TraceBuilder {
     for (let end = 1; end < 9; end++) this.sends(end);
   }
 
-  /** Up to this index, from the one before. */
+  /** Sends the entry at index `end`. */
   sends(end: number): void {
     this.fire(0);
     this.answer(this.appendEntries(0, 1, 1, [end - 1, end === 1 ? 0 : 1], this.log.slice(end - 1, end)), NOTHING);
   }
 
-  /** S1 says some time later what it has, and S0 applies up to there. */
+  /** S1 later acknowledges entries up to `upTo`, and S0 applies entries up to `applies`. */
   acknowledges(upTo: number, applies = upTo): void {
     this.fire(1);
     this.save(1, 1, { votedFor: 0, log: this.log.slice(0, upTo) });
@@ -66,7 +66,7 @@ test("a follower that acknowledges more than it was sent", () => {
   const stage = new Stage();
   for (let upTo = 1; upTo < 10; upTo++) stage.acknowledges(upTo);
   stage.sends(10);
-  // Its disk has as many entries as it says: only the law shows that they don't count.
+  // S1 has saved as many entries as it claims, so only the law can show that they don't count.
   expect(found(stage)).toEqual([]);
   const apply = stage.events.filter(({ kind }) => kind === "apply").at(-1)!;
   const words = { title: "", source: "", what: "", expected: "", got: "", often: "" };

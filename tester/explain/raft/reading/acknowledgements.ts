@@ -1,4 +1,6 @@
-/** Some followers acknowledge entries later, in separate messages. This reads such a message as the answer to the entries. */
+/**
+ * Some followers acknowledge entries later, in separate messages. This module treats such a message as the reply to the entries.
+ */
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
 import { isTurn, turnsOf } from "../../../engine/trace/turns";
@@ -8,26 +10,26 @@ import { endOf, type RaftRequest } from "../message";
 import type { Messages } from "./messages";
 import { answeredBy, isNothing } from "./one-way";
 
-/** A message that may acknowledge something to the leader of its sender's term. */
+/** A message from a follower to its leader that may be an acknowledgment. */
 interface Candidate {
   form: string;
-  /** Its whole numbers by their paths. */
+  /** The message's integers, by JSON path. */
   numbers: ReadonlyMap<string, number>;
-  /** By path, for each number that is the last index of a leader's message: that message's call. */
+  /** For each path whose number is the last index of one of the leader's requests: that request's call number. */
   ends: ReadonlyMap<string, number>;
-  /** The message that ends last. */
+  /** The leader's request with the highest last index. */
   last: { end: number; call: number };
 }
 
-/** Where a form tells up to which index its sender has the leader's entries. */
+/** The path at which a message form holds the last index that its sender has from the leader. */
 interface Reading {
   form: string;
   path: string;
 }
 
 /**
- * Returns the trace with each acknowledgement in place of the empty reply to the last message that ends at its index. A
- * message is an acknowledgement if its number is always such an end, and leaders commit up to there when they get it.
+ * Returns the trace with each acknowledgment replacing the empty reply to the last request that ends at its index. A message form
+ * is an acknowledgment if its number is usually the end of a request, and leaders commit up to that number on receiving it.
  */
 export function withAcknowledgements(
   events: readonly TraceEvent[],
@@ -42,7 +44,7 @@ export function withAcknowledgements(
   for (const [call, { form, numbers, ends, last }] of candidates) {
     const path = readings.find((reading) => reading.form === form)?.path;
     if (path === undefined) continue;
-    // Some followers say that they have more than they were sent.
+    // Some followers claim to have more entries than they were sent.
     const isBeyond = (numbers.get(path) ?? 0) > last.end;
     const request = isBeyond ? last.call : ends.get(path);
     if (request !== undefined) answered.set(call, request);
@@ -59,7 +61,7 @@ function candidatesIn(
   const replied = new Set(
     events.flatMap((event) => (event.kind === "answer" && !isNothing(event.reply) ? [event.call] : [])),
   );
-  /** By `leader follower`. */
+  /** Keyed by `leader follower`. */
   const sent = new Map<string, Unanswered>();
   const candidates = new Map<number, Candidate>();
   for (const event of events) {
@@ -72,7 +74,7 @@ function candidatesIn(
   return candidates;
 }
 
-/** The messages that a follower has got in its leader's newest term, and hasn't replied to: last index → call. */
+/** The requests from a leader's latest term that a follower hasn't replied to. `ends` maps a last index to a call number. */
 interface Unanswered {
   term: number;
   ends: Map<number, number>;
@@ -120,7 +122,7 @@ function readingsOf(events: readonly TraceEvent[], candidates: ReadonlyMap<numbe
   });
 }
 
-/** The highest index that a server applies on each of these messages. */
+/** Returns the highest index that a server applies on receiving each candidate message. */
 function commitsOn(
   events: readonly TraceEvent[],
   candidates: ReadonlyMap<number, Candidate>,
@@ -134,7 +136,7 @@ function commitsOn(
   return commits;
 }
 
-/** Whether leaders commit on messages of this form, and mostly no more than these say. */
+/** Whether leaders commit on receiving messages of this form, and usually commit no further than the index in the message. */
 function areCommitted(
   commits: ReadonlyMap<number, number>,
   candidates: ReadonlyMap<number, Candidate>,

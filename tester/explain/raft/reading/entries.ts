@@ -3,19 +3,19 @@ import type { SeenEntry } from "../message";
 import { MOST, type Evidence } from "./evidence";
 import { commonest, isInteger, isObject, valueAt, type List } from "./json";
 
-/** Names of an entry's fields, where nothing in the run shows which one is the command or the term. */
+/** Common names for an entry's fields, used when the run doesn't show which field is the command or the term. */
 const COMMAND = /^(command|cmd|data|value|payload|op|operation|entry)$/i;
 const TERM = /^(.*term|t)$/i;
 
-/** How a program writes an entry: the paths of its fields, or positions in a tuple. */
+/** The layout of a program's log entries: the paths of their fields, or positions in a tuple. */
 export interface EntryShape {
   command: string;
   term: string;
-  /** Commands are written as JSON text, or in a way that can't be read: then nobody can compare them. */
+  /** The encoding of commands: "text" for JSON in a string, or "unknown" if they can't be read and so can't be compared. */
   code?: "text" | "unknown" | undefined;
 }
 
-/** Lists an item's fields, and then those of the objects in them. A command may stand in a wrapper. */
+/** Lists an item's fields, followed by the fields of its nested objects, because a command may be inside a wrapper. */
 function fieldsOf(item: unknown): [name: string, value: unknown][] {
   if (typeof item !== "object" || item === null) return [];
   const own = Object.entries(item) as [string, unknown][];
@@ -27,7 +27,7 @@ function fieldsOf(item: unknown): [name: string, value: unknown][] {
   return [...own, ...nested];
 }
 
-/** Learns the shape of entries from lists that may hold some. Returns undefined if no item has both a term and a command. */
+/** Infers the layout of entries from lists that may contain some. Returns undefined if no item has both a term and a command. */
 export function entryShapeOf(lists: readonly List[], evidence: Evidence): EntryShape | undefined {
   const items = lists.flatMap((list) => list.items.map(([, item]) => item));
   const plain = provenBy(items, evidence, (value) => value);
@@ -69,7 +69,7 @@ interface Proven {
   command: unknown;
 }
 
-/** Items in which some field holds a command that was started, if it is read so. */
+/** Returns the items that have a field whose value, decoded with `read`, is a known command. */
 function provenBy(items: readonly unknown[], evidence: Evidence, read: (value: unknown) => unknown): Proven[] {
   return items.flatMap((item) => {
     const found = fieldsOf(item).find(([, value]) => evidence.isCommand(read(value)));
@@ -78,15 +78,15 @@ function provenBy(items: readonly unknown[], evidence: Evidence, read: (value: u
   });
 }
 
-/** A text that holds JSON, as its value. */
+/** Parses a string that contains JSON. Returns undefined for any other value. */
 function decoded(value: unknown): unknown {
   return typeof value === "string" ? parseJson(value) : undefined;
 }
 
-/** The command of an entry; `undefined` where it can't be read. */
+/** Returns an entry's command, or undefined if it can't be read. */
 export function commandOf(item: unknown, { command, code }: EntryShape): unknown {
   const value = valueAt(item, command);
-  // The kit itself wraps a command like this for a language that has no type for it.
+  // The kit adds the "json:" prefix itself, when the program's language has no type for the command.
   if (code === "unknown" || (typeof value === "string" && value.startsWith("json:"))) return undefined;
   return code === "text" ? decoded(value) : value;
 }
@@ -121,8 +121,8 @@ export function shiftOf({ items }: List, shape: EntryShape, evidence: Evidence):
 }
 
 /**
- * Whether most of these rows have their commands at the indices that the run shows. Every reading must pass this check. A
- * wrong program may misplace a few commands.
+ * Whether at least half of the known commands in these rows are at the indices that the run shows. Every inferred layout must
+ * pass this check. It is lenient because a buggy program may misplace a few commands.
  */
 export function isBorneOut(
   rows: readonly { first: number; entries: readonly SeenEntry[] }[],

@@ -2,39 +2,39 @@ import { canonical, canonicalOf } from "../../../engine/trace/canonical";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
 
-/** A reading must explain this share of the evidence. A wrong program may contradict it now and then. */
+/** An inferred layout must explain this fraction of the evidence. A buggy program may occasionally contradict the true layout. */
 export const MOST = 0.8;
 
-/** Shorter commands, such as `0` and `null`, stand in too many places to prove anything. */
+/** The minimum length of a recognizable command. Shorter values, such as `0`, appear in too many places to prove anything. */
 const TELLING_LENGTH = 4;
 
 /**
- * The facts that a run proves whatever shapes its program uses: the index and term of each command, and each server's term.
- * The readers learn the shapes of messages and saved states from these facts.
+ * The facts that a run proves regardless of the program's data formats: the index and term of each command, and each server's
+ * term. The readers use them to infer the layout of messages and saved states.
  */
 export class Evidence {
-  /** All commands that servers were asked to take, however short. */
+  /** All commands passed to `start`, however short. */
   private readonly started = new Set<string>();
   private readonly indices = new Map<string, Set<number>>();
   private readonly terms = new Map<string, number>();
   private readonly termsOfIndices = new Map<number, Set<number>>();
-  /** Indices up to which the tester or a server has made a snapshot. */
+  /** The last index of each snapshot that the tester or a server made. */
   readonly snapshots = new Set<number>();
-  /** Their texts. */
+  /** The contents of all snapshots. */
   readonly snapshotTexts = new Set<string>();
-  /** The index up to which the service made each of them, by its text. */
+  /** The last index of each snapshot that a service made, keyed by the snapshot's content. */
   readonly snapshotEnds = new Map<string, number>();
-  /** The event with which somebody is first asked to take a command: before it all logs are empty. */
+  /** The event in which the first command appears. Before it, all logs are empty. */
   readonly firstCommandAt: number;
-  /** The first event with which each server made a snapshot, or had one. */
+  /** The first event in which each server made or had a snapshot. */
   private readonly snapshotAt = new Map<NodeId, number>();
   private readonly termAfter = new Map<number, number>();
   private readonly leaders = new Set<number>();
-  /** Events of turns in which a server's term rose. */
+  /** The events of all turns in which a server's term increased. */
   private readonly risen = new Set<number>();
-  /** Messages that were sent to a server while one of its own was handled. */
+  /** The messages that were sent to a server while the sender was handling a request from that server. */
   private readonly answering = new Set<number>();
-  /** The highest index that a sender had applied before each event, and after its turn. */
+  /** For each send event, the highest index that the sender had applied before and after that turn. */
   private readonly applied = new Map<number, { before: number; after: number }>();
 
   constructor(events: readonly TraceEvent[], turns: readonly Turn[]) {
@@ -53,7 +53,7 @@ export class Evidence {
     this.learnTurns(turns);
   }
 
-  /** Whether anybody was asked to take a command. */
+  /** Whether any command appears in the run. */
   get hasCommands(): boolean {
     return this.firstCommandAt < Infinity;
   }
@@ -75,7 +75,7 @@ export class Evidence {
     this.termsOfIndices.set(index, (this.termsOfIndices.get(index) ?? new Set()).add(term));
   }
 
-  /** What each server was after every turn, and what it sent, saved and answered in it. */
+  /** Records, for each effect, the state of its server at the end of the turn. */
   private learnTurns(turns: readonly Turn[]): void {
     const states = new Map<NodeId, { term: number; isLeader: boolean }>();
     const applied = new Map<NodeId, number>();
@@ -102,54 +102,54 @@ export class Evidence {
     }
   }
 
-  /** Whether a server had made a snapshot by event `n`, or had been given one. */
+  /** Whether a server had made or received a snapshot by event `n`. */
   hasSnapshot(server: NodeId, n: number): boolean {
     return n >= (this.snapshotAt.get(server) ?? Infinity);
   }
 
-  /** Whether there was no snapshot yet at event `n`: all logs are whole. */
+  /** Whether no snapshot existed yet at event `n`, so that no log had been compacted. */
   isBeforeSnapshots(n: number): boolean {
     return n < Math.min(...this.snapshotAt.values());
   }
 
-  /** Whether an entry of that term was taken at an index; `undefined` where none is known there. */
+  /** Whether a leader accepted an entry with this term at `index`. Returns undefined if no entry is known at that index. */
   hasTerm(index: number, term: unknown): boolean | undefined {
     return this.termsOfIndices.get(index)?.has(term as number);
   }
 
-  /** The term of the server that sent, answered or saved with event `n`, after its turn. */
+  /** Returns the term of the server that caused event `n`, at the end of that turn. */
   termOfEvent(n: number): number | undefined {
     return this.termAfter.get(n);
   }
 
-  /** Whether a number is the highest index that the sender of event `n` had applied by then, or by the end of its turn. */
+  /** Whether `value` is the highest index that the sender of event `n` had applied, either before or after that turn. */
   isApplied(n: number, value: unknown): boolean {
     const applied = this.applied.get(n);
     return applied !== undefined && (applied.before === value || applied.after === value);
   }
 
-  /** Whether event `n` sends something to the server whose message is being handled: it may be the answer. */
+  /** Whether event `n` sends a message to the server whose request is being handled, so that it may be the reply. */
   isAnswering(n: number): boolean {
     return this.answering.has(n);
   }
 
-  /** Whether the sender's term rose in the turn of event `n`. */
+  /** Whether the server's term increased in the turn of event `n`. */
   hasRisen(n: number): boolean {
     return this.risen.has(n);
   }
 
-  /** Whether that server led after its turn. */
+  /** Whether the server that caused event `n` was leader at the end of that turn. */
   ledAt(n: number): boolean {
     return this.leaders.has(n);
   }
 
-  /** The index at which a value stands as a command; `undefined` for what is no command, or stands at several. */
+  /** Returns the log index of a command, or undefined if the value isn't a command or appears at several indices. */
   indexOf(value: unknown): number | undefined {
     const indices = this.indicesOf(value);
     return indices?.size === 1 ? [...indices][0] : undefined;
   }
 
-  /** Whether a server was asked to take this value. That proves little for a short value such as a number. */
+  /** Whether this value was passed to `start`. That proves little for a short value such as a number. */
   wasStarted(value: unknown): boolean {
     return value !== undefined && this.started.has(canonicalOf(value));
   }
@@ -163,7 +163,7 @@ export class Evidence {
     return this.indicesOf(value) !== undefined;
   }
 
-  /** The term of a command at an index, where a leader's `start` told it. */
+  /** Returns the term of a command at an index, if a leader's `start` returned one. */
   termOf(value: unknown, index: number): number | undefined {
     return this.terms.get(`${index} ${canonicalOf(value)}`);
   }

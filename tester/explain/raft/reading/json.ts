@@ -1,16 +1,16 @@
-/** Finds numbers, texts and lists in JSON whose shape is the submission's own. */
+/** Finds numbers, strings and lists in JSON whose structure the submission chose. */
 
 /** A list in a JSON value: an array, or an object whose keys are numbers. */
 export interface List {
-  /** Names from the root, joined by dots; `""` for the root. */
+  /** The property names from the root, joined by dots. The root's path is `""`. */
   path: string;
-  /** Each item bears a number of its own, as in an object or a Map: no place in a row. */
+  /** Whether each item has an explicit numeric key, as in an object or a Map, rather than a position in an array. */
   isKeyed: boolean;
-  /** Each item with its position: its place in an array, its key in an object. */
+  /** Each item with its position, which is its array index or its key. */
   items: readonly (readonly [position: number, item: unknown])[];
 }
 
-/** How deep lists and fields are looked for. */
+/** The maximum nesting depth at which we look for lists and fields. */
 const DEPTH = 3;
 const WHOLE_NUMBER = /^\d+$/;
 
@@ -28,7 +28,7 @@ function below(path: string, name: string): string {
   return path === "" ? name : `${path}.${name}`;
 }
 
-/** `[[1, entry], [2, entry]]`: how a Map is usually written. */
+/** Whether an array looks like a serialized Map: `[[1, entry], [2, entry]]`. */
 function isPairs(array: readonly unknown[]): array is readonly [number, object][] {
   const isPair = (item: unknown): boolean =>
     Array.isArray(item) && item.length === 2 && isInteger(item[0]) && typeof item[1] === "object";
@@ -46,7 +46,7 @@ function listAt(path: string, value: object): List | undefined {
   return { path, isKeyed: true, items: keys.map((key) => [Number(key), (value as Fields)[key]] as const) };
 }
 
-/** All lists of a value, the outermost first. What stands inside a list isn't looked at. */
+/** Returns all lists in a value, outermost first. It doesn't look inside lists. */
 export function listsIn(value: unknown, path = "", depth = DEPTH): List[] {
   if (typeof value !== "object" || value === null) return [];
   const own = isTuple(value) ? undefined : listAt(path, value);
@@ -55,15 +55,15 @@ export function listsIn(value: unknown, path = "", depth = DEPTH): List[] {
   return Object.entries(value).flatMap(([name, member]) => listsIn(member, below(path, name), depth - 1));
 }
 
-/** Members of a tuple that are looked at. */
+/** The maximum length of an array that counts as a tuple. */
 const TUPLE_MAX = 8;
 
-/** An array that holds more than entries: its places mean different things. */
+/** Whether an array is a tuple, whose positions have different meanings, rather than a list of entries. */
 function isTuple(value: unknown): value is readonly unknown[] {
   return Array.isArray(value) && value.length <= TUPLE_MAX && value.some((member) => typeof member !== "object");
 }
 
-/** The numbers, texts, booleans and nulls of a value by their paths, those in lists left out. */
+/** Returns the numbers, strings, booleans and nulls in a value, by path. It skips those inside lists. */
 export function scalarsIn(value: unknown, path = "", depth = DEPTH, found = new Map<string, unknown>()): typeof found {
   if (typeof value !== "object" || value === null) found.set(path, value);
   else if (depth > 0 && (isTuple(value) || listAt(path, value) === undefined)) {
@@ -72,12 +72,12 @@ export function scalarsIn(value: unknown, path = "", depth = DEPTH, found = new 
   return found;
 }
 
-/** The paths of the scalars in any of these values. */
+/** Returns the paths of the scalars in any of these samples. */
 export function scalarPaths(samples: readonly { root: unknown }[]): string[] {
   return [...new Set(samples.flatMap(({ root }) => [...scalarsIn(root).keys()]))];
 }
 
-/** The value at a path that one of the functions above has found. */
+/** Returns the value at a dotted path. */
 export function valueAt(root: unknown, path: string): unknown {
   let value = root;
   for (const name of path === "" ? [] : path.split(".")) {
@@ -86,26 +86,26 @@ export function valueAt(root: unknown, path: string): unknown {
   return value;
 }
 
-/** The list at a path; `undefined` where there is none now. */
+/** Returns the list at a path, or undefined if there is none. */
 export function listOf(root: unknown, path: string): List | undefined {
   const value = valueAt(root, path);
   if (isObject(value) && Object.keys(value).length === 0) return { path, isKeyed: true, items: [] };
   return typeof value === "object" && value !== null ? listAt(path, value) : undefined;
 }
 
-/** The list at a path of a message. There `[1, entry]` isn't a pair of a Map, but an entry of term 1. */
+/** Like {@link listOf}, but for messages, where `[1, entry]` is an entry with term 1 rather than a pair from a Map. */
 export function rowOf(root: unknown, path: string): List | undefined {
   const value = valueAt(root, path);
   if (!Array.isArray(value)) return listOf(root, path);
   return { path, isKeyed: false, items: value.map((item: unknown, position) => [position, item] as const) };
 }
 
-/** The last name of a path. */
+/** Returns the last name in a path. */
 export function nameAt(path: string): string {
   return path.slice(path.lastIndexOf(".") + 1);
 }
 
-/** The value that occurs most often, and the share of all that it has; `undefined` for no values. */
+/** Returns the most frequent value and the fraction of items that have it, or undefined for an empty list. */
 export function commonest<T>(values: readonly T[]): { value: T; share: number } | undefined {
   const counts = new Map<T, number>();
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);

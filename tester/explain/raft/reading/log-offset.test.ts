@@ -4,7 +4,7 @@ import { World } from "../world";
 
 type Entry = (index: number) => object;
 
-/** S0 leads term 1, takes four commands, and saves its log after each, as `stateOf` writes it. */
+/** S0 leads term 1 and accepts four commands. After each one, it saves the state that `stateOf` returns. */
 function leader(stateOf: (first: number, last: number) => object): TraceBuilder {
   const stage = new TraceBuilder(3, "2d");
   stage.fire(0);
@@ -150,7 +150,7 @@ describe("the item before the first entry may come or go with the first snapshot
     "it comes": (base, last) => ({ ...FIELDS, lastIncludedIndex: base, log: gained(base, last) }),
   };
 
-  /** The leader cuts its four entries at `base`, and takes two more. */
+  /** The leader compacts its four entries up to `base`, and accepts two more. */
   function goesOn(state: (base: number, last: number) => object, base: number, snapshot?: string): TraceBuilder {
     const stage = leader((_, last) => state(0, last));
     stage.record({ kind: "snapshot", server: 0, index: base, snapshot: `up to ${base}` });

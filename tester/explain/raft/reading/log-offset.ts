@@ -1,72 +1,75 @@
-/** Finds out at which index each item of a saved log stands, by the commands that the run shows there. */
+/** Infers the log index of each item in a saved log, from the indices that the run shows for its commands. */
 import type { NodeId } from "../../../engine/trace/event";
 import { commandOf, entryOf, shiftOf, type EntryShape } from "./entries";
 import { MOST, type Evidence } from "./evidence";
 import { commonest, isInteger, isObject, listOf, nameAt, scalarsIn, valueAt, type Fields, type List } from "./json";
 
-/** As long as no log is cut, the first ones show where all begin: a wrong program may put entries elsewhere later. */
+/** The number of early saves used to find where an uncompacted log starts. A buggy program may misplace entries later. */
 export const EARLY = 20;
 
-/** The names that most programs give to the last index of their snapshot. */
+/** Matches the most common names for the last index of a snapshot. */
 export const BASE = /^(last_?included_?index|snapshot_?(last_?)?index)$/i;
-/** Marks a field of the log's first item among the paths of numbers. */
+/** The prefix of a path that refers to a field of the log's first item. */
 const IN_FIRST = "^";
 
-/** One save, as far as shapes are learned from it. */
+/** One save, used to infer the layout of saved states. */
 export interface Sample {
   server: NodeId;
   root: unknown;
-  /** Number of the event. */
+  /** The event's number. */
   n: number;
   /** The server's term after the turn. */
   term: number | undefined;
 }
 
 /**
- * Which index an item of the log has: its position, plus `add`, plus the number at `path` if there is one. A state that
- * lacks this number was saved before the first snapshot: then `whole` is added.
+ * The mapping from an item's position to its log index: add `add`, plus the number at `path` if there is one. A state that lacks
+ * this number was saved before the first snapshot, and for that we add `whole` instead.
  */
 export interface Place {
   path?: string;
   add: number;
   whole: number;
-  /** Only a whole log has an item before its first entry, or only a cut one. So `whole` also holds while the number is 0. */
+  /**
+   * Set if the log has a dummy first item only before its first compaction, or only after it. `whole` then also applies while the
+   * number at `path` is 0.
+   */
   isCountedAnew?: true;
 }
 
-/** The number at a path, or in the log's first item. */
+/** Returns the integer at a path in the state, or in the log's first item. */
 function numberAt(root: unknown, list: List, path: string): number | undefined {
   const isInFirst = path.startsWith(IN_FIRST);
   const value = isInFirst ? valueAt(list.items[0]?.[1], path.slice(1)) : valueAt(root, path);
   return isInteger(value) ? value : undefined;
 }
 
-/** Whether an item stands for nothing: no leader's term is 0. */
+/** Whether an item is a dummy entry. No leader has term 0. */
 function isBlank(item: unknown, entry: EntryShape): boolean {
   return (entryOf(item, entry)?.term ?? 0) === 0;
 }
 
-/** What to add to a position for its index. */
+/** Returns the number to add to a position to get its log index. */
 export function shiftIn(root: unknown, list: List, place: Place): number {
   const { path, add, whole } = place;
   const told = path === undefined ? undefined : numberAt(root, list, path);
   return told === undefined || isBeforeFirstCut(root, list, place) ? whole : add + told;
 }
 
-/** Whether a log that is counted anew after its first cut is still whole. */
+/** Whether a log that changes its numbering at the first compaction has not been compacted yet. */
 export function isBeforeFirstCut(root: unknown, list: List, { path, isCountedAnew }: Place): boolean {
   return isCountedAnew === true && (numberAt(root, list, path!) ?? 0) <= 0;
 }
 
-/** A saved log whose first command stands at another index than its state says. */
+/** A saved log whose first command has a different index than the saved state implies. */
 export interface Misplaced {
   server: NodeId;
-  /** The index of that command, and the last index that the state says to be covered by its snapshot. */
+  /** The index of the first command, and the last index that the state says its snapshot covers. */
   first: number;
   base: number;
 }
 
-/** Finds out which index an item of the log has. */
+/** Infers the mapping from positions in a saved log to log indices. */
 export class Placing {
   private readonly known: { sample: Sample; list: List; shift: number | undefined }[];
 
@@ -82,7 +85,7 @@ export class Placing {
     });
   }
 
-  /** What to add to a position while there is no snapshot. */
+  /** Returns the number to add to a position before the first snapshot, or undefined if the saves disagree. */
   first(): number | undefined {
     const early = this.known.filter(({ sample }) => this.evidence.isBeforeSnapshots(sample.n));
     const shifts = early.flatMap(({ shift }) => (shift === undefined ? [] : [shift]));
@@ -92,7 +95,7 @@ export class Placing {
     return filled !== undefined && !filled.list.isKeyed && isBlank(filled.list.items[0][1], this.entry) ? 0 : 1;
   }
 
-  /** With snapshots: a number that moves as the log does. */
+  /** Returns the mapping for the whole run. With snapshots, it looks for a saved number that tracks the start of the log. */
   place(add: number): Place | undefined {
     const isKeyed = this.known.every(({ list }) => list.isKeyed);
     const hasSnapshot = ({ sample }: (typeof this.known)[0]): boolean =>
@@ -113,12 +116,12 @@ export class Placing {
     const own = this.known.every(({ list }) => list.items.length > 0) ? this.ownIndex() : undefined;
     if (own !== undefined) return { path: IN_FIRST + own, add: 0, whole: add };
     const isUncut = moved.length === 0 && proven.some(hasSnapshot);
-    // A number that moves as if the log were cut says that nobody knows where it begins.
+    // If a snapshot index advances but the log doesn't seem to be compacted, we can't tell where the log starts.
     if (isUncut) return named === undefined ? { add, whole: add } : undefined;
     return named === undefined ? undefined : { path: named, add, whole: add };
   }
 
-  /** The first log that was cut at a snapshot, and begins at another index than the number of the usual name says. */
+  /** Returns the first compacted log whose start disagrees with a saved field such as lastIncludedIndex. */
   misplaced(add: number): Misplaced | undefined {
     for (const { sample, list, shift } of this.known) {
       const path = pathsOfNumbers(sample.root, list).find((each) => BASE.test(nameAt(each)));
@@ -130,8 +133,8 @@ export class Placing {
   }
 
   /**
-   * Whether cut logs lack the item that stands before the entries of a whole one, or have one that a whole log lacks. A cut at
-   * the wrong place looks the same at first. But then the entries that come later don't fit those before them.
+   * Whether the first compaction removes or adds a dummy first item. Compacting at the wrong index looks the same at first, but
+   * then the entries appended later don't line up with the earlier ones.
    */
   private isCountedAnew(path: string, add: number): boolean {
     if (add !== 0 && add !== 1) return false;
@@ -149,7 +152,7 @@ export class Placing {
     return hasGrown && !cut.some(({ fits }) => fits.includes(false));
   }
 
-  /** Whether a number of that name is always 0 or the end of some snapshot. */
+  /** Whether the field is named like an index, and is always 0 or the last index of some snapshot. */
   private isCovered(path: string): boolean {
     const told = this.known.flatMap(({ sample, list }) => numberAt(sample.root, list, path) || []);
     return (
@@ -157,7 +160,7 @@ export class Placing {
     );
   }
 
-  /** The field in which entries carry their own index. */
+  /** Returns the field in which entries store their own index, if there is one. */
   private ownIndex(): string | undefined {
     const told = this.known.flatMap(({ list }) => {
       return list.items.flatMap(([, item]) => {
@@ -169,7 +172,10 @@ export class Placing {
     return Object.keys(told[0].item).find((name) => told.every(({ index, item }) => item[name] === index));
   }
 
-  /** It must explain both a log that was cut and one that wasn't: a number that never changes explains one of them. */
+  /**
+   * Tests whether the number at `path` tracks the log's start. It must explain two different offsets, since any constant explains
+   * one.
+   */
   private fitOf(path: string, proven: typeof this.known): { path: string; add: number; share: number } | undefined {
     const differences = proven.map(({ sample, list, shift }) => shift! - (numberAt(sample.root, list, path) ?? NaN));
     const best = commonest(differences);

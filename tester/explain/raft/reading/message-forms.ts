@@ -1,22 +1,22 @@
-/** Tells apart what the messages of one method ask for, where a program sends several kinds by the same method. */
+/** Classifies messages by form (method and kind), for programs that send several kinds of message through one method. */
 import { groupBy } from "../../../base/group-by";
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import { isInteger, nameAt, scalarsIn, valueAt } from "./json";
 
-/** A message may have an envelope that says its kind. */
+/** The depth to search, because the kind may be in an envelope around the message. */
 const DEPTH = 2;
-/** A word that says a message's kind has at most so many values. */
+/** The maximum number of distinct values in a field that names a message's kind. */
 const KINDS_MAX = 8;
 const WORD = /^(?=.*\p{L})[^"{}[\]]{1,30}$/u;
-/** Names under which several such words may stand: `{ callType: "request", procedure: "vote" }`. */
+/** Matches the names of fields that give the kind. A message may have several: `{ callType: "request", procedure: "vote" }`. */
 export const KIND = /type|kind|method|procedure|action|rpc/i;
 
-/** Finds, for each method, the texts that name the kind of a message: `{ type: "vote", … }`. */
+/** Finds, for each method, the fields that name the kind of a message: `{ type: "vote", … }`. */
 export class Forms {
   private readonly paths = new Map<string, readonly string[]>();
 
   constructor(sends: readonly { send: EventOf<"send">; root: unknown }[], events: readonly TraceEvent[]) {
-    // A short snapshot looks like a word, but names no kind.
+    // A short snapshot can look like a word, but it isn't a kind.
     const snapshots = new Set<unknown>(events.flatMap((event) => ("snapshot" in event ? (event.snapshot ?? []) : [])));
     for (const [method, own] of groupBy(sends, ({ send }) => send.method)) {
       const holdsSnapshot = (path: string): boolean => own.some(({ root }) => snapshots.has(valueAt(root, path)));
@@ -24,7 +24,7 @@ export class Forms {
     }
   }
 
-  /** The method, and the kind where there are several. */
+  /** Returns a message's form: its method, followed by its kind if the method has several. */
   formOf(method: string, root: unknown): string {
     const kinds = (this.paths.get(method) ?? []).map((path) => valueAt(root, path));
     return [method, ...kinds.filter((kind) => typeof kind === "string" || typeof kind === "number")].join(" ");
@@ -32,8 +32,8 @@ export class Forms {
 }
 
 /**
- * Words in every message, of few values, or numbers that stand for them. A word that never changes between two servers may
- * be the name of either: then its own name must say that it is a kind.
+ * Returns the paths of the fields that name a kind: words or numeric codes that every message has, with few distinct values. A
+ * word that is constant between two servers may be a server's name, so its field name must then match KIND.
  */
 function kindPaths(
   sends: readonly { send: EventOf<"send">; root: unknown }[],

@@ -1,4 +1,4 @@
-/** Reads what the servers of one run send each other, whatever its parts are called. */
+/** Parses the requests that the servers of one run send each other, whatever their fields are called. */
 import { groupBy } from "../../../base/group-by";
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
@@ -17,10 +17,10 @@ export class Messages {
   private readonly forms = new Map<number, string>();
   private readonly formsOfLeaders = new Set<string>();
   readonly ids: Ids;
-  /** Some entries can't be read, though others of the same form can: what followers have acknowledged is unknown. */
+  /** Whether only some requests of a form have readable entries. If so, we can't tell what followers have acknowledged. */
   hasGaps = false;
 
-  /** @param read what a saved state holds */
+  /** @param read parses a saved state */
   constructor(
     events: readonly TraceEvent[],
     servers: number,
@@ -50,7 +50,10 @@ export class Messages {
     if (shape !== undefined) this.shapes.set(form, shape);
   }
 
-  /** All forms of a program count alike: from 1, from 0, or with an entry that isn't a command before all others. */
+  /**
+   * Sets the offset that makes indices count from 1. A program may count from 1, from 0, or after an initial non-command entry,
+   * and we assume that all its message forms count the same way.
+   */
   private countFromOne(readers: readonly (readonly [form: string, reader: RequestReader])[]): void {
     const own = readers.flatMap(([form, reader]) => {
       const shape = this.shapes.get(form);
@@ -64,12 +67,12 @@ export class Messages {
     const ends = own.map(({ reader, shape }) => ({ shape, end: reader.emptyEndBefore(filledAt, shape) }));
     const known = ends.filter(({ end }) => end !== undefined);
     const leading = known.filter(({ shape }) => shape.kind !== "vote");
-    // An empty log ends at index 0, whatever a wrong program says of its entries.
+    // Prefer the evidence from empty logs, which end at index 0 even if a buggy program misnumbers its entries.
     const ofEmptyLogs = (leading.length > 0 ? leading : known).map(({ end }) => end!);
     const told = ofEmptyLogs.length > 0 ? 0 - Math.min(...ofEmptyLogs) : (proven[0] ?? 0);
-    // Counting from 0 is common. A higher count is taken for one only if all messages agree on it.
+    // Counting from 0 is common. Accept a count that starts above 1 only if all messages agree on it.
     const shift = told < 0 && known.some(({ end }) => end! + told !== 0) ? 0 : told;
-    // Candidates that count in another way than leaders may be right or wrong, so their logs stay unread.
+    // If candidates count differently from leaders, we can't tell whether that is a bug, so we don't read their log positions.
     for (const { shape, end } of known) if (shape.kind === "vote" && end! + shift !== 0) shape.index = undefined;
     for (const { reader, shape } of own) {
       shape.shift = shift;
@@ -84,27 +87,27 @@ export class Messages {
     });
   }
 
-  /** A request as Figure 2 has it, by its call; `undefined` for another message, and for one that can't be read. */
+  /** Returns a call's request in the form of Figure 2, or undefined if it is another kind of message or can't be read. */
   requestOf(call: number): RaftRequest | undefined {
     return this.requests.get(call);
   }
 
-  /** A name for all messages that ask for the same, in the same fields. */
+  /** Returns a call's form: a name shared by all messages with the same method and kind. */
   formOf(call: number): string | undefined {
     return this.forms.get(call);
   }
 
-  /** Whether messages of some kind say what is committed. */
+  /** Whether any form of message carries the commit index. */
   private get tellsCommits(): boolean {
     return [...this.shapes.values()].some(({ commit }) => typeof commit === "string");
   }
 
-  /** Whether leaders send this kind of message, too. If they don't, it can't carry entries. */
+  /** Whether leaders ever send this form of message. If they don't, it can't carry entries. */
   isOfLeaders(call: number): boolean {
     return this.formsOfLeaders.has(this.forms.get(call)!);
   }
 
-  /** Whether it holds a command, a snapshot, or anything that isn't a plain value. */
+  /** Whether a message contains a command, a snapshot, or a non-empty object or array. */
   private isLoaded(root: unknown): boolean {
     const isFilled = (value: unknown): boolean =>
       typeof value === "object" && value !== null && Object.keys(value).length > 0;
@@ -164,14 +167,16 @@ export class Messages {
   }
 }
 
-/** In a run with one term, several fields may equal the term. The term is then the field that all forms of request share. */
+/**
+ * In a run with only one term, several fields may equal the term. Returns the one name among them that all request forms share.
+ */
 function commonTermName(readers: readonly (readonly [form: string, reader: RequestReader])[]): string | undefined {
   const [first = [], ...others] = readers.map(([, reader]) => reader.termNames());
   const common = [...new Set(first)].filter((name) => others.every((names) => names.includes(name)));
   return others.length > 0 && common.length === 1 ? common[0] : undefined;
 }
 
-/** Whether a message leaves the list out, and has no other: many heartbeats do. */
+/** Whether a message omits the list of entries and has no other list, as many heartbeats do. */
 function lacksList(root: unknown, path: string): boolean {
   return isObject(root) && (valueAt(root, path) ?? undefined) === undefined && listsIn(root).length === 0;
 }
@@ -200,7 +205,7 @@ function samplesOf(
 
 const nothing = (): undefined => undefined;
 
-/** Reads each state only when it is needed, and only once. */
+/** Returns a function that computes the value on its first call and caches it. */
 function once<T>(work: () => T): () => T {
   let done: { value: T } | undefined;
   return () => (done ??= { value: work() }).value;

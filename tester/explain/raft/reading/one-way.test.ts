@@ -4,7 +4,7 @@ import { withAnswers } from "./one-way";
 
 const NOTHING = null as unknown as object;
 
-/** A candidate asks S0, which answers by a message of its own; both handlers return nothing. */
+/** A candidate asks S0 for a vote, and S0 replies with a separate message. Both handlers return nothing. */
 function ask(stage: TraceBuilder, candidate: number, isYes: boolean): void {
   stage.fire(candidate);
   const request = stage.send(candidate, 0, "Raft.ballot", { term: 1, from: candidate });

@@ -1,36 +1,36 @@
-/** Reads messages that answer other messages as the answers to these, as if all servers used calls with replies. */
+/** Rewrites the trace of a program that replies with separate one-way messages, so that it looks like RPCs with replies. */
 import { methodName, type EventOf, type TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
 import { isTurn, turnsOf, type Turn } from "../../../engine/trace/turns";
 import { Forms } from "./message-forms";
 import { isObject, scalarsIn, valueAt } from "./json";
 
-/** Share of replies that must be empty. */
+/** The fraction of replies that must be empty for a program to count as one-way. */
 const MOST = 0.9;
 /** No timer has this number. */
 const NO_TIMER = -1;
 
-/** Whether a reply is that of a handler which returns nothing. In some languages, that is an empty struct. */
+/** Whether a reply comes from a handler that returns nothing. In Go, that is an empty struct. */
 export function isNothing(reply: string): boolean {
   return reply === "null" || reply === "{}";
 }
 
-/** A path in answers, and the path in requests at which the same number stands. */
+/** A path in replies and a path in requests that hold the same value, such as a request ID. */
 interface Echo {
   answer: string;
   request: string;
 }
 
-/** One message that may answer another: it goes back to the sender of one that was being handled. */
+/** A message that may be a reply, because it goes to the sender of a request that is being handled. */
 interface Answer {
   send: EventOf<"send">;
-  /** The calls of that sender that were being handled. */
+  /** The requests from that sender that were being handled. */
   asked: EventOf<"deliver">[];
 }
 
 /**
- * The trace with each answering message in place of the empty reply to what it answers. Events keep their numbers. A trace
- * stays as it is if its servers answer by replies.
+ * Returns the trace with each one-way reply replacing the empty reply to its request. Events keep their numbers. The trace is
+ * unchanged if the servers use ordinary replies.
  */
 export function withAnswers(events: readonly TraceEvent[], servers: number): readonly TraceEvent[] {
   const replies = events.filter((event) => event.kind === "answer" && event.server < servers && event.to < servers);
@@ -41,8 +41,8 @@ export function withAnswers(events: readonly TraceEvent[], servers: number): rea
 }
 
 /**
- * The trace with these calls as the answers to others. Where an answer is a message, the empty replies to all that ask for
- * the same say nothing.
+ * Returns the trace with each call in `answered` turned into the reply to its request. If a request form gets one-way replies,
+ * the empty replies to all requests of that form are neutralized.
  */
 export function answeredBy(
   events: readonly TraceEvent[],
@@ -62,7 +62,7 @@ export function answeredBy(
   return events.map((event) => translated(event, answered, empty, methods));
 }
 
-/** The calls that answer others, with the calls that they answer. */
+/** Maps each call that is a one-way reply to the call that it replies to. */
 function answersIn(
   events: readonly TraceEvent[],
   servers: number,
@@ -74,7 +74,7 @@ function answersIn(
   const formOf = (call: number): string => known.get(call) ?? "";
   const answers = turnsOf(events).flatMap((item) => (isTurn(item) && item.server < servers ? answersOf(item) : []));
   const answering = new Set(answers.map(({ send }) => send.call));
-  /** Forms of which some message was sent without being asked for, such as requests. */
+  /** The forms that were sent unprompted at least once, such as requests. */
   const unasked = new Set(sends.filter(({ call }) => !answering.has(call)).map(({ call }) => formOf(call)));
   const open = answers
     .filter(({ send }) => !unasked.has(formOf(send.call)))
@@ -84,8 +84,8 @@ function answersIn(
 }
 
 /**
- * Each answer with its request. Of several requests that are handled together, it is the one whose number the answer repeats, or
- * the one of the form that such answers belong to elsewhere; where more than one is, nobody knows which.
+ * Pairs each reply with its request. Among requests handled together, we choose the one whose ID the reply repeats, or else the
+ * one whose form gets such replies elsewhere. If several requests qualify, the reply stays unpaired.
  */
 function paired(
   answers: readonly Answer[],
@@ -106,10 +106,10 @@ function paired(
   return pairs;
 }
 
-/** Pairs that are looked at to find a number that answers repeat, and least that must be there. */
+/** The maximum and minimum number of pairs used to look for a request ID. */
 const ECHOES = { most: 200, least: 5 } as const;
 
-/** Where answers repeat what no two requests have: a number by which a program tells them apart. */
+/** Finds a request ID: a value that is unique to each request, and that its reply repeats. */
 function echoIn(pairs: readonly (readonly [answer: unknown, request: unknown])[]): Echo | undefined {
   const looked = pairs.slice(0, ECHOES.most);
   if (looked.length < ECHOES.least) return undefined;
@@ -144,14 +144,14 @@ function translated(
   const { n, atUs } = event;
   const request = answered.get(event.call);
   if (request === undefined && !empty.has(event.call)) return event;
-  // The empty reply says nothing, where it leaves and where it arrives.
+  // An empty reply carries no information, so replace both its sending and its arrival with neutral events.
   if (event.kind === "answer") return { n, atUs, kind: "log", server: event.server, level: "debug", text: "" };
   if (event.kind === "return" || event.kind === "noreply")
     return { n, atUs, kind: "fire", server: event.server, timer: NO_TIMER };
   if (request === undefined) return event;
   switch (event.kind) {
     case "send": {
-      // Its method may be the whole verdict, as with `granted` and `refused`. One for all messages says nothing.
+      // The method name may be the result, as with `granted` and `refused`. It means nothing if the request has the same method.
       const reply = event.method === methods.get(request) ? event.args : withMethod(event);
       return { n, atUs, kind: "answer", server: event.server, to: event.to, call: request, reply };
     }
@@ -162,7 +162,7 @@ function translated(
   }
 }
 
-/** What an answer says, its method too. */
+/** Returns a message's JSON with its method name added as a field. */
 function withMethod({ method, args }: EventOf<"send">): string {
   const root = parseJson(args);
   return isObject(root) ? JSON.stringify({ ...root, method: root.method ?? methodName(method) }) : args;

@@ -1,4 +1,4 @@
-/** Finds the answers that must have been a yes or a no, from what the servers did next. It assumes a correct program. */
+/** Finds the replies that must have been a yes or a no, judging by what the servers did next. It assumes a correct program. */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { isTrigger } from "../../../engine/trace/turns";
 import type { RaftRequest } from "../message";
@@ -6,7 +6,7 @@ import type { Evidence } from "./evidence";
 
 type RequestOf = (call: number) => RaftRequest | undefined;
 
-/** Returns for each such call whether its answer was a yes. */
+/** Returns, for each call whose outcome is proven, whether its reply was a yes. */
 export function provenAnswersIn(
   events: readonly TraceEvent[],
   requestOf: RequestOf,
@@ -20,12 +20,12 @@ export function provenAnswersIn(
 
 class Prover {
   readonly isYes = new Map<number, boolean>();
-  /** Calls whose copies got different answers. Nobody knows which of these the sender acted on. */
+  /** The calls whose duplicates got different replies. We can't tell which reply the sender acted on. */
   readonly doubtful = new Set<number>();
   private readonly replies = new Map<number, JsonText>();
-  /** The event that began each server's current turn. */
+  /** The event that started each server's current turn. */
   private readonly triggers = new Map<NodeId, TraceEvent>();
-  /** By `leader follower`: the newest AppendEntries that was answered, until the leader sends something again. */
+  /** The latest AppendEntries whose reply arrived, keyed by `leader follower`. It is removed at the leader's next send. */
   private readonly returned = new Map<string, number>();
 
   constructor(
@@ -44,7 +44,7 @@ class Prover {
     if (event.kind === "send") this.seeSend(event);
   }
 
-  /** An answer was a yes if its receiver wins the election on it, or applies an entry. */
+  /** A reply was a yes if it makes its receiver win the election or apply an entry. */
   private seeProgress(event: EventOf<"state" | "apply">): void {
     const trigger = this.triggers.get(event.server);
     if (trigger?.kind !== "return") return;
@@ -53,7 +53,7 @@ class Prover {
     if (wins || (event.kind === "apply" && request?.kind === "append")) this.isYes.set(trigger.call, true);
   }
 
-  /** A server in a later term refuses its vote. */
+  /** A server in a later term must have refused to vote. */
   private seeAnswer({ call, reply, n }: EventOf<"answer">): void {
     if ((this.replies.get(call) ?? reply) !== reply) this.doubtful.add(call);
     this.replies.set(call, reply);
@@ -61,7 +61,7 @@ class Prover {
     if (request?.kind === "vote" && (this.evidence.termOfEvent(n) ?? 0) > request.term) this.isYes.set(call, false);
   }
 
-  /** A leader that goes back in its log was refused. */
+  /** If a leader lowers prevLogIndex, its previous request was rejected. */
   private seeSend({ server, to, call }: EventOf<"send">): void {
     const before = this.returned.get(`${server} ${to}`);
     if (before === undefined) return;

@@ -1,11 +1,11 @@
-/** Messages in shapes of a program's own are read by what came of them. */
+/** Checks that messages in a program's own format are interpreted from their effects. */
 import type { TraceEvent } from "../../../engine/trace/event";
 import { brokenRules } from "../diagnose";
 import { TraceBuilder } from "../trace-builder.fixture";
 import { World } from "../world";
 import { readingsOf } from "./readings";
 
-/** A candidate asks some others, who answer so, and is elected. */
+/** A candidate requests votes, receives these replies, and is elected. */
 function elect(stage: TraceBuilder, candidate: number, term: number, replies: ReadonlyMap<number, object>): void {
   stage.fire(candidate);
   const calls = [...replies].map(([to, reply]) => ({ call: ask(stage, candidate, to, term), to, reply }));
@@ -189,7 +189,7 @@ test("positions may count an entry that every log begins with, and messages name
   expect(new World(stage.events).requestOf({ call })).toMatchObject({ prevLogIndex: 0, leaderCommit: 1 });
 });
 
-/** What was saved last. */
+/** Returns the last saved state. */
 function savedIn(events: readonly TraceEvent[]): string {
   return events.flatMap((event) => (event.kind === "save" ? event.state : [])).at(-1)!;
 }

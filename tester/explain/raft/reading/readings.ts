@@ -1,4 +1,4 @@
-/** How the program of one run writes what it sends and saves, as the run itself shows it. */
+/** The formats of a program's messages and saved states, as inferred from one run. */
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { isTurn, turnsOf, type Turn } from "../../../engine/trace/turns";
 import { withAcknowledgements } from "./acknowledgements";
@@ -11,9 +11,9 @@ import { withNumbers } from "./text-numbers";
 import { together } from "./simultaneous-turns";
 
 export interface Readings {
-  /** The trace as if all servers used calls with replies. */
+  /** The trace, rewritten as if all servers used RPCs with replies. */
   events: readonly TraceEvent[];
-  /** Answers are messages of their own: a refusal may be silence, and what comes late is heard, too. */
+  /** Whether replies are sent as separate messages. If so, silence may be a rejection, and late replies still arrive. */
   isOneWay: boolean;
   items: readonly (Turn | TraceEvent)[];
   evidence: Evidence;
@@ -43,7 +43,7 @@ function learn(events: readonly TraceEvent[], servers: number): Omit<Readings, "
   return { events, items, evidence, savesNothing: saves.length === 0, savedStates, messages, replies };
 }
 
-/** Saves that a server made as it stood for election: each with its own name as it tells it. */
+/** Returns the states that servers saved when they started an election, each with the candidate. */
 function votesIn(items: Readings["items"], messages: Messages): { state: string; candidate: NodeId }[] {
   return items.flatMap((item) => {
     if (!isTurn(item)) return [];

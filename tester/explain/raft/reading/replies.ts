@@ -1,4 +1,4 @@
-/** Reads the yes or no and the term of an answer, whatever the program calls them. */
+/** Parses a reply's term and its verdict (yes or no), whatever the program calls these fields. */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
 import { endOf, type RaftReply, type RaftRequest } from "../message";
@@ -8,49 +8,49 @@ import type { Messages } from "./messages";
 import { IS_NO, NAMES, pathBy } from "./request-reader";
 import { provenAnswersIn } from "./proven-answers";
 
-/** Words that are a no wherever another word has proven to be a yes. */
+/** Matches the words that mean no, once another value of the same field is proven to mean yes. */
 const NO_WORD =
   /^"(no|nope|false|nack|ko|.*(refus|reject|declin|den[iy]|fail|conflict|mismatch|stale|behind|old).*)"$/i;
-/** A verdict has few values; a number with more is an index or a term. */
+/** The maximum number of distinct values of a verdict. A field with more is an index or a term. */
 const VALUES_MAX = 8;
 
 const FLAGS: readonly unknown[] = [true, false, 1, 0];
 const isFlag = (json: string): boolean => FLAGS.some((flag) => JSON.stringify(flag) === json);
 
-/** How often a value of an answer was certainly a yes, certainly a no, and there at all. */
+/** The number of times that a value appeared in a reply, and how often it certainly meant yes or no. */
 interface Count {
   all: number;
   yes: number;
   no: number;
 }
 
-/** How the answers to one form of request are read. */
+/** The layout of the replies to one form of request. */
 interface Shape {
   term?: string | undefined;
-  /** Where the verdict stands, and which values, as JSON, are a yes or a no. */
+  /** The path of the verdict, and whether each of its values (as JSON) means yes. */
   verdict?: { path: string; values: ReadonlyMap<string, boolean> } | undefined;
-  /** Paths whose numbers are no flags, whatever their names: they have other values than 0 and 1, or 0 was a yes. */
+  /** The paths of numbers that aren't flags, whatever their names: they have values other than 0 and 1, or were 0 in a yes. */
   numbers?: ReadonlySet<string> | undefined;
-  /** Where an answer says for whom its server has voted, and how much that number lies above the server's place. */
+  /** The path of the ID that the server voted for, and that ID's offset from the node's number. */
   voted?: { path: string; above: number } | undefined;
-  /** Where a follower says what it has, and how much that number lies above the index. */
+  /** The path at which a follower reports its last matching index, and that number's offset from the index. */
   upTo?: { path: string; above: number } | undefined;
 }
 
-/** An answer to a request that could be read. */
+/** A reply to a readable request. */
 interface ReadReply {
   server: NodeId;
   scalars: ReadonlyMap<string, unknown>;
   isYes: boolean | undefined;
-  /** Its server's term. */
+  /** The term of the server that replied. */
   term: number | undefined;
   /** The last index of the request. */
   end: number | undefined;
-  /** Who asked for a vote. */
+  /** The candidate, if the request is for a vote. */
   candidate: NodeId | undefined;
 }
 
-/** Finds the field with the yes or no by its usual name, or by the answers whose meaning is proven (proven-answers.ts). */
+/** Finds the verdict field by its usual names, or from the replies whose meaning is proven (proven-answers.ts). */
 export class Replies {
   private readonly shapes = new Map<string, Shape>();
   private readonly texts = new Map<JsonText, ReadonlyMap<string, unknown>>();
@@ -78,11 +78,11 @@ export class Replies {
     }
     const shapes = [...byForm].map(([form, told]) => ({ form, told, shape: shapeOf(told) }));
     for (const { form, told, shape } of shapes) {
-      // Answers to another request may have shown what the same field says here.
+      // Replies to another form of request may have revealed the meaning of the same field.
       const verdict = shape.verdict ?? shapes.find((other) => fits(other.shape, told))?.shape.verdict;
       this.shapes.set(form, { ...shape, verdict, upTo: upToIn(told, { ...shape, verdict }) });
     }
-    // The answer to a heartbeat may say it too, under the same name.
+    // A reply to a heartbeat may also report the last matching index, under the same name.
     const upTo = [...this.shapes.values()].find((shape) => shape.upTo !== undefined)?.upTo;
     for (const { form, told } of shapes) {
       if (told.every(({ end }) => end === undefined)) this.shapes.set(form, { ...this.shapes.get(form), upTo });
@@ -108,7 +108,7 @@ export class Replies {
     };
   }
 
-  /** Whether an answer names the one who asked. */
+  /** Whether a reply names the candidate as the server that it voted for. Returns undefined if replies have no such field. */
   private voteIn(call: number, scalars: ReadonlyMap<string, unknown>, { voted }: Shape): boolean | undefined {
     const candidate = candidateOf(this.requests.requestOf(call));
     if (voted === undefined || candidate === undefined) return undefined;
@@ -126,7 +126,7 @@ function candidateOf(request: RaftRequest | undefined): NodeId | undefined {
   return request?.kind === "vote" ? request.candidate : undefined;
 }
 
-/** The number that is the candidate's in every answer that was certainly a yes, and another in some that wasn't. */
+/** Finds the field that holds the candidate's ID in every reply that was certainly a yes, for at least two candidates. */
 function votedIn(all: readonly ReadReply[], term: string | undefined): Shape["voted"] {
   const yesses = all.filter(({ isYes, candidate }) => isYes === true && candidate !== undefined);
   const paths = new Set(yesses.flatMap(({ scalars }) => [...scalars.keys()]));
@@ -159,7 +159,7 @@ function upToOf(scalars: ReadonlyMap<string, unknown>, { upTo }: Shape): number 
   return upTo !== undefined && isInteger(value) ? value - upTo.above : undefined;
 }
 
-/** A follower that has all that it was sent has accepted it; one that says null there has refused it. */
+/** Infers the verdict from the reported index: the request's last index means yes, and null means no. */
 function hasAll(
   scalars: ReadonlyMap<string, unknown>,
   shape: Shape,
@@ -170,7 +170,7 @@ function hasAll(
   return upTo !== undefined && upTo === endOf(request) ? true : undefined;
 }
 
-/** The number that says where the request ends if the answer is a yes, and mostly something else if it is a no. */
+/** Finds the field that holds the request's last index when the reply is a yes, and usually something else when it is a no. */
 function upToIn(all: readonly ReadReply[], shape: Shape): Shape["upTo"] {
   const told = all
     .filter(({ end }) => end !== undefined)
@@ -179,7 +179,7 @@ function upToIn(all: readonly ReadReply[], shape: Shape): Shape["upTo"] {
   const paths = new Set(yesses.flatMap(({ scalars }) => [...scalars.keys()]));
   for (const path of paths) {
     if (isTermAt(path, shape.term)) continue;
-    // Where it is null, the request was refused.
+    // Null means that the request was rejected.
     const filled = yesses.filter(({ scalars }) => scalars.get(path) !== null);
     const differences = filled.map(({ scalars, end }) => (scalars.get(path) as number) - end!);
     const best = commonest(differences);
@@ -193,8 +193,8 @@ function upToIn(all: readonly ReadReply[], shape: Shape): Shape["upTo"] {
 }
 
 /**
- * Forgets the numbers that seemed to mean yes. A hint on where to go on in the log has the same empty value after a yes and
- * in a refusal of a later term.
+ * Drops the numbers that seemed to mean yes. A backtracking hint has the same default value in a success as in a rejection from a
+ * later term.
  */
 function certain(shape: Shape): Shape {
   if (shape.verdict === undefined) return shape;
@@ -215,11 +215,11 @@ function verdictOf(scalars: ReadonlyMap<string, unknown>, { verdict, numbers }: 
   if (named !== undefined) return Boolean(scalars.get(named));
   if (verdict !== undefined) return verdict.values.get(JSON.stringify(scalars.get(verdict.path)));
   if (flags.length === 1) return scalars.get(flags[0]) as boolean;
-  // `{ reject: false }`
+  // A single negative flag, such as `{ reject: false }`.
   return booleans.length === 1 ? scalars.get(booleans[0]) === false : undefined;
 }
 
-/** Whether a yes-or-no field that was learned from other answers also fits all of these. */
+/** Whether a verdict field that was learned from other replies also fits all of these replies. */
 function fits({ verdict }: Shape, all: readonly ReadReply[]): boolean {
   return (
     verdict !== undefined && all.every(({ scalars }) => verdict.values.has(JSON.stringify(scalars.get(verdict.path))))
@@ -237,18 +237,18 @@ function shapeOf(all: readonly ReadReply[]): Shape {
   const telling = paths.filter((path) => path !== term && !isNameOfServer(path, all));
   const verdicts = telling
     .flatMap((path) => verdictAt(path, all) ?? [])
-    // A word that never changes is the verdict only if nothing else can be.
+    // A string that never changes is the verdict only if there is no other candidate.
     .filter(
       ({ path, values }) => values.size > 1 || typeof all[0].scalars.get(path) !== "string" || telling.length === 1,
     );
-  // Of several fields that change with the verdict, it is the one that says yes least often.
+  // If several fields explain the verdicts equally well, choose the one that says yes least often.
   const [verdict] = verdicts.sort((a, b) => b.explained - a.explained || a.yesses - b.yesses);
   return { term, verdict, numbers: numbersIn(all), voted: votedIn(all, term) };
 }
 
 /**
- * Whether a value may be the name of the server that answers: by what it is called, or because every server always says
- * the same and no two agree. Ids 0 and 1 look like a no and a yes.
+ * Whether a field may be the replying server's ID, which matters because IDs 0 and 1 look like no and yes. It may be if it is
+ * named like an ID, or if it is constant for each server and differs between servers.
  */
 function isNameOfServer(path: string, all: readonly ReadReply[]): boolean {
   if (pathBy([path], NAMES.sender) !== undefined) return true;
@@ -263,7 +263,7 @@ function isNameOfServer(path: string, all: readonly ReadReply[]): boolean {
 
 type Verdict = NonNullable<Shape["verdict"]> & { explained: number; yesses: number };
 
-/** Learns what the values at a path mean. Returns undefined if they don't tell a yes from a no. */
+/** Infers what the values at a path mean. Returns undefined if they don't distinguish yes from no. */
 function verdictAt(path: string, all: readonly ReadReply[]): Verdict | undefined {
   const counts = countsAt(path, all);
   if (counts === undefined) return undefined;
@@ -274,11 +274,11 @@ function verdictAt(path: string, all: readonly ReadReply[]): Verdict | undefined
   }
   if (![...values.values()].includes(true)) return undefined;
   const isOfFlags = [...counts.keys()].every(isFlag);
-  // Other numbers are indices and terms, which change with the verdict now and then.
+  // Other numbers are indices or terms, which may correlate with the verdict by chance.
   if (!isOfFlags && [...counts.keys()].some((value) => /^-?\d/.test(value))) return undefined;
-  // A follower with an empty log may say 0, too.
+  // A follower with an empty log may also report index 0.
   const mayBeIndex = counts.has("0") && all.every(({ scalars, end }) => scalars.get(path) !== 0 || end === 0);
-  // If a field has two flags, one is a yes and the other a no. If it has two words, a third may be missing.
+  // If a field has two flag values, one means yes and the other no. With two words, a third one may not have appeared yet.
   const isBinary = counts.size === 2 && isOfFlags && !mayBeIndex;
   const noes = [...counts.keys()].filter((value) => !values.has(value) && (isBinary || NO_WORD.test(value)));
   for (const value of noes) values.set(value, false);

@@ -1,4 +1,4 @@
-/** Learns how the requests of one form are read: what they ask for, and where its parts stand. */
+/** Infers the layout of one form of request: which of Raft's requests it is, and where its fields are. */
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import type { RaftRequest } from "../message";
 import { lastIndex, logEnd, type Saved } from "../saved-state";
@@ -8,37 +8,37 @@ import { commonest, isInteger, listsIn, nameAt, rowOf, scalarPaths, scalarsIn, v
 import { KIND } from "./message-forms";
 import { namedLikeTerm } from "./term-names";
 
-/** Requests from which a form is learned: so many, spread over the run. */
+/** The maximum number of requests to sample for each form, spread evenly over the run. */
 const SAMPLES = 200;
-/** The share where nothing but the numbers themselves speaks for a reading. */
+/** The fraction of samples that must agree when only the values, and no field name, support a guess. */
 const NEARLY_ALL = 0.98;
 
-/** Where the parts of a form's requests stand; a part that isn't there has no path. */
+/** The JSON paths of the fields in one form of request. A missing field has no path. */
 export interface Shape {
   kind: RaftRequest["kind"];
   term: string;
   candidate?: string | undefined;
-  /** Last entry of a candidate, the one before new entries, or the last that a snapshot covers. */
+  /** The path of lastLogIndex, prevLogIndex or lastIncludedIndex, depending on `kind`. */
   index?: string | undefined;
   indexTerm?: string | undefined;
-  /** Absent where no request of this form carries any. */
+  /** Absent if no request of this form carries entries. */
   entries?: string | undefined;
   entry?: EntryShape | undefined;
-  /** `null`: no part is left that could say what is committed. */
+  /** Null if no remaining field could be the commit index. */
   commit?: string | null | undefined;
-  /** What to add to positions on the wire for indices that count from 1. */
+  /** The number to add to an index in a message to make it count from 1. */
   shift: number;
   commitShift: number;
 }
 
-/** A request with its JSON, and what its sender had on disk then. */
+/** A request, its parsed JSON, and its sender's saved state at the time. */
 export interface Sample {
   send: EventOf<"send">;
   root: unknown;
   disk: () => Saved | undefined;
 }
 
-/** Names of parts, the surest first. */
+/** Patterns for the name of each field, most reliable first. */
 export const NAMES = {
   term: [/^term$/i, /^(current|my|leader|candidate)_?term$/i, /^t$/i],
   candidate: [/candidate/i],
@@ -52,20 +52,20 @@ export const NAMES = {
   yes: [/^vote_?granted$/i, /^success$/i, /grant/i, /success|accept|^ok$|^yes$|^voted?$/i],
 } as const;
 
-/** A yes under such a name is a no. */
+/** Matches the names of flags for which true means no. */
 export const IS_NO = /refus|reject|den[iy]|fail|conflict|stale/i;
 
-/** Other words for a term, which prove nothing by themselves. */
+/** Matches other words for "term". Such a name alone proves nothing. */
 const LIKE_TERM = /term|epoch|era|round|generation|^gen$|ballot|view/i;
 
 const IS_VOTE = /vote|elect|ballot/i;
 const IS_SNAPSHOT = /snap|install/i;
 const IS_APPEND = /append|replicat|heart_?beat|entries/i;
 export const APPEND_ENTRIES = /(^|\.)appendEntries$/i;
-/** A question before an election gives no vote. */
+/** Matches the name of a pre-vote, which doesn't cast a real vote. */
 const IS_QUESTION = /^pre|pre_?vote/i;
 
-/** In a short run an index, its term and the commit index are often the same number: then their names tell them apart. */
+/** In a short run, an index, its term and the commit index often have the same value, so only their names tell them apart. */
 function mayBeIndex(path: string): boolean {
   return !/term|commit/i.test(nameAt(path));
 }
@@ -83,8 +83,8 @@ export function pathBy(paths: readonly string[], names: readonly RegExp[]): stri
 }
 
 /**
- * Reads by Figure 2's names where they are there, and else by what a run proves: whose term a number is, which entry it
- * counts, who sends it and when.
+ * Identifies a request's fields by the names in Figure 2 if it has them. Otherwise it uses evidence from the run: which term or
+ * entry a number matches, who sends the request, and when.
  */
 export class RequestReader {
   private readonly samples: readonly Sample[];
@@ -93,12 +93,12 @@ export class RequestReader {
   private knownTerm: string | undefined;
 
   constructor(
-    /** Its method, and the word by which it is told from others of that method. */
+    /** The form's name: its method, plus its kind if the method has several. */
     private readonly name: string,
     all: readonly Sample[],
     private readonly evidence: Evidence,
   ) {
-    // Most messages are heartbeats, and say the same again.
+    // Drop duplicates, because most messages are identical heartbeats.
     const news = [...new Map(all.map((sample) => [`${sample.send.server} ${sample.send.args}`, sample])).values()];
     const every = Math.ceil(news.length / SAMPLES);
     this.samples = news.filter(({ root }, i) => i % every === 0 && typeof root === "object" && root !== null);
@@ -109,9 +109,8 @@ export class RequestReader {
   }
 
   /**
-   * `undefined` for what isn't one of Raft's requests, or can't be told for certain.
-   *
-   * @param knownTerm what the term is called in other requests of the program
+   * Returns the form's layout, or undefined if it isn't one of Raft's requests or can't be identified with certainty.
+   * @param knownTerm the name of the term field in the program's other requests
    */
   shape(knownTerm?: string): Shape | undefined {
     this.knownTerm = knownTerm;
@@ -123,8 +122,8 @@ export class RequestReader {
   }
 
   /**
-   * A message with a yes or a no is an answer, however it travels. Another flag says what kind of request it is, unless such
-   * messages go to whoever has just asked.
+   * Whether this form is really a reply, because it has a yes-or-no flag. A flag with an unknown name counts only if such
+   * messages usually go back to the sender of a request.
    */
   private hasVerdict(): boolean {
     const flags = this.scalars.filter((path) =>
@@ -134,13 +133,15 @@ export class RequestReader {
     return flags.length > 0 && this.shareOf(({ send }) => this.evidence.isAnswering(send.n)) >= 0.5;
   }
 
-  /** The share of messages that bear a statement out, of those that can tell; 0 where none can. */
+  /**
+   * Returns the fraction of samples that pass a test, ignoring those for which it returns undefined. Returns 0 if none remain.
+   */
   private shareOf(test: (sample: Sample) => boolean | undefined): number {
     const told = this.samples.flatMap((sample) => test(sample) ?? []);
     return told.length === 0 ? 0 : told.filter(Boolean).length / told.length;
   }
 
-  /** The number that most messages bear out. One that never changes proves nothing. */
+  /** Returns the path whose number passes the test in most samples. A number that never changes proves nothing. */
   private provenPath(
     paths: readonly string[],
     test: (value: number, sample: Sample) => boolean | undefined,
@@ -167,7 +168,7 @@ export class RequestReader {
     return byName ?? best.find((path) => this.isNoConstant(path));
   }
 
-  /** The numbers that are the sender's term more often than all others, and nearly always. */
+  /** Returns the paths whose numbers match the sender's term most often, provided that they nearly always do. */
   private termsBySender(): string[] {
     const shares = this.integers.map((path) => ({
       path,
@@ -180,14 +181,14 @@ export class RequestReader {
     return shares.filter(({ share }) => share === most).map(({ path }) => path);
   }
 
-  /** What the term may be called, as far as this form shows. */
+  /** Returns the possible names of the term field, judging by this form alone. */
   termNames(): string[] {
     return this.termsBySender()
       .map(nameAt)
       .filter((name) => pathBy([name], NAMES.sender) === undefined);
   }
 
-  /** Whether a number is neither always the same nor the sender's own. */
+  /** Whether a number varies, and isn't just the sender's ID. */
   private isNoConstant(path: string): boolean {
     const values = this.samples.map(({ root, send }) => ({
       value: valueAt(root, path) as number,
@@ -197,7 +198,7 @@ export class RequestReader {
     return isSeveral && new Set(values.map(({ value, server }) => value - server)).size > 1;
   }
 
-  /** Whether a value is the sender's name, or the receiver's: always the same for one server, and another for each. */
+  /** Whether a field is the sender's or the receiver's ID: constant for each server, and different between servers. */
   private isName(path: string, whose: "server" | "to"): boolean {
     const ids = new Map<NodeId, Set<unknown>>();
     for (const { root, send } of this.samples) {
@@ -215,7 +216,7 @@ export class RequestReader {
     return this.shareOf(({ send: { n } }) => this.evidence.ledAt(n)) >= MOST;
   }
 
-  /** Whether whoever sends it has just come to a new term by itself, and doesn't answer anybody. */
+  /** Whether the sender has usually just increased its term, and isn't replying to a request. */
   private isByCandidates(): boolean {
     const { evidence } = this;
     return this.shareOf(({ send: { n } }) => evidence.hasRisen(n) && !evidence.isAnswering(n)) >= MOST;
@@ -236,7 +237,7 @@ export class RequestReader {
     return { kind: "vote", term, candidate: own, index, indexTerm, shift: 0, commitShift: 0 };
   }
 
-  /** The number that a sender's own disk shows. */
+  /** Returns the path whose number matches the value that `shown` reads from the sender's saved state. */
   private pathOnDisk(paths: readonly string[], shown: (saved: Saved) => number): string | undefined {
     return this.provenPath(paths, (value, { disk }) => {
       const saved = disk();
@@ -260,7 +261,7 @@ export class RequestReader {
     return { kind: "install", term, index, indexTerm, shift: 0, commitShift: 0 };
   }
 
-  /** The number up to which the service made the very snapshot that is sent, or else one up to which it made any. */
+  /** Returns the path that holds the last index of the snapshot being sent or, failing that, of any snapshot. */
   private snapshotEnd(paths: readonly string[]): string | undefined {
     const { snapshots, snapshotEnds } = this.evidence;
     const endsAt = ({ root }: Sample, index: unknown): boolean =>
@@ -301,7 +302,7 @@ export class RequestReader {
     };
   }
 
-  /** A heartbeat that tells of the log, and never carries any of it. */
+  /** Recognizes a heartbeat that has a log position but never carries entries. */
   private withoutEntries(term: string): Shape | undefined {
     const index = pathBy(this.integers, NAMES.prevIndex);
     const indexTerm = pathBy(this.integers, NAMES.prevTerm);
@@ -310,7 +311,7 @@ export class RequestReader {
     return { kind: "append", term, index, indexTerm, commit, shift: 0, commitShift: 0 };
   }
 
-  /** The list of entries: by its name, by the method's, or by the commands in it. */
+  /** Finds the list of entries by its name, by the method's name, or by the commands in it. */
   private entriesPath(lists: readonly List[]): string | undefined {
     const paths = [...new Set(lists.map(({ path }) => path))];
     const named = pathBy(paths, NAMES.entries) ?? (IS_APPEND.test(this.name) ? paths[0] : undefined);
@@ -325,7 +326,7 @@ export class RequestReader {
     return named ?? this.provenPath(paths, (value, { send: { n } }) => this.evidence.isApplied(n, value));
   }
 
-  /** The number that is the position right before the first entry, counted from 1 or from 0. */
+  /** Returns the path that holds the index just before the first entry, counting from 1 or from 0. */
   private pathBefore(paths: readonly string[], entries: string, entry: EntryShape): string | undefined {
     const isBefore =
       (shift: number) =>
@@ -338,8 +339,8 @@ export class RequestReader {
   }
 
   /**
-   * The number that is the term of the entry at another one, wherever that is known. If several are, it is one that is called a
-   * term, and one beside the index.
+   * Returns the path that holds the term of the entry at `index`. Ties go to a field that is named like a term, and then to one
+   * in the same object as the index.
    */
   private termOfIndex(index: string | undefined, paths: readonly string[]): string | undefined {
     if (index === undefined) return undefined;
@@ -357,16 +358,16 @@ export class RequestReader {
     return this.shareOf(({ root }) => this.evidence.hasTerm(valueAt(root, index) as number, valueAt(root, path)));
   }
 
-  /** A leader's message that says nothing of its log. */
+  /** Recognizes a leader's message that has no log position. */
   private heartbeat(term: string): Shape | undefined {
     if (!IS_APPEND.test(this.name) && !this.isByLeaders()) return undefined;
     const others = this.withoutNames(this.integers).filter((path) => path !== term);
-    // With another number beside it, a follower may know more than that.
+    // If the message has another number, the follower may learn more from it than the commit index alone shows.
     const commit = others.length === 1 ? this.commitPath(others) : undefined;
     return { kind: "heartbeat", term, commit, shift: 0, commitShift: 0 };
   }
 
-  /** Without the names of servers, and of what a message is. */
+  /** Drops the paths of server IDs and of the message's kind. */
   private withoutNames(paths: readonly string[]): string[] {
     return paths.filter((path) => {
       const isNamed = pathBy([path], [...NAMES.sender, /^leader(_?id)?$/i, KIND]) !== undefined;
@@ -374,19 +375,19 @@ export class RequestReader {
     });
   }
 
-  /** Whether the term is the sender's, and only leaders send what leaders do. */
+  /** Whether the run supports a layout: the term is usually the sender's, and a leader's request usually comes from a leader. */
   private isBorneOut({ term, kind }: Shape): boolean {
     const { evidence } = this;
     if (kind === "vote") return this.shareOf(({ send }) => evidence.isAnswering(send.n)) < 0.5;
     const known = this.samples.filter(({ send }) => evidence.termOfEvent(send.n) !== undefined);
     const isOwn = known.filter(({ send, root }) => valueAt(root, term) === evidence.termOfEvent(send.n));
     const byLeaders = known.filter(({ send }) => evidence.ledAt(send.n));
-    // Under Figure 2's own name it is a leader's message, even if a wrong program sends it from followers.
+    // A method named appendEntries is a leader's request, even if a buggy program sends it from followers.
     const isOfLeaders = 2 * byLeaders.length >= known.length || APPEND_ENTRIES.test(this.name);
     return isOfLeaders && 2 * isOwn.length >= known.length;
   }
 
-  /** How far positions in entries' messages lie below the indices of their commands; `undefined` where no command shows it. */
+  /** Returns the offset from the indices in messages to the commands' real indices, or undefined if no command shows it. */
   wireShift({ index, entries, entry }: Shape): number | undefined {
     if (index === undefined || entries === undefined || entry === undefined) return undefined;
     const shifts = this.samples.flatMap(({ root }) => {
@@ -398,13 +399,13 @@ export class RequestReader {
     return best !== undefined && best.share >= MOST ? best.value : undefined;
   }
 
-  /** The first event that sends entries. */
+  /** Returns the number of the first sampled event that sends entries, or Infinity. */
   firstEntryAt({ entries }: Shape): number {
     const filled = entries && this.samples.find(({ root }) => (rowOf(root, entries)?.items.length ?? 0) > 0);
     return filled ? filled.send.n : Infinity;
   }
 
-  /** Where an empty log ends in messages before event `n`: what comes after no entry of any term. */
+  /** Returns the index that messages before event `n` use for an empty log, which we recognize by a last term of 0 or less. */
   emptyEndBefore(n: number, { index, indexTerm }: Shape): number | undefined {
     if (index === undefined || indexTerm === undefined) return undefined;
     const ofNoTerm = this.samples.filter(({ send, root }) => send.n < n && !((valueAt(root, indexTerm) as number) > 0));
@@ -412,7 +413,7 @@ export class RequestReader {
     return values.length === 0 ? undefined : Math.min(...values);
   }
 
-  /** What to add to a leader's commit index: what is added to positions, where what the leader has applied bears that out. */
+  /** Returns the offset for the commit index: `shift` if the leader's applied entries support that, and otherwise 0. */
   commitShift(path: Shape["commit"], shift: number): number {
     if (typeof path !== "string" || shift === 0) return 0;
     const values = this.samples.map(({ root, send: { n } }) => ({ value: valueAt(root, path) as number, n }));
@@ -423,7 +424,7 @@ export class RequestReader {
   }
 }
 
-/** Where the object stands that a path ends in. */
+/** Returns the path of the parent object. */
 function above(path: string): string {
   return path.slice(0, path.length - nameAt(path).length);
 }

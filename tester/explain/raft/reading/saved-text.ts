@@ -1,21 +1,22 @@
-/** Reads a saved text that isn't JSON: lines of words and of pieces of JSON, such as `3 1` and then a line for each entry. */
+/** Parses a saved state that isn't JSON, but lines of words and JSON values, such as `3 1` followed by a line for each entry. */
 import { parseJson } from "../../../engine/trace/json-text";
 
-/** What may stand between two pieces. */
+/** Matches a separator between two values. */
 const BETWEEN = /[\s,;|:=]/;
 const OPENS = /[[{]/;
 const CLOSES = /[\]}]/;
 
 /**
- * The first line, and the others as a list that may be the log; each piece is a number or what else it is as JSON, or a word.
- * @returns `undefined` where pieces of JSON don't end
+ * Parses the leading scalars as `head`, and the remaining lines as a list that may be the log. Each value is parsed as JSON if
+ * possible, and is otherwise kept as a string.
+ * @returns undefined if a JSON value is unterminated
  */
 export function linesOf(text: string): unknown {
   const lines = text.split("\n").filter((line) => line !== "");
   const pieces = lines.map(piecesOf);
   if (!pieces.every((own) => own !== undefined) || pieces.length === 0) return undefined;
   const alone = pieces.findIndex((own) => own.length > 1 || typeof own[0] === "object");
-  // Numbers may have lines of their own, one after the other.
+  // The leading numbers may each be on their own line.
   const heads = alone === 0 ? 1 : alone < 0 ? pieces.length : alone;
   const own = pieces.slice(0, heads).flat();
   const head = own.length === 1 ? own[0] : own;
@@ -39,7 +40,7 @@ function piecesOf(line: string): unknown[] | undefined {
   return pieces;
 }
 
-/** Where a word, a text in quotes, an array or an object ends. */
+/** Returns the end of the word, quoted string, array or object that starts at `from`. */
 function endOf(line: string, from: number): number | undefined {
   let depth = 0;
   let isQuoted = false;

@@ -10,7 +10,7 @@ import { linesOf } from "./saved-text";
 import { namedLikeTerm } from "./term-names";
 import { BASE, EARLY, isBeforeFirstCut, Placing, shiftIn, type Misplaced, type Place, type Sample } from "./log-offset";
 
-/** Saves from which shapes are learned: so many, spread over the run. */
+/** The approximate number of saves to sample, spread evenly over the run. */
 const SAMPLES = 200;
 
 const OWN_TERM = /^(current_?term|term)$/i;
@@ -19,12 +19,12 @@ const VOTE = /vote|voting/i;
 const LOG = /^(log|logs|entries|log_?entries)$/i;
 const BASE_TERM = /(incl|snap|base|last|offset|start).*term/i;
 
-/** How a program's saved states are read. */
+/** The layout of a program's saved states. */
 interface Shape {
   term: string;
-  /** `undefined` where no vote is saved; `"?"` where something is saved that may be one. */
+  /** The path of the vote. It is undefined if no vote is saved, and `"?"` if an unidentified field may be the vote. */
   vote: string | undefined;
-  /** Absent where no server was ever asked to take a command: then every log is empty. */
+  /** Absent if the run has no commands, in which case every log is empty. */
   log?: LogShape | undefined;
 }
 
@@ -32,7 +32,7 @@ interface LogShape {
   path: string;
   entry: EntryShape;
   place: Place;
-  /** The first item stands for what lies before the log: index 0, or the last that a snapshot covers. */
+  /** Whether the first item is a dummy entry, either for index 0 or for the last index that a snapshot covers. */
   hasSentinel: boolean;
   baseTerm: string | undefined;
 }
@@ -41,7 +41,7 @@ const UNKNOWN = "?";
 
 const BASE64 = /^(?:[A-Za-z0-9+/]{4})+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 
-/** What a saved state holds: JSON or lines, in base64 or plain. Its parts may be JSON once more. */
+/** Parses a saved state, which may be JSON or lines of text, optionally in base64. Its fields may themselves be JSON strings. */
 function rootOf(state: string): unknown {
   const text = BASE64.test(state) ? new TextDecoder().decode(bytesOf(state)) : state;
   const root = parseJson(text) ?? linesOf(text);
@@ -60,7 +60,7 @@ function samplesOf(saves: readonly EventOf<"save">[], evidence: Evidence): Sampl
   });
 }
 
-/** Where the server's own term stands. */
+/** Returns the path of the server's current term. */
 function termPathOf(samples: readonly Sample[]): string | undefined {
   const paths = scalarPaths(samples);
   const share = (path: string): number => {
@@ -70,7 +70,7 @@ function termPathOf(samples: readonly Sample[]): string | undefined {
   const named = paths.find((path) => OWN_TERM.test(nameAt(path)));
   if (named !== undefined) return named;
   const likely = paths.filter((path) => /term|epoch/i.test(nameAt(path)) && !OTHER_TERM.test(nameAt(path)));
-  // A vote for server 1 looks like term 1 most of the time: what explains most is the term.
+  // A vote for server 1 often looks like term 1, so choose the field that matches the term most often.
   const most = Math.max(MOST, ...paths.map(share));
   const fitting = [...likely, ...paths].filter((path) => share(path) >= most);
   return fitting.find((path) => hasSeveral(samples, path)) ?? (new Set(fitting).size === 1 ? fitting[0] : undefined);
@@ -80,7 +80,7 @@ function hasSeveral(samples: readonly Sample[], path: string): boolean {
   return new Set(samples.map(({ root }) => valueAt(root, path))).size > 1;
 }
 
-/** The list that holds most commands, or is called a log. */
+/** Returns the path of the list with the most commands, or else of one that is named like a log. */
 function logPathOf(samples: readonly Sample[], evidence: Evidence): string | undefined {
   const hits = new Map<string, number>();
   for (const { root } of samples) {
@@ -107,18 +107,18 @@ function shapeOf(
   const named = scalars.find((path) => VOTE.test(nameAt(path)));
   const explained = [term, log?.place.path, log?.baseTerm];
   const isExplained = scalars.every((path) => explained.includes(path) || BASE.test(nameAt(path)));
-  // Votes may stand in a list of their own, by terms.
+  // A program may store its votes in a separate list, indexed by term.
   const hasMore = samples.some(({ root }) => listsIn(root).some(({ path }) => path !== log?.path));
   return { term, vote: named ?? (isExplained && !hasMore ? undefined : UNKNOWN), log };
 }
 
-/** The log's entries, wherever they stand. */
+/** The log's entries in the sampled saves, before their indices are known. */
 interface Entries {
   path: string;
   lists: readonly List[];
   entry: EntryShape;
   placing: Placing;
-  /** What to add to a position while there is no snapshot. */
+  /** The number to add to a position before the first snapshot. */
   add: number | undefined;
 }
 
@@ -153,7 +153,7 @@ function logShapeOf(
   return { path, entry, place, hasSentinel, baseTerm };
 }
 
-/** Whether a number is the term of the entry right before the log, wherever that is known. */
+/** Whether the number at `path` is the term of the entry just before the log, in every save where that term is known. */
 function isTermBefore(
   path: string,
   samples: readonly Sample[],
@@ -170,8 +170,8 @@ function isTermBefore(
 }
 
 /**
- * Whether lists whose positions are indices begin before their first entry. One with keys of its own may begin with the
- * last entry of a snapshot, or with the one after that.
+ * Whether logs whose positions are indices start with a dummy entry. A keyed log may start either with the snapshot's last entry
+ * or with the one after it.
  */
 function beginsWithSentinel(lists: readonly List[], { snapshots }: Evidence): boolean {
   const firsts = lists.flatMap(({ isKeyed, items }) => (items.length === 0 ? [] : [{ isKeyed, first: items[0][0] }]));
@@ -180,20 +180,20 @@ function beginsWithSentinel(lists: readonly List[], { snapshots }: Evidence): bo
   return firsts.some(({ first }) => first === 0);
 }
 
-/** Whether logs that were cut begin right after a snapshot: then the item for index 0 went with the first cut. */
+/** Whether compacted logs start right after the snapshot, which means that the first compaction removed the dummy entry. */
 function dropsSentinel(samples: readonly Sample[], log: string, place: Place, { snapshots }: Evidence): boolean {
   const cut = samples.flatMap(({ root }) => {
     const list = listOf(root, log);
     const first = list === undefined || list.isKeyed ? 0 : shiftIn(root, list, place);
     return first > 0 ? [{ first, isEmpty: list!.items.length === 0 }] : [];
   });
-  // Where snapshots end at both indices, only an empty list shows it.
+  // If snapshots end at both indices, only an empty list is conclusive.
   const telling = cut.filter(({ first, isEmpty }) => isEmpty || !snapshots.has(first) || !snapshots.has(first - 1));
   const after = telling.filter(({ first }) => snapshots.has(first - 1));
   return after.length > 0 && after.length >= MOST * telling.length;
 }
 
-/** No entry has term 0, and no log is cut before the first command. A reading that says otherwise is off. */
+/** Whether a layout is plausible: no entry has term 0, and no log is compacted before the first command. */
 function isPossible(
   samples: readonly Sample[],
   log: LogShape | undefined,
@@ -205,16 +205,16 @@ function isPossible(
   });
 }
 
-/** Whether no position is left out or stands in another place than its own. */
+/** Whether the items' positions are consecutive and in order. */
 function isGapless({ items }: List): boolean {
   return items.every(([position], i) => position === items[0][0] + i);
 }
 
-/** Reads what the servers of one run save, whatever its parts are called. */
+/** Parses the states that the servers of one run save, whatever their fields are called. */
 export class SavedStates {
   private readonly samples: readonly Sample[];
   private readonly shape: Shape | undefined;
-  /** Term and log are there, and nobody can tell where in the log its entries stand. */
+  /** Whether we found the term and the log, but can't tell which indices the entries have. */
   readonly isUnplaced: boolean;
   readonly misplaced: Misplaced | undefined;
   private ids: Ids | undefined;
@@ -234,16 +234,15 @@ export class SavedStates {
   }
 
   /**
-   * Votes can be read from now on. Where no field has a usual name, it is the one in which candidates saved their own.
-   *
-   * @param candidacies what servers saved as they stood for election
+   * Enables reading votes. If no field has a usual name, the vote is the field in which candidates saved their own ID.
+   * @param candidacies the states that servers saved when they started an election
    */
   learnVotes(candidacies: readonly { state: string; candidate: NodeId }[], ids: Ids): void {
     this.ids = ids;
     const roots = candidacies.map(({ state, candidate }) => ({ root: rootOf(state), candidate }));
     const isOthers = ({ root, candidate }: (typeof roots)[number]): boolean =>
       (this.voteIn(root) ?? candidate) !== candidate;
-    // If candidates seem to vote for others, the saves and the messages name the servers differently.
+    // If candidates seem to vote for others, then saves and messages use different server IDs.
     if (this.shape !== undefined && 2 * roots.filter(isOthers).length > roots.length) this.shape.vote = UNKNOWN;
     if (this.shape?.vote !== UNKNOWN) return;
     const paths = scalarPaths(roots);
@@ -251,24 +250,24 @@ export class SavedStates {
       const own = roots.filter(({ root, candidate }) => ids.nodeOf(valueAt(root, path)) === candidate);
       return own.length >= MOST * roots.length && new Set(own.map(({ candidate }) => candidate)).size > 1;
     };
-    // Who votes for others, too, saves their names: what is always the own name is no vote.
+    // A server sometimes votes for others, so a field that always holds its own ID isn't the vote.
     const isOwnName = (path: string): boolean =>
       this.samples.every(({ root, server }) => ids.nodeOf(valueAt(root, path)) === server);
     const { term } = this.shape;
     this.shape.vote = paths.find((path) => path !== term && isVote(path) && !isOwnName(path)) ?? UNKNOWN;
   }
 
-  /** Whether a state holds a number besides those that are read which may say up to where entries are committed. */
+  /** Whether a state has an unidentified number that may be a saved commit index of at least `index`. */
   mayTellCommit(state: string, index: number): boolean {
     const { shape } = this;
     const known = [shape?.term, shape?.vote, shape?.log?.baseTerm, shape?.log?.place.path];
-    // It may count from 0.
+    // The program may count from 0.
     return [...scalarsIn(rootOf(state))].some(
       ([path, value]) => !known.includes(path) && isInteger(value) && value >= index - 1 && value > 0,
     );
   }
 
-  /** @returns `undefined` for a state that can't be read */
+  /** Parses a saved state. Returns undefined if it can't be read. */
   read(state: string): Saved | undefined {
     const { shape } = this;
     const root = shape && rootOf(state);
@@ -304,12 +303,15 @@ function logIn(root: unknown, { path, entry, place, hasSentinel, baseTerm }: Log
   return isInteger(termBefore) ? { entries, base, baseTerm: termBefore } : undefined;
 }
 
-/** A first entry of term 0 beside a field for the snapshot's term may never be looked at. */
+/**
+ * Returns the snapshot's term. If a dummy entry has term 0 and there is also a field for that term, the program may use only the
+ * field.
+ */
 function termInUse(ofSentinel: number | undefined, ofField: unknown): unknown {
   return ofSentinel === undefined || (ofSentinel === 0 && isInteger(ofField)) ? ofField : ofSentinel;
 }
 
-/** The index of the log's first item. An empty object says nothing of it: the snapshot's own number does. */
+/** Returns the index of the log's first item. An empty keyed log doesn't show it, so we use the saved snapshot index. */
 function firstIn(root: unknown, { items, isKeyed }: List, shift: number): number {
   if (items.length > 0 || !isKeyed) return (items[0]?.[0] ?? 0) + shift;
   const named = [...scalarsIn(root)].find(([path]) => BASE.test(nameAt(path)));

@@ -1,12 +1,12 @@
-/** Joins the events that reach a server at one instant into one turn. */
+/** Merges the events that reach a server at the same time into one turn. */
 import type { TraceEvent } from "../../../engine/trace/event";
 import { isTurn, type Trigger, type Turn } from "../../../engine/trace/turns";
 
 const WAKES: readonly Trigger["kind"][] = ["deliver", "return", "noreply", "fire"];
 
 /**
- * What reaches a server at one instant, before it does anything on it, as one turn: which effect belongs to which of them doesn't
- * show. It is told as what a server finds when it wakes from a pause.
+ * Merges triggers that reach a server at the same time, before it acts on any of them, because the trace doesn't show which
+ * effect belongs to which trigger. The merged turn looks like a resume after a pause.
  */
 export function together(items: readonly (Turn | TraceEvent)[]): readonly (Turn | TraceEvent)[] {
   const last = new Map<number, { turn: Turn; at: number }>();

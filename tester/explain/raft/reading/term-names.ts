@@ -1,11 +1,10 @@
-/** Finds terms by the word that the program itself has for them. */
+/** Finds term fields using the program's own word for "term". */
 import { nameAt } from "./json";
 
 /**
- * The only one of these whose name has that word in it: `floorEra` beside `era`, `mandatoPrevio` beside `mandato`. Its value may
- * be wrong.
- *
- * @param term where a server's own term stands; it isn't among `others`
+ * Returns the only path in `others` whose name contains the program's word for "term", such as `floorEra` for `era`, or
+ * `mandatoPrevio` for `mandato`. The field's value may be wrong.
+ * @param term the path of the server's current term, which must not be in `others`
  */
 export function namedLikeTerm(term: string | undefined, others: readonly string[]): string | undefined {
   const word = term === undefined ? "" : nameAt(term).toLowerCase();
@@ -14,7 +13,7 @@ export function namedLikeTerm(term: string | undefined, others: readonly string[
   return alike.length === 1 ? alike[0] : undefined;
 }
 
-/** `lastTerm`, `last_term` and `LastTerm` are the same two words. */
+/** Splits a name into lowercase words, so that `lastTerm`, `last_term` and `LastTerm` give the same result. */
 function wordsOf(name: string): string[] {
   return name
     .replace(/(\p{Ll}|\d)(?=\p{Lu})/gu, "$1 ")

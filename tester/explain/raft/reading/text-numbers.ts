@@ -1,13 +1,13 @@
-/** Programs may send and save terms and indices as text, or in objects of their own: these are read as the numbers they are. */
+/** Converts terms and indices to plain numbers, for programs that send or save them as strings or in wrapper objects. */
 import type { TraceEvent } from "../../../engine/trace/event";
 
-/** `"term":"12"` and `"term":{"nr":12}`, where the name is one for a number of Raft. */
+/** Matches `"term":"12"` and `"term":{"nr":12}`, for any field that is named like one of Raft's numbers. */
 const COUNTED =
   /"(\w*(?:term|epoch|era|round|index|idx|commit|ballot|view)\w*)":(?:"(\d{1,15})"|\{"\w+":(\d{1,15})\})/gi;
-/** Messages and saves that are looked at before a program counts as one that writes all numbers plainly. */
+/** The number of messages and saves to check before concluding that a program writes only plain numbers. */
 const LOOKED_AT = 200;
 
-/** The trace with plain numbers in their place, or the trace itself. */
+/** Returns the trace with such values replaced by plain numbers, or the same array if there are none. */
 export function withNumbers(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const texts = events.flatMap((event) =>
     event.kind === "send" ? event.args : event.kind === "save" ? event.state : [],

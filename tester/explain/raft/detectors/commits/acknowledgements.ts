@@ -1,4 +1,6 @@
-/** How far followers have acknowledged each leader's log: the most that matchIndex may be (Raft Figure 2). */
+/**
+ * Tracks how much of each leader's log its followers have acknowledged, which is the upper bound for matchIndex (Raft Figure 2).
+ */
 import type { NodeId } from "../../../../engine/trace/event";
 import { NOTHING, lastIndex } from "../../saved-state";
 import type { Seen, SeenCall } from "../../seen";
@@ -15,7 +17,7 @@ class Tally {
     this.leaders.set(leader, terms.set(term, indices));
   }
 
-  /** A leader that calls itself, too, is among these servers. */
+  /** Returns each server's acknowledged index. This includes the leader, if it sends requests to itself. */
   of(leader: NodeId, term: number): [server: NodeId, index: number][] {
     return [...(this.leaders.get(leader)?.get(term) ?? [])];
   }
@@ -41,10 +43,10 @@ class Tally {
 export class Acknowledgements {
   /** The entries that followers were sent and have accepted. */
   readonly confirmed = new Tally();
-  /** The same, and entries that followers say they have although nobody sent them. */
+  /** Like `confirmed`, but also counts entries that followers claim to have although they weren't sent. */
   readonly claimed = new Tally();
 
-  /** Takes in a call whose answer has reached its sender. */
+  /** Records an RPC whose reply has reached the leader. */
   hear(call: SeenCall, now: Seen, world: World): void {
     const { request, reply } = call;
     const follower = call.send.to;
@@ -54,7 +56,7 @@ export class Acknowledgements {
     if (request.kind === "install" && isInTerm) {
       this.confirmed.note(now.id, request.term, follower, request.lastIncludedIndex);
     }
-    // An answer that can't be read may be a success, unless its server has left the term.
+    // An unreadable reply may be a success, unless the follower has moved to a later term.
     if (request.kind !== "append" || !(reply.yes ?? isInTerm)) return;
     const index = request.prevLogIndex + request.entries.length;
     this.confirmed.note(now.id, request.term, follower, index);
@@ -62,7 +64,7 @@ export class Acknowledgements {
   }
 }
 
-/** Returns the index that the answer to a heartbeat confirms. If its copies got different answers, that may be the whole log. */
+/** Returns the index that a heartbeat's reply confirms. If duplicates got different replies, assumes the follower's whole log. */
 function confirmedBy({ send, reply }: SeenCall, world: World): number {
   if (reply === undefined || reply.upTo !== undefined || reply.term !== undefined) return reply?.upTo ?? 0;
   return lastIndex(world.server(send.to).disk ?? NOTHING);

@@ -1,4 +1,4 @@
-/** A server applies each entry once and in order, and only when it may know that the entry is committed (Raft §5.3). */
+/** Checks that a server applies each entry once, in order, and only when it can know that the entry is committed (Raft §5.3). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { Findings } from "../../findings";
 import { isOfTurn, type Seen } from "../../seen";
@@ -9,9 +9,9 @@ import type { LeaderCommits } from "./leader-commits";
 
 export class AppliedEntries extends Detector {
   private readonly knowledge = new Map<NodeId, CommitKnowledge>();
-  /** The event with which each server last applied an entry or a snapshot. */
+  /** The event in which each server last applied an entry or a snapshot. */
   private readonly appliedAt = new Map<NodeId, number>();
-  /** The last snapshot that each server was sent. The trace of a service in Go doesn't show if an old one is passed up. */
+  /** The last snapshot that each server received. With a Go service, the trace doesn't show whether Raft delivers an old one. */
   private readonly installs = new Map<NodeId, { n: number; index: number }>();
 
   constructor(
@@ -30,7 +30,7 @@ export class AppliedEntries extends Detector {
       this.installs.set(now.id, { n: turn.trigger.n, index: call.request.lastIncludedIndex });
     if (turn.trigger.kind !== "return") return;
     this.leaders.acknowledgements.hear(call, now, world);
-    // A leader may apply later, even as a follower, all that it may commit now.
+    // A leader may apply anything that it can commit now at a later time, even after it becomes a follower.
     known.raise(this.leaders.committable(now, world));
   }
 
@@ -70,7 +70,7 @@ export class AppliedEntries extends Detector {
     const { now, turn, call, world } = scene;
     const { index } = apply;
     const more = { index, term: now.term };
-    // A program may save its commit index, too.
+    // A program may also save its commit index.
     if (now.incarnation > 1 && now.save !== undefined && world.savedStates.mayTellCommit(now.save.state, index)) return;
     if (!known.isTold && now.incarnation > 1) {
       const what = `After its restart, ${this.name(now.id)} applies index ${index} before any leader has told it what is committed`;
@@ -89,7 +89,7 @@ export class AppliedEntries extends Detector {
     this.report("commit-to-the-last-new-entry", apply, [now.id], what, more);
   }
 
-  /** The server may apply in a later turn than that of the request. Then the turn has no answer. */
+  /** Reports an entry applied despite a log mismatch. If that happens after the request's turn, the turn contains no reply. */
   private reportMismatch(apply: EventOf<"apply">, lacking: { index: number; from: NodeId }, scene: Scene): void {
     const { now, turn, world } = scene;
     const from = this.name(lacking.from);
@@ -101,7 +101,7 @@ export class AppliedEntries extends Detector {
   }
 }
 
-/** Whether the server acts as a leader in this turn. getState shows a won or lost leadership only at the turn's end. */
+/** Whether the server acts as leader in this turn. getState shows a change of leadership only at the end of the turn. */
 function isLeading({ turn, call, before, now }: Scene): boolean {
   if (turn.trigger.kind === "deliver" && call?.request !== undefined && call.request.term > before.term) return false;
   return before.isLeader || now.isLeader || turn.effects.some((each) => each.kind === "state" && each.isLeader);

@@ -1,24 +1,24 @@
-/** What one server may know to be committed, in one of its lives. */
+/** Tracks which entries one server can know to be committed, during one incarnation. */
 import type { NodeId } from "../../../../engine/trace/event";
 import type { AppendRequest } from "../../message";
 import { termOfEntry, type Saved } from "../../saved-state";
 import { isSettled, type Seen, type SeenCall } from "../../seen";
 
 export class CommitKnowledge {
-  /** Whether any message has told it of a commit. */
+  /** Whether any message has reported a commit to the server. */
   isTold = false;
-  /** The newest term in which it has followed a leader. */
+  /** The latest term in which the server has followed a leader. */
   term = 0;
-  /** In that term: how far its log matches the leader's, and the highest leaderCommit. */
+  /** For that term: the last index at which its log matches the leader's, and the highest leaderCommit received. */
   matched = 0;
   told = 0;
   /** Set if the log lacks the previous entry of the newest AppendEntries. */
   lacking: { index: number; from: NodeId } | undefined;
 
-  /** The server may apply entries up to `commit`. */
+  /** @param commit the highest index that the server may apply */
   constructor(public commit: number) {}
 
-  /** Returns the knowledge after a restart. The entries that match a leader's are on the disk, so they still match. */
+  /** Returns the knowledge after a restart. Entries that matched the leader's log are on disk, so they still match. */
   restarted(snapshotIndex: number): CommitKnowledge {
     return Object.assign(new CommitKnowledge(snapshotIndex), { term: this.term, matched: this.matched });
   }
@@ -27,7 +27,9 @@ export class CommitKnowledge {
     this.commit = Math.max(this.commit, index);
   }
 
-  /** Takes in a request. `isMerged` says that it waited in a pause, so that the server's term and log then are unknown. */
+  /**
+   * Records a request. `isMerged` means that it queued up during a pause, so the server's term and log at the time are unknown.
+   */
   hear({ request, send }: SeenCall, now: Seen, isMerged: boolean): void {
     if (request === undefined || request.kind === "vote" || request.term < (isMerged ? 0 : now.term)) return;
     if (request.kind === "install") {
@@ -53,7 +55,7 @@ export class CommitKnowledge {
     this.raise(Math.min(this.told, this.matched));
   }
 
-  /** The server may have the entries that came earlier in this term, even if it hasn't saved them. */
+  /** Whether the log lacks the entry at prevLogIndex. Entries received earlier in this term may be in memory, so they count. */
   private lacksPrevious(disk: Saved | undefined, { prevLogIndex: prev, prevLogTerm }: AppendRequest): boolean {
     return disk !== undefined && prev > disk.base && prev > this.matched && termOfEntry(disk, prev) !== prevLogTerm;
   }

@@ -1,4 +1,4 @@
-/** Whether it is certain that an entry was committed too early. */
+/** Decides whether it is certain that an entry was committed too early. */
 import type { NodeId } from "../../../../engine/trace/event";
 import type { Finding } from "../../findings";
 import { mayCarryMore } from "../../message";
@@ -6,8 +6,8 @@ import { lastIndex, termOfEntry } from "../../saved-state";
 import type { World } from "../../world";
 
 /**
- * If a majority may store the entry, the leader may have learned that from a message that can't be read. The finding is then
- * certain only if the same event breaks the law.
+ * If a majority may have stored the entry, the leader may have learned that from a message that we can't read. The finding is
+ * then certain only if the same event breaks the law.
  */
 export function proofOf(world: World, leader: NodeId, index: number): Pick<Finding, "provenBy"> {
   const others = Array.from({ length: world.servers }, (_, id) => id).filter((id) => id !== leader);
@@ -17,7 +17,7 @@ export function proofOf(world: World, leader: NodeId, index: number): Pick<Findi
   return isStored ? { provenBy: "committed-by-a-majority" } : {};
 }
 
-/** @param term of the leader's entry; `undefined` where that isn't known */
+/** Whether a server may have stored the entry. `term` is the term of the leader's entry, if it is known. */
 function mayStore(world: World, id: NodeId, index: number, term: number | undefined): boolean {
   const { disk, savesNothing } = world.server(id);
   if (disk !== undefined && !savesNothing) {

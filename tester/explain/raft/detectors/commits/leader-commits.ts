@@ -1,4 +1,7 @@
-/** A leader commits an entry of its own term once a majority has acknowledged it (Raft §5.3, §5.4.2). Applying shows the commit. */
+/**
+ * Checks that a leader commits an entry only when a majority has acknowledged one from its term (Raft §5.3, §5.4.2). We observe a
+ * commit when the leader applies the entry.
+ */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { claimOf, isBelieved, type Claim } from "../../claimed-match";
 import { endOf } from "../../message";
@@ -16,20 +19,20 @@ interface EarlyCommit {
   term: number;
   /** The other servers that have acknowledged the index. */
   holders: NodeId[];
-  /** How a sentence about it begins. */
+  /** The first words of the finding's message. */
   commits: string;
 }
 
 export class LeaderCommits extends Detector {
   readonly acknowledgements = new Acknowledgements();
-  /** The event with which each server last became leader. */
+  /** The event in which each server last became leader. */
   private readonly electedAt = new Map<NodeId, number>();
 
   protected override onState({ server, isLeader, n }: EventOf<"state">): void {
     if (isLeader) this.electedAt.set(server, n);
   }
 
-  /** Returns the index that a server may commit by its acknowledgements, or 0. */
+  /** Returns the highest index that a server may commit, given the acknowledgments that it has received, or 0. */
   committable({ id, term, disk, savesNothing, told }: Seen, world: World): number {
     const index = world.reachedWith(this.acknowledgements.confirmed.indices(id, term));
     if (disk === undefined || savesNothing) return (told.toldTermOf(index) ?? term) < term - 1 ? 0 : index;
@@ -47,7 +50,7 @@ export class LeaderCommits extends Detector {
     const byMajority = world.majority.size === 1 ? Infinity : world.reachedWith(indices);
     if (byMajority >= apply.index) {
       if ((indices[world.majority.size - 1] ?? 0) < apply.index) this.checkOwnCopy(apply, now, world);
-      // The leader's own count may reach further, up to an entry of its term.
+      // The leader may be relying on a follower's claim, which may reach an entry from the leader's term.
       const counted = Math.max(byMajority, world.reachedWith(claimed.indices(now.id, term)));
       return this.checkTerm(apply, now, counted, term);
     }
@@ -61,7 +64,7 @@ export class LeaderCommits extends Detector {
     else this.reportTooFew(early, scene);
   }
 
-  /** The majority needs the leader's own copy, so that copy must be on disk. */
+  /** Checks that the leader has saved an entry when its own copy is needed for the majority. */
   private checkOwnCopy(apply: EventOf<"apply">, { id, disk }: Seen, { events }: World): void {
     const { index } = apply;
     if (disk === undefined || lastIndex(disk) >= index) return;
@@ -72,10 +75,13 @@ export class LeaderCommits extends Detector {
     this.report("saved-before-answered", apply, [id], what, { index, ranAt: [started.at(-1)?.n ?? apply.n] });
   }
 
-  /** Copies count only for an entry of the leader's term. The term right before is safe too: no other leader came between. */
+  /**
+   * Checks that a leader counts replicas only for an entry from its term. The term just before is also safe, because no other
+   * leader came in between.
+   */
   private checkTerm(apply: EventOf<"apply">, now: Seen, counted: number, term: number): void {
     const { id, disk, savesNothing, told } = now;
-    // An entry that isn't on the disk yet may be of the leader's term.
+    // An entry that isn't on disk yet may be from the leader's term.
     const newest = disk === undefined || savesNothing ? told.toldTermOf(counted) : termOfEntry(disk, counted);
     if (newest === undefined || newest >= term - 1) return;
     const what = `${this.name(id)}, leader of term ${term}, applies index ${apply.index}, but the newest entry that a majority has confirmed is from term ${newest}`;
@@ -92,7 +98,7 @@ export class LeaderCommits extends Detector {
     this.report("match-index-is-acknowledged", apply, [server, at.server], what, more);
   }
 
-  /** The trace shows who has confirmed the index. It doesn't show what else the leader has counted. */
+  /** Reports which followers confirmed the index. The trace doesn't show what else the leader counted. */
   private reportTooFew({ apply, term, holders, commits }: EarlyCommit, scene: Scene): void {
     const { world } = scene;
     const { server, index, n } = apply;
@@ -110,7 +116,7 @@ export class LeaderCommits extends Detector {
     this.report("majority-commits", apply, [server], what, { index, term, ranAt, ...proof });
   }
 
-  /** Quotes the reply that began the turn, if it can't confirm the index. */
+  /** Describes the reply that started the turn, if it doesn't confirm the index. */
   private lastReply({ index }: EventOf<"apply">, term: number, { turn: { trigger }, call }: Scene): string {
     const sent = endOf(call?.request);
     if (trigger.kind !== "return" || sent === undefined) return "";
@@ -121,7 +127,7 @@ export class LeaderCommits extends Detector {
   }
 }
 
-/** Returns the answers in which followers said that they have the index, although nobody sent it to them. */
+/** Returns the replies in which followers claimed to have the index although it wasn't sent to them. */
 function claimsOn({ apply: { server: leader, index, n }, term }: EarlyCommit, world: World): Claim[] {
   const followers = [...Array(world.servers).keys()].filter((id) => id !== leader);
   return followers.flatMap((follower) => claimOf(world, { leader, term, follower, index }, n) ?? []);

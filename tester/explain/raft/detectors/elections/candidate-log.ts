@@ -1,4 +1,4 @@
-/** A request for a vote has the index and the term of the candidate's last entry (Raft §5.4.1). */
+/** Checks that a RequestVote carries the index and term of the candidate's last entry (Raft §5.4.1). */
 import { isBehind, type LogEnd } from "../../message";
 import { lastIndex, logEnd, type Saved } from "../../saved-state";
 import { ownEnd, type Seen } from "../../seen";
@@ -7,7 +7,7 @@ import { Detector } from "../detector";
 import { candidacyIn, endWords, type VoteCall } from "./vote-calls";
 
 export class CandidateLog extends Detector {
-  /** `server term` of each election so far. A request that is sent again or late may describe an earlier log. */
+  /** The elections seen so far, as `server term`. We check only the first request, because a retry may describe an older log. */
   private readonly elections = new Set<string>();
 
   override end(scene: Scene): void {
@@ -28,7 +28,7 @@ export class CandidateLog extends Detector {
     if (end.term >= term && end.index > 0) return blame(`${asks}, but its last entry must be from an earlier term`);
     if (own === undefined || isSame(end, own)) return;
     const isSaved = own.how === "saved";
-    // A log that is saved anew in this turn may have changed after the request was made.
+    // If the log was saved again in this turn, it may have changed after the request was built.
     if (isSaved && !endsAt(before.disk, own)) return;
     const what = `${asks}, but it has ${own.how} entries up to ${endWords(own)}`;
     if (isSaved && isLostInRestart(now, end)) {
@@ -48,7 +48,7 @@ function endsAt(log: Saved | undefined, end: LogEnd): boolean {
   return log !== undefined && isSame(logEnd(log), end);
 }
 
-/** Whether a server reports less than it booted with, although no leader can have cut its log since. */
+/** Whether a server reports a shorter log than it booted with, although no leader can have truncated the log since. */
 function isLostInRestart({ incarnation, booted, cutAfter }: Seen, end: LogEnd): boolean {
   return incarnation > 1 && booted !== undefined && end.index < Math.min(lastIndex(booted), cutAfter) && end.term === 0;
 }

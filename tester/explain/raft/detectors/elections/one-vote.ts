@@ -1,4 +1,6 @@
-/** A server votes for one candidate in a term, and keeps that vote until the term ends, across a crash too (Raft §5.2). */
+/**
+ * Checks that a server votes for one candidate per term, and keeps that vote for the whole term, even across a crash (Raft §5.2).
+ */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { VoteRequest } from "../../message";
 import type { Seen } from "../../seen";
@@ -8,19 +10,19 @@ import { candidacyIn, voteCallOf } from "./vote-calls";
 
 interface Vote {
   candidate: NodeId;
-  /** Whether the server saved anything between the request and its answer. */
+  /** Whether the server saved anything between the request and its reply. */
   isSaved: boolean;
   incarnation: number;
   n: number;
 }
 
 export class OneVote extends Detector {
-  /** The first vote, by `server term`. */
+  /** Each server's first vote in each term, keyed by `server term`. */
   private readonly votes = new Map<string, Vote>();
-  /** `server term` where a save showed that the vote was gone. */
+  /** The `server term` keys for which a save showed that the vote was gone. */
   private readonly cleared = new Set<string>();
 
-  /** Returns the first vote that a server gave in a term. */
+  /** Returns the first vote that a server cast in a term. */
   voteOf(server: NodeId, term: number): Vote | undefined {
     return this.votes.get(`${server} ${term}`);
   }
@@ -56,7 +58,7 @@ export class OneVote extends Detector {
     } else if (first.candidate !== candidate) this.reportSecondVote(answer, call.request, first, now);
   }
 
-  /** A candidate votes for itself. If it also sends the request to itself, it votes when it answers that. */
+  /** Records a candidate's vote for itself. If it also sends itself the request, its reply to that counts as the vote instead. */
   override end(scene: Scene): void {
     const { now, turn } = scene;
     const call = candidacyIn(scene);
@@ -95,7 +97,7 @@ export class OneVote extends Detector {
         first.isSaved ? unread : unsaved,
       );
     } else if (booted.term === term && booted.votedFor === first.candidate) {
-      // The server didn't read the vote back, or it ignores it. The trace doesn't show which.
+      // The server either didn't restore the vote or ignores it. The trace doesn't show which.
       const what = `${voted} and saved that vote, but votes for ${other} in the same term after its restart`;
       this.report("vote-survives-a-crash", answer, [id, candidate], what, unread);
     } else if (isCleared) {

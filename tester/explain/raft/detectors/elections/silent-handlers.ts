@@ -1,11 +1,11 @@
-/** Finds handlers from which no candidate can learn anything: those that never return, and those that return nothing. */
+/** Finds RequestVote handlers that never return, or that return nothing. */
 import { groupBy } from "../../../../base/group-by";
 import { methodName, type NodeId } from "../../../../engine/trace/event";
 import type { SeenCall } from "../../seen";
 import type { World } from "../../world";
 import { Detector } from "../detector";
 
-/** This many requests without any answer are no accident. */
+/** This many requests without any reply are not a coincidence. */
 const AGAIN = 3;
 /** A handler may wait for something, but not for this long. */
 const WAIT_MAX_US = 1_000_000;
@@ -23,7 +23,7 @@ export class SilentHandlers extends Detector {
     const [{ delivery, send }] = calls;
     const { at } = delivery!;
     if (calls.length < AGAIN || endUs - at.atUs < WAIT_MAX_US) return;
-    // A server that sends the asker something while it handles a request may answer by messages of its own.
+    // A server that sends the candidate a message while handling its request may be replying with separate messages.
     if (calls.some((call) => sent.has(sentAs(call.send.to, call.send.server, call.delivery!.at.atUs)))) return;
     const answers = calls.flatMap(({ answer }) => answer ?? []);
     if (answers.length === 0) {
@@ -36,7 +36,7 @@ export class SilentHandlers extends Detector {
   }
 }
 
-/** One server's sending to another at one instant, as a key. */
+/** Returns a key for a message's sender, receiver and time. */
 function sentAs(from: NodeId, to: NodeId, atUs: number): string {
   return `${from} ${to} ${atUs}`;
 }

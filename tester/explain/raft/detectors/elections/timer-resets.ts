@@ -1,9 +1,9 @@
-/** Only the current leader and a granted vote reset the election timer (Raft §5.2). */
+/** Checks that only the current leader and a granted vote reset the election timer (Raft §5.2). */
 import type { Turn } from "../../../../engine/trace/turns";
 import type { Scene } from "../../world";
 import { Detector, firstIn } from "../detector";
 
-/** A timer of at least this length is taken for an election timeout. */
+/** We treat a timer of at least this length as an election timeout. */
 const ELECTION_TIMEOUT_US = 100_000;
 
 export class TimerResets extends Detector {
@@ -18,7 +18,7 @@ export class TimerResets extends Detector {
       this.report("timer-reset-by-the-right-things", trigger, [now.id], what, { term: before.term });
     }
     const answer = firstIn(turn, "answer");
-    // A candidate that hears of a higher term begins to wait as a follower.
+    // A candidate that sees a higher term becomes a follower, and may restart its timer.
     const wasCandidate = now.stood.has(before.term) && term > before.term;
     if (kind === "vote" && answer !== undefined && world.replyOf(answer).yes === false && !wasCandidate) {
       const what = `${name} refuses to vote for ${from} in term ${term}, but clears a timer and sets a new one`;
@@ -27,7 +27,7 @@ export class TimerResets extends Detector {
   }
 }
 
-/** If the turn also answers another call, that call may have reset the timer. */
+/** Whether handling this call reset the timer. If the turn also replies to another call, that call may be the reason. */
 function resetsTimer({ effects }: Turn, call: number): boolean {
   return (
     effects.every((each) => each.kind !== "answer" || each.call === call) &&

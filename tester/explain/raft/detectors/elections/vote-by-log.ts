@@ -1,4 +1,4 @@
-/** A server votes only for a candidate whose log is at least as up to date as its own (Raft §5.4.1). */
+/** Checks that a server votes only for a candidate whose log is at least as up to date as its own (Raft §5.4.1). */
 import type { EventOf } from "../../../../engine/trace/event";
 import type { Findings } from "../../findings";
 import { isBehind } from "../../message";
@@ -23,7 +23,7 @@ export class VoteByLog extends Detector {
     if (call === undefined || world.replyOf(answer).yes !== true || !isAnsweredAlone(call, now)) return;
     const { log: end, term, candidate } = call.request;
     const { before } = call.delivery;
-    // A vote that is only given again was decided by an earlier log.
+    // A repeated vote was based on an earlier state of the log.
     const first = this.votes.voteOf(now.id, term);
     if (before.term > term || (first?.candidate === candidate && first.n < answer.n)) return;
     const own = ownEnd(now);

@@ -1,4 +1,4 @@
-/** Finds the real requests for votes in a turn. Pre-votes don't count. */
+/** Finds the real vote requests in a turn. Pre-votes don't count. */
 import type { EventOf } from "../../../../engine/trace/event";
 import type { LogEnd, VoteRequest } from "../../message";
 import type { Delivery, SeenCall } from "../../seen";
@@ -11,12 +11,12 @@ export function isVoteCall(call: SeenCall | undefined): call is VoteCall {
   return call?.request?.kind === "vote" && !call.isProbe;
 }
 
-/** Returns the first request for a vote that the server sends in this turn. */
+/** Returns the first vote request that the server sends in this turn. */
 export function candidacyIn({ turn, world }: Scene): VoteCall | undefined {
   return turn.effects.map((each) => (each.kind === "send" ? world.calls.get(each.call) : undefined)).find(isVoteCall);
 }
 
-/** Returns the request for a vote that an answer belongs to, if the server got it in its current life. */
+/** Returns the vote request that a reply belongs to, if the server received it in its current incarnation. */
 export function voteCallOf(answer: EventOf<"answer">, { world, now }: Scene): DeliveredVoteCall | undefined {
   const call = world.calls.get(answer.call);
   return isVoteCall(call) && call.delivery?.incarnation === now.incarnation ? (call as DeliveredVoteCall) : undefined;

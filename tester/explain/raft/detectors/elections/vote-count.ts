@@ -1,32 +1,32 @@
-/** A candidate leads when a majority has voted for it in this term, and not before (Raft §5.2). */
+/** Checks that a candidate becomes leader when a majority has voted for it in this term, and not before (Raft §5.2). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { Seen, SeenCall } from "../../seen";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
 import { isVoteCall } from "./vote-calls";
 
-/** A candidate that has a majority's votes, and doesn't lead yet. */
+/** A candidate that has votes from a majority, but isn't leader yet. */
 interface Elected {
   at: EventOf<"return">;
   term: number;
   incarnation: number;
   voters: NodeId[];
-  /** The event with which it asked for these votes. */
+  /** The event in which it requested these votes. */
   stoodAt: number;
 }
 
-/** A program may take a few steps from the last vote to leading, but no longer than this. */
+/** The maximum time that a program may take to become leader after the deciding vote arrives. */
 const TAKES_OFFICE_US = 100_000;
-/** A candidate may give up on an answer that takes longer: several round trips over a bad network. */
+/** A candidate may ignore a reply that takes longer than this, which is several round trips on a bad network. */
 const PROMPT_US = 50_000;
 
 export class VoteCount extends Detector {
-  /** By candidate and term: each server that may have voted for it, and whether the candidate surely knows that. */
+  /** By candidate and term: each server that may have voted for it, and whether the candidate certainly knows of that vote. */
   private readonly voters = new Map<NodeId, Map<number, Map<NodeId, boolean>>>();
   private readonly elected = new Map<NodeId, Elected>();
   /** The latest term in which each server has saved a vote for itself. */
   private readonly savedOwnVote = new Map<NodeId, number>();
-  /** The event with which each server entered its term. */
+  /** The event in which each server entered its current term. */
   private readonly stoodAt = new Map<NodeId, number>();
 
   override begin({ turn: { trigger }, now, call, world }: Scene): void {
@@ -51,12 +51,12 @@ export class VoteCount extends Detector {
     const voters = [...this.votersOf(now.id, state.term).keys()];
     const isElected = world.majority.isMadeBy(voters);
     if (isElected && !world.majority.isMadeBy(voters.filter((id) => id !== now.id))) this.checkOwnVoteSaved(state, now);
-    // A leader that goes on leading in another term breaks another rule.
+    // A leader that stays leader in a new term breaks a different rule.
     const isExcused = now.unreadCandidacy === state.term || before.isLeader;
     if (!isElected && !isExcused) this.reportTooFewVotes(state, voters.length, scene);
   }
 
-  /** Notes the vote that completes a majority. */
+  /** Records the vote that completes a majority. */
   override end({ now, turn, call, world }: Scene): void {
     if (turn.trigger.kind !== "return" || turn.isCut || call?.request?.kind !== "vote" || !world.hasVotes) return;
     const { term } = call.request;
@@ -85,10 +85,10 @@ export class VoteCount extends Detector {
     this.report("majority-elects", last.at, [now.id], what, { term: last.term, ranAt: [last.at.n, last.stoodAt] });
   }
 
-  /** The majority needs the leader's own vote, so that vote must be on disk. */
+  /** Checks that the leader has saved its own vote when that vote is needed for the majority. */
   private checkOwnVoteSaved(state: EventOf<"state">, { id, disk }: Seen): void {
     if (disk === undefined || this.savedOwnVote.get(id) === state.term) return;
-    // The vote on a disk can't be read in a run in which nobody has asked for one.
+    // The saved vote can't be read in a run in which no server has sent a vote request.
     const isOwn = disk.votedFor === undefined || disk.votedFor === id;
     if (disk.term > state.term || (disk.term === state.term && isOwn)) return;
     const what = `${this.name(id)} needs its own vote to lead term ${state.term}, but hasn't saved that vote`;
@@ -110,20 +110,20 @@ export class VoteCount extends Detector {
   }
 }
 
-/** A server that holds its lock can't say at once that it leads. */
+/** Whether getState reports the leadership later. A server that is holding its lock can't report it immediately. */
 function leadsLater({ events }: World, { at, term }: Elected): boolean {
   return events.some(
     (each) => each.kind === "state" && each.server === at.server && each.isLeader && each.term === term,
   );
 }
 
-/** Whether a server stands in this term, and hasn't given its vote to another since. */
+/** Whether a server is a candidate in this term, and hasn't voted for another server since. */
 function isCandidate(now: Seen, term: number): boolean {
   const hasGivenItsVote = now.disk !== undefined && !now.savesNothing && now.disk.votedFor !== now.id;
   return now.term === term && now.stood.has(term) && !now.led.has(term) && !hasGivenItsVote;
 }
 
-/** Whether a candidate has asked for something else since: it may have given the election up, and ask for pre-votes. */
+/** Whether a candidate has since sent a different kind of request. It may have abandoned the election and started a pre-vote. */
 function hasMovedOn({ events }: World, { send }: SeenCall, until: number): boolean {
   const since = events.slice(send.n + 1, until);
   return since.some((each) => each.kind === "send" && each.server === send.server && each.method !== send.method);

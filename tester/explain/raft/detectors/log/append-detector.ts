@@ -1,11 +1,11 @@
-/** What the detectors share that compare AppendEntries with the follower's saved log. */
+/** The base class of the detectors that compare AppendEntries with the follower's log. */
 import type { EventOf } from "../../../../engine/trace/event";
 import type { AppendRequest } from "../../message";
 import type { RuleName } from "../../rule";
 import type { SeenCall } from "../../seen";
 import { Detector } from "../detector";
 
-/** An AppendEntries, and the follower's answer to it. */
+/** An AppendEntries and the follower's reply. */
 export interface AnsweredAppend {
   call: SeenCall;
   request: AppendRequest;
@@ -13,7 +13,7 @@ export interface AnsweredAppend {
 }
 
 export abstract class AppendDetector extends Detector {
-  /** Blames the follower. `did` is a sentence without its subject. */
+  /** Reports a rule that the follower broke. `did` is the finding's sentence without its subject. */
   protected blame(rule: RuleName, { call, request, answer }: AnsweredAppend, did: string, index: number): void {
     const what = `${this.name(answer.server)} ${did}`;
     this.report(rule, answer, [answer.server, call.send.server], what, { term: request.term, index });

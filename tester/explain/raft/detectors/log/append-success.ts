@@ -1,4 +1,4 @@
-/** A follower that answers success has saved the previous entry, and the new entries as they were sent (Raft §5.3). */
+/** Checks that a follower that replies with success has saved the previous entry, and the new entries as sent (Raft §5.3). */
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { SeenEntry } from "../../message";
@@ -9,7 +9,7 @@ import { firstIn } from "../detector";
 import { AppendDetector, type AnsweredAppend } from "./append-detector";
 import { isInMemory } from "./entry-in-memory";
 
-/** A success, with the follower's saved log before the request and at the answer. */
+/** A successful AppendEntries, with the follower's saved log before the request and at the time of the reply. */
 interface Success extends AnsweredAppend {
   had: Saved;
   has: Saved;
@@ -51,7 +51,7 @@ export class AppendSuccess extends AppendDetector {
     this.blame(mayBeUnsaved ? "saved-before-answered" : "previous-entry-checked", success, did, prev);
   }
 
-  /** The previous entry may be the last one that the snapshot covers. */
+  /** Checks prevLogTerm when the previous entry is the last one that the snapshot covers. */
   private checkBaseTerm(success: Success): void {
     const { call, request, had, has } = success;
     const { prevLogIndex: prev, prevLogTerm } = request;
@@ -60,7 +60,7 @@ export class AppendSuccess extends AppendDetector {
     this.blame("previous-entry-checked", success, did, prev);
   }
 
-  /** Looks at the first entry that isn't on the disk as it was sent. */
+  /** Reports the first entry that isn't on disk as it was sent. */
   private checkEntries(success: Success, scene: Scene): void {
     const { request, has } = success;
     for (const [nth, sent] of request.entries.entries()) {
@@ -75,14 +75,14 @@ export class AppendSuccess extends AppendDetector {
 
   private checkOtherCommand(success: Success, index: number, own: SeenEntry, sent: SeenEntry): void {
     const { call, had } = success;
-    // If a term has two entries for one index, the follower may have had the other one, and rightly kept it.
+    // If a leader sent two different entries for one index and term, the follower may correctly have kept the first.
     const earlier = savedEntry(had, index);
     if (!call.delivery!.isSettled || (earlier?.term === own.term && earlier.command === own.command)) return;
     const did = `receives ${brief(sent.command!)} for index ${index} from ${this.name(call.send.server)}, but saves ${brief(own.command!)} there`;
     this.blame("entries-stored-as-sent", success, did, index);
   }
 
-  /** The disk lacks the entry of term `sent`. Later events may show whether the memory had it. */
+  /** Reports that the disk lacks the entry with term `sent`. Later events may show whether the entry was in memory. */
   private reportMissing(success: Success, index: number, sent: number, { now, world, turn }: Scene): void {
     const { call, answer, had, has } = success;
     const own = termOfEntry(has, index);

@@ -1,4 +1,6 @@
-/** A follower applies the command that its leader sends for an index: every later leader has a committed entry (Raft §5.4). */
+/**
+ * Checks that a follower applies the command that its leader sends for an index. Later leaders have all committed entries (§5.4).
+ */
 import { brief } from "../../../../engine/trace/brief";
 import { canonical } from "../../../../engine/trace/canonical";
 import type { EventOf } from "../../../../engine/trace/event";

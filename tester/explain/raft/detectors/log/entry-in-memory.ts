@@ -1,12 +1,13 @@
-/** Finds out from later events whether a server had an entry in memory that its disk didn't show. */
+/** Uses later events to determine whether a server had an entry in memory that wasn't on its disk. */
 import type { EventOf, TraceEvent } from "../../../../engine/trace/event";
 import { savedEntry } from "../../saved-state";
 import type { Seen } from "../../seen";
 import type { World } from "../../world";
 
 /**
- * Looks for the next event of the same life that depends on the entry: what the server applies or saves at that index, or how
- * it answers entries right after it. Returns undefined if there is none, or if another message may have changed the entry first.
+ * Whether the server had the entry, judging by the next event in the same incarnation that depends on it: an apply or a save at
+ * that index, or a reply to entries right after it. Returns undefined if there is no such event, or if another message may have
+ * changed the entry first.
  */
 export function isInMemory(world: World, { id }: Seen, from: number, index: number, term: number): boolean | undefined {
   const sent = commandOf(world, index, term);
@@ -20,14 +21,14 @@ export function isInMemory(world: World, { id }: Seen, from: number, index: numb
   return undefined;
 }
 
-/** Whether an event saves that entry or another one at its index. */
+/** Returns true if the event saves this entry, false if it saves another entry at that index, and undefined otherwise. */
 function saves(world: World, event: TraceEvent, index: number, term: number): boolean | undefined {
   const saved = event.kind === "save" ? world.read(event.state) : undefined;
   const own = saved && savedEntry(saved, index);
   return own && own.term === term;
 }
 
-/** Whether an answer accepts or refuses entries right after that one. */
+/** Returns true if the reply accepts entries right after this entry, false if it rejects them, and undefined otherwise. */
 function confirms(world: World, answer: EventOf<"answer">, index: number, term: number): boolean | undefined {
   const request = world.requestOf(answer);
   if (request?.kind !== "append" || request.prevLogIndex !== index || request.prevLogTerm !== term) return undefined;
@@ -35,7 +36,7 @@ function confirms(world: World, answer: EventOf<"answer">, index: number, term: 
   return yes === true || told === request.term ? yes : undefined;
 }
 
-/** Whether a message may put another entry at an index than one of that term. */
+/** Whether a message may replace the entry at `index` with one from a different term. */
 function mayChange(world: World, { call }: EventOf<"deliver">, index: number, term: number): boolean {
   const request = world.requestOf({ call });
   if (request?.kind === "heartbeat") return request.isLoaded;
@@ -44,7 +45,7 @@ function mayChange(world: World, { call }: EventOf<"deliver">, index: number, te
   return entry === undefined ? request.prevLogIndex < index && request.entries.length > 0 : entry.term !== term;
 }
 
-/** The command that a leader of that term has sent for an index, as far as the trace has come. */
+/** Returns the command that a leader has sent so far for this index and term. */
 function commandOf(world: World, index: number, term: number): string | undefined {
   for (const { request } of world.calls.values()) {
     if (request?.kind !== "append") continue;

@@ -1,4 +1,4 @@
-/** A follower cuts its log only for a conflict (Raft §5.3). This finds cuts that reach the disk after the turn that made them. */
+/** Checks that a follower truncates its log only on a conflict (Raft §5.3), for truncations that are saved in a later turn. */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf, type AppendRequest } from "../../message";
 import { savedEntry, lastIndex, type Saved } from "../../saved-state";
@@ -7,7 +7,7 @@ import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
 export class LateCuts extends Detector {
-  /** The AppendEntries that each server got since its last save; undefined if it may have got something else, too. */
+  /** The AppendEntries that each server received since its last save. Undefined if another message may have changed its log. */
   private readonly appends = new Map<NodeId, SeenCall[] | undefined>();
 
   override begin({ turn, now, call }: Scene): void {
@@ -35,7 +35,7 @@ export class LateCuts extends Detector {
   }
 }
 
-/** Whether a message begins in the log, and conflicts with it neither in its entries nor in the previous one. */
+/** Whether a message starts within the log, and neither its entries nor its previous entry conflict with the log. */
 function fits({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, log: Saved): boolean {
   const isSame = (term: number, index: number): boolean => (savedEntry(log, index)?.term ?? term) === term;
   return prev >= log.base && isSame(prevLogTerm, prev) && entries.every(({ term }, i) => isSame(term, prev + 1 + i));

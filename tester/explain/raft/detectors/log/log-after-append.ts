@@ -1,4 +1,6 @@
-/** A refusal leaves a follower's log alone. A success removes the conflicts and nothing else (Raft §5.3). */
+/**
+ * Checks that a rejected AppendEntries leaves the log unchanged, and that a successful one removes only conflicts (Raft §5.3).
+ */
 import type { Findings } from "../../findings";
 import { savedEntry, lastIndex, termOfEntry, type Saved } from "../../saved-state";
 import { isSettled } from "../../seen";
@@ -56,7 +58,7 @@ export class LogAfterAppend extends AppendDetector {
   }
 }
 
-/** Returns the AppendEntries that began this turn, if the turn is whole and answers it first. */
+/** Returns the AppendEntries that started this turn, if the turn ran to completion and its first reply is to that request. */
 function answeredAppendIn({ turn, call }: Scene): AnsweredAppend | undefined {
   if (turn.isCut || turn.trigger.kind !== "deliver" || call?.request?.kind !== "append") return undefined;
   const answer = firstIn(turn, "answer");

@@ -33,7 +33,7 @@ export class ReportedLogs extends AppendDetector {
     this.blame("previous-entry-checked", append, did, prev);
   }
 
-  /** The server lacks an entry that it has confirmed, after a shorter message that had no conflict. */
+  /** Detects a server that lost a confirmed entry after it accepted a shorter message with no conflict. */
   private checkRefusal(append: AnsweredAppend, { told }: Seen): void {
     const { prevLogIndex: prev, prevLogTerm } = append.request;
     const { short } = told;

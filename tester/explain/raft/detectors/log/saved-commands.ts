@@ -1,4 +1,4 @@
-/** A saved command stays as it was taken, and stands in a log no more often than it was taken (Raft §5.3). */
+/** Checks that a saved command never changes, and that a command started once appears in a log only once (Raft §5.3). */
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, JsonText } from "../../../../engine/trace/event";
 import { parseJson } from "../../../../engine/trace/json-text";
@@ -15,7 +15,7 @@ export class SavedCommands extends Detector {
     this.checkOnce(save, log, world);
   }
 
-  /** A leader's log only grows. If a command in it differs and nobody has started the new one, its object was changed. */
+  /** A leader only appends to its log. So if a saved command changes to one that was never started, its object was modified. */
   private checkUnchanged(save: EventOf<"save">, had: Saved, has: Saved, world: World): void {
     for (const [i, { term, command }] of has.entries.entries()) {
       const index = has.base + 1 + i;

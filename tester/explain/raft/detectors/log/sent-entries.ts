@@ -1,4 +1,4 @@
-/** A leader sends entries from its own log. That log only grows, so it holds all that the leader saved in its term (Raft §5.3). */
+/** Checks that a leader sends entries from its own log. A leader only appends, so its log has all it saved in its term (§5.3). */
 import { brief } from "../../../../engine/trace/brief";
 import { canonical } from "../../../../engine/trace/canonical";
 import type { EventOf, JsonText } from "../../../../engine/trace/event";
@@ -10,7 +10,7 @@ import { Detector } from "../detector";
 export class SentEntries extends Detector {
   /** The applied commands, by `server index`. */
   private readonly applied = new Map<string, JsonText>();
-  /** The index at which a leader has first sent a command, by `server term command`. */
+  /** The index at which a leader first sent a command, keyed by `server term command`. */
   private readonly sentAt = new Map<string, number>();
 
   protected override onApply({ server, index, command }: EventOf<"apply">): void {
@@ -34,7 +34,7 @@ export class SentEntries extends Detector {
     }
   }
 
-  /** Says so if a leader has sent the same command for another index, although it was started only once. */
+  /** Describes the problem if a leader has sent the same command at another index, although it was started only once. */
   private otherIndex(reign: string, { command }: SeenEntry, index: number, world: World): string | undefined {
     if (command === undefined || world.timesStarted(command) !== 1) return undefined;
     const first = this.sentAt.get(`${reign} ${command}`) ?? index;
@@ -43,7 +43,7 @@ export class SentEntries extends Detector {
   }
 }
 
-/** Says how a sent entry differs from the one that its sender saved, or from the command that it applied. */
+/** Describes how a sent entry differs from the entry that its sender saved, or from the command that it applied. */
 function differenceOf(
   sent: SeenEntry,
   saved: SeenEntry | undefined,

@@ -1,4 +1,4 @@
-/** `start` takes a command only on a leader, and the command gets the index and term that `start` returned (Raft §5.3). */
+/** Checks that `start` accepts a command only on a leader, and that the entry gets the returned index and term (Raft §5.3). */
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, JsonText, NodeId } from "../../../../engine/trace/event";
 import { lastIndex } from "../../saved-state";
@@ -6,9 +6,9 @@ import type { Scene } from "../../world";
 import { Detector, firstIn } from "../detector";
 
 export class StartPromises extends Detector {
-  /** What `start` returned on a leader, for each command that was started only once. */
+  /** The result of `start` on a leader, for each command that was started only once. */
   private readonly returned = new Map<JsonText, EventOf<"started">>();
-  /** By server and command: what `start` returned for the commands that no save has shown yet. */
+  /** The results of `start` for the commands that no save has shown yet, by server and command. */
   private readonly promises = new Map<NodeId, Map<JsonText, EventOf<"started">>>();
 
   protected override onSave(save: EventOf<"save">, { now, world, turn }: Scene): void {
@@ -19,14 +19,14 @@ export class StartPromises extends Detector {
       const at = log.entries.findIndex((entry) => entry.command === command);
       if (at < 0) continue;
       own.delete(command);
-      // The index proves nothing: the log may have lost entries before it since.
+      // Compare only the term. The index proves nothing, because the log may have lost earlier entries since.
       if (log.entries[at].term === term || turn.waited.length > 0) continue;
       const what = `${this.name(now.id)} accepted ${brief(command)} at index ${index} in term ${term}, but saves it at index ${log.base + 1 + at} with term ${log.entries[at].term}`;
       this.report("start-keeps-its-word", save, [now.id], what, { index, ranAt: [n] });
     }
   }
 
-  /** A leader's log only grows, so a command stays at its index for as long as the server leads. */
+  /** A leader only appends to its log, so a command stays at its index for as long as the server is leader. */
   protected override onApply(apply: EventOf<"apply">, { now }: Scene): void {
     const { command, index } = apply;
     const started = this.returned.get(command);

@@ -1,14 +1,14 @@
-/** After a restart, a server still has the entries that it confirmed (Raft §5.6). This is for disks that can't be read. */
+/** Checks that a restarted server still has the entries that it confirmed (Raft §5.6), when its saved state can't be read. */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf, type LogEnd } from "../../message";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
 export class ForgottenEntries extends Detector {
-  /** The last entry that each server has confirmed, and the life in which it did. */
+  /** The last entry that each server confirmed, with the incarnation and the event. */
   private readonly confirmed = new Map<NodeId, LogEnd & { incarnation: number; n: number }>();
 
-  /** A later leader may make the server drop the entry, even by a request that it refuses. */
+  /** A later leader may make the server drop the entry, even with a request that the server rejects. */
   override begin({ turn, now, call }: Scene): void {
     if (turn.trigger.kind !== "deliver" || call?.request?.kind === "vote") return;
     if ((call?.request?.term ?? Infinity) > (this.confirmed.get(now.id)?.term ?? 0)) this.confirmed.delete(now.id);
@@ -20,7 +20,7 @@ export class ForgottenEntries extends Detector {
     this.confirmed.set(id, { index: endOf(request)!, term: request.entries.at(-1)!.term, incarnation, n: answer.n });
   }
 
-  /** A request for a vote says where the log ends. */
+  /** A vote request reveals where the log ends. */
   protected override onSend(send: EventOf<"send">, { now, world }: Scene): void {
     const request = world.requestOf(send);
     const had = this.confirmed.get(now.id);

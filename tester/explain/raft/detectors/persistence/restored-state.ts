@@ -1,4 +1,4 @@
-/** After a restart, a server goes on with what it saved, and applies the entries after its snapshot again (Raft §5.6). */
+/** Checks that a restarted server continues with the state that it saved, and reapplies the entries after its snapshot (§5.6). */
 import type { EventOf, NodeId, TraceEvent } from "../../../../engine/trace/event";
 import { keepsTail } from "../../kept-tail";
 import { lastIndex } from "../../saved-state";
@@ -14,7 +14,7 @@ export class RestoredState extends Detector {
     this.report("restored-as-saved", turn.trigger, [now.id], what, { term });
   }
 
-  /** If the first save after a restart lacks something, the server didn't read it back. */
+  /** If the first save after a restart lacks something, the server didn't restore it. */
   protected override onSave(save: EventOf<"save">, { now, world }: Scene): void {
     if (now.incarnation === 1 || now.hasSaved) return;
     const [had, has] = [now.booted, world.read(save.state)];
@@ -39,7 +39,7 @@ export class RestoredState extends Detector {
     const { booted } = now;
     const { index } = apply;
     if (now.applied !== 0 || now.incarnation === 1 || booted === undefined || index === booted.base + 1) return;
-    // A log may keep entries that its snapshot covers. Then the service gets only the entries after those.
+    // A log may keep entries that its snapshot covers. The service then receives only the entries after the snapshot.
     const hasSnapshots = world.events.slice(0, apply.n).some((each) => hasSnapshot(each, now.id));
     if (index > booted.base && hasSnapshots && keepsTail(world) !== false) return;
     const over = booted.base === 0 ? "without a snapshot" : `with a snapshot up to index ${booted.base}`;

@@ -1,4 +1,4 @@
-/** A server saves its term, its vote and a leader's snapshot before it answers (Raft §5.6). log/ checks this for entries. */
+/** Checks that a server saves its term, its vote and a leader's snapshot before it replies (Raft §5.6). log/ checks entries. */
 import type { EventOf } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
 import { lastIndex } from "../../saved-state";
@@ -7,7 +7,7 @@ import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
 export class SavedBeforeAnswered extends Detector {
-  /** The event with which a server entered a term, by `server term`. */
+  /** The event in which a server entered a term, keyed by `server term`. */
   private readonly enteredAt = new Map<string, number>();
 
   protected override onState({ server, term, n }: EventOf<"state">, { before }: Scene): void {

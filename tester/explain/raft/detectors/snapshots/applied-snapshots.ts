@@ -1,4 +1,4 @@
-/** A snapshot goes to the service under its own index, and only if the service hasn't got that far yet (Raft §7). */
+/** Checks that a snapshot is delivered to the service with the right index, and only if the service is behind it (Raft §7). */
 import type { EventOf } from "../../../../engine/trace/event";
 import type { Scene } from "../../world";
 import { SnapshotDetector } from "./known-snapshots";
@@ -9,7 +9,7 @@ export class AppliedSnapshots extends SnapshotDetector {
     const sent = call?.request?.kind === "install" ? call.request.lastIncludedIndex : undefined;
     const right = this.snapshots.indexOf(apply.snapshot) ?? sent;
     if (right !== undefined && right !== index && turn.trigger.kind === "deliver") {
-      // If the leader sent it under a wrong index, the leader is to blame.
+      // If the leader sent the snapshot with the wrong index, the leader is to blame.
       if (sent !== undefined && sent !== right) return;
       const what = `${this.name(now.id)} delivers a snapshot that ends at index ${right} to its service, but labels it index ${index}`;
       this.report("positions-count-the-snapshot", apply, [now.id], what, { index });

@@ -1,4 +1,7 @@
-/** A leader's snapshot replaces the entries that it covers. Later entries stay exactly if they fit it (Raft Figure 13). */
+/**
+ * Checks that a leader's snapshot replaces the entries it covers, and that later entries stay only if the log matches (Figure
+ * 13).
+ */
 import type { EventOf } from "../../../../engine/trace/event";
 import { parseJson } from "../../../../engine/trace/json-text";
 import type { InstallRequest } from "../../message";
@@ -22,7 +25,7 @@ export class InstalledSnapshots extends SnapshotDetector {
   private check(change: DiskChange, request: InstallRequest, { id, applied }: Seen, isLogOnDisk: boolean): void {
     const { save, had, has } = change;
     const { lastIncludedIndex: index, lastIncludedTerm: term } = request;
-    // The server had in memory all that it has applied, whatever its disk says.
+    // The server had every applied entry in memory, even if its disk lacks some.
     if (lastIndex(had) < applied && applied > index) return;
     if (has.base === had.base) {
       if (lastIndex(has) >= lastIndex(had) || index > has.base) return;

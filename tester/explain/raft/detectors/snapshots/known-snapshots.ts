@@ -1,11 +1,11 @@
-/** What the detectors of snapshots know together. */
+/** State shared by the snapshot detectors. */
 import type { NodeId } from "../../../../engine/trace/event";
 import type { Findings } from "../../findings";
 import { keepsTail } from "../../kept-tail";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
 
-/** It only watches the run, and reports nothing. */
+/** Records the snapshots of a run. It reports no findings. */
 export class KnownSnapshots extends Detector {
   private readonly indices = new Map<string, number>();
   private isTailKept: boolean | undefined;
@@ -17,17 +17,17 @@ export class KnownSnapshots extends Detector {
     if (trigger.kind === "snapshot") this.indices.set(trigger.snapshot, trigger.index);
   }
 
-  /** Returns the event with which a server last got a snapshot, from its service or from a leader. */
+  /** Returns the event in which a server last received a snapshot, from its service or from a leader. */
   lastGivenTo(server: NodeId): number | undefined {
     return this.givenAt.get(server);
   }
 
-  /** Returns the last index that a snapshot covers, if a service has handed this text to its Raft. */
+  /** Returns the last index that a snapshot covers, if a service has passed this snapshot to its Raft. */
   indexOf(snapshot: string | undefined): number | undefined {
     return snapshot === undefined ? undefined : this.indices.get(snapshot);
   }
 
-  /** Whether the program's logs begin before their snapshots end. Then a saved log doesn't show where it was cut. */
+  /** Whether the program keeps entries that its snapshots cover. If so, a saved log doesn't show where the snapshot ends. */
   keepsTail(world: World): boolean {
     return (this.isTailKept ??= keepsTail(world) ?? false);
   }

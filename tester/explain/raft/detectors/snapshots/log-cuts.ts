@@ -1,4 +1,4 @@
-/** A log that is cut at a snapshot keeps the entries after it, and the term of the last one that goes (Raft §7). */
+/** Checks that log compaction keeps the entries after the snapshot, and the term of the last discarded entry (Raft §7). */
 import type { EventOf } from "../../../../engine/trace/event";
 import { mayCarryMore, type SeenEntry } from "../../message";
 import { lastIndex, termOfEntry, type Saved } from "../../saved-state";
@@ -7,7 +7,7 @@ import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
 export class LogCuts extends Detector {
-  /** Checks a save whose log begins later than the one before. */
+  /** Checks a save whose log starts at a later index than the previous save's log. */
   check(save: EventOf<"save">, had: Saved, has: Saved, scene: Scene): void {
     if (isOwnSnapshot(scene, had)) this.checkOwnCut(save, had, has);
     else if (isInstalledInPause(scene, had, has) && lastIndex(has) < lastIndex(had)) {
@@ -31,7 +31,7 @@ export class LogCuts extends Detector {
   }
 }
 
-/** Says that a server dropped entries which fit a leader's snapshot. */
+/** Returns the message for a server that discarded entries although its log matched the leader's snapshot. */
 export function thrownAway(name: string, had: Saved, has: Saved): string {
   return `${name} installs a snapshot up to index ${has.base} and discards its entries from index ${lastIndex(has) + 1} to ${lastIndex(had)}, although its log matches the snapshot`;
 }
@@ -40,7 +40,7 @@ function isPrefix(prefix: readonly SeenEntry[], log: readonly SeenEntry[]): bool
   return prefix.every(({ term, command }, i) => log[i]?.term === term && log[i].command === command);
 }
 
-/** Whether only the server's own snapshot can have cut the log in this turn. */
+/** Whether only the server's own snapshot can have shortened the log in this turn. */
 function isOwnSnapshot({ turn: { trigger, waited }, now, call }: Scene, had: Saved): boolean {
   if (trigger.kind === "return" || waited.length > 0) return false;
   if (trigger.kind !== "deliver") return isSettled(now);
@@ -49,7 +49,9 @@ function isOwnSnapshot({ turn: { trigger, waited }, now, call }: Scene, had: Sav
   return request?.kind !== "install" && (request?.kind !== "append" || request.prevLogIndex >= lastIndex(had));
 }
 
-/** Whether a fitting snapshot waited in a pause. The other messages of the pause can't have cut entries of its leader's term. */
+/**
+ * Whether a matching snapshot queued up during a pause. Other queued messages can't have removed entries of that leader's term.
+ */
 function isInstalledInPause({ turn, world }: Scene, had: Saved, has: Saved): boolean {
   return turn.waited.some((each) => {
     const request = each.kind === "deliver" ? world.requestOf(each) : undefined;

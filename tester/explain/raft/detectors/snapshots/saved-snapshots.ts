@@ -1,4 +1,4 @@
-/** A saved log begins where its snapshot ends, and that place never moves back (Raft §7, Figure 13). */
+/** Checks that a saved log starts where its snapshot ends, and that this index never decreases (Raft §7, Figure 13). */
 import type { EventOf } from "../../../../engine/trace/event";
 import { lastIndex, type Saved } from "../../saved-state";
 import type { Seen } from "../../seen";
@@ -24,7 +24,7 @@ export class SavedSnapshots extends SnapshotDetector {
     const covers = this.snapshots.indexOf(save.snapshot);
     const ranAt = [this.snapshots.lastGivenTo(now.id) ?? save.n];
     if (index > had.base && save.snapshot === undefined) {
-      // A state may be saved in two steps: first with the snapshot, and then without the entries that it covers.
+      // A program may save in two steps: first the snapshot, and then the log without the entries that the snapshot covers.
       if ((this.snapshots.indexOf(now.snapshot) ?? 0) >= index) return;
       const what = `${name} saves a log that starts after index ${index}, but passes no snapshot to the persister with it`;
       this.report("snapshot-saved-with-its-state", save, [now.id], what, { index, ranAt });
@@ -47,7 +47,9 @@ export class SavedSnapshots extends SnapshotDetector {
     this.report("old-snapshots-ignored", save, [now.id], what, { index });
   }
 
-  /** The log begins where it did. No covered entry may come back, and an old snapshot may not cut it again. */
+  /**
+   * Checks a save whose log starts at the same index. No covered entry may reappear, and an old snapshot must not trim it again.
+   */
   private checkUncut(save: EventOf<"save">, had: Saved, has: Saved, { now, turn: { trigger } }: Scene): void {
     const at = has.entries.findIndex(
       ({ term, command }, i) => had.entries[i]?.term === term && had.entries[i].command !== command,
@@ -66,7 +68,7 @@ export class SavedSnapshots extends SnapshotDetector {
   }
 }
 
-/** Whether a later save of the same turn cuts the log further. */
+/** Whether a later save in the same turn compacts the log further. */
 function isCutLater({ n }: EventOf<"save">, { base }: Saved, { turn, world }: Scene): boolean {
   return turn.effects.some((each) => each.kind === "save" && each.n > n && (world.read(each.state)?.base ?? 0) > base);
 }

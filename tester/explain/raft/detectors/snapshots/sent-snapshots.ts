@@ -1,4 +1,4 @@
-/** A leader sends a snapshot that it has saved, with that snapshot's index and term (Raft §7, Figure 13). */
+/** Checks that a leader sends a saved snapshot with that snapshot's index and term (Raft §7, Figure 13). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
 import type { Seen } from "../../seen";
@@ -36,10 +36,10 @@ export class SentSnapshots extends SnapshotDetector {
     const own = this.saved.get(send.server)!;
     const same = own.filter(({ text }) => texts.includes(text));
     if (same.length === 0 || same.some(({ index }) => index === told)) return;
-    // A state that is saved in two steps has its old log beside the new snapshot at first.
+    // A program that saves in two steps first saves its old log together with the new snapshot.
     if (same.some(({ text }) => this.snapshots.indexOf(text) === told)) return;
     const [{ index }] = same;
-    // If nobody has seen what the snapshot covers, the saved log may begin before its end.
+    // If we don't know the snapshot's index, the saved log may simply start before the snapshot's end.
     if (told > index && texts.every((text) => this.snapshots.indexOf(text) === undefined)) return;
     const what = `${this.name(send.server)} sends a snapshot that ends at index ${index}, but labels it index ${told}`;
     this.report("positions-count-the-snapshot", send, [send.server], what, { index });

@@ -1,10 +1,10 @@
-/** A server saves the snapshot that its service hands down, and a state that knows of it (Raft §7). */
+/** Checks that a server saves the snapshot from its service, together with a state that records it (Raft §7). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { Scene } from "../../world";
 import { SnapshotDetector } from "./known-snapshots";
 
 export class UnsavedSnapshots extends SnapshotDetector {
-  /** Each server's save that left out the snapshot it had just got. Another save at the same instant may still have it. */
+  /** Each server's save that left out a snapshot it had just received. Another save at the same time may still include it. */
   private readonly unsaved = new Map<NodeId, { at: EventOf<"save">; index: number }>();
 
   protected override onSave(save: EventOf<"save">, { turn: { trigger }, now }: Scene): void {
@@ -20,7 +20,9 @@ export class UnsavedSnapshots extends SnapshotDetector {
     }
   }
 
-  /** A restarted server goes on where its state begins. If the state doesn't say where the snapshot ends, that is too early. */
+  /**
+   * A restarted server resumes at the start of its saved log. That is too early if the state doesn't record the snapshot's index.
+   */
   protected override onApply(apply: EventOf<"apply">, { now, world }: Scene): void {
     const { index } = apply;
     const { booted, save } = now;

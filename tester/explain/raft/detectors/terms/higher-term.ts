@@ -1,4 +1,4 @@
-/** A server that sees a higher term adopts it, and has no vote in it yet (Raft §5.1). */
+/** Checks that a server adopts any higher term that it sees, and enters that term without a vote (Raft §5.1). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { Trigger } from "../../../../engine/trace/turns";
 import type { AppendRequest, RaftRequest } from "../../message";
@@ -7,7 +7,7 @@ import type { Scene, World } from "../../world";
 import { Detector, firstIn } from "../detector";
 import { PATIENCE_US, asksForVotes } from "./leadership";
 
-/** A reply with a higher term that a leader got, and what to say if it stays in its own. */
+/** A reply with a higher term that a leader received, and the message to report if the leader stays in its term. */
 interface HigherTermReply {
   at: Trigger;
   incarnation: number;
@@ -16,9 +16,9 @@ interface HigherTermReply {
 }
 
 export class HigherTerm extends Detector {
-  /** `server candidate term` for each request that a server got. It may note the leader of a term as its vote, too. */
+  /** `server candidate term` for each request received. Leaders count too, because a server may record its leader as its vote. */
   private readonly asked = new Set<string>();
-  /** These are judged at the leader's next instant, because it may handle two replies of one instant together. */
+  /** Replies to check at the leader's next turn at a later time, because it may handle simultaneous replies together. */
   private readonly replies = new Map<NodeId, HigherTermReply>();
 
   override begin({ turn, now, call }: Scene): void {
@@ -76,7 +76,7 @@ export class HigherTerm extends Detector {
   }
 }
 
-/** A vote for itself may begin an election, unless the term came with the message that the server is handling. */
+/** Whether a server's vote for itself may be starting an election. It isn't if the term came from the message being handled. */
 function mayStand(scene: Scene, term: number): boolean {
   const { turn, call, now } = scene;
   const isOwnRequest = turn.trigger.kind === "return" && call?.request?.term === term;

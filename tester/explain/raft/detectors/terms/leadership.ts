@@ -1,14 +1,14 @@
-/** A leader leads exactly until it learns of a higher term (Raft §5.1, §5.2). */
+/** Checks that a leader stays leader until it learns of a higher term, and no longer (Raft §5.1, §5.2). */
 import type { NodeId } from "../../../../engine/trace/event";
 import { APPEND_ENTRIES } from "../../reading/request-reader";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
-/** A server may give up on a call as if its answer were lost. An answer that comes later than this proves nothing. */
+/** A server may time out on an RPC and ignore its reply, so a reply that takes longer than this proves nothing. */
 export const PATIENCE_US = 100_000;
 
 export class Leadership extends Detector {
-  /** When a server got its last answer from another, by `server other`. */
+  /** The time of the last reply that a server received from another, keyed by `server other`. */
   private readonly answeredUs = new Map<string, number>();
   /** The turn in which each server last changed its term or role. */
   private readonly changedAt = new Map<NodeId, number>();
@@ -26,7 +26,7 @@ export class Leadership extends Detector {
     if (now.term !== before.term || now.isLeader !== before.isLeader) this.changedAt.set(now.id, turn.trigger.n);
   }
 
-  /** A leader may give up if no majority answers it. */
+  /** Checks a leader that steps down on a timer. That is allowed if it gets no replies from a majority. */
   private checkGivingUp({ turn: { trigger }, now, world }: Scene): void {
     const sinceUs = trigger.atUs - PATIENCE_US;
     const near = [...world.seen.keys()].filter((id) => (this.answeredUs.get(`${now.id} ${id}`) ?? -Infinity) > sinceUs);
@@ -42,7 +42,7 @@ export class Leadership extends Detector {
       const what = `${leader}, learns of term ${now.term}, but remains leader in that term`;
       this.report("leader-steps-down", turn.trigger, [now.id], what, { term: now.term });
     } else if (turn.trigger.kind === "fire" && asksForVotes(scene) && now.term === before.term + 1) {
-      // A term that is higher still came from a request that had waited for a lock.
+      // If the term rose by more than one, it came from a request that was waiting for a lock.
       const what = `${leader}, starts an election for term ${now.term} when one of its timers fires`;
       this.report("leader-leads-on", turn.trigger, [now.id], what, {
         term: now.term,
@@ -51,7 +51,7 @@ export class Leadership extends Detector {
     }
   }
 
-  /** Only a term's leader sends entries in it. */
+  /** Checks that only a term's leader sends AppendEntries in that term. */
   private checkSends({ turn, now, world }: Scene): void {
     if (now.isLeader || now.led.has(now.term)) return;
     for (const send of turn.effects) {
@@ -67,7 +67,7 @@ export class Leadership extends Detector {
   }
 }
 
-/** Whether the server sends a request for a vote or a pre-vote in this turn. */
+/** Whether the server requests a vote or a pre-vote in this turn. */
 export function asksForVotes({ turn, world }: Scene): boolean {
   return turn.effects.some((each) => each.kind === "send" && world.requestOf(each)?.kind === "vote");
 }

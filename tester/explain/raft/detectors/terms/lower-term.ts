@@ -1,4 +1,4 @@
-/** A server refuses a request of a lower term, and doesn't change its role for it (Raft §5.1). */
+/** Checks that a server rejects a request from a lower term, and doesn't change its role because of it (Raft §5.1). */
 import { counted } from "../../../../base/text/counted";
 import type { EventOf } from "../../../../engine/trace/event";
 import type { Trigger } from "../../../../engine/trace/turns";
@@ -26,7 +26,7 @@ export class LowerTerm extends Detector {
       const what = `${stepsDown} a request from ${this.name(call.send.server)} with term ${call.request.term}`;
       this.report("lower-term-refused", trigger, [now.id, call.send.server], what, { term });
     }
-    // After a pause, a server handles together all requests that have waited.
+    // After a pause, a server handles all queued requests in one turn.
     const isOld = (each: Trigger): boolean => each.kind === "deliver" && (world.requestOf(each)?.term ?? term) < term;
     if (waited.length > 0 && waited.every(isOld)) {
       const what = `${stepsDown} ${counted(waited.length, "request from an earlier term", "requests from earlier terms")}`;

@@ -1,6 +1,6 @@
 /**
- * A server has one current term: getState and its messages tell the same, and it comes from a message or from an election of its
- * own. If these sources disagree, nothing that compares terms can be trusted.
+ * Checks that getState and a server's messages report the same term, and that this term comes from a message or from the server's
+ * own election. If these sources disagree, no check that compares terms can be trusted.
  */
 import type { NodeId, TraceEvent } from "../../../../engine/trace/event";
 import { paperFieldsOf } from "../../paper-names";
@@ -11,7 +11,7 @@ import { candidacyIn } from "../elections/vote-calls";
 import { asksForVotes } from "./leadership";
 
 export class ReportedTerm extends Detector {
-  /** The highest term in any message that each server has got. It is Infinity after a message whose term can't be read. */
+  /** The highest term in any message that each server has received. It is Infinity after a message whose term can't be read. */
   private readonly heard = new Map<NodeId, number>();
 
   override begin({ turn: { trigger }, now, call, world }: Scene): void {
@@ -30,7 +30,7 @@ export class ReportedTerm extends Detector {
 
   private checkLeader({ turn, now, world }: Scene): void {
     const send = firstIn(turn, "send");
-    // A request with a later term counts as unreadable, so this reads the field itself.
+    // The readers treat a request with a later term as unreadable, so read the field directly.
     const { term } = send === undefined || send.to >= world.servers ? { term: 0 } : paperFieldsOf(send.args);
     if (typeof term === "number" && term > now.term)
       this.blame(send!, `sends a request with term ${term}, while getState says that it leads term ${now.term}`);
@@ -47,7 +47,7 @@ export class ReportedTerm extends Detector {
     );
   }
 
-  /** A server that handles a message tells or enters a term that nobody has sent it. */
+  /** Detects a server that, while handling a message, reports or enters a term that no message contained. */
   private checkOrigin({ turn, now, before, world, call }: Scene): void {
     const heard = this.heard.get(now.id) ?? 0;
     const [answer, state] = [firstIn(turn, "answer"), firstIn(turn, "state")];

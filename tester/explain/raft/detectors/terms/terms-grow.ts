@@ -1,10 +1,10 @@
-/** A server's term never goes back (Raft §5.1). */
+/** Checks that a server's term never decreases (Raft §5.1). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
 
 export class TermsGrow extends Detector {
-  /** The event with which each server entered its highest term. */
+  /** The event in which each server entered its highest term. */
   private readonly highest = new Map<NodeId, EventOf<"state">>();
 
   protected override onSave(save: EventOf<"save">, { now, world }: Scene): void {
@@ -30,7 +30,9 @@ export class TermsGrow extends Detector {
   }
 }
 
-/** A restart may cost a server a term, as long as no message of that term has reached another server. */
+/**
+ * Whether a message that the server sent after this event reached another server. If not, losing the term in a crash is harmless.
+ */
 function hasSpokenSince({ server, n }: EventOf<"state">, world: World): boolean {
   return [...world.calls.values()].some(({ send, answer, delivery, isReturned }) => {
     const isAsked = send.server === server && send.n > n && delivery !== undefined;
