@@ -1,9 +1,8 @@
-/** What the page has loaded, for the worker that runs suites. */
+/** Holds the files that the page loaded and sent to the suite worker. */
 import type { Assets } from "./messages";
 
 let given: Assets | undefined;
 
-/** Takes what the page has loaded. */
 export function takeAssets(assets: Assets): void {
   given = assets;
 }

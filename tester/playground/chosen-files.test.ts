@@ -3,7 +3,7 @@ import { go } from "../submission/go/language";
 import { filesIn } from "./chosen-files";
 
 test("a zip with a Raft in Go hears that the playground takes only TypeScript", () => {
-  // A browser's bundle finds no other language.
+  // The browser's bundle supports only TypeScript.
   for (const method of ["place", "take"] as const) jest.spyOn(go, method).mockReturnValue(undefined);
   const bytes = zipSync({ "src/raft/raft.go": Buffer.from("package raft\n") });
   expect(filesIn([{ name: "ada.zip", bytes }])).toEqual({

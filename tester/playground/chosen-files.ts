@@ -1,4 +1,4 @@
-/** What the playground takes of the files that somebody opens. The rule and the words are the grader's. */
+/** Reads the files that a user opens in the playground. It uses the grader's checks and messages. */
 import { isTestFile, isZip } from "../submission/file-name";
 import { placeOf } from "../submission/place";
 import { sourceText } from "../submission/source-text";
@@ -6,19 +6,19 @@ import { takeFiles, whyNotName, type SubmittedFile } from "../submission/take";
 import { Refusal, Unreadable } from "../submission/tree";
 import { ZipTree } from "../submission/zip-tree";
 
-/** A file from somebody's disk. */
+/** A file from the user's disk. */
 interface Chosen {
   name: string;
   bytes: Uint8Array;
 }
 
-/** What is taken of one of them, and sentences on what isn't. */
+/** The files accepted from one upload, and notes about anything that was left out. */
 interface Opened {
   files: readonly SubmittedFile[];
   notes: readonly string[];
 }
 
-/** What a submission is for: its protocol, the file of its replica, and the files that the course's services load. */
+/** The shape of a submission: its protocol, its replica's file, and the files that the course's services load. */
 export interface Expected {
   protocol: string;
   main: string;
@@ -33,7 +33,7 @@ function fromZip({ name, bytes }: Chosen, { protocol, main, entries }: Expected)
     const tree = new ZipTree({ size: bytes.length, read, close: () => undefined });
     const place = placeOf(tree, protocol, entries);
     const { files, ignored, notes, problem } = takeFiles(tree, place.folder, main, entries);
-    // A browser's bundle knows no other language, and the grader may well take these files.
+    // The browser's bundle supports only TypeScript, but the grader may accept these files.
     if (problem !== undefined && ignored.length > 0)
       return { files, notes: [`${name} has no submission in TypeScript, the playground's only language. ${problem}`] };
     if (problem !== undefined) throw new Refusal(problem);
@@ -44,7 +44,7 @@ function fromZip({ name, bytes }: Chosen, { protocol, main, entries }: Expected)
   }
 }
 
-/** It joins the files in the editor, so it needn't be a submission by itself. */
+/** A single file joins the files in the editor, so it doesn't have to be a complete submission. */
 function fromSingleFile({ name, bytes }: Chosen): Opened {
   try {
     const why = isTestFile(name) ? "a test, which the playground doesn't run" : whyNotName(name);
@@ -56,7 +56,7 @@ function fromSingleFile({ name, bytes }: Chosen): Opened {
   }
 }
 
-/** The texts of these files and of the submissions in these zips, by their names. */
+/** Returns the contents of the chosen files by name. A zip contributes the submission that it contains. */
 export function filesIn(
   chosen: readonly Chosen[],
   expected = RAFT,

@@ -2,30 +2,30 @@ import type { HandRules } from "../course/hand-rules";
 import type { TraceEvent } from "../engine/trace/event";
 import type { Expected } from "./chosen-files";
 
-/** Texts by file name. */
+/** File contents by file name. */
 type Files = Readonly<Record<string, string>>;
 
 /** A lab part, and its tests. */
 export interface ListedLab extends Expected {
   lab: string;
   title: string;
-  /** Its handout, as markup that loads nothing. */
+  /** The handout, as HTML that loads no other files. */
   handout: string;
   tests: readonly { name: string; title: string }[];
-  /** The folder of `starter/` that is its submission: `vr`, or "" for `starter/` itself. */
+  /** The subfolder of `starter/` that holds the submission: `vr`, or "" for `starter/` itself. */
   starter: string;
-  /** The files of that submission which it needs. The first one has its first gap. */
+  /** The submission's files that this lab part needs. The first file contains the part's first `todo`. */
   files: readonly string[];
   hand: HandRules;
 }
 
-/** What the site carries of the kit besides its scripts: `kit.json`, as tester/build/site.ts writes it. */
+/** The contents of `kit.json`: the course data that the page loads. tester/build/site.ts writes it. */
 export interface Kit {
-  /** The course's usual lab parts come first. */
+  /** The course's default lab parts come first. */
   labs: readonly ListedLab[];
-  /** By their folder, as the lab parts name it. */
+  /** The starter files, keyed by {@link ListedLab.starter}. */
   starters: Readonly<Record<string, Files>>;
-  /** Programs for a lecture, by their names. The students' site has none. */
+  /** Example programs for a lecture, by name. The students' site has none. */
   examples: Readonly<Record<string, Files>>;
   /** Files that the tester reads while it runs, by path. */
   files: Files;

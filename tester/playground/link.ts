@@ -1,24 +1,24 @@
-/** A submission and one of its runs as the fragment of an address: browsers send a fragment to nobody. */
+/** Encodes a submission and one of its runs in a URL fragment. Browsers never send the fragment to a server. */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
 import { whyNotName } from "../submission/take";
 import { base64Of, bytesOf } from "../base/text/base64";
 
-/** What a link opens. */
+/** The contents of a link. */
 export interface Linked {
-  /** The run's token, as a failure prints it. */
+  /** The run's token, as printed in a failure report. */
   token: string;
-  /** The submission's texts, by file name. */
+  /** The submission's files, by name. */
   files: Readonly<Record<string, string>>;
 }
 
-/** `#run=2a/initial-election/7&code=…`; the code is JSON, deflated, in the Base64 of addresses. */
+/** Returns `#run=2a/initial-election/7&code=…`. The code is JSON, deflated and encoded as URL-safe Base64. */
 export function fragmentOf({ token, files }: Linked): string {
   const code = base64Of(deflateSync(strToU8(JSON.stringify(files)), { level: 9 }));
   const forAddresses = code.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "");
   return `#run=${encodeURIComponent(token).replaceAll("%2F", "/")}&code=${forAddresses}`;
 }
 
-/** What {@link fragmentOf} wrote. @returns `undefined` for any other text, and for a link that was cut short */
+/** Parses the output of {@link fragmentOf}. Returns undefined for any other text, including a truncated link. */
 export function linkedIn(fragment: string): Linked | undefined {
   const [, token, code] = /^#run=([^&]+)&code=([\w-]+)$/.exec(fragment) ?? [];
   if (token === undefined || code === undefined) return undefined;

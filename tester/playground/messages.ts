@@ -1,4 +1,4 @@
-/** What the page and its workers tell each other. */
+/** The messages between the page and its workers. */
 import type { Role } from "../submission/compiler/compile";
 import type { Program } from "../engine/realm/program";
 import type { TraceEvent } from "../engine/trace/event";
@@ -8,21 +8,21 @@ import type { RunOutcome } from "../run/outcome";
 import type { FromChild, RunRequest } from "../run/child/child-messages";
 import type { SeedChoice } from "../course/tiers";
 
-/** All that the workers need, loaded once. */
+/** The files that the workers need. The page loads them once. */
 export interface Assets {
   /** The script that runs in each worker. */
   worker: string;
   quickjs: WebAssembly.Module;
   esbuild: WebAssembly.Module;
-  /** The kit's own files that are read while it runs, by path. */
+  /** The kit's files that the tester reads at run time, by path. */
   kit: Readonly<Record<string, string>>;
 }
 
-/** What to test. */
+/** A request to run tests. */
 export interface Asked {
   files: Readonly<Record<string, string>>;
   lab: string;
-  /** `""` for all. */
+  /** The test's name, or "" for all tests. */
   test: string;
   seeds: SeedChoice;
   edits: string;
@@ -30,34 +30,34 @@ export interface Asked {
   columns: number;
 }
 
-/** A run by hand. */
+/** A request for a hand-driven run. */
 export interface DriveAsked extends Pick<Asked, "files" | "lab"> {
   servers: number;
   seed: number;
   moves: readonly Move[];
-  /** Asks for the run as a saved test with this title. */
+  /** If set, the worker returns the run as a saved test with this title. */
   title?: string;
 }
 
-/** What came of it. A saved test comes with its file, and without its events. */
+/** The result of a hand-driven run. A saved test has a `file` and no events. */
 export type Driven =
   | { problem: string }
   | { outcome: RunOutcome; events: TraceEvent[]; states: Inspected[]; file?: { path: string; text: string } };
 
-/** From the page to the worker that runs suites. `assets` comes once, first. */
+/** A message from the page to the suite worker. `assets` is sent once, before the others. */
 export type ToSuite =
   | { kind: "assets"; assets: Assets }
   | { kind: "test"; asked: Asked }
-  /** Each gets one answer, in order. */
+  /** Each `drive` request gets one reply, in order. */
   | { kind: "drive"; asked: DriveAsked };
 
-/** A run that counts, and its trace's hash, as `raftlab replay --verbose` prints it. */
+/** A run that counts for a verdict, and its trace's hash as `raftlab replay --verbose` prints it. */
 export interface RunHash {
   token: string;
   traceHash: string;
 }
 
-/** What came of a submission that compiles. */
+/** The summary of a suite. There is none if the submission doesn't compile. */
 export interface Ran {
   role: Role;
   tests: number;
@@ -65,22 +65,22 @@ export interface Ran {
   runs: readonly RunHash[];
 }
 
-/** From the worker that runs suites to the page. */
+/** A message from the suite worker to the page. */
 export type FromSuite =
   /** A part of the report, as a terminal would show it. */
   | { kind: "text"; text: string }
   | { kind: "progress"; done: number; total: number }
-  /** Of the first failure, or of the only test. */
+  /** The timeline of the first failure, or of the only test. */
   | { kind: "timeline"; token: string; page: string }
   | { kind: "end"; ran?: Ran | undefined };
 
-/** The same worker's answer to `drive`. */
+/** The suite worker's reply to `drive`. */
 export interface FromDriver {
   kind: "driven";
   driven: Driven;
 }
 
-/** To a worker that does runs; `load` comes once, first. It answers as a child process does. */
+/** A message to a runner worker. `load` comes before the runs of each program. The worker replies like a child process. */
 export type ToRunner =
   | { kind: "load"; program: Program; inside: string; quickjs: WebAssembly.Module }
   | { kind: "run"; request: RunRequest };

@@ -1,4 +1,4 @@
-/** A worker that does runs, as child.ts does them in a process: each server in a QuickJS of its own. */
+/** The runner worker, the browser's counterpart of child.ts. Each server runs in its own QuickJS instance. */
 import { QuickJSProgram } from "../engine/realm/quickjs";
 import { perform } from "../run/perform";
 import type { RunRequest } from "../run/child/child-messages";

@@ -1,8 +1,8 @@
-/** Starts a worker from its script's text: nothing is asked of the network. */
+/** Starts a worker from the text of its script, without a network request. */
 export function startWorker(script: string, name: "suite" | "runner" | "language"): Worker {
   const url = URL.createObjectURL(new Blob([script], { type: "text/javascript" }));
   const worker = new Worker(url, { name });
-  // The worker has its script by the time of its first answer.
+  // The worker has loaded its script by the time it sends its first message.
   worker.addEventListener("message", () => URL.revokeObjectURL(url), { once: true });
   return worker;
 }

@@ -1,4 +1,4 @@
-/** The worker that runs suites: compiles the submission, has its runs done, and reports them as `raftlab test` does. */
+/** The suite worker. It compiles the submission, distributes the runs to runner workers, and sends the results to the page. */
 import { rmSync, writeFileSync } from "node:fs";
 import { initialize, transform } from "esbuild";
 import { pageParts } from "../report/page-parts";
@@ -21,10 +21,10 @@ import type { Asked, Assets, DriveAsked, Driven, FromDriver, FromSuite, Ran, Run
 import { startRunners, WorkerPool } from "./worker-pool";
 import { withAccount, type ExplainedResult } from "../explain/explain";
 
-/** Runs at the same time. */
+/** The number of parallel runs. */
 const JOBS = Math.min(navigator.hardwareConcurrency, 8);
 
-/** Drawing the page takes time from the runs. */
+/** Progress updates are throttled, because redrawing the page slows the runs down. */
 const PROGRESS_EVERY_MS = 250;
 
 function tell(message: FromSuite | FromDriver): void {
@@ -38,7 +38,7 @@ async function begin(given: Assets): Promise<void> {
   startRunners(JOBS);
   for (const [path, text] of Object.entries(given.kit)) writeFileSync(path, text);
   await initialize({ wasmModule: given.esbuild, worker: false });
-  // The first compilation takes seconds, as the compiler itself is compiled meanwhile: nobody waits for it yet.
+  // Warm up esbuild before the user needs it. Its first compilation takes seconds.
   await transform(given.kit["/.raftlab/inside.js"]!, { loader: "ts" });
 }
 
@@ -69,7 +69,7 @@ function hashesOf(results: readonly ScenarioResult[]): RunHash[] {
 async function test({ files, lab, test: name, seeds, edits, columns }: Asked): Promise<Ran | undefined> {
   rmSync(`/${DEFAULT_IMPL}`, { recursive: true });
   for (const [file, text] of Object.entries(files)) writeFileSync(`/${DEFAULT_IMPL}/${file}`, text);
-  // Who chooses one test wants to watch it, even if it passes.
+  // A user who selects a single test gets its timeline even if it passes.
   const isWatched = name !== "";
   const report = newReport(isWatched, columns);
   const { role } = labPart(lab);
@@ -121,7 +121,7 @@ function draw(result: ExplainedResult): undefined {
 const faultOf = (error: unknown): string =>
   `tester: an error in raftlab, not in your code: ${String((error as Error).stack)}`;
 
-/** The latest run by hand. The next one waits for it. */
+/** The latest hand-driven run. The next one waits for it. */
 let driving: Promise<unknown> = Promise.resolve();
 
 function driveNext(asked: DriveAsked): void {

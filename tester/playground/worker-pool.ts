@@ -1,4 +1,4 @@
-/** The runner of the playground: it has workers in place of processes. */
+/** The playground's `Runner`, which uses web workers instead of child processes. */
 import pLimit from "p-limit";
 import type { Program } from "../engine/realm/program";
 import { GivenUp, KitFault } from "../base/fault";
@@ -8,15 +8,15 @@ import type { FromRunner, ToRunner } from "./messages";
 import { startWorker } from "./start-worker";
 import type { Runner } from "../run/runner";
 
-/** Workers that have nothing to do. A new one would have to learn again which functions matter: half of the first suite's time. */
+/** Idle workers. They are reused because a new worker's JIT warm-up takes half the time of its first suite. */
 const spare: Worker[] = [];
 
-/** Starts workers before anybody waits for them. */
+/** Starts workers ahead of time. */
 export function startRunners(count: number): void {
   while (spare.length < count) spare.push(startWorker(assets().worker, "runner"));
 }
 
-/** Runs one submission in up to `jobs` workers, which live from run to run, and then serve the next submission. */
+/** Runs one submission in up to `jobs` workers. The workers are reused across runs and submissions. */
 export class WorkerPool implements Runner {
   private readonly limit: pLimit.Limit;
   private readonly idle: Worker[] = [];
@@ -50,7 +50,7 @@ export class WorkerPool implements Runner {
     });
   }
 
-  /** What is under way runs to its end, and doesn't count. Only the page ends workers. */
+  /** Releases the workers. Runs in progress finish, but their results are discarded. Only the page can kill a worker. */
   close(): void {
     this.isClosed = true;
     spare.push(...this.idle.splice(0));

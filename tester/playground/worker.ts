@@ -1,4 +1,4 @@
-/** The one script of the playground's workers. The name of a worker says what it does. */
+/** The entry point of the suite worker and the runner workers. A worker's name selects its role. */
 import "../load-course";
 import type { ToRunner, ToSuite } from "./messages";
 import * as runner from "./runner";

@@ -1,24 +1,24 @@
-/** The moves of one run by hand, each at its instant. A move at an earlier instant takes the place of all later ones. */
+/** The timed moves of a run that the user drives by hand. A move at an earlier time replaces all later moves. */
 import type { TraceEvent } from "../../engine/trace/event";
 import { BY_HAND_MAX_US, type Move } from "../../engine/trace/moves";
 
-/** The run goes on for so long after the last move, which is enough for an election with slow timers. */
+/** How long a run continues after the last move. This is enough for an election with slow timers. */
 export const AFTERWARDS_US = 2_000_000;
 
-/** A move that takes no time, and when it is made. */
+/** A move other than a wait, and its virtual time. */
 export interface TimedMove {
   atUs: number;
   move: Exclude<Move, { kind: "wait" }>;
 }
 
-/** The effects of these moves come after all moves of their instant, so the next move needs an instant of its own. */
+/** These moves take effect after all other moves with the same time, so the next move needs a later time. */
 const DEFERRED: readonly Move["kind"][] = ["ask", "resume"];
 
-/** It never changes, so an earlier one can be brought back. */
+/** A list of timed moves. It is immutable, so Undo can restore an earlier list. */
 export class Drive {
   constructor(
     readonly timed: readonly TimedMove[] = [],
-    /** When the run ends. */
+    /** The virtual time at which the run ends. */
     readonly endUs = AFTERWARDS_US,
   ) {}
 
@@ -42,7 +42,7 @@ export class Drive {
     return [...made, ...waitBefore(this.timed.length, this.endUs)];
   }
 
-  /** The moves that have been made at an instant or before it. */
+  /** Returns the moves made at or before `atUs`. */
   upTo(atUs: number): TimedMove[] {
     return this.timed.filter((each) => each.atUs <= atUs);
   }
@@ -52,16 +52,16 @@ export class Drive {
     return new Drive(timed, Math.min(BY_HAND_MAX_US, atUs + AFTERWARDS_US));
   }
 
-  /** Returns the same moves in a run that lasts at least until an instant, as far as the limit allows. */
+  /** Returns the same moves in a run that lasts at least until `untilUs`, up to the maximum length of a run. */
   lasting(untilUs: number): Drive {
     const moreUs = Math.ceil(Math.max(0, untilUs - this.endUs) / AFTERWARDS_US) * AFTERWARDS_US;
     return new Drive(this.timed, Math.min(BY_HAND_MAX_US, this.endUs + moreUs));
   }
 
   /**
-   * Returns the instant for a move at the cursor. It lies after all that has been shown and before all that hasn't, and it is
-   * a whole millisecond if possible.
-   * @param place the last event that has been shown
+   * Returns the time for a move at the cursor: after the events already shown, before the next event, and on a whole millisecond
+   * if possible.
+   * @param place the index of the last event shown
    */
   instantAt(events: readonly TraceEvent[], place: number, cursorUs: number): number {
     const last = this.upTo(cursorUs).at(-1);
@@ -74,7 +74,7 @@ export class Drive {
   }
 }
 
-/** Returns the place of the last event at an instant or before it. */
+/** Returns the index of the last event at or before `atUs`. */
 export function placeAt(events: readonly TraceEvent[], atUs: number): number {
   return events.findLastIndex((event) => event.atUs <= atUs);
 }

@@ -1,16 +1,16 @@
-/** For tests: somebody who drives the playground's cluster with the keyboard alone. */
+/** A test helper that drives the playground's cluster with the keyboard alone. */
 import type { Page } from "playwright-core";
 
 export class KeyboardDriver {
   constructor(private readonly page: Page) {}
 
-  /** Presses a button, and waits until the picture shows what came of it. */
+  /** Presses a button and waits until the picture shows the result. */
   async press(name: string): Promise<void> {
     await this.page.locator("#cluster button", { hasText: name }).first().press("Enter");
     await this.drawn();
   }
 
-  /** Opens the menu of the first thing of that name, and chooses one of its moves. */
+  /** Opens the menu of the first item in the picture that matches `name`, and chooses a move. */
   async choose(name: RegExp, move: string): Promise<void> {
     const thing = this.page.locator("#picture").getByRole("button", { name }).first();
     if ((await thing.count()) === 0)

@@ -1,4 +1,4 @@
-/** Does the runs by hand, in the worker that runs suites. It keeps the compiled program, so a move costs only its run. */
+/** Executes hand-driven runs in the suite worker. It caches the compiled program, so a move doesn't recompile. */
 import { allowedMoves, byHandName } from "../../course/hand-rules";
 import { byHandIn, handRulesOf, handSettingOf } from "../../course/by-hand";
 import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
@@ -17,7 +17,7 @@ import type { Driven, DriveAsked } from "../messages";
 import { testFile } from "./test-file";
 import { nameFor } from "./test-name";
 
-/** The latest submission, and its program or what keeps it from compiling. */
+/** The latest submission, with its compiled program or its compile error. */
 let latest: { key: string; loaded: QuickJSProgram | string } | undefined;
 
 async function load({ files, lab }: DriveAsked): Promise<QuickJSProgram | string> {
@@ -27,7 +27,7 @@ async function load({ files, lab }: DriveAsked): Promise<QuickJSProgram | string
   return `Your code doesn't compile. ${showProblem({ ...first, file: first.file && `${DEFAULT_IMPL}/${first.file}` })}`;
 }
 
-/** Call it only when the call before has ended. It answers before it prepares the realms of the next run. */
+/** Executes one run. Calls must not overlap. `answer` is called before the sandboxes for the next run are prepared. */
 export async function drive(asked: DriveAsked, answer: (driven: Driven) => void): Promise<void> {
   const key = JSON.stringify([asked.lab, asked.files]);
   if (latest?.key !== key) latest = { key, loaded: await load(asked) };
@@ -40,7 +40,7 @@ export async function drive(asked: DriveAsked, answer: (driven: Driven) => void)
   }
 }
 
-/** A saved test has a name of its own and no edits. Both stand in a trace's first event, so its hash needs a run of its own. */
+/** A saved test needs a separate run to get its hash: its name and edits differ, and both are part of the trace's first event. */
 async function run(loaded: QuickJSProgram, { lab, servers, seed, moves: given, title }: DriveAsked): Promise<Driven> {
   const part = labPart(lab);
   const moves = allowedMoves(given, handRulesOf(part), servers);

@@ -1,4 +1,4 @@
-/** A move in words, for the list of moves. */
+/** Describes a move for the list of moves. */
 import type { NodeId } from "../../engine/trace/event";
 import type { TimedMove } from "./drive";
 

@@ -1,4 +1,4 @@
-/** Says which moves somebody can make on a server, a link, a message or a timer at one moment of a run. */
+/** Lists the moves that the user can make on a server, link, message or timer at one point in a run. */
 import { mayRestart, type HandRules } from "../../course/hand-rules";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Film } from "../../report/cluster-view/film";
@@ -6,7 +6,7 @@ import type { Moment, ServerLook } from "../../report/cluster-view/moment";
 import type { Target } from "../../report/cluster-view/sprite";
 import { placeAt, type Drive, type TimedMove } from "./drive";
 
-/** One line of a menu. Its move is worked out only if somebody chooses it. */
+/** One menu item. Its move is computed only if the user chooses it. */
 export interface Offer {
   label: string;
   move: () => TimedMove["move"];
@@ -14,10 +14,10 @@ export interface Offer {
 
 type Link = { from: NodeId; to: NodeId };
 
-/** A move that has singled out a message. */
+/** A move that held or dropped a message. */
 interface Claim {
   atUs: number;
-  /** The place at which the message was sent. */
+  /** The index of the event that sent the message. */
   sent: number | undefined;
   /** The number of the hold; absent for a drop. */
   hold: number | undefined;
@@ -33,7 +33,7 @@ export class Offers {
     private readonly drive: Drive,
     private readonly film: Film,
   ) {
-    // Each hold and each drop leaves one such event.
+    // Each hold and each drop records exactly one "hold" fault.
     const begun = film.events.filter((event) => event.kind === "fault" && event.verb === "hold");
     let holds = 0;
     this.claims = drive.timed
@@ -117,7 +117,7 @@ export class Offers {
     ];
   }
 
-  /** The events that have sent a message on a link, up to a place. */
+  /** Returns the events up to index `place` that sent a message on a link. */
   private sentOn({ from, to }: Link, place: number): TraceEvent[] {
     const isSent = (event: TraceEvent): boolean =>
       (event.kind === "send" || event.kind === "answer") && event.server === from && event.to === to;

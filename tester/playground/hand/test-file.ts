@@ -1,21 +1,24 @@
-/** Writes moves as a scenario for the folder of own tests. It makes the same calls as course/by-hand.ts. */
+/** Writes moves as a test for the student's my-tests/ folder. The test makes the same calls as course/by-hand.ts. */
 import { COMMAND_LABEL } from "../../course/by-hand";
 import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
 import type { ClusterSetting } from "../../engine/cluster/cluster";
 import type { NodeId } from "../../engine/trace/event";
 import type { Move } from "../../engine/trace/moves";
 
-/** What a saved test is made from. */
+/** The inputs for a saved test. */
 export interface SavedTest {
   lab: string;
-  /** The file's name without its ending: `figure-8`. */
+  /** The file name without its extension: `figure-8`. */
   name: string;
   title: string;
   seed: number;
   setting: ClusterSetting;
-  /** The lab part must allow all of them. */
+  /** The lab part must allow all of these moves. */
   moves: readonly Move[];
-  /** A restarted server has to recover from the others. Then `restart` would wait for that, and `boot` doesn't. */
+  /**
+   * True if a restarted server must recover its state from its peers. The test then calls `boot`, because `restart` would wait
+   * for the recovery.
+   */
   forgets: boolean;
 }
 
@@ -23,7 +26,7 @@ export interface SavedTest {
 export function testFile(test: SavedTest): string {
   const { lab, name, title, seed, setting, moves } = test;
   const writer = new Writer(test);
-  // A paragraph is what happens at one instant, and the wait after it.
+  // A paragraph holds the moves with the same time, and the wait that follows them.
   const lines = moves.flatMap((move, i) => [...writer.linesOf(move), ...(endsParagraph(moves, i) ? [""] : [])]);
   const settings = Object.entries({ ...setting, seeds: [seed] })
     .filter(([, value]) => value !== undefined)
@@ -49,7 +52,7 @@ function endsParagraph(moves: readonly Move[], i: number): boolean {
   return moves[i].kind === "wait" && i > 0 && i < moves.length - 1;
 }
 
-/** JSON with the spaces that people type. */
+/** Formats a JSON value as a TypeScript literal. */
 function literal(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(literal).join(", ")}]`;
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
@@ -62,7 +65,7 @@ function literal(value: unknown): string {
 }
 
 class Writer {
-  /** What the lines so far need of `raftlab/kit`, and of the scenario's context. */
+  /** The names that the generated lines import from `raftlab/kit`. `uses` has those from the scenario's context. */
   readonly imports = new Set<string>();
   readonly uses = new Set(["cluster"]);
   private clerks = 0;

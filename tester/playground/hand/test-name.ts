@@ -1,6 +1,6 @@
-/** Names a saved test. The page imports this without the simulator. */
+/** Names a saved test. This is a separate file so that the page can import it without the simulator. */
 
-/** Returns the file's name for a title: `figure-8` for "Figure 8". It is empty if the title has no letter or digit of ASCII. */
+/** Returns the file name for a title: `figure-8` for "Figure 8". The name is empty if the title has no ASCII letter or digit. */
 export function nameFor(title: string): string {
   const words =
     title

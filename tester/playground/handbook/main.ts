@@ -1,17 +1,17 @@
-/** The search of the handbook's pages: finds sections while one types. */
+/** The handbook's search box, which finds sections as the user types. */
 import MiniSearch from "minisearch";
 import type { FoundSection } from "./section";
 
 declare const raftlabSections: readonly FoundSection[];
 
-/** As many as fit beside the page. */
+/** The maximum number of results. More don't fit on the screen. */
 const SHOWN_MAX = 12;
 
 const input = document.getElementById("search") as HTMLInputElement;
 const list = document.getElementById("found") as HTMLOListElement;
 let index: MiniSearch<FoundSection> | undefined;
 
-/** Made when somebody searches, which few visits do. */
+/** Builds the search index on first use, since most visitors never search. */
 function sections(): MiniSearch<FoundSection> {
   if (index !== undefined) return index;
   const fields = ["heading", "page", "text"];
@@ -46,5 +46,5 @@ document.addEventListener("keydown", (event) => {
     input.focus();
   } else if (event.key === "Escape") list.hidden = true;
 });
-// On a phone the list of pages would hide the page.
+// On a phone, the open table of contents would push the page off the screen.
 if (matchMedia("(max-width: 50rem)").matches) document.querySelector("details")!.open = false;

@@ -1,6 +1,6 @@
-/** A section of the handbook, as its search knows it. */
+/** A section of the handbook, as stored in the search index. */
 export interface FoundSection {
-  /** From the site's own folder: `labs/2a/README.html#why`. */
+  /** The address relative to the site's root: `labs/2a/README.html#why`. */
   link: string;
   /** The page's title. */
   page: string;

@@ -1,14 +1,13 @@
-/** What TypeScript has to know before it can help: `declarations.json`, as tester/build/site.ts writes it. */
+/** The contents of `declarations.json`: the types that the editor's TypeScript needs. tester/build/site.ts writes it. */
 import type { ReplicaClass, ServiceInterface } from "../../engine/realm/entries";
 
 export interface Declarations {
-  /** The language's declarations and the kit's, by path. */
+  /** The declaration files of the standard library and of the kit, by path. */
   files: Readonly<Record<string, string>>;
-  /** The class that each protocol of the course demands. */
+  /** The class that a submission must export, by protocol. */
   replicas: Readonly<Record<string, ReplicaClass>>;
-  /** The services of the course. */
   services: readonly ServiceInterface[];
 }
 
-/** The folder of the language's own declarations. */
+/** The folder of the standard library's declaration files. */
 export const LANGUAGE = "/lib";

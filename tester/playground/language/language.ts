@@ -1,4 +1,4 @@
-/** What TypeScript knows of a submission: how a name goes on, what type it has, and which errors there are. */
+/** The editor's TypeScript service: completions, type information and errors for a submission. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import * as ts from "typescript";
 import { entriesOf, type ReplicaClass, type ServiceInterface } from "../../engine/realm/entries";
@@ -14,7 +14,7 @@ import { useMemory } from "./typescript-system";
 
 const GLOBALS = "/tester/realm/globals.d.ts";
 
-/** As far down as CodeMirror's `boost` goes. */
+/** CodeMirror's `boost` goes down to -99. */
 const RANK_MAX = 99;
 
 /** A submission, and the protocol that it is written for. */
@@ -23,22 +23,22 @@ export interface Written {
   protocol: string;
 }
 
-/** A name that fits a place in the code. */
+/** One completion. */
 interface Offer {
   name: string;
-  /** In TypeScript's words: `method`, `local var`. */
+  /** TypeScript's name for the kind of symbol: `method`, `local var`. */
   kind: string;
-  /** The nearest come first: from 1 to {@link RANK_MAX}. */
+  /** The sort order, from 1 (best match) to {@link RANK_MAX}. */
   rank: number;
 }
 
 export interface Offers {
-  /** Where the text begins that an offer replaces; `undefined` where that is the name before the place. */
+  /** The start of the text that a completion replaces. If undefined, it replaces the word before the cursor. */
   from: number | undefined;
   offers: readonly Offer[];
 }
 
-/** What a name stands for: `(method) Raft.getState(): RaftState`, and its comment. */
+/** A symbol's signature, such as `(method) Raft.getState(): RaftState`, and its doc comment. */
 export interface Meaning {
   signature: string;
   comment: string;
@@ -61,7 +61,7 @@ export class Language {
     this.service = ts.createLanguageService({
       getCompilationSettings: () => options,
       getScriptFileNames: () => [GLOBALS, ...this.names.map(pathOf)],
-      // A text is its own version.
+      // A file's contents serve as its version.
       getScriptVersion: (path) => system.readFile(path) ?? "",
       getScriptSnapshot: (path) => {
         const text = system.readFile(path);
@@ -75,11 +75,11 @@ export class Language {
         imported: (...asked) => this.sources.imported(...asked),
       }),
     });
-    // Reads the declarations now, so that the first question needn't wait for them.
+    // Parse the declarations now, so that the first request doesn't have to wait for them.
     this.service.getProgram();
   }
 
-  /** Takes the submission as it is now. */
+  /** Replaces the files with the current version of the submission. */
   take({ files, protocol }: Written): void {
     this.replica = this.replicas[protocol];
     rmSync(OWN_FOLDER, { recursive: true });
@@ -89,24 +89,24 @@ export class Language {
     for (const name of this.names) writeFileSync(pathOf(name), files[name]);
   }
 
-  /** What may stand at this place. */
+  /** Returns the completions at an offset in a file. */
   offers(file: string, at: number): Offers | undefined {
     const found = this.service.getCompletionsAtPosition(pathOf(file), at, {});
     if (found === undefined) return undefined;
-    // What is out of use has a letter before its number.
+    // A deprecated name has a letter before its number, so it sorts last.
     const rankOf = (sortText: string): number => parseInt(sortText, 10) || RANK_MAX;
     const offers = found.entries.map(({ name, kind, sortText }) => ({ name, kind, rank: rankOf(sortText) }));
     return { from: found.optionalReplacementSpan?.start, offers };
   }
 
-  /** What one of the offers for this place means. */
+  /** Returns the signature and doc comment of one completion. */
   meaningOfOffer(file: string, at: number, name: string): Meaning | undefined {
     return meaningOf(
       this.service.getCompletionEntryDetails(pathOf(file), at, name, undefined, undefined, undefined, undefined),
     );
   }
 
-  /** What the name at this place means, and where it begins and ends. */
+  /** Returns the signature, doc comment and range of the name at an offset. */
   meaning(file: string, at: number): (Meaning & { from: number; to: number }) | undefined {
     const found = this.service.getQuickInfoAtPosition(pathOf(file), at);
     const meaning = meaningOf(found);
@@ -115,14 +115,14 @@ export class Language {
     return { ...meaning, from: start, to: start + length };
   }
 
-  /** What keeps the grader from running the submission in a role. */
+  /** Returns the errors that would stop the grader from running the submission as `role`. */
   errors(role: Role): Problem[] {
     const demanded = this.services.find(({ name }) => name === role) ?? "raft";
     const { diagnostics, contract } = findTypeErrors(this.sources, demanded, this.replica, "/");
     return [...diagnostics, ...contract];
   }
 
-  /** What the command line would say about the types in a file. */
+  /** Returns the type errors and warnings that the command line would report for a file. */
   problems(file: string): Problem[] {
     const role = this.services.find((service) => entriesOf(service, this.replica).includes(file)) ?? "raft";
     const { diagnostics, contract, warnings } = findTypeErrors(this.sources, role, this.replica, "/");

@@ -1,4 +1,4 @@
-/** What the page and the worker with TypeScript tell each other: calls of {@link Language}'s methods, and what they return. */
+/** The messages between the page and the TypeScript worker: calls to {@link Language}'s methods, and their results. */
 import type { Declarations } from "./declarations";
 import type { Language, Written } from "./language";
 
@@ -8,10 +8,10 @@ export type Arguments<M extends Method> = Parameters<Methods[M]>;
 export type Answer<M extends Method> = ReturnType<Methods[M]>;
 
 export type ToLanguage =
-  /** Once, first. */
+  /** Sent once, before any request. */
   | { kind: "load"; declarations: Declarations }
-  /** `written` is the submission as it is now. */
+  /** A request. `written` is the current version of the submission. */
   | { kind: "ask"; id: number; written: Written; method: Method; given: Arguments<Method> };
 
-/** `error` where the compiler itself broke down. */
+/** A reply. It has `error` if the compiler itself crashed. */
 export type FromLanguage = { id: number; answer: Answer<Method> } | { id: number; error: string };

@@ -1,4 +1,4 @@
-/** The files in memory, as TypeScript's compiler wants a system. */
+/** Adapts the in-memory files to the `ts.System` interface of TypeScript's compiler. */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import * as ts from "typescript";
@@ -25,11 +25,11 @@ const system: ts.System = {
   readFile: (path) => (fileExists(path) ? readFileSync(path, "utf8") : undefined),
   resolvePath: (path) => resolve(path),
   getCurrentDirectory: () => "/",
-  // Beside it, the compiler looks for its declarations.
+  // The compiler looks for the standard library's declarations next to this path.
   getExecutingFilePath: () => `${LANGUAGE}/typescript.js`,
 };
 
-/** From now on, the compiler reads from memory. Its types don't have this function. */
+/** Makes the compiler read files from memory. `setSys` exists, but TypeScript's public types omit it. */
 export function useMemory(): ts.System {
   (ts as unknown as { setSys: (system: ts.System) => void }).setSys(system);
   return system;

@@ -1,4 +1,4 @@
-/** The script of the worker with TypeScript. */
+/** The entry point of the TypeScript worker. */
 import { Language } from "./language";
 import type { Answer, Arguments, FromLanguage, Method, ToLanguage } from "./messages";
 

@@ -1,4 +1,4 @@
-/** SHA-256, without waiting for it as for the browser's own. */
+/** A synchronous SHA-256 in place of `node:crypto`. The browser's own is asynchronous. */
 import { sha256 } from "@noble/hashes/sha2";
 import { bytesToHex } from "@noble/hashes/utils";
 import { base64Of } from "../../base/text/base64";

@@ -1,6 +1,6 @@
-/** Files in memory: what the kit reads, the submission, and what a report leaves behind. */
+/** An in-memory `node:fs`. It holds the kit's files and the submission. */
 
-/** Flags for opening a file, which nothing does here. */
+/** Empty, because nothing opens a file with flags in the browser. */
 export const constants = {};
 
 const files = new Map<string, string>();
@@ -19,7 +19,7 @@ export function existsSync(path: string): boolean {
   return files.has(slashed(path)) || isFolder(path);
 }
 
-/** As in Node, it returns bytes unless an encoding is named. */
+/** As in Node, this returns bytes unless the caller names an encoding. */
 export function readFileSync(path: string, encoding?: "utf8"): string | Uint8Array {
   const text = files.get(slashed(path));
   if (text === undefined) throw missing(path);
@@ -35,18 +35,18 @@ export function statSync(path: string): { isFile: () => boolean } {
   return { isFile: () => files.has(slashed(path)) };
 }
 
-/** There are no links. */
+/** There are no symbolic links. */
 export const realpathSync = slashed;
 
-/** A folder is there once it has a file. */
+/** Does nothing: a folder exists as soon as it contains a file. */
 export const mkdirSync = (): void => undefined;
 
-/** Deletes what lies in a folder. */
+/** Deletes everything in a folder. */
 export function rmSync(folder: string): void {
   for (const name of files.keys()) if (name.startsWith(`${slashed(folder)}/`)) files.delete(name);
 }
 
-/** The names in a folder; none where there is no such folder. */
+/** Returns the names in a folder, or an empty list if the folder doesn't exist. */
 export function readdirSync(folder: string): string[] {
   const inside = [...files.keys()].filter((name) => name.startsWith(`${slashed(folder)}/`));
   return [...new Set(inside.map((name) => name.slice(slashed(folder).length + 1).split("/")[0]))];

@@ -1,4 +1,4 @@
-/** What Node has on its global object and a browser hasn't, as far as the kit uses it: esbuild puts it where it is named. */
+/** Replacements for the Node globals that the kit uses. esbuild injects them into the browser's bundles. */
 
 export const process = {
   argv: [] as string[],
@@ -20,7 +20,7 @@ const waiting: (() => void)[] = [];
 const { port1, port2 } = new MessageChannel();
 port1.onmessage = () => waiting.shift()!();
 
-/** A task of its own, after all microtasks, and without the delay of a timer. */
+/** Runs the callback in a new task, after all microtasks and without the minimum delay of `setTimeout`. */
 export function setImmediate(callback: () => void): void {
   waiting.push(callback);
   port2.postMessage(undefined);

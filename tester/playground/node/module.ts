@@ -1,4 +1,4 @@
-/** Source maps, as Node reads them. */
+/** A browser replacement for the `SourceMap` class of `node:module`. */
 import { originalPositionFor, TraceMap, type SourceMapInput } from "@jridgewell/trace-mapping";
 
 export class SourceMap {

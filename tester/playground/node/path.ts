@@ -1,4 +1,4 @@
-/** Paths with slashes, from one root: the working folder is `/`. */
+/** A browser replacement for `node:path`. Paths are POSIX paths, and the working directory is `/`. */
 
 export const sep = "/";
 

@@ -1,4 +1,4 @@
-/** Raw DEFLATE of a text. */
+/** A browser replacement for `deflateRawSync` of `node:zlib`. */
 import { deflateSync, strToU8 } from "fflate";
 import { base64Of } from "../../base/text/base64";
 

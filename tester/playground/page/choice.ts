@@ -1,4 +1,4 @@
-/** The form that says what to run. The browser remembers it. */
+/** The form that selects the lab part, test and seeds. The browser remembers the selection. */
 import { find } from "../../report/element";
 import { serversByHand } from "../../course/hand-rules";
 import { SEED_FORMS } from "../../course/tiers";
@@ -14,7 +14,7 @@ export class Choice {
 
   private part: ListedLab | undefined;
 
-  /** @param changed is told the lab part, at once and after each change */
+  /** @param changed is called with the initial lab part, and again whenever the lab part changes */
   constructor(
     private readonly labs: Kit["labs"],
     private readonly changed: (lab: ListedLab) => void,
@@ -24,7 +24,7 @@ export class Choice {
     if (!this.set(lab, test, seeds)) this.set(labs[0].lab, "", "quick");
     this.lab.addEventListener("change", () => this.set(this.lab.value, "", "quick"));
     this.test.addEventListener("change", () => {
-      // One seed belongs to one failure: other tests would pass too easily with it.
+      // A single seed is meant for replaying one failure. Other tests would pass too easily with it.
       if (/^(\d+)(\.\.\1$|\+)/.test(this.seeds.value)) this.seeds.value = "quick";
     });
     this.seeds.addEventListener("input", () => this.seeds.setCustomValidity(""));
@@ -33,7 +33,7 @@ export class Choice {
     );
   }
 
-  /** @returns `undefined` if the seeds can't be read; the form says so then */
+  /** Returns the selection. If the seeds are invalid, it shows an error in the form and returns undefined. */
   read(): Omit<Asked, "files" | "columns"> | undefined {
     this.takeToken(this.seeds.value.trim());
     const seeds = seedsIn(this.seeds.value.trim());
@@ -42,7 +42,7 @@ export class Choice {
     return seeds && { lab: this.lab.value, test: this.test.value, ...seeds };
   }
 
-  /** Chooses the run of a token: `2a/initial-election/7`. @returns whether the page has that test */
+  /** Selects the run that a token names, such as `2a/initial-election/7`. Returns false if the page doesn't have that test. */
   takeToken(token: string): boolean {
     const [, lab, test, seed = ""] = /^([^/]+)\/([^/]+)\/(.+)$/.exec(token) ?? [];
     return this.set(lab, test, seed.includes("+") ? seed : `${seed}..${seed}`);

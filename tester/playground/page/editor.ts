@@ -7,15 +7,18 @@ import { classHighlighter } from "@lezer/highlight";
 import { basicSetup, EditorView } from "codemirror";
 import { languageHelp, type Ask } from "./language-help";
 
-/** The editor: one file at a time, and each keeps its own history of changes. */
+/** The code editor. It shows one file at a time, and each file has its own undo history. */
 export class Editor {
   private readonly view: EditorView;
-  /** The files that were left, and how far each was scrolled. */
+  /** The editor state and scroll position of each file that was open earlier. */
   private readonly states = new Map<string, { state: EditorState; scroll: StateEffect<unknown> }>();
-  /** Of the file that is shown. */
+  /** The name of the open file. */
   name = "";
 
-  /** `changed` is told of each change that a person makes, and `ask` asks TypeScript. */
+  /**
+   * @param ask sends a request to TypeScript
+   * @param changed is called after each edit by the user
+   */
   constructor(
     parent: HTMLElement,
     private readonly ask: Ask,
@@ -24,14 +27,14 @@ export class Editor {
     this.view = new EditorView({ parent });
   }
 
-  /** Shows a file, and puts the cursor at the beginning of a line, which counts from 1. */
+  /** Opens a file. If `line` (from 1) is given, it moves the cursor there and focuses the editor. */
   open(name: string, text: string, line?: number): void {
     const { view } = this;
     this.states.set(this.name, { state: view.state, scroll: view.scrollSnapshot() });
     this.name = name;
     const { state = this.newState(name, text), scroll = EditorView.scrollIntoView(0) } = this.states.get(name) ?? {};
     const isSame = state.doc.eq(state.toText(text));
-    // A text from elsewhere is a change that Ctrl+Z takes back.
+    // Apply a text from outside the editor as an edit, so that Ctrl+Z can undo it.
     view.setState(isSame ? state : state.update({ changes: { from: 0, to: state.doc.length, insert: text } }).state);
     view.dispatch({ effects: isSame ? scroll : EditorView.scrollIntoView(0) });
     if (line === undefined) return;
@@ -39,14 +42,14 @@ export class Editor {
     view.focus();
   }
 
-  /** Puts the cursor on a line, and leaves the focus where it is. */
+  /** Moves the cursor to a line without moving the focus. */
   goTo(line: number): void {
     const { doc } = this.view.state;
     const { from } = doc.line(Math.min(Math.max(line, 1), doc.lines));
     this.view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: "center" }) });
   }
 
-  /** Forgets all files, and their changes with them. */
+  /** Discards the state and undo history of all files. */
   forget(): void {
     this.states.clear();
     this.name = "";

@@ -1,4 +1,4 @@
-/** The cluster beside the code. It plays a recorded election, or somebody drives it by hand on their own code. */
+/** The Cluster tab. It plays a recorded scene, or lets the user drive their own servers by hand. */
 import { allowedMoves, serversByHand } from "../../course/hand-rules";
 import type { TraceEvent } from "../../engine/trace/event";
 import { BY_HAND_MAX_US, movesIn } from "../../engine/trace/moves";
@@ -18,10 +18,10 @@ import { HandRecord } from "./hand-record";
 import { OperationForm, type Operation } from "./operation-form";
 import { saveAs, type Files } from "./zip";
 
-/** Figure 8 of the paper needs so many. */
+/** Figure 8 of the Raft paper needs five servers. */
 const USUAL_SERVERS = 5;
 
-/** What the pane needs of the rest of the page. */
+/** The services that the pane needs from the rest of the page. */
 export interface Surroundings {
   files(): Files;
   run(asked: DriveAsked): Promise<Driven>;
@@ -29,7 +29,7 @@ export interface Surroundings {
   explain(token: string): void;
 }
 
-/** The run that is shown. */
+/** The hand-driven run on the screen. */
 interface Shown {
   asked: DriveAsked;
   drive: Drive;
@@ -44,13 +44,13 @@ export class HandPane {
   private readonly servers = find<HTMLSelectElement>("servers");
   private readonly seed = find<HTMLInputElement>("seed");
   private lab!: ListedLab;
-  /** Absent while the recording is shown. */
+  /** Undefined while a recorded scene is shown. */
   private shown: Shown | undefined;
   private readonly undone: { drive: Drive; atUs: number }[] = [];
-  /** Each task begins when the one before has ended, so it sees that one's run. */
+  /** The task queue. Each task starts after the previous one finishes, so it sees that task's run. */
   private tasks: Promise<void> = Promise.resolve();
   private pending = 0;
-  /** The cursor rests at the last event. If somebody plays on from there, the run gets longer. */
+  /** True if the cursor is at the last event. Playing from there extends the run. */
   private isAtEnd = false;
 
   constructor(
@@ -69,7 +69,7 @@ export class HandPane {
     this.showRecording();
   }
 
-  /** A run of another lab part makes way for the recording. */
+  /** Switches to a lab part, and discards the run and the messages of the previous one. */
   setLab(lab: ListedLab): void {
     if (this.shown !== undefined) this.showRecording();
     this.lab = lab;
@@ -80,7 +80,9 @@ export class HandPane {
     find("no-restart").hidden = mayRestart;
   }
 
-  /** Shows the run of a token of the present lab part. @returns false unless it is a run by hand without other edits */
+  /**
+   * Shows the run for a token of the current lab part. Returns false unless the token is a hand-driven run with no other edits.
+   */
   open(token: string): boolean {
     const [, name = "", seed, text] = /^[^/]+\/([^/]+)\/(\d+)\+u([^,]+)$/.exec(token) ?? [];
     const servers = serversByHand(name) ?? 0;
@@ -131,7 +133,7 @@ export class HandPane {
     return momentOf(this.film, this.view.player.cursor);
   }
 
-  /** A broken law ends the run, so nothing can be done after it. */
+  /** True if no move is possible, because a recording is shown or the run has failed at the cursor. */
   private get isOver(): boolean {
     const { shown, film } = this;
     return shown === undefined || (shown.outcome.verdict !== "pass" && this.view.player.cursor.place === film.last);
@@ -147,7 +149,7 @@ export class HandPane {
     this.view.goTo(this.recording.findIndex((event) => event.kind === "state" && event.isLeader));
   }
 
-  /** If the change hides the button that has the focus, `heir` gets it. */
+  /** If the new mode hides the focused button, the focus moves to the element with the id `heir`. */
   private setMode(mode: "recording" | "hand", heir: string): void {
     const focused = document.activeElement;
     find("cluster").dataset["mode"] = mode;
@@ -170,7 +172,7 @@ export class HandPane {
     this.tasks = this.tasks.then(task).then(undefined, failed).then(done);
   }
 
-  /** The task is left out unless a run by hand is shown by then. */
+  /** Queues a task that is skipped unless a hand-driven run is on the screen when its turn comes. */
   private queue(task: (shown: Shown) => Promise<unknown>): void {
     this.enqueue(async () => this.shown && task(this.shown));
   }
@@ -188,7 +190,7 @@ export class HandPane {
     });
   }
 
-  /** Runs the code as it is now, and pauses at an instant. @returns false if there is no such run */
+  /** Runs the current code and pauses the picture at `atUs`. Returns false if there is no run to show. */
   private async runTo(
     drive: Drive,
     atUs: number,
@@ -214,7 +216,7 @@ export class HandPane {
     return true;
   }
 
-  /** Makes moves at the cursor. They take the place of all later ones. */
+  /** Makes moves at the cursor. They replace all later moves. */
   private make(movesAt: (atUs: number, shown: Shown) => TimedMove["move"][]): void {
     this.view.pause();
     this.queue(async (shown) => {
@@ -236,7 +238,7 @@ export class HandPane {
     });
   }
 
-  /** A clerk has one operation at a time. The first idle one of its class gets it, or else a new one. */
+  /** A clerk runs one operation at a time. The operation goes to the first idle clerk of its class, or else to a new clerk. */
   private ask({ client, op, args }: Operation): void {
     this.make((atUs, { drive, asked }) => {
       const classes = drive.upTo(atUs).flatMap(({ move }) => (move.kind === "clerk" ? [move.client] : []));
@@ -260,7 +262,10 @@ export class HandPane {
     });
   }
 
-  /** The cursor has reached the end. The run gets longer if somebody insists, or if the cluster hasn't come to rest. */
+  /**
+   * Handles the cursor reaching the end. It extends the run if the user asks for more, or if the cluster is still changing.
+   * Returns true to keep playing.
+   */
   private goOn(how: "play" | "step"): boolean {
     const { shown, film, view } = this;
     if (this.pending > 0) return how === "play";

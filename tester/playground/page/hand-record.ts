@@ -1,4 +1,4 @@
-/** What stands around the cluster in a run by hand: the verdict, the moves, the token and the link. */
+/** The text around the picture of a hand-driven run: the verdict, the moves, the token and the link. */
 import { shownLines } from "../../base/text/shown";
 import { secondsOf, type NodeId } from "../../engine/trace/event";
 import { element, find } from "../../report/element";
@@ -11,10 +11,10 @@ import type { Files } from "./zip";
 export class HandRecord {
   private items: { atUs: number; item: HTMLElement }[] = [];
 
-  /** @param goTo is told the instant of a move that somebody has chosen */
+  /** @param goTo is called with the time of a move that the user clicks */
   constructor(private readonly goTo: (atUs: number) => void) {}
 
-  /** Says something in place of a verdict. */
+  /** Shows a message in place of the verdict. */
   say(text: string, verdict = ""): void {
     find("verdict").textContent = shownLines(text);
     find("cluster").dataset["verdict"] = verdict;
@@ -37,7 +37,7 @@ export class HandRecord {
     find("moves").replaceChildren(...this.items.map(({ item }) => item));
   }
 
-  /** Marks the moves that a new move at this instant would replace. */
+  /** Marks the moves that a new move at `nowUs` would replace. */
   markAfter(nowUs: number): void {
     for (const { atUs, item } of this.items) item.classList.toggle("later", atUs > nowUs);
     find("replaces").hidden = this.items.every(({ atUs }) => atUs <= nowUs);

@@ -1,4 +1,4 @@
-/** TypeScript's help while one writes: names that fit, what a name means, and errors. */
+/** Connects TypeScript to the editor: completions, hover tooltips and error marks. */
 import {
   autocompletion,
   type Completion,
@@ -14,10 +14,10 @@ import type { Answer, Arguments, Method } from "../language/messages";
 
 export type Ask = <M extends Method>(method: M, ...given: Arguments<M>) => Promise<Answer<M>>;
 
-/** A pause in typing after which errors are looked for. */
+/** The editor checks for errors after the user has stopped typing for this long. */
 const PAUSE_MS = 500;
 
-/** CodeMirror's icons for TypeScript's kinds of names. The others have the icon of a variable. */
+/** CodeMirror's icon for each kind of TypeScript symbol. Other kinds get the variable icon. */
 const ICONS: Readonly<Record<string, string>> = {
   method: "method",
   function: "function",
@@ -32,7 +32,7 @@ const ICONS: Readonly<Record<string, string>> = {
   string: "text",
 };
 
-/** The help for one file. */
+/** Returns the editor extensions for one file. */
 export function languageHelp(file: string, ask: Ask): Extension {
   const offer = (context: CompletionContext): Promise<CompletionResult | null> => offersFor(context, file, ask);
   return [
@@ -49,14 +49,14 @@ export function languageHelp(file: string, ask: Ask): Extension {
 
 async function offersFor(context: CompletionContext, file: string, ask: Ask): Promise<CompletionResult | null> {
   const { pos, explicit } = context;
-  // A dot asks for members, and a quote for the methods that a call may name.
+  // A dot completes members, and a quote completes the method names of an RPC.
   if (!explicit && context.matchBefore(/[\w$."']$/) === null) return null;
   const found = await ask("offers", file, pos);
   if (found === undefined) return null;
   const options = found.offers.map(({ name, kind, rank }): Completion => {
     const info = async () => {
       const meaning = await ask("meaningOfOffer", file, pos, name);
-      // Of a text it says the text.
+      // The signature of a string literal only repeats the literal.
       return meaning === undefined || meaning.signature === name ? null : shown(meaning);
     };
     return { label: name, type: ICONS[kind] ?? "variable", boost: -rank, info };
@@ -73,7 +73,7 @@ function shown({ signature, comment }: Meaning): HTMLElement {
   return made;
 }
 
-/** A problem has a place alone: the word there is underlined. */
+/** A problem has a position but no range, so this underlines the word at that position. */
 function marked(state: EditorState, { line = 1, column = 1, text }: Problem): Diagnostic {
   const { doc } = state;
   const at = Math.min(doc.line(Math.min(line, doc.lines)).from + column - 1, doc.length);

@@ -1,4 +1,4 @@
-/** TypeScript as the editor sees it: asked, and answering later. */
+/** The page's asynchronous client for the TypeScript worker. */
 import type { Declarations } from "../language/declarations";
 import type { Written } from "../language/language";
 import type { Answer, Arguments, FromLanguage, Method, ToLanguage } from "../language/messages";
@@ -18,7 +18,7 @@ export class LanguageWorker {
     this.tell({ kind: "load", declarations });
   }
 
-  /** Asks about a submission as it is now. */
+  /** Calls a method of the TypeScript service on the given version of the submission. */
   ask<M extends Method>(written: Written, method: M, ...given: Arguments<M>): Promise<Answer<M>> {
     const id = ++this.asked;
     return new Promise((resolve, reject) => {

@@ -1,4 +1,6 @@
-/** The playground: edit a submission, test it, drive it by hand, and see the timeline of a failure. Nothing leaves the browser. */
+/**
+ * The playground page: edit a submission, test it, drive it by hand, and view a failure's timeline. Nothing leaves the browser.
+ */
 import type { Role } from "../../submission/compiler/compile";
 import { showProblem } from "../../submission/compiler/problem";
 import { find } from "../../report/element";
@@ -17,9 +19,9 @@ import { SuiteWorker } from "./suite-worker";
 import { Workspace } from "./workspace";
 
 class Playground {
-  /** `undefined` until all is loaded. */
+  /** Undefined until all assets are loaded. */
   private suite: SuiteWorker | undefined;
-  /** What runs, or ran last. */
+  /** The current or most recent test request. */
   private asked: Asked | undefined;
   private readonly workspace: Workspace;
   private readonly choice: Choice;
@@ -33,7 +35,10 @@ class Playground {
   private readonly run = find<HTMLButtonElement>("run");
   private readonly stop = find<HTMLButtonElement>("stop");
 
-  /** `linked` is what the address brought along, and `language` comes when it comes. */
+  /**
+   * @param linked the code and token in the page's URL, if any
+   * @param language resolves when TypeScript has loaded
+   */
   constructor(
     kit: Kit,
     private readonly linked: Linked | undefined,
@@ -63,7 +68,7 @@ class Playground {
     });
   }
 
-  /** From now on, tests can be run. */
+  /** Enables running tests, once the assets are loaded. */
   start(assets: Assets): void {
     this.suite = new SuiteWorker(assets, (message) => this.hear(message));
     this.setRunning(false, "Ready");
@@ -72,7 +77,7 @@ class Playground {
     if (this.linked !== undefined && !this.drive(this.linked.token)) this.replay(this.linked.token);
   }
 
-  /** Shows a run by hand in the cluster's tab, where it can go on. @returns false for any other token */
+  /** Opens a hand-driven run in the Cluster tab, where the user can continue it. Returns false for any other token. */
   private drive(token: string): boolean {
     if (!this.choice.takeToken(token) || !this.hand.open(token)) return false;
     this.side.show("Cluster");
@@ -83,7 +88,7 @@ class Playground {
     return { files, protocol: this.workspace.lab.protocol };
   }
 
-  /** Ctrl+Enter runs the tests. The editor must not see it, or it adds a line. */
+  /** Ctrl+Enter runs the tests. The editor must not receive the key, or it would insert a line. */
   private pressed(event: KeyboardEvent): void {
     if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
@@ -114,14 +119,14 @@ class Playground {
       return this.side.draw(message.page, { token: message.token, files: this.asked!.files });
     const { ran } = message;
     this.setRunning(false, ran === undefined ? "Nothing ran." : `${ran.passed} of ${ran.tests} passed`);
-    // On a narrow screen, the report lies below the cluster and the code.
+    // On a narrow screen, the results are below the cluster and the code.
     find("results").scrollIntoView({ block: "nearest" });
-    // For whoever compares them with those of the command line.
+    // Tests compare these hashes with those from the command line.
     find("report").dataset["runs"] = JSON.stringify(ran?.runs ?? []);
     if (ran !== undefined) void this.tellTypeErrors(this.asked!, ran.role);
   }
 
-  /** A run doesn't wait for the type check, but nobody may take its points for the grader's. */
+  /** Tests run without waiting for the type check, so warn the user if the grader would reject the code. */
   private async tellTypeErrors(asked: Asked, role: Role): Promise<void> {
     const errors = await (await this.language).ask(this.written(asked.files), "errors", role);
     if (errors.length === 0 || asked !== this.asked) return;
@@ -138,14 +143,14 @@ class Playground {
     say(state);
   }
 
-  /** Opens what a report names: a place in the code, a timeline, or a token. */
+  /** Follows a link in a report: a source location, a timeline or a token. */
   private follow(link: string): void {
     if (link.startsWith("starter/")) this.openPlace(link.slice("starter/".length));
     else if (link.endsWith(".html")) this.side.show("Timeline");
     else this.replay(link);
   }
 
-  /** @param place `raft.ts:69:5` */
+  /** @param place a source location such as `raft.ts:69:5` */
   private openPlace(place: string): void {
     const [name, line] = place.split(":");
     this.workspace.open(name, Number(line) || 1);
@@ -157,12 +162,12 @@ function say(text: string): void {
 }
 
 async function begin(): Promise<void> {
-  // The largest file comes first.
+  // Start with the largest download.
   const esbuild = loadWasm("esbuild.wasm");
   const kit = await loadKit();
   const linked = linkedIn(location.hash);
   if (linked === undefined && location.hash.startsWith("#run=")) throw new Error("the end of its address is missing");
-  // Another link in the same tab changes nothing but the fragment.
+  // Opening another link in the same tab changes only the fragment, which doesn't reload the page.
   addEventListener("hashchange", () => location.reload());
   const assets = loadAssets(kit, esbuild);
   const playground = new Playground(kit, linked, loadLanguage(assets));

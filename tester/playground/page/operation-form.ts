@@ -1,13 +1,13 @@
-/** The form with which somebody has a clerk ask the lab part's service for something. */
+/** The form that makes a clerk send an operation to the lab part's service. */
 import type { Json } from "../../api";
 import type { HandRules } from "../../course/hand-rules";
 import { element, find } from "../../report/element";
 
 const SIMPLE = ["string", "number", "boolean"];
 
-/** What was filled in. */
+/** The operation that the user entered. */
 export interface Operation {
-  /** The class of clients that has this operation; "" for the service's own clerk. */
+  /** The client class that has this operation, or "" for the service's own clerk. */
   client: string;
   op: string;
   args: Json[];
@@ -29,7 +29,7 @@ export class OperationForm {
     });
   }
 
-  /** Offers the operations of these clients. Without any, the form is hidden. */
+  /** Lists the operations of these clients. The form is hidden if there are none. */
   offer(clients: HandRules["clients"]): void {
     this.offered = Object.entries(clients).flatMap(([client, operations]) =>
       Object.entries(operations).map(([op, { takes }]) => ({ client, op, takes: Object.entries(takes) })),
@@ -39,7 +39,10 @@ export class OperationForm {
     if (!this.form.hidden) this.showArguments();
   }
 
-  /** An argument keeps its text if the next operation has one of the same name. */
+  /**
+   * Shows the fields of the selected operation. A field keeps its value if the previous operation had an argument with the same
+   * name.
+   */
   private showArguments(): void {
     const before = new Map(this.inputs.map(({ name, value }) => [name, value]));
     this.inputs = this.offered[this.choice.selectedIndex].takes.map(([name, type], i) => {
@@ -64,7 +67,10 @@ export class OperationForm {
   }
 }
 
-/** A string is taken as typed, and anything else is JSON. If it can't be read, the field says so. */
+/**
+ * Parses a field: a string as typed, any other type as JSON. For an invalid value, it sets the field's error and returns
+ * undefined.
+ */
 function read(input: HTMLInputElement, type: string): Json | undefined {
   if (type === "string") return input.value;
   const isSimple = SIMPLE.includes(type);
@@ -72,7 +78,7 @@ function read(input: HTMLInputElement, type: string): Json | undefined {
     const value = JSON.parse(input.value) as Json;
     if (!isSimple || typeof value === type) return value;
   } catch {
-    // The field's message follows.
+    // Fall through to the error message.
   }
   input.setCustomValidity(isSimple ? `Write a ${type}.` : `Write JSON of the type ${type}.`);
   return undefined;

@@ -1,26 +1,26 @@
-/** The report of a test, as a terminal has it: its colours, and places in the code that open there. */
+/** Renders the text of a report, with ANSI colors and clickable source locations and tokens. */
 
-/** What a terminal obeys: here, only colours. */
+/** An ANSI color code. Reports contain no other escape sequences. */
 const COLOUR = /\x1b\[(\d+)m/;
 
-/** `starter/raft.ts:69:5`, a failure's timeline, or a token. */
+/** Matches a source location (`starter/raft.ts:69:5`), the path of a timeline, or a token. */
 const LINK =
   /(starter\/[\w./-]+\.m?ts:\d+(?::\d+)?|\.raftlab\/failures\/\S+\.html|(?<![\w/.:-])[a-z\d-]*[a-z][a-z\d-]*\/[a-z\d-]+\/\d+(?:\+\S*\w)?)/;
 
-/** The codes that end a colour, and those that it ends. */
+/** Maps each reset code to the codes that it turns off. */
 const ENDS: Readonly<Record<string, RegExp>> = { "22": /^[12]$/, "39": /^(3|9)\d$/ };
 
 export class ReportView {
-  /** Colours that are on. */
+  /** The active color codes. */
   private colours: string[] = [];
 
-  /** `follow` is told of the place, the page or the token that somebody chose. */
+  /** @param follow is called with the source location, timeline path or token that the user clicks */
   constructor(
     private readonly element: HTMLElement,
     private readonly follow: (link: string) => void,
   ) {}
 
-  /** How many characters fit into a line. The report must be visible. */
+  /** The number of characters that fit on a line. The element must be visible. */
   get columns(): number {
     const probe = this.element.appendChild(document.createElement("span"));
     probe.textContent = "0".repeat(10);

@@ -1,4 +1,4 @@
-/** What stands beside the code: the cluster, the handout, or the timeline of a run. */
+/** The pane beside the code. It shows the cluster, the handout or a run's timeline. */
 import { find } from "../../report/element";
 import { fragmentOf, type Linked } from "../link";
 import { Tabs } from "./tabs";
@@ -10,8 +10,8 @@ export class SidePane {
   private shown = "Cluster";
 
   /**
-   * @param follow is told where an event that was clicked has printed or thrown: `raft.ts:69:5`
-   * @param clusterHidden is told when another tab covers the cluster
+   * @param follow is called with the source location of a clicked log line or error: `raft.ts:69:5`
+   * @param clusterHidden is called when another tab covers the cluster
    */
   constructor(
     follow: (place: string) => void,
@@ -29,11 +29,11 @@ export class SidePane {
     this.shown = name;
     this.tabs.show(["Cluster", "Handout", ...(this.frame === undefined ? [] : ["Timeline"])], name);
     if (name !== "Cluster") this.clusterHidden();
-    // Not `hidden`: Chromium shows nothing in a frame that was hidden before.
+    // Don't use `hidden`: Chromium leaves an iframe blank after it has been hidden.
     find("side").dataset["shows"] = name;
   }
 
-  /** Shows the page of a run. */
+  /** Shows a run's timeline page. */
   draw(page: string, run: Linked): void {
     this.frame = document.createElement("iframe");
     this.frame.title = "Timeline of the run";

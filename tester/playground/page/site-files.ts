@@ -1,10 +1,10 @@
-/** What the site is made of besides its page. All of it is asked for before the page is ready. */
+/** Downloads the site's files. All requests start before the page is ready. */
 import type { Kit } from "../kit";
 import type { Declarations } from "../language/declarations";
 import type { Assets } from "../messages";
 import { LanguageWorker } from "./language-worker";
 
-/** Asks for a file, which is packed with gzip. */
+/** Downloads a gzipped file and decompresses it. */
 async function unpacked(name: string, priority: RequestPriority = "auto", type = "text/plain"): Promise<Response> {
   const response = await fetch(`${name}.packed`, { priority });
   if (!response.ok || response.body === null) throw new Error(`${name} can't be loaded: ${response.status}`);
@@ -13,7 +13,7 @@ async function unpacked(name: string, priority: RequestPriority = "auto", type =
   });
 }
 
-/** Its machine code is made while the rest of the file comes. */
+/** Compiles a WebAssembly module while it downloads. */
 export function loadWasm(name: string): Promise<WebAssembly.Module> {
   return WebAssembly.compileStreaming(unpacked(name, "auto", "application/wasm"));
 }
@@ -31,7 +31,7 @@ export async function loadAssets({ files }: Kit, esbuild: Promise<WebAssembly.Mo
   return { worker, quickjs, esbuild: compiler, kit: files };
 }
 
-/** Asks for TypeScript now, and starts it `after` the page has what it can't do without. */
+/** Downloads TypeScript at low priority, and starts its worker once `after` resolves. */
 export async function loadLanguage(after: Promise<unknown>): Promise<LanguageWorker> {
   const names = ["playground-language.js", "declarations.json"];
   const [script, declarations] = await Promise.all(names.map((name) => unpacked(name, "low")));

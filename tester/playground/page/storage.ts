@@ -1,17 +1,17 @@
-/** What this browser keeps for the page: texts by name, in a few groups. */
+/** The page's local storage: a few groups of named strings. */
 export type Group = "submission" | `submission.${string}` | "choice";
 
 export function kept(group: Group): Record<string, string> {
   try {
     return { ...(JSON.parse(localStorage.getItem(`raftlab.${group}`) ?? "{}") as Record<string, string>) };
   } catch {
-    return {}; // A browser that keeps nothing, or something else under this name.
+    return {}; // Storage is disabled, or the key holds something else.
   }
 }
 
 /**
- * Changes only these texts, because another tab may have changed others. `undefined` removes one.
- * @returns whether the browser keeps them
+ * Writes only the given keys, because another tab may have changed the others. `undefined` removes a key.
+ * @returns false if the browser refused to store the change
  */
 export function keep(group: Group, changes: Readonly<Record<string, string | undefined>>): boolean {
   try {

@@ -1,10 +1,10 @@
-/** The tests as the page sees them: asked for, heard of, and ended at any moment. */
+/** The page's client for the suite worker. It starts tests and hand-driven runs, and can stop them at any time. */
 import type { Asked, Assets, DriveAsked, Driven, FromDriver, FromSuite, ToSuite } from "../messages";
 import { startWorker } from "../start-worker";
 
 export class SuiteWorker {
   private worker: Worker;
-  /** The runs by hand that have no answer yet, in order. */
+  /** The callbacks of the hand-driven runs that are waiting for a reply, oldest first. */
   private readonly driving: ((driven: Driven) => void)[] = [];
 
   constructor(
@@ -23,7 +23,7 @@ export class SuiteWorker {
     return new Promise((resolve) => this.driving.push(resolve));
   }
 
-  /** Ends whatever runs, with all that it has started. */
+  /** Kills the worker and its runners, and starts a new worker. */
   stop(): void {
     this.worker.terminate();
     for (const answer of this.driving.splice(0)) answer({ problem: "Stopped." });

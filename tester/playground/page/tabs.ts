@@ -1,11 +1,11 @@
-/** A row of tabs, which the arrow keys go through. */
+/** A row of tabs that supports the arrow keys. */
 export class Tabs {
   constructor(
     private readonly list: HTMLElement,
     private readonly choose: (name: string) => void,
   ) {}
 
-  /** If a tab has the focus, the chosen one gets it. */
+  /** Redraws the tabs. If one of them had the focus, the chosen tab gets it. */
   show(names: readonly string[], chosen: string): void {
     const hasFocus = this.list.contains(document.activeElement);
     const tabs = names.map((name, i) => {

@@ -1,4 +1,4 @@
-/** The submission's files: their tabs, the editor, and where they are kept. */
+/** The submission's files: their tabs, the editor and their storage. */
 import { find } from "../../report/element";
 import { folded } from "../../submission/file-name";
 import { whyNotName } from "../../submission/take";
@@ -14,12 +14,12 @@ export class Workspace {
   files: Files = {};
   lab!: ListedLab;
   private readonly editor: Editor;
-  /** The work that the browser has refused to keep. */
+  /** The files that the browser refused to store. */
   private readonly unkept = new Map<Group, Files>();
   private readonly tabs = new Tabs(find("files"), (name) => this.open(name));
   private readonly example = find<HTMLSelectElement>("example");
 
-  /** @param linked the files that the address brought along */
+  /** @param linked the files in the page's URL, if any */
   constructor(
     private readonly kit: Kit,
     private readonly linked: Files | undefined,
@@ -32,7 +32,7 @@ export class Workspace {
     this.listen();
   }
 
-  /** Shows the submission of a lab part at the part's first gap. Each protocol has a submission of its own. */
+  /** Opens a lab part's submission at the part's first `todo`. Each protocol has a separate submission. */
   setLab(lab: ListedLab): void {
     const isOther = lab.starter !== this.lab?.starter;
     this.lab = lab;
@@ -46,7 +46,7 @@ export class Workspace {
     if (gap >= 0) this.editor.goTo(gap + 1);
   }
 
-  /** Shows a file, if there is one of this name, and puts the cursor on a line. */
+  /** Opens a file, if it exists, and moves the cursor to `line`. */
   open(name: string, line?: number): void {
     if (!(name in this.files)) return;
     const isShown = (each: string): boolean =>
@@ -64,7 +64,7 @@ export class Workspace {
     return this.lab.starter === "" ? "submission" : `submission.${this.lab.starter}`;
   }
 
-  /** Somebody else's code, if that is shown. It never takes the place of one's own. */
+  /** The code from a link or an example, if that is shown. It never overwrites the user's stored code. */
   private get foreign(): Files | undefined {
     return this.linked ?? this.kit.examples[this.example.value];
   }
@@ -83,7 +83,7 @@ export class Workspace {
       this.editor.forget();
       this.load();
     });
-    // Another tab has changed the work, or may have while this page was in the history.
+    // Reload the files when another tab changes them, or when the user navigates back to this page.
     for (const event of ["storage", "pageshow"])
       addEventListener(event, () => {
         if (this.foreign === undefined && find("unkept").hidden) this.load();
@@ -99,7 +99,7 @@ export class Workspace {
     this.open(this.editor.name in this.files ? this.editor.name : Object.keys(this.files)[0]);
   }
 
-  /** `undefined` removes a file. */
+  /** Updates and stores files. `undefined` removes a file. */
   private change(changes: Partial<Files>): void {
     const texts = Object.entries({ ...this.files, ...changes }).filter(([, text]) => text !== undefined);
     this.files = Object.fromEntries(texts) as Files;
@@ -139,7 +139,7 @@ export class Workspace {
     else if (confirm([...notes, question].join("\n"))) this.replace(this.withKnownNames(files));
   }
 
-  /** `Raft.ts` takes the place of `raft.ts`: a submission can't have both. */
+  /** Renames `Raft.ts` to an existing `raft.ts`, because a submission can't have names that differ only in case. */
   private withKnownNames(files: Files): Files {
     const known = (name: string): string => Object.keys(this.files).find((own) => folded(own) === folded(name)) ?? name;
     return Object.fromEntries(Object.entries(files).map(([name, text]) => [known(name), text]));

@@ -1,16 +1,16 @@
-/** How a submission or a test leaves the page. */
+/** Downloads a submission or a saved test. */
 import { strToU8, zipSync } from "fflate";
 
-/** Texts by file name. */
+/** File contents by file name. */
 export type Files = Readonly<Record<string, string>>;
 
-/** Hands the files to the person as a zip, which `raftlab submit-check` takes. */
+/** Downloads the files as a zip that `raftlab submit-check` accepts. */
 export function download(files: Files): void {
   const bytes = zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])));
   saveAs("submission.zip", new Blob([bytes as BlobPart], { type: "application/zip" }));
 }
 
-/** Hands one file to the person. */
+/** Downloads one file. */
 export function saveAs(name: string, contents: Blob): void {
   const link = document.createElement("a");
   link.href = URL.createObjectURL(contents);
