@@ -21,7 +21,7 @@ import { LISTS } from "./mutate/report";
 import { askOracle } from "./oracle/main";
 import { bench } from "./bench";
 import { benchGroups } from "./bench-groups";
-import { writeRecording } from "./recording";
+import { writeScenes } from "./scenes";
 import { writeReading } from "./reading/main";
 import { STEP_NAMES, trySystem } from "./systems/main";
 import { showStatus, trust, writePage, type TrustOptions } from "./trust/trust";
@@ -234,7 +234,7 @@ function addWriters(tools: Command): void {
     .description("write a class of about 300 submissions")
     .argument("<out>", "a folder that isn't there yet")
     .action(exitWith(writeClassTo));
-  tools.command("recording").description("record the playground's election").action(exitWith(writeRecording));
+  tools.command("scenes").description("record the playground's scenes").action(exitWith(writeScenes));
   tools.command("reading").description("renew the failures that the manual shows").action(exitWith(writeReading));
 }
 

@@ -14,7 +14,7 @@ import { LoadedProgram } from "../engine/realm/realm";
 import { graveFaults } from "../report/accessibility.fixture";
 import { hasChromium, launchChromium, NO_CHROMIUM, UNOPTIMIZED } from "../report/chromium";
 import { compile } from "../run/gate/compile";
-import { findScenario, labNames, labPart } from "../course/registry";
+import { findScenario, labNames, labPart, scenariosOf } from "../course/registry";
 import { runOnce } from "../run/run";
 import { Folders, toyRaft } from "../run/toy.fixture";
 import { longTest } from "../dev/sample.fixture";
@@ -125,6 +125,37 @@ else
       await page.click("#report button");
       expect(await page.innerText(".cm-activeLine")).toContain(`todo("2a", "the constructor of Raft")`);
       expect(requests.filter((url) => !url.startsWith("blob:"))).toEqual([]);
+    });
+
+    test("on the starter, Drive lists the missing code, and the scenes still play", async () => {
+      await page.click("role=tab[name=Cluster]");
+      const driver = new KeyboardDriver(page);
+      await driver.press("Drive your own code");
+      expect(await page.innerText("#verdict")).toBe(
+        "To drive your own servers, first write the missing parts of Lab 2A:",
+      );
+      expect(await page.locator(".cv-bad").count()).toBe(0);
+      await driver.press("Raft.requestVote");
+      expect(await page.innerText(".cm-activeLine")).toContain(`todo("2a", "Raft.requestVote")`);
+      await driver.press("Figure 8");
+      await page.click("[title='Next step of the story']");
+      await page.waitForSelector(".cv-caption >> text=(a) S0 is the leader of term 2");
+    });
+
+    test("an edit hides the list of tests, and another lab removes it", async () => {
+      await run("", "1");
+      expect(await page.locator("#tests li").count()).toBe(scenariosOf("2a").length);
+      expect(await page.locator("#tests .row").first().innerText()).toMatch(/Not started\s+initial election/);
+      await page.locator(".cm-content").press("x");
+      expect([await page.isVisible("#tests"), await page.innerText("#state")]).toEqual([false, "Ready"]);
+      await page.click("#show-old");
+      expect([await page.isVisible("#tests"), await page.isVisible("#outdated")]).toEqual([true, true]);
+      await page.locator(".cm-content").press("Control+z");
+      expect([await page.isVisible("#tests"), await page.isVisible("#outdated")]).toEqual([true, false]);
+      await new KeyboardDriver(page).press("Drive your own code");
+      await page.selectOption("#lab", "2b");
+      expect([await page.isVisible("#results"), await page.innerText("#verdict")]).toEqual([false, ""]);
+      await page.selectOption("#lab", "2a");
     });
 
     longTest("TypeScript offers the names that fit, and finds errors", async () => {
@@ -270,13 +301,23 @@ else
       await page.click("role=tab[name=Cluster]");
       const driver = new KeyboardDriver(page);
       await driver.press("Drive your own code");
+      await driver.press("+100 ms");
+      expect(await page.innerText(".cv-clock")).toBe("0.100 s");
       await driver.make(...FIGURE_8.slice(0, -1));
       const before = await page.innerText("#token");
-      await driver.make(FIGURE_8.at(-1)!, "Go there");
+      await driver.make(FIGURE_8.at(-1)!, "Go to the violation");
       expect(await page.innerText("#verdict")).toMatch(
-        /your servers break the law "All servers apply the same command/,
+        /your servers violate the law "All servers apply the same command/,
       );
       expect(await page.innerText(".cv-caption")).toMatch(/At index 1, S\d applies a different command/);
+      await page.setViewportSize({ width: 1400, height: 850 });
+      await page.evaluate(`document.getElementById("cluster").scrollTop = 0`);
+      await driver.drawn();
+      const [picture, player] = [
+        await page.locator(".cv-picture").boundingBox(),
+        await page.locator(".cv-bar").boundingBox(),
+      ];
+      expect(picture!.y + picture!.height).toBeLessThanOrEqual(player!.y);
       const [token, hash] = [await page.innerText("#token"), await page.innerText("#hash")];
       expect(await replayed(token, wrong)).toEqual({ code: 1, hash });
       expect(linkedIn((await page.getAttribute("#hand-link", "href"))!)?.token).toBe(token);
@@ -295,6 +336,11 @@ else
       }
       await driver.press("Undo");
       expect(await page.innerText("#token")).toBe(before);
+      await page.locator(".cm-content").press("x");
+      expect([await page.isVisible("#picture"), await page.innerText("#verdict")]).toEqual([
+        false,
+        "Your code has changed since this run.",
+      ]);
       await page.selectOption("#lab", "2a");
     });
 
@@ -326,9 +372,9 @@ else
       const driver = new KeyboardDriver(own);
       await own.selectOption("#op", "put");
       await own.fill("#arguments [name=value]", "<b>two words</b>");
-      await driver.make("Ask a clerk", "+1 s");
+      await driver.make("Send request", "+1 s");
       await own.selectOption("#op", "get");
-      await driver.make("Ask a clerk", "+1 s");
+      await driver.make("Send request", "+1 s");
       expect(await own.locator("#picture title", { hasText: /^C0: get/ }).textContent()).toContain("<b>two words</b>");
       expect(await replayed(await own.innerText("#token"), REFERENCE)).toEqual({
         code: 0,
@@ -346,10 +392,10 @@ else
         const driver = new KeyboardDriver(page);
         await driver.press("Drive your own code");
         // The starter of Lab 1 has no gap in a constructor, so only an operation reaches one.
-        if (lab === "1a" || lab === "1b") await driver.make("Ask a clerk", "+1 s");
+        if (lab === "1a" || lab === "1b") await driver.make("Send request", "+1 s");
         expect([lab, await page.innerText("#verdict")]).toEqual([
           lab,
-          expect.stringMatching(/^You still have to write/),
+          expect.stringMatching(/^(You still have to|To drive your own servers, first) write/),
         ]);
       }
       await page.selectOption("#lab", "2a");

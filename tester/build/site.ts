@@ -2,13 +2,13 @@
 import "../load-course";
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
-import { RECORDING, type Kit } from "../playground/kit";
+import type { Kit } from "../playground/kit";
+import { SCENES, type Scene } from "../playground/scenes/scene";
 import { LANGUAGE, type Declarations } from "../playground/language/declarations";
 import { LIB_FILES } from "../submission/type-check/lib";
 import { interfaceOf } from "../run/gate/compile";
 import { handRulesOf } from "../course/by-hand";
 import { defaultLabs, labNames, labPart, protocolOfLab, scenariosOf } from "../course/registry";
-import { Trace } from "../engine/trace/trace";
 import { Sources } from "../submission/sources";
 import type { Contents } from "../base/written-folder";
 import { bundled } from "./bundling";
@@ -98,7 +98,7 @@ export function kitOf(release: Release, readings: Contents): Kit {
     ),
     examples: {},
     files: Object.fromEntries(READ.map((file) => [`/${file}`, textOf(file)])),
-    recording: Trace.parse(textOf(RECORDING)).events,
+    scenes: JSON.parse(textOf(SCENES)) as Scene[],
   };
 }
 

@@ -8,6 +8,6 @@ export function takeAssets(assets: Assets): void {
 }
 
 export function assets(): Assets {
-  if (given === undefined) throw new Error("asked for before they were there");
+  if (given === undefined) throw new Error("the page has not sent the assets yet");
   return given;
 }

@@ -8,6 +8,8 @@ test("a zip with a Raft in Go hears that the playground takes only TypeScript", 
   const bytes = zipSync({ "src/raft/raft.go": Buffer.from("package raft\n") });
   expect(filesIn([{ name: "ada.zip", bytes }])).toEqual({
     files: {},
-    notes: [expect.stringMatching(/^ada\.zip has no submission in TypeScript, the playground's only language\. /)],
+    notes: [
+      expect.stringMatching(/^ada\.zip has no TypeScript submission, and the playground supports only TypeScript\. /),
+    ],
   });
 });

@@ -35,7 +35,10 @@ function fromZip({ name, bytes }: Chosen, { protocol, main, entries }: Expected)
     const { files, ignored, notes, problem } = takeFiles(tree, place.folder, main, entries);
     // The browser's bundle supports only TypeScript, but the grader may accept these files.
     if (problem !== undefined && ignored.length > 0)
-      return { files, notes: [`${name} has no submission in TypeScript, the playground's only language. ${problem}`] };
+      return {
+        files,
+        notes: [`${name} has no TypeScript submission, and the playground supports only TypeScript. ${problem}`],
+      };
     if (problem !== undefined) throw new Refusal(problem);
     return { files, notes: [...place.notes, ...notes] };
   } catch (error) {
@@ -47,11 +50,11 @@ function fromZip({ name, bytes }: Chosen, { protocol, main, entries }: Expected)
 /** A single file joins the files in the editor, so it doesn't have to be a complete submission. */
 function fromSingleFile({ name, bytes }: Chosen): Opened {
   try {
-    const why = isTestFile(name) ? "a test, which the playground doesn't run" : whyNotName(name);
+    const why = isTestFile(name) ? "it is a test, and the playground doesn't run your own tests" : whyNotName(name);
     if (why !== undefined) throw new Unreadable(why);
     return { files: [{ name, text: sourceText(bytes) }], notes: [] };
   } catch (error) {
-    if (error instanceof Unreadable) return { files: [], notes: [`${name} can't be taken: ${error.message}.`] };
+    if (error instanceof Unreadable) return { files: [], notes: [`Can't open ${name}: ${error.message}.`] };
     throw error;
   }
 }

@@ -1,6 +1,8 @@
+/** The course data that the playground page loads. */
 import type { HandRules } from "../course/hand-rules";
-import type { TraceEvent } from "../engine/trace/event";
 import type { Expected } from "./chosen-files";
+import type { ListedTest } from "./messages";
+import type { Scene } from "./scenes/scene";
 
 /** File contents by file name. */
 type Files = Readonly<Record<string, string>>;
@@ -11,7 +13,7 @@ export interface ListedLab extends Expected {
   title: string;
   /** The handout, as HTML that loads no other files. */
   handout: string;
-  tests: readonly { name: string; title: string }[];
+  tests: readonly ListedTest[];
   /** The subfolder of `starter/` that holds the submission: `vr`, or "" for `starter/` itself. */
   starter: string;
   /** The submission's files that this lab part needs. The first file contains the part's first `todo`. */
@@ -29,9 +31,6 @@ export interface Kit {
   examples: Readonly<Record<string, Files>>;
   /** Files that the tester reads while it runs, by path. */
   files: Files;
-  /** The election with which the page opens. */
-  recording: readonly TraceEvent[];
+  /** The page opens with the first scene. */
+  scenes: readonly Scene[];
 }
-
-/** The trace of that election, from the kit's folder. `npm run tools -- recording` writes it. */
-export const RECORDING = "tester/playground/election.jsonl";

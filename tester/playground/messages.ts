@@ -4,7 +4,7 @@ import type { Program } from "../engine/realm/program";
 import type { TraceEvent } from "../engine/trace/event";
 import type { Inspected } from "../engine/trace/inspected";
 import type { Move } from "../engine/trace/moves";
-import type { RunOutcome } from "../run/outcome";
+import type { RunOutcome, Verdict } from "../run/outcome";
 import type { FromChild, RunRequest } from "../run/child/child-messages";
 import type { SeedChoice } from "../course/tiers";
 
@@ -57,18 +57,39 @@ export interface RunHash {
   traceHash: string;
 }
 
+export interface ListedTest {
+  name: string;
+  title: string;
+}
+
+/** One test's result, as the page lists it. */
+export interface TestRow {
+  name: string;
+  verdict: Verdict | "not-run";
+  /** A few words after the title, such as the law that was violated. */
+  note: string;
+  /** The details, with ANSI colors, or "". */
+  report: string;
+}
+
 /** The summary of a suite. There is none if the submission doesn't compile. */
 export interface Ran {
   role: Role;
   tests: number;
   passed: number;
+  /** The points, and how long the runs took. */
+  summary: string;
   runs: readonly RunHash[];
 }
 
 /** A message from the suite worker to the page. */
 export type FromSuite =
-  /** A part of the report, as a terminal would show it. */
+  /** Compile errors, warnings or an error in the tester, with ANSI colors. */
   | { kind: "text"; text: string }
+  | { kind: "tests"; tests: readonly ListedTest[] }
+  | { kind: "result"; row: TestRow }
+  /** Names the test that the student should look at first. */
+  | { kind: "first"; name: string }
   | { kind: "progress"; done: number; total: number }
   /** The timeline of the first failure, or of the only test. */
   | { kind: "timeline"; token: string; page: string }

@@ -5,7 +5,8 @@ import { pageParts } from "../report/page-parts";
 import { endOf } from "../run/order/early-stop";
 import { DEFAULT_IMPL } from "../report/run-commands";
 import { paintFor } from "../report/terminal/paint";
-import { TerminalReport } from "../report/terminal/terminal";
+import { problemsText, warningsText } from "../report/problems";
+import { summaryText } from "../report/terminal/summary";
 import { widthOf } from "../report/terminal/width";
 import { pageOfRun } from "../report/timeline/run-page";
 import { compile, interfaceOf } from "../run/gate/compile";
@@ -18,6 +19,8 @@ import { Sources } from "../submission/sources";
 import { takeAssets } from "./assets";
 import { drive } from "./hand/driver";
 import type { Asked, Assets, DriveAsked, Driven, FromDriver, FromSuite, Ran, RunHash, ToSuite } from "./messages";
+import { rowOf } from "./test-row";
+import { firstToFix } from "../explain/first-to-fix";
 import { startRunners, WorkerPool } from "./worker-pool";
 import { withAccount, type ExplainedResult } from "../explain/explain";
 
@@ -42,24 +45,42 @@ async function begin(given: Assets): Promise<void> {
   await transform(given.kit["/.raftlab/inside.js"]!, { loader: "ts" });
 }
 
-function newReport(verbose: boolean, columns: number): TerminalReport {
-  let toldAtMs = 0;
-  const update = (done: number, total: number): void => {
-    if (performance.now() - toldAtMs < PROGRESS_EVERY_MS) return;
-    toldAtMs = performance.now();
+/** Returns a listener that sends the progress to the page. */
+function progressSender(): (done: number, total: number) => void {
+  let sentAtMs = 0;
+  return (done, total) => {
+    if (performance.now() - sentAtMs < PROGRESS_EVERY_MS) return;
+    sentAtMs = performance.now();
     tell({ kind: "progress", done, total });
   };
-  return new TerminalReport({
-    write: (text) => tell({ kind: "text", text }),
-    impl: DEFAULT_IMPL,
-    verbose,
-    width: widthOf({ columns }, {}),
-    paint: paintFor(true),
-    after: () => undefined,
-    testCount: (lab) => scenariosOf(lab).length,
-    draw,
-    progress: { update, clear: () => undefined },
-  });
+}
+
+/** Sends each result to the page, and the timeline of the test to look at first as soon as that test is known. */
+class ResultSender {
+  private readonly results: ExplainedResult[] = [];
+  private first: ExplainedResult | undefined;
+
+  constructor(private readonly width: number) {}
+
+  add(result: ExplainedResult): void {
+    this.results.push(result);
+    tell({ kind: "result", row: rowOf(result, this.width) });
+    this.choose(firstToFix(this.results, false));
+  }
+
+  /** @param isWatched whether the user selected a single test */
+  end(isWatched: boolean): void {
+    this.choose(firstToFix(this.results) ?? (isWatched ? this.results[0] : undefined));
+  }
+
+  private choose(result: ExplainedResult | undefined): void {
+    if (this.first !== undefined || result === undefined) return;
+    this.first = result;
+    tell({ kind: "first", name: result.scenario });
+    if (result.verdict !== "pass" && result.verdict !== "fail") return;
+    const page = pageOfRun(result, DEFAULT_IMPL, pageParts("timeline-page"));
+    if (page !== undefined) tell({ kind: "timeline", token: result.shown!.token, page });
+  }
 }
 
 function hashesOf(results: readonly ScenarioResult[]): RunHash[] {
@@ -71,18 +92,20 @@ async function test({ files, lab, test: name, seeds, edits, columns }: Asked): P
   for (const [file, text] of Object.entries(files)) writeFileSync(`/${DEFAULT_IMPL}/${file}`, text);
   // A user who selects a single test gets its timeline even if it passes.
   const isWatched = name !== "";
-  const report = newReport(isWatched, columns);
+  const width = widthOf({ columns }, {});
   const { role } = labPart(lab);
   const scenarios = isWatched ? [findScenario(lab, name)!] : scenariosOf(lab);
   const protocol = protocolOfLab(lab);
   const tree = new MemoryTree(files);
   const compiled = await compile(tree, role, protocol);
   if (!compiled.ok) {
-    report.problems(compiled.problems);
+    tell({ kind: "text", text: problemsText(compiled.problems, DEFAULT_IMPL, paintFor(true), width, Infinity) });
     return undefined;
   }
   const notes = new Sources(tree, interfaceOf(protocol).replica.file, serviceFiles()).notes.map((text) => ({ text }));
-  if (notes.length > 0) report.warnings(notes);
+  if (notes.length > 0) tell({ kind: "text", text: warningsText(notes, DEFAULT_IMPL, width) });
+  tell({ kind: "tests", tests: scenarios.map((each) => ({ name: each.name, title: each.title })) });
+  const sender = new ResultSender(width);
   const suite = await runSuiteWith(
     {
       impl: DEFAULT_IMPL,
@@ -99,27 +122,17 @@ async function test({ files, lab, test: name, seeds, edits, columns }: Asked): P
       endsAfter: endOf({}),
       jobs: JOBS,
     },
-    {
-      scenario: (bare) => {
-        const result = withAccount(bare);
-        report.result(result);
-        if (isWatched && result.verdict === "pass") draw(result);
-      },
-      progress: (done, total) => report.progress(done, total),
-    },
+    { scenario: (result) => sender.add(withAccount(result)), progress: progressSender() },
   );
-  report.end(suite);
+  sender.end(isWatched);
+  if (suite.fault !== undefined) tell({ kind: "text", text: faultOf(suite.fault) });
   const passed = suite.scenarios.filter(({ verdict }) => verdict === "pass").length;
-  return { role, tests: scenarios.length, passed, runs: hashesOf(suite.scenarios) };
-}
-
-function draw(result: ExplainedResult): undefined {
-  const page = pageOfRun(result, DEFAULT_IMPL, pageParts("timeline-page"));
-  if (page !== undefined) tell({ kind: "timeline", token: result.shown!.token, page });
+  const summary = summaryText(suite, { paint: paintFor(false), impl: DEFAULT_IMPL }).replaceAll("\n", " · ");
+  return { role, tests: scenarios.length, passed, summary, runs: hashesOf(suite.scenarios) };
 }
 
 const faultOf = (error: unknown): string =>
-  `tester: an error in raftlab, not in your code: ${String((error as Error).stack)}`;
+  `tester: an error in raftlab, not in your code: ${String((error as Error).stack ?? error)}`;
 
 /** The latest hand-driven run. The next one waits for it. */
 let driving: Promise<unknown> = Promise.resolve();

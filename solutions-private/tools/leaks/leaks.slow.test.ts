@@ -92,8 +92,8 @@ test("nor is anything of them in the playground", () => {
     entries.map((name) => OUTPUTS[name].entry),
   );
   const texts = [...sources].map((path) => ({ path, text: readFileSync(join(kitRoot(), path), "utf8") }));
-  const { files, starters, examples, recording } = kitOf(release, readingsOf(release));
-  const given = [files, ...Object.values(starters), { recording: JSON.stringify(recording) }];
+  const { files, starters, examples, scenes } = kitOf(release, readingsOf(release));
+  const given = [files, ...Object.values(starters), { scenes: JSON.stringify(scenes) }];
   const read = given.flatMap((each) => Object.entries(each)).map(([path, text]) => ({ path, text }));
   expect(examples).toEqual({});
   expect(texts.length).toBeGreaterThan(200);

@@ -1,6 +1,8 @@
 import type { TraceEvent } from "../../engine/trace/event";
 import { BY_HAND_MAX_US, movesIn, textOfMoves } from "../../engine/trace/moves";
-import { Drive } from "./drive";
+import { Film } from "../../report/cluster-view/film";
+import { momentOf } from "../../report/cluster-view/moment";
+import { cursorAt, Drive } from "./drive";
 import { nameFor } from "./test-name";
 
 const driveOf = (text: string): Drive => Drive.of(movesIn(text)!);
@@ -27,6 +29,12 @@ test("moves share an instant, unless the effects of the first come later", () =>
   const events = eventsAt(0, 5_000, 9_000);
   expect(driveOf("w5_x0").instantAt(events, 1, 5_000)).toBe(5_000);
   expect(driveOf("w5_r0").instantAt(events, 1, 5_000)).toBe(6_000);
+});
+
+test("the cursor can rest at any time, even far from an event", () => {
+  const film = new Film("raft", 1).append(eventsAt(0, 41_000, 41_000, 900_000));
+  const times = [0, 41_000, 100_000, 200_000, 900_000];
+  expect(times.map((atUs) => Math.round(momentOf(film, cursorAt(film, atUs)).atUs))).toEqual(times);
 });
 
 test("a title gives a name that fits a token and a file system", () => {

@@ -1,6 +1,8 @@
 /** The timed moves of a run that the user drives by hand. A move at an earlier time replaces all later moves. */
 import type { TraceEvent } from "../../engine/trace/event";
 import { BY_HAND_MAX_US, type Move } from "../../engine/trace/moves";
+import type { Film } from "../../report/cluster-view/film";
+import type { Cursor } from "../../report/cluster-view/moment";
 
 /** How long a run continues after the last move. This is enough for an election with slow timers. */
 export const AFTERWARDS_US = 2_000_000;
@@ -77,4 +79,12 @@ export class Drive {
 /** Returns the index of the last event at or before `atUs`. */
 export function placeAt(events: readonly TraceEvent[], atUs: number): number {
   return events.findLastIndex((event) => event.atUs <= atUs);
+}
+
+/** Returns the player's cursor for a virtual time, which may fall between two events. */
+export function cursorAt({ events, pace }: Film, atUs: number): Cursor {
+  const place = placeAt(events, atUs);
+  if (place === events.length - 1) return { place, ms: pace.ms[place] };
+  const part = (atUs - events[place].atUs) / (events[place + 1].atUs - events[place].atUs);
+  return { place, ms: pace.ms[place] + part * (pace.ms[place + 1] - pace.ms[place]) };
 }

@@ -12,7 +12,7 @@ export function wordsOf(move: TimedMove["move"], name: (node: NodeId) => string)
       return `take a snapshot at ${name(move.node)}`;
     case "cut":
     case "mend":
-      return `${move.kind} ${name(move.from)} ↔ ${name(move.to)}`;
+      return `${move.kind === "cut" ? "cut" : "restore"} ${name(move.from)} ↔ ${name(move.to)}`;
     case "cutOneWay":
       return `cut ${name(move.from)} → ${name(move.to)}`;
     case "hold":

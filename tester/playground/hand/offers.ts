@@ -85,7 +85,7 @@ export class Offers {
       { from: to, to: from },
     ];
     const open = directions.filter((link) => !isCut(link, made));
-    const mend = offer("Mend the link", { kind: "mend", from, to });
+    const mend = offer("Restore the link", { kind: "mend", from, to });
     const cut = offer("Cut the link", { kind: "cut", from, to });
     if (open.length < 2) return open.length === 0 ? [mend] : [mend, cut];
     const oneWay = (link: Link): Offer =>

@@ -33,10 +33,10 @@ export function testFile(test: SavedTest): string {
     .map(([field, value]) => `${field}: ${field === "network" ? setting.network.name : literal(value)}`);
   const imported = [...writer.imports, "myScenario", setting.network.name].sort();
   return [
-    `// Put this file into ${OWN_FOLDER}/${lab}/, and run \`make test-mine\`. Its token is ${lab}/${OWN_PREFIX}${name}/${seed}.`,
+    `// Put this file in ${OWN_FOLDER}/${lab}/, and run \`make test-mine\`. Its token is ${lab}/${OWN_PREFIX}${name}/${seed}.`,
     `import { ${imported.join(", ")} } from "raftlab/kit";`,
     "",
-    "/** It demands nothing: it fails only if a law is broken. A step that no longer applies does nothing. */",
+    "/** This test fails only if a law is violated. A step that no longer applies does nothing. */",
     "export default myScenario(",
     `  ${JSON.stringify(title)},`,
     `  { ${settings.join(", ")} },`,

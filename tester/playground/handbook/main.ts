@@ -33,7 +33,7 @@ function search(): void {
   const options = { prefix: true, fuzzy: 0.2, boost: { heading: 3, page: 2 }, combineWith: "AND" } as const;
   const found = sections().search(input.value, options).slice(0, SHOWN_MAX);
   const nothing = document.createElement("li");
-  nothing.textContent = "Nothing found.";
+  nothing.textContent = "No results.";
   list.replaceChildren(...found.map((each) => itemFor(each as unknown as FoundSection)));
   if (found.length === 0) list.append(nothing);
   list.hidden = input.value.trim() === "";

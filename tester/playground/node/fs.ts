@@ -12,7 +12,7 @@ function isFolder(path: string): boolean {
 }
 
 function missing(path: string): Error {
-  return Object.assign(new Error(`there is no ${path}`), { code: "ENOENT" });
+  return Object.assign(new Error(`no such file or folder: ${path}`), { code: "ENOENT" });
 }
 
 export function existsSync(path: string): boolean {

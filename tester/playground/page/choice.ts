@@ -37,7 +37,7 @@ export class Choice {
   read(): Omit<Asked, "files" | "columns"> | undefined {
     this.takeToken(this.seeds.value.trim());
     const seeds = seedsIn(this.seeds.value.trim());
-    this.seeds.setCustomValidity(seeds === undefined ? `Write a failure's token, ${SEED_FORMS}.` : "");
+    this.seeds.setCustomValidity(seeds === undefined ? `Enter a failure's token, ${SEED_FORMS}.` : "");
     this.seeds.reportValidity();
     return seeds && { lab: this.lab.value, test: this.test.value, ...seeds };
   }

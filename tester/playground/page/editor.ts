@@ -59,7 +59,7 @@ export class Editor {
     const told = EditorView.updateListener.of((update) => {
       if (update.docChanged) this.changed(name, update.state.doc.toString());
     });
-    const label = EditorView.contentAttributes.of({ "aria-label": `The code of ${name}`, tabindex: "0" });
+    const label = EditorView.contentAttributes.of({ "aria-label": `Code in ${name}`, tabindex: "0" });
     const language = [javascript({ typescript: true }), syntaxHighlighting(classHighlighter)];
     const isDark = EditorView.darkTheme.of(matchMedia("(prefers-color-scheme: dark)").matches);
     const keys = keymap.of([{ key: "Tab", run: acceptCompletion }]);

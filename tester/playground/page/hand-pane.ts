@@ -1,22 +1,22 @@
 /** The Cluster tab. It plays a recorded scene, or lets the user drive their own servers by hand. */
 import { allowedMoves, serversByHand } from "../../course/hand-rules";
-import type { TraceEvent } from "../../engine/trace/event";
 import { BY_HAND_MAX_US, movesIn } from "../../engine/trace/moves";
 import { Film } from "../../report/cluster-view/film";
 import { momentOf, type Moment } from "../../report/cluster-view/moment";
 import { ClusterView } from "../../report/cluster-view/page/cluster-view";
 import type { Action } from "../../report/cluster-view/page/menu";
 import type { Target } from "../../report/cluster-view/sprite";
-import { find } from "../../report/element";
+import { button, find } from "../../report/element";
 import type { RunOutcome } from "../../run/outcome";
-import { AFTERWARDS_US, Drive, placeAt, type TimedMove } from "../hand/drive";
+import { AFTERWARDS_US, cursorAt, Drive, type TimedMove } from "../hand/drive";
 import { Offers } from "../hand/offers";
 import { nameFor } from "../hand/test-name";
 import type { ListedLab } from "../kit";
 import type { DriveAsked, Driven } from "../messages";
+import type { Scene } from "../scenes/scene";
 import { HandRecord } from "./hand-record";
 import { OperationForm, type Operation } from "./operation-form";
-import { saveAs, type Files } from "./zip";
+import { isSameCode, saveAs, type Files } from "./zip";
 
 /** Figure 8 of the Raft paper needs five servers. */
 const USUAL_SERVERS = 5;
@@ -27,6 +27,8 @@ export interface Surroundings {
   run(asked: DriveAsked): Promise<Driven>;
   /** Shows the report and the timeline of a run. */
   explain(token: string): void;
+  /** Opens a source location such as `raft.ts:69` in the editor. */
+  openPlace(place: string): void;
 }
 
 /** The hand-driven run on the screen. */
@@ -39,7 +41,10 @@ interface Shown {
 
 export class HandPane {
   private readonly view: ClusterView;
-  private readonly record = new HandRecord((atUs) => this.view.seek(placeAt(this.film.events, atUs)));
+  private readonly record = new HandRecord(
+    (atUs) => this.seek(atUs),
+    (place) => this.around.openPlace(place),
+  );
   private readonly form = new OperationForm((operation) => this.ask(operation));
   private readonly servers = find<HTMLSelectElement>("servers");
   private readonly seed = find<HTMLInputElement>("seed");
@@ -54,10 +59,10 @@ export class HandPane {
   private isAtEnd = false;
 
   constructor(
-    private readonly recording: readonly TraceEvent[],
+    private readonly scenes: readonly Scene[],
     private readonly around: Surroundings,
   ) {
-    this.view = new ClusterView(find("picture"), Film.of(recording), {
+    this.view = new ClusterView(find("picture"), Film.of(scenes[0].events), {
       actionsOf: (target, moment) => this.actionsOf(target, moment),
       onMove: (place) => {
         this.isAtEnd = place === this.film.last;
@@ -65,13 +70,15 @@ export class HandPane {
       },
       onEnd: (how) => this.goOn(how),
     });
+    find("scenes").append(...scenes.map((scene) => button(scene.title, () => this.showScene(scene))));
     this.listen();
-    this.showRecording();
+    this.showScene();
   }
 
   /** Switches to a lab part, and discards the run and the messages of the previous one. */
   setLab(lab: ListedLab): void {
-    if (this.shown !== undefined) this.showRecording();
+    if (this.shown !== undefined) this.showScene();
+    this.record.say("");
     this.lab = lab;
     const { sizes, clients, mayRestart } = lab.hand;
     this.servers.replaceChildren(...sizes.map((size) => new Option(String(size))));
@@ -93,6 +100,17 @@ export class HandPane {
     return true;
   }
 
+  /** Removes what was said about an earlier version of the code. An outdated run stays hidden until the user repeats it. */
+  codeChanged(): void {
+    const { shown, around } = this;
+    if (shown === undefined) return this.record.updateGaps(around.files());
+    const isOutdated = !isSameCode(shown.asked.files, around.files());
+    find("cluster").dataset["mode"] = isOutdated ? "outdated" : "hand";
+    if (isOutdated) this.view.pause();
+    if (isOutdated) this.record.say("Your code has changed since this run.");
+    else this.record.showVerdict(shown.outcome);
+  }
+
   pause(): void {
     this.view.pause();
   }
@@ -101,7 +119,7 @@ export class HandPane {
     const onClick = (id: string, act: () => void): void => find(id).addEventListener("click", act);
     onClick("drive", () => this.begin(new Drive()));
     onClick("afresh", () => this.begin(new Drive()));
-    onClick("recording", () => this.enqueue(async () => this.showRecording()));
+    onClick("recording", () => this.enqueue(async () => this.showScene()));
     onClick("heal", () => this.make(() => [{ kind: "heal" }]));
     onClick("undo", () => this.undo());
     onClick("repeat", () => this.queue(({ drive }) => this.runTo(drive, this.now.atUs)));
@@ -119,7 +137,9 @@ export class HandPane {
     find("save").addEventListener("submit", (event) => {
       event.preventDefault();
       title.setCustomValidity(
-        nameFor(title.value) === "" ? "The file's name needs a letter from a to z, or a digit." : "",
+        nameFor(title.value) === ""
+          ? "The title needs a letter (a to z) or a digit, because it becomes the file name."
+          : "",
       );
       if (title.reportValidity()) this.queue((shown) => this.save(shown, title.value.trim()));
     });
@@ -130,7 +150,15 @@ export class HandPane {
   }
 
   private get now(): Moment {
-    return momentOf(this.film, this.view.player.cursor);
+    const moment = momentOf(this.film, this.view.player.cursor);
+    return { ...moment, atUs: Math.round(moment.atUs) };
+  }
+
+  /** Pauses at a virtual time, or at the end of the run if that is earlier. */
+  private seek(atUs: number): void {
+    const cursor = cursorAt(this.film, atUs);
+    this.view.seek(cursor.place);
+    this.view.player.cursor = cursor;
   }
 
   /** True if no move is possible, because a recording is shown or the run has failed at the cursor. */
@@ -139,14 +167,16 @@ export class HandPane {
     return shown === undefined || (shown.outcome.verdict !== "pass" && this.view.player.cursor.place === film.last);
   }
 
-  private showRecording(): void {
+  private showScene(scene = this.scenes[0]): void {
     this.shown = undefined;
     this.isAtEnd = false;
     this.setMode("recording", "drive");
     this.record.say("");
-    this.view.load(Film.of(this.recording));
-    if (!matchMedia("(prefers-reduced-motion: reduce)").matches) return this.view.play();
-    this.view.goTo(this.recording.findIndex((event) => event.kind === "state" && event.isLeader));
+    for (const each of find("scenes").querySelectorAll("button"))
+      each.ariaPressed = String(each.textContent === scene.title);
+    this.view.load(Film.of(scene.events), scene.story);
+    if (matchMedia("(prefers-reduced-motion: reduce)").matches) this.view.goToStep(0);
+    else this.view.play("story");
   }
 
   /** If the new mode hides the focused button, the focus moves to the element with the id `heir`. */
@@ -179,13 +209,12 @@ export class HandPane {
 
   private begin(drive: Drive): void {
     if (!this.seed.reportValidity()) return;
-    this.record.say("Compiling your code.");
+    this.record.say("Compiling your code…");
     this.enqueue(async () => {
       const setting = { lab: this.lab.lab, servers: Number(this.servers.value), seed: Number(this.seed.value) };
       if (!(await this.runTo(drive, 0, setting))) return;
       this.undone.length = 0;
       find<HTMLButtonElement>("undo").ariaDisabled = "true";
-      this.setMode("hand", "heal");
       if (!matchMedia("(prefers-reduced-motion: reduce)").matches) this.view.play();
     });
   }
@@ -203,16 +232,23 @@ export class HandPane {
     if ("problem" in driven) return false;
     const { outcome, events, states } = driven;
     const { violation } = outcome;
-    // A run that breaks no law can go on, so its end isn't shown.
-    const film = Film.of(outcome.verdict === "pass" ? events.slice(0, -1) : events, states);
+    if (violation?.todo !== undefined && drive.timed.length === 0) {
+      if (this.shown !== undefined) this.showScene();
+      this.record.showGaps(violation.todo, this.around.files());
+      return false;
+    }
+    const film = Film.of(events, states);
     this.shown = { asked, drive, outcome, offers: new Offers(this.lab.hand, drive, film) };
     this.record.show(drive, outcome, asked.files, film.name);
-    const breaches = violation === undefined ? [] : [violation];
+    // Unwritten code isn't a violation, so the picture doesn't mark it as one.
+    const violations = violation === undefined || violation.todo !== undefined ? [] : [violation];
     this.view.load(
       film,
-      breaches.map(({ n, what, servers }) => ({ place: n, text: what, kind: "violation", nodes: servers })),
+      violations.map(({ n, what, servers }) => ({ place: n, text: what, kind: "violation", nodes: servers })),
     );
-    this.view.seek(placeAt(film.events, atUs));
+    this.seek(atUs);
+    this.setMode("hand", "heal");
+    this.codeChanged();
     return true;
   }
 
@@ -255,10 +291,8 @@ export class HandPane {
     this.view.pause();
     this.queue(async ({ drive, outcome }) => {
       const untilUs = this.now.atUs + us;
-      const { place } = this.view.player.cursor;
       if (untilUs > drive.endUs && outcome.verdict === "pass") await this.runTo(drive.lasting(untilUs), untilUs);
-      // The cursor rests only at events, and there may be none in that time.
-      this.view.seek(Math.min(this.film.last, Math.max(place + 1, placeAt(this.film.events, untilUs))));
+      this.seek(untilUs);
     });
   }
 
@@ -273,7 +307,8 @@ export class HandPane {
     if (shown === undefined && isInsisted && how === "play") view.seek(0);
     if (shown === undefined) return isInsisted && how === "play";
     const { drive, outcome } = shown;
-    const isLively = film.events[film.news.at(-1) ?? 0].atUs > drive.endUs - AFTERWARDS_US / 2;
+    // The last change is always the end of the run itself.
+    const isLively = film.events[film.news.at(-2) ?? 0].atUs > drive.endUs - AFTERWARDS_US / 2;
     if (outcome.verdict !== "pass" || drive.endUs >= BY_HAND_MAX_US || !(isInsisted || isLively)) return false;
     this.queue(async () => {
       const { player } = view;

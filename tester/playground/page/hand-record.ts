@@ -1,8 +1,9 @@
 /** The text around the picture of a hand-driven run: the verdict, the moves, the token and the link. */
 import { shownLines } from "../../base/text/shown";
 import { secondsOf, type NodeId } from "../../engine/trace/event";
-import { element, find } from "../../report/element";
+import { button, element, find } from "../../report/element";
 import type { RunOutcome } from "../../run/outcome";
+import { gapsIn } from "../gaps";
 import type { Drive } from "../hand/drive";
 import { wordsOf } from "../hand/move-words";
 import { fragmentOf } from "../link";
@@ -10,29 +11,58 @@ import type { Files } from "./zip";
 
 export class HandRecord {
   private items: { atUs: number; item: HTMLElement }[] = [];
+  /** The lab part whose gaps are listed, if any. */
+  private unwrittenLab: string | undefined;
 
-  /** @param goTo is called with the time of a move that the user clicks */
-  constructor(private readonly goTo: (atUs: number) => void) {}
+  /**
+   * @param goTo is called with the time of a move that the user clicks
+   * @param openPlace is called with the source location of a gap that the user clicks
+   */
+  constructor(
+    private readonly goTo: (atUs: number) => void,
+    private readonly openPlace: (place: string) => void,
+  ) {}
 
   /** Shows a message in place of the verdict. */
   say(text: string, verdict = ""): void {
     find("verdict").textContent = shownLines(text);
     find("cluster").dataset["verdict"] = verdict;
+    find("gaps").replaceChildren();
+    this.unwrittenLab = undefined;
+  }
+
+  /** Explains that the servers reach a `todo` before any move, and lists the other gaps of that lab part. */
+  showGaps({ lab, what }: { lab: string; what: string }, files: Files): void {
+    const gaps = gapsIn(files, lab);
+    const missing = gaps.length === 0 ? `${what}.` : `the missing parts of Lab ${lab.toUpperCase()}:`;
+    this.say(`To drive your own servers, first write ${missing}`, "not-started");
+    this.unwrittenLab = lab;
+    const links = gaps.map((gap) => button(gap.what, () => this.openPlace(`${gap.file}:${gap.line}`)));
+    find("gaps").replaceChildren(...links.map((link) => element("li", "", link)));
+  }
+
+  /** Updates the list of gaps after an edit, and removes any other message. */
+  updateGaps(files: Files): void {
+    const lab = this.unwrittenLab ?? "";
+    const [first] = gapsIn(files, lab);
+    if (first === undefined) this.say("");
+    else this.showGaps({ lab, what: first.what }, files);
+  }
+
+  showVerdict(outcome: RunOutcome): void {
+    this.say(verdictOf(outcome), outcome.verdict);
   }
 
   show(drive: Drive, outcome: RunOutcome, files: Files, name: (node: NodeId) => string): void {
-    const { token, traceHash, verdict } = outcome;
-    this.say(verdictOf(outcome), verdict);
+    const { token, traceHash } = outcome;
+    this.showVerdict(outcome);
     find("token").textContent = token;
     find("hash").textContent = traceHash;
     find<HTMLAnchorElement>("hand-link").href = fragmentOf({ token, files });
     find("saved").replaceChildren();
     this.items = drive.timed.map(({ atUs, move }) => {
-      const button = element("button", "", shownLines(`${secondsOf(atUs)}  ${wordsOf(move, name)}`));
-      button.addEventListener("click", () => this.goTo(atUs));
-      const item = element("li");
-      item.append(button);
-      return { atUs, item };
+      const link = button(`${secondsOf(atUs)}  ${wordsOf(move, name)}`, () => this.goTo(atUs));
+      return { atUs, item: element("li", "", link) };
     });
     find("moves").replaceChildren(...this.items.map(({ item }) => item));
   }
@@ -52,10 +82,10 @@ export class HandRecord {
       code(path),
       ", and run ",
       code("make test-mine"),
-      `. Your code ${ending} it now. `,
+      `. Your current code ${ending} this test. `,
       "Its token is ",
       code(token),
-      ", and its trace has the hash ",
+      ", and its trace hash is ",
       code(traceHash),
       ".",
     );
@@ -63,7 +93,9 @@ export class HandRecord {
 }
 
 function verdictOf({ violation, reason, stats }: RunOutcome): string {
-  if (violation === undefined) return reason ?? `No law breaks up to ${secondsOf(stats.virtualUs)}.`;
-  if (violation.todo !== undefined) return `You still have to write ${violation.todo.what}.`;
-  return `At ${secondsOf(violation.atUs)}, your servers break the law "${violation.title}".`;
+  if (violation === undefined)
+    return reason ?? `Your servers violate no law in the first ${secondsOf(stats.virtualUs)}.`;
+  if (violation.todo !== undefined)
+    return `You still have to write ${violation.todo.what}, so the run stops at ${secondsOf(violation.atUs)}.`;
+  return `At ${secondsOf(violation.atUs)}, your servers violate the law "${violation.title}".`;
 }

@@ -12,11 +12,12 @@ import { Choice } from "./choice";
 import { HandPane } from "./hand-pane";
 import type { Ask } from "./language-help";
 import type { LanguageWorker } from "./language-worker";
-import { ReportView } from "./report-view";
+import { Results } from "./results";
 import { SidePane } from "./side-pane";
 import { loadAssets, loadKit, loadLanguage, loadWasm } from "./site-files";
 import { SuiteWorker } from "./suite-worker";
 import { Workspace } from "./workspace";
+import { isSameCode } from "./zip";
 
 class Playground {
   /** Undefined until all assets are loaded. */
@@ -26,8 +27,7 @@ class Playground {
   private readonly workspace: Workspace;
   private readonly choice: Choice;
   private readonly hand: HandPane;
-  private readonly report = new ReportView(find("report"), (link) => this.follow(link));
-  private readonly errors = new ReportView(find("errors"), (link) => this.follow(link));
+  private readonly results = new Results((link) => this.follow(link));
   private readonly side = new SidePane(
     (place) => this.openPlace(place),
     () => this.hand.pause(),
@@ -46,13 +46,15 @@ class Playground {
   ) {
     const ask: Ask = async (method, ...given) =>
       (await language).ask(this.written(this.workspace.files), method, ...given);
-    this.workspace = new Workspace(kit, linked?.files, ask);
-    this.hand = new HandPane(kit.recording, {
+    this.workspace = new Workspace(kit, linked?.files, ask, () => this.codeChanged());
+    this.hand = new HandPane(kit.scenes, {
       files: () => this.workspace.files,
       run: (asked) => this.suite!.drive(asked),
       explain: (token) => this.replay(token),
+      openPlace: (place) => this.openPlace(place),
     });
     this.choice = new Choice(kit.labs, (lab) => {
+      this.discardResults();
       this.workspace.setLab(lab);
       this.hand.setLab(lab);
     });
@@ -64,7 +66,12 @@ class Playground {
     addEventListener("keydown", (event) => this.pressed(event), { capture: true });
     this.stop.addEventListener("click", () => {
       this.suite?.stop();
+      this.results.end("");
       this.setRunning(false, "Stopped.");
+    });
+    find("show-old").addEventListener("click", () => {
+      this.setAge("shown");
+      find("scroller").focus();
     });
   }
 
@@ -99,26 +106,58 @@ class Playground {
   private replay(token: string): void {
     this.stop.click();
     if (this.choice.takeToken(token)) this.begin();
-    else say(`This page doesn't have the test of ${token}. Replay it at the command line.`);
+    else say(`The playground doesn't have the test for ${token}. Replay it on the command line.`);
   }
 
   private begin(): void {
     const chosen = this.choice.read();
     if (chosen === undefined) return;
-    for (const view of [this.report, this.errors, this.side]) view.clear();
+    this.discardResults();
     find("results").hidden = false;
     this.setRunning(true, "Compiling");
-    this.asked = { files: this.workspace.files, columns: this.report.columns, ...chosen };
+    this.asked = { files: this.workspace.files, columns: this.results.notes.columns, ...chosen };
     this.suite?.test(this.asked);
   }
 
+  /** Stops the tests, and removes their results and their timeline. */
+  private discardResults(): void {
+    if (this.asked === undefined) return;
+    this.stop.click();
+    this.asked = undefined;
+    this.results.clear();
+    this.side.clear();
+    this.setAge("current");
+    find("results").hidden = true;
+    say("Ready");
+  }
+
+  /** Hides the results of an earlier version of the code. They return if the user undoes the edit. */
+  private codeChanged(): void {
+    this.hand.codeChanged();
+    if (this.asked === undefined) return;
+    if (isSameCode(this.asked.files, this.workspace.files)) this.setAge("current");
+    else if (find("results").dataset["age"] === "current") this.setAge("hidden");
+    if (this.stop.disabled && !this.isCurrent) say("Ready");
+  }
+
+  /** Outdated results are `hidden` until the user asks for them. Then they are `shown`, under a warning. */
+  private setAge(age: "current" | "hidden" | "shown"): void {
+    find("results").dataset["age"] = age;
+    this.side.hideTimeline(age === "hidden");
+  }
+
   private hear(message: FromSuite): void {
-    if (message.kind === "text") return this.report.add(message.text);
+    if (message.kind === "text") return this.results.notes.add(message.text);
+    if (message.kind === "tests") return this.results.list(message.tests);
+    if (message.kind === "result") return this.results.show(message.row);
+    if (message.kind === "first") return this.results.open(message.name);
     if (message.kind === "progress") return say(`${message.done} of ${message.total} runs`);
     if (message.kind === "timeline")
       return this.side.draw(message.page, { token: message.token, files: this.asked!.files });
     const { ran } = message;
-    this.setRunning(false, ran === undefined ? "Nothing ran." : `${ran.passed} of ${ran.tests} passed`);
+    const state = ran === undefined ? "No tests ran." : `${ran.passed} of ${ran.tests} passed`;
+    this.results.end(ran?.summary ?? "");
+    this.setRunning(false, this.isCurrent ? state : "Ready");
     // On a narrow screen, the results are below the cluster and the code.
     find("results").scrollIntoView({ block: "nearest" });
     // Tests compare these hashes with those from the command line.
@@ -131,8 +170,12 @@ class Playground {
     const errors = await (await this.language).ask(this.written(asked.files), "errors", role);
     if (errors.length === 0 || asked !== this.asked) return;
     const lines = errors.map((error) => showProblem({ ...error, file: error.file && `starter/${error.file}` }));
-    this.errors.add(["The grader gives no points until you fix these type errors:", ...lines].join("\n"));
-    say("Type errors");
+    this.results.errors.add(["The grader gives no points until you fix these type errors:", ...lines].join("\n"));
+    if (this.isCurrent) say("Type errors");
+  }
+
+  private get isCurrent(): boolean {
+    return find("results").dataset["age"] === "current";
   }
 
   private setRunning(isRunning: boolean, state: string): void {
@@ -166,7 +209,7 @@ async function begin(): Promise<void> {
   const esbuild = loadWasm("esbuild.wasm");
   const kit = await loadKit();
   const linked = linkedIn(location.hash);
-  if (linked === undefined && location.hash.startsWith("#run=")) throw new Error("the end of its address is missing");
+  if (linked === undefined && location.hash.startsWith("#run=")) throw new Error("the link is incomplete");
   // Opening another link in the same tab changes only the fragment, which doesn't reload the page.
   addEventListener("hashchange", () => location.reload());
   const assets = loadAssets(kit, esbuild);
@@ -175,5 +218,5 @@ async function begin(): Promise<void> {
 }
 
 begin().catch((error: unknown) => {
-  say(`This page can't start: ${String(error)}`);
+  say(`The playground can't start: ${String(error)}`);
 });

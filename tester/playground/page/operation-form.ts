@@ -80,6 +80,6 @@ function read(input: HTMLInputElement, type: string): Json | undefined {
   } catch {
     // Fall through to the error message.
   }
-  input.setCustomValidity(isSimple ? `Write a ${type}.` : `Write JSON of the type ${type}.`);
+  input.setCustomValidity(isSimple ? `Enter a ${type}.` : `Enter JSON of type ${type}.`);
   return undefined;
 }

@@ -8,6 +8,7 @@ export class SidePane {
   private frame: HTMLIFrameElement | undefined;
 
   private shown = "Cluster";
+  private isTimelineHidden = false;
 
   /**
    * @param follow is called with the source location of a clicked log line or error: `raft.ts:69:5`
@@ -27,7 +28,10 @@ export class SidePane {
 
   show(name: string): void {
     this.shown = name;
-    this.tabs.show(["Cluster", "Handout", ...(this.frame === undefined ? [] : ["Timeline"])], name);
+    this.tabs.show(
+      ["Cluster", "Handout", ...(this.frame === undefined || this.isTimelineHidden ? [] : ["Timeline"])],
+      name,
+    );
     if (name !== "Cluster") this.clusterHidden();
     // Don't use `hidden`: Chromium leaves an iframe blank after it has been hidden.
     find("side").dataset["shows"] = name;
@@ -41,12 +45,24 @@ export class SidePane {
     this.frame.srcdoc = page;
     find("timeline").replaceChildren(this.frame);
     find<HTMLAnchorElement>("link").href = fragmentOf(run);
-    this.show("Timeline");
+    if (!this.isTimelineHidden) this.show("Timeline");
+  }
+
+  /** Hides the timeline's tab while its run is outdated, or brings the timeline back. */
+  hideTimeline(isHidden: boolean): void {
+    if (isHidden === this.isTimelineHidden) return;
+    this.isTimelineHidden = isHidden;
+    if (!isHidden && this.frame !== undefined) this.show("Timeline");
+    else this.leaveTimeline();
   }
 
   clear(): void {
     this.frame?.remove();
     this.frame = undefined;
+    this.leaveTimeline();
+  }
+
+  private leaveTimeline(): void {
     this.show(this.shown === "Timeline" ? "Handout" : this.shown);
   }
 }

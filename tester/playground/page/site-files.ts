@@ -7,7 +7,7 @@ import { LanguageWorker } from "./language-worker";
 /** Downloads a gzipped file and decompresses it. */
 async function unpacked(name: string, priority: RequestPriority = "auto", type = "text/plain"): Promise<Response> {
   const response = await fetch(`${name}.packed`, { priority });
-  if (!response.ok || response.body === null) throw new Error(`${name} can't be loaded: ${response.status}`);
+  if (!response.ok || response.body === null) throw new Error(`can't load ${name} (HTTP ${response.status})`);
   return new Response(response.body.pipeThrough(new DecompressionStream("gzip")), {
     headers: { "content-type": type },
   });

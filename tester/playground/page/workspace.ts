@@ -3,6 +3,7 @@ import { find } from "../../report/element";
 import { folded } from "../../submission/file-name";
 import { whyNotName } from "../../submission/take";
 import { filesIn } from "../chosen-files";
+import { gapsIn } from "../gaps";
 import type { Kit, ListedLab } from "../kit";
 import { Editor } from "./editor";
 import type { Ask } from "./language-help";
@@ -19,11 +20,15 @@ export class Workspace {
   private readonly tabs = new Tabs(find("files"), (name) => this.open(name));
   private readonly example = find<HTMLSelectElement>("example");
 
-  /** @param linked the files in the page's URL, if any */
+  /**
+   * @param linked the files in the page's URL, if any
+   * @param changed is called whenever `files` may have changed
+   */
   constructor(
     private readonly kit: Kit,
     private readonly linked: Files | undefined,
     ask: Ask,
+    private readonly changed: () => void,
   ) {
     this.editor = new Editor(find("editor"), ask, (name, text) => this.change({ [name]: text }));
     this.example.append(...Object.keys(kit.examples).map((name) => new Option(name)));
@@ -40,10 +45,8 @@ export class Workspace {
     if (isOther) this.load();
     const name = lab.files.find((each) => each in this.files) ?? this.editor.name;
     this.open(name);
-    const gap = this.files[name]
-      .split("\n")
-      .findIndex((line) => new RegExp(`todo\\(\\s*"${lab.lab}",\\s*"`).test(line));
-    if (gap >= 0) this.editor.goTo(gap + 1);
+    const [gap] = gapsIn({ [name]: this.files[name] }, lab.lab);
+    if (gap !== undefined) this.editor.goTo(gap.line);
   }
 
   /** Opens a file, if it exists, and moves the cursor to `line`. */
@@ -93,6 +96,7 @@ export class Workspace {
   private load(): void {
     this.files = this.foreign ?? { ...this.starter, ...kept(this.group), ...this.unkept.get(this.group) };
     this.show();
+    this.changed();
   }
 
   private show(): void {
@@ -104,6 +108,7 @@ export class Workspace {
     const texts = Object.entries({ ...this.files, ...changes }).filter(([, text]) => text !== undefined);
     this.files = Object.fromEntries(texts) as Files;
     if (this.foreign === undefined && !keep(this.group, changes)) this.keepHere();
+    this.changed();
   }
 
   private keepHere(): void {
@@ -118,7 +123,7 @@ export class Workspace {
 
   private startOver(): void {
     const first = this.foreign ?? this.starter;
-    if (this.foreign !== undefined || confirm(`Replace your ${namesOf(first)} with the starter's?`))
+    if (this.foreign !== undefined || confirm(`Replace your ${namesOf(first)} with the starter code?`))
       this.replace(first);
   }
 
@@ -126,7 +131,7 @@ export class Workspace {
     const name = prompt("Name of the new file, such as log.ts or util/log.ts:")?.trim();
     if (name === undefined) return;
     const why = whyNotName(name);
-    if (why !== undefined) return alert(`${name} can't be taken: ${why}.`);
+    if (why !== undefined) return alert(`Can't create ${name}: ${why}.`);
     this.change({ [name]: this.files[name] ?? "" });
     this.open(name, 1);
   }
@@ -134,7 +139,7 @@ export class Workspace {
   private async take(chosen: readonly File[]): Promise<void> {
     const read = chosen.map(async (file) => ({ name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) }));
     const { files, notes } = filesIn(await Promise.all(read), this.lab);
-    const question = `Open ${namesOf(files)}? Files of the same names are replaced.`;
+    const question = `Open ${namesOf(files)}? This replaces any files with the same names.`;
     if (namesOf(files) === "") alert(notes.join("\n"));
     else if (confirm([...notes, question].join("\n"))) this.replace(this.withKnownNames(files));
   }

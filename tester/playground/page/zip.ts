@@ -1,8 +1,12 @@
-/** Downloads a submission or a saved test. */
+/** Compares and downloads a submission's files. */
 import { strToU8, zipSync } from "fflate";
 
 /** File contents by file name. */
 export type Files = Readonly<Record<string, string>>;
+
+export function isSameCode(a: Files, b: Files): boolean {
+  return Object.keys({ ...a, ...b }).every((name) => a[name] === b[name]);
+}
 
 /** Downloads the files as a zip that `raftlab submit-check` accepts. */
 export function download(files: Files): void {

@@ -1,0 +1,22 @@
+/** Finds the `todo` calls that a submission still contains. */
+
+/** A part of a lab that the student still has to write. */
+export interface Gap {
+  /** The description in the `todo` call: `Raft.start`. */
+  what: string;
+  file: string;
+  /** Counts from 1. */
+  line: number;
+}
+
+/** A `todo` call as the starter writes it. A call that is commented out doesn't match. */
+const TODO = /^[ \t]*(?:return )?todo\(\s*"([\w-]+)",\s*"([^"]+)"/gm;
+
+/** Returns the gaps of one lab part, in the order of the files and their lines. */
+export function gapsIn(files: Readonly<Record<string, string>>, lab: string): Gap[] {
+  return Object.entries(files).flatMap(([file, text]) =>
+    [...text.matchAll(TODO)]
+      .filter(([, part]) => part === lab)
+      .map(({ 2: what, index }) => ({ what, file, line: text.slice(0, index).split("\n").length })),
+  );
+}

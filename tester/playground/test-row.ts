@@ -1,0 +1,33 @@
+/** Turns a test's result into a row of the page's list of tests. */
+import { counted } from "../base/text/counted";
+import { paragraph } from "../base/text/shown";
+import type { ExplainedResult } from "../explain/explain";
+import { traceOf } from "../explain/parsed-trace";
+import { linesOfFailure } from "../report/branches/failure-lines";
+import { failureText, logSection } from "../report/failure";
+import { DEFAULT_IMPL } from "../report/run-commands";
+import { notStartedText } from "../report/terminal/not-started";
+import { paintFor } from "../report/terminal/paint";
+import { printedIn } from "../report/terminal/server-logs";
+import type { TestRow } from "./messages";
+
+const paint = paintFor(true);
+
+/** @param width the number of characters on a line of the report */
+export function rowOf(result: ExplainedResult, width: number): TestRow {
+  const { scenario: name, verdict, shown: run, trace, runs, account } = result;
+  if (verdict === "pass") {
+    const printed = run === undefined || trace === undefined ? [] : printedIn(traceOf(run, trace));
+    const report = paragraph(logSection(printed, paint, width, Infinity));
+    return { name, verdict, note: counted(runs.length, "seed"), report };
+  }
+  if (run === undefined) return { name, verdict: "not-run", note: "", report: "" };
+  if (verdict === "not-started") {
+    const gap = run.violation ?? { frames: [] };
+    const note = run.violation?.todo === undefined ? "" : `needs ${run.violation.todo.what}`;
+    return { name, verdict, note, report: notStartedText(gap, DEFAULT_IMPL, paint, width) };
+  }
+  if (verdict === "unknown") return { name, verdict, note: run.reason ?? "", report: run.token };
+  const report = failureText(account!, { impl: DEFAULT_IMPL, paint, width, ran: linesOfFailure(result) });
+  return { name, verdict, note: run.violation?.title ?? "", report };
+}
