@@ -1,4 +1,4 @@
-/** How often each node of a real cluster has been started, in a file: numbers go on when the whole cluster starts again. */
+/** Counts each node's boots in a file, so that the numbering continues when the whole cluster restarts. */
 import { existsSync, readFileSync } from "node:fs";
 import { writeWholeFile } from "../base/whole-file";
 import type { NodeId } from "../engine/trace/event";
@@ -15,13 +15,13 @@ export class Boots {
     if (existsSync(file)) this.nodes = JSON.parse(readFileSync(file, "utf8")) as Record<NodeId, Started>;
   }
 
-  /** The nodes that are up as far as the file knows, and which boot of theirs that is. */
+  /** The nodes that the file lists as up, each with its boot number. */
   get up(): { node: NodeId; incarnation: number }[] {
     const up = Object.entries(this.nodes).filter(([, { isUp }]) => isUp);
     return up.map(([node, { times }]) => ({ node: Number(node), incarnation: times }));
   }
 
-  /** One more. @returns which one it is, from 1 */
+  /** Records a boot, and returns its number, starting at 1. */
   begin(node: NodeId): number {
     const times = (this.nodes[node]?.times ?? 0) + 1;
     this.write(node, { times, isUp: true });

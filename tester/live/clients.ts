@@ -1,22 +1,22 @@
-/** The clients of a real cluster: clerks of the key/value service, or callers of `start` where there is only a log. */
+/** The clients of a live cluster: clerks for the key/value service, or direct callers of `start` for a plain log. */
 import type { Effect } from "../engine/realm/mailbox";
 import type { JsonText, NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
 
-/** What a client of the key/value service asks for. */
+/** An operation of the key/value service. */
 export interface Asked {
   op: "get" | "put" | "append";
   key: string;
   value?: string;
 }
 
-/** More clerks than this wouldn't get more done. */
+/** More clerks than this don't increase throughput. */
 const CLERKS_MAX = 100;
 
-/** Clerks, each with one operation at a time. A new one is started when all are busy. */
+/** A pool of clerks. Each runs one operation at a time, and the pool starts a new one when all are busy. */
 export class Clerks {
   private readonly free: NodeId[] = [];
-  /** Operations that wait for a clerk. */
+  /** Operations that are waiting for a free clerk. */
   private readonly queue: ((clerk: NodeId) => void)[] = [];
   private count = 0;
   private readonly open = new Map<number, (value: string | undefined) => void>();
@@ -24,7 +24,7 @@ export class Clerks {
 
   constructor(private readonly cluster: LiveCluster) {}
 
-  /** Resolves with what a get read, once the service has answered: perhaps never. */
+  /** Resolves when the service replies, which may be never. For a get, it resolves with the value. */
   async operate({ op, key, value }: Asked): Promise<string | undefined> {
     const clerk = await this.clerk();
     const operation = ++this.operations;
@@ -39,7 +39,7 @@ export class Clerks {
     });
   }
 
-  /** A clerk is gone: nobody knows what becomes of its operation. */
+  /** Removes a clerk whose process has exited. The outcome of its operation is unknown. */
   forget(node: NodeId): void {
     if (node < this.cluster.size) return;
     this.count--;
@@ -62,23 +62,23 @@ export class Clerks {
   }
 }
 
-/** An entry that a server has taken, and who waits for it. */
+/** A command that a leader accepted, and the callback of the caller that waits for it. */
 interface Promised {
   server: NodeId;
   command: JsonText;
   applied: (isThere: boolean) => void;
 }
 
-/** A log for people: what they add is started at the leader, and is there once that has applied it. */
+/** A client for a plain log. It starts a command at the leader, and waits until the leader applies it. */
 export class LogClient {
-  /** The commands that were applied, in the order of their indices; the first place is empty. */
+  /** The applied commands, by log index. Index 0 is unused. */
   readonly entries: JsonText[] = [""];
   private readonly started = new Map<NodeId, ((index: number | undefined) => void)[]>();
   private readonly promised = new Map<number, Promised>();
 
   constructor(private readonly cluster: LiveCluster) {}
 
-  /** @returns the entry's index; `undefined` where no leader has committed it. It may still come */
+  /** Returns the entry's index, or undefined if no leader has committed it. The entry may still commit later. */
   async append(command: string): Promise<number | undefined> {
     const { leader } = this.cluster;
     if (leader === undefined) return undefined;
@@ -88,7 +88,7 @@ export class LogClient {
       this.cluster.give(leader.id, ["start", json]);
     });
     if (index === undefined) return undefined;
-    // Alone, a server applies an entry before start has returned.
+    // In a cluster of one, the server applies the entry before `start` returns.
     if (leader.applied >= index) return this.entries[index] === json ? index : undefined;
     const isThere = await new Promise<boolean>((applied) => {
       this.promised.set(index, { server: leader.id, command: json, applied });
@@ -97,7 +97,7 @@ export class LogClient {
   }
 
   hear(node: NodeId, effect: Effect): void {
-    // Others may now put their entries in the place of its own.
+    // The server is no longer the leader, so another leader may overwrite its entries.
     if (effect[0] === "state" && !effect[2]) this.giveUp(node);
     if (effect[0] === "started") this.started.get(node)?.shift()?.(effect[3] ? effect[1] : undefined);
     if (effect[0] !== "apply") return;
@@ -109,13 +109,13 @@ export class LogClient {
     promised.applied(promised.command === command);
   }
 
-  /** A server is gone: nobody will hear from it what became of these. */
+  /** Fails the pending appends of a server whose process has exited. */
   forget(node: NodeId): void {
     for (const resolve of this.started.get(node)?.splice(0) ?? []) resolve(undefined);
     this.giveUp(node);
   }
 
-  /** Nobody waits any longer for what this server has taken. */
+  /** Stops waiting for the commands that a server accepted. */
   private giveUp(node: NodeId): void {
     for (const [index, { server, applied }] of this.promised) {
       if (server !== node) continue;

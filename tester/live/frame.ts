@@ -1,49 +1,49 @@
-/** What goes between the real processes of a cluster and the switch, over TCP: a line of JSON each. */
+/** The TCP protocol between a cluster's processes and the switchboard: one line of JSON per message. */
 import type { Boot, Effect, EventIn } from "../engine/realm/mailbox";
 import type { NodeId } from "../engine/trace/event";
 
-/** What a process says first: the word by which it is known, and the secret that it was started with. */
+/** A process's first message: its ID (`word`), and the secret that it was started with. */
 export interface Hello {
   word: string;
   secret: string;
 }
 
-/** Which answer: the next one, or the next in an event that also saves something. */
+/** The reply after which a process kills itself: its next reply, or its next reply in an event that also saves state. */
 export type Trap = "answer" | "answer and save";
 
-/** The variable in which a process is told that secret. */
+/** The environment variable that passes the secret to a process. */
 export const SECRET = "RAFTLAB_SECRET";
 
-/** To a process: what one of its nodes is given. */
+/** A message from the switchboard to a process. */
 export type ToNode =
-  /** The process ends by itself, right after its next answer to a request: from outside nobody hits that moment. */
+  /** Makes the process kill itself right after an RPC reply. A signal from outside can't be timed that precisely. */
   | { kind: "trap"; node: NodeId; trap: Trap }
-  /** It shall say something once all that it was given before is done. */
+  /** Asks the process to send a message without effects once it has handled all earlier messages. */
   | { kind: "mark" }
-  /** In place of SIGSTOP and SIGCONT: between these two, its events wait. */
+  /** Replaces SIGSTOP and SIGCONT on systems without them. Events queue up between `pause` and `resume`. */
   | { kind: "pause" }
   | { kind: "resume" }
   | { kind: "boot"; node: NodeId; incarnation: number; told: Omit<Boot, "state" | "snapshot"> }
-  /** `sentAtUs` and `call` are those of the message that it comes from. */
+  /** `sentAtUs` and `call` describe the message that caused the event. */
   | { kind: "event"; node: NodeId; event: EventIn; sentAtUs?: number | undefined; call?: string | undefined };
 
-/** From a process: what one of its nodes did that others can see. All that it did before that instant is done. */
+/** A message from a process: the effects of one node that others can see. All of the node's work before `atUs` is complete. */
 export interface FromNode {
   node: NodeId;
   atUs: number;
   effects: Effect[];
-  /** The timers that it has set last and that still run. Only the page reads them. */
+  /** The node's most recent timers that are still pending. Only the live page uses them. */
   timers?: [timer: number, delayUs: number][];
 }
 
-/** Fields that were left out, as they were: JSON has `null` in their place. */
+/** Restores the `undefined` fields of a tuple, which JSON turns into `null`. */
 export function withGaps<T extends EventIn | Effect>(fields: T): T {
   return fields.map((field) => field ?? undefined) as T;
 }
 
-/** What the arguments of a call or a reply say beside themselves, on their way through the switch. */
+/** An RPC's arguments or reply, with the metadata that travels with it through the switchboard. */
 export interface Envelope {
-  /** `<caller>.<incarnation>.<number>` */
+  /** The RPC's ID: `<caller>.<incarnation>.<number>`. */
   call: string;
   sentAtUs: number;
   json: string;

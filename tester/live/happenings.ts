@@ -1,26 +1,26 @@
-/** What the switch sees of a running cluster, as the events of a trace. The page plays them; no law reads them. */
+/** Collects the switchboard's view of a running cluster as trace events. The live page plays them; the laws don't read them. */
 import type { Effect, EventIn } from "../engine/realm/mailbox";
 import { brief } from "../engine/trace/brief";
 import type { Happening, NodeId, TraceEvent } from "../engine/trace/event";
 import { condensed } from "../report/cluster-view/condensed";
 import { opened, type FromNode } from "./frame";
 
-/** So many of the latest events are kept whole. */
+/** The number of recent events that are kept in full. Older events are condensed. */
 const WHOLE = 2_000;
-/** A longer message is shown without its fields, and a longer value is cut. */
+/** A longer message is shown without its fields, and a longer value is truncated. */
 const MESSAGE_MAX = 20_000;
 const VALUE_MAX = 200;
 
 export class Happenings {
   private events: TraceEvent[] = [];
-  /** The number of the next event, and of the first from which on none is missing. */
+  /** The number of the next event. No event is missing from number `wholeFrom` on. */
   private count = 0;
   private wholeFrom = 0;
   private readonly timers = new Map<NodeId, Set<number>>();
 
   constructor(private readonly nowUs: () => number) {}
 
-  /** The events from a number on. If some of them are gone, it returns all that are kept, and says so. */
+  /** Returns the events from number `n` on. If some of those were dropped, it returns all stored events and sets `isAnew`. */
   since(n: number): { events: TraceEvent[]; isAnew: boolean; next: number } {
     const isAnew = n < this.wholeFrom;
     const events = this.events.slice(isAnew ? 0 : this.events.length - (this.count - n));
@@ -35,7 +35,7 @@ export class Happenings {
     this.wholeFrom = this.count - WHOLE;
   }
 
-  /** An event of the network, whose messages are still in their envelopes. */
+  /** Adds a network event, and removes the envelope from its message. */
   addSealed(happening: Happening): void {
     const content = (text: string): string => (text.length > MESSAGE_MAX ? "{}" : opened(text).json);
     if (happening.kind === "send") this.add({ ...happening, args: content(happening.args) });
@@ -43,7 +43,7 @@ export class Happenings {
     else this.add(happening);
   }
 
-  /** A node is given a command or an operation. */
+  /** Adds the event for a command or an operation that a node receives. */
   addGiven(server: NodeId, event: EventIn): void {
     if (event[0] === "start") this.add({ kind: "start", server, command: brief(event[1], VALUE_MAX) });
     if (event[0] !== "operation") return;
@@ -58,7 +58,7 @@ export class Happenings {
     });
   }
 
-  /** A node tells what it did, and which of its timers run now. */
+  /** Adds the effects that a node reported, and the changes to its pending timers. */
   addTold({ node: server, effects, timers }: FromNode): void {
     for (const effect of effects) {
       const happening = happeningOf(server, effect);

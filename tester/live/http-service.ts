@@ -1,16 +1,16 @@
-/** What people and programs reach over HTTP: the service that the cluster runs, and with the secret the cluster itself. */
+/** The HTTP interface of a live cluster: its service, and control routes that require the secret. */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { Clerks, LogClient } from "./clients";
 import { listen } from "./sockets";
 
-/** Most bytes of a request's body. */
+/** The maximum size of a request body, in bytes. */
 const BODY_MAX = 1_048_576;
-/** How long a request waits for the cluster, ms. What it asked for may still happen later. */
+/** The timeout for a request. The operation may still take effect later. */
 const PATIENCE_MS = 10_000;
-/** Names under which this machine reaches itself. A page of another site has another name, and gets nothing. */
+/** The allowed values of the Host header. This keeps pages from other sites out. */
 const HERE = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
 
-/** An answer: status and text. */
+/** An HTTP response. */
 export interface Answer {
   status: number;
   text: string;
@@ -19,23 +19,26 @@ export interface Answer {
 
 export const answer = (status: number, text: string): Answer => ({ status, text: `${text}\n` });
 
-/** What a request says, as far as anybody here looks. */
+/** The parts of an HTTP request that the handlers use. */
 interface HttpRequest {
   method: string;
-  /** Parts of the path, decoded. */
+  /** The decoded segments of the path. */
   path: string[];
-  /** What it knows: its header `x-secret`, or `?secret=`. */
+  /** The value of the `x-secret` header, or else of `?secret=`. */
   secret: string | undefined;
   body: string;
 }
 
-/** Answers a request; `undefined` for one that isn't for it. */
+/** Handles a request, or returns undefined to pass it to the next handler. */
 export type Handler = (
   request: HttpRequest,
   response: ServerResponse,
 ) => Promise<Answer | undefined> | Answer | undefined;
 
-const LATE = answer(504, "No answer yet: no majority of the servers can be reached. It may still happen later.");
+const LATE = answer(
+  504,
+  "The request timed out. A majority of the servers may be unreachable. The operation may still take effect later.",
+);
 
 function inTime(answered: Promise<Answer>): Promise<Answer> {
   let timer: NodeJS.Timeout;
@@ -43,7 +46,7 @@ function inTime(answered: Promise<Answer>): Promise<Answer> {
   return Promise.race([answered, late]).finally(() => clearTimeout(timer));
 }
 
-/** `PUT /kv/x`, `GET /kv/x` and `POST /kv/x/append`. */
+/** Handles `PUT /kv/x`, `GET /kv/x` and `POST /kv/x/append`. */
 export function keyValueHandler(clerks: Clerks): Handler {
   return ({ method, path: [room, key, verb, ...rest], body }) => {
     if (room !== "kv" || key === undefined || rest.length > 0) return undefined;
@@ -57,7 +60,7 @@ export function keyValueHandler(clerks: Clerks): Handler {
   };
 }
 
-/** `POST /log` adds an entry, `GET /log` lists all that were applied. */
+/** Handles `POST /log`, which appends an entry, and `GET /log`, which lists the applied entries. */
 export function logHandler(log: LogClient): Handler {
   return ({ method, path, body }) => {
     if (path[0] !== "log" || path.length > 1) return undefined;
@@ -66,7 +69,7 @@ export function logHandler(log: LogClient): Handler {
     if (method !== "POST") return answer(405, "Use POST /log or GET /log.");
     const told = (index: number | undefined): Answer =>
       index === undefined
-        ? answer(503, "No leader has committed it yet. It may still come, or you can try again.")
+        ? answer(503, "No leader has committed the entry yet. It may still commit later, or you can retry.")
         : answer(200, `index ${index}`);
     return inTime(log.append(body).then(told));
   };
@@ -88,16 +91,17 @@ async function respond(
   response: ServerResponse,
   handlers: readonly Handler[],
 ): Promise<Answer | undefined> {
-  if (!HERE.test(incoming.headers.host ?? "")) return answer(403, "Only this machine may ask.");
+  if (!HERE.test(incoming.headers.host ?? ""))
+    return answer(403, "This server accepts only requests addressed to localhost.");
   const body = await bodyOf(incoming);
-  if (body === undefined) return answer(413, `At most ${BODY_MAX} bytes.`);
+  if (body === undefined) return answer(413, `The request body must not exceed ${BODY_MAX} bytes.`);
   let url: URL;
   let path: string[];
   try {
     url = new URL(incoming.url ?? "", "http://here");
     path = url.pathname.slice(1).split("/").map(decodeURIComponent);
   } catch {
-    return answer(400, "This path can't be understood.");
+    return answer(400, "The path is malformed.");
   }
   const header = incoming.headers["x-secret"];
   const secret = typeof header === "string" ? header : (url.searchParams.get("secret") ?? undefined);
@@ -106,10 +110,10 @@ async function respond(
     const answered = await handler(request, response);
     if (answered !== undefined || response.headersSent) return answered;
   }
-  return answer(404, "There is nothing here.");
+  return answer(404, "Not found.");
 }
 
-/** Serves on this machine alone. @throws Error of the system's where the port is in use */
+/** Starts an HTTP server on the loopback interface. @throws Error if the port is in use */
 export async function serveHttp(port: number, handlers: readonly Handler[]): Promise<{ server: Server; port: number }> {
   const server = createServer((incoming, response) => {
     respond(incoming, response, handlers).then(

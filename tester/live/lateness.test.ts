@@ -1,7 +1,7 @@
 import type { Happening } from "../engine/trace/event";
 import { Lateness } from "./lateness";
 
-/** How late these events were at worst, µs, where the network takes up to 10 µs. */
+/** Returns the worst lateness of these events in µs, on a network with up to 10 µs of delay. */
 function worstOf(...told: [atUs: number, happening: Happening][]): number {
   const lateness = new Lateness({ maxUs: 10, longUs: 0 });
   for (const [atUs, happening] of told) lateness.see(atUs, happening);

@@ -1,23 +1,23 @@
-/** How late a real run was by its machine's doing: servers that miss heartbeats then are no wrong programs. */
+/** Measures how much a busy machine delayed a real run. A program that misses heartbeats for that reason isn't buggy. */
 import type { NetworkProfile } from "../engine/net/profile";
 import type { Happening, NodeId } from "../engine/trace/event";
 
-/** Something that is to happen at a server. */
+/** A timer or message that is due at a server. */
 interface Due {
   server: NodeId;
   atUs: number;
-  /** How often the server had been paused by then. */
+  /** How often the server had been paused when this was scheduled. */
   pauses: number;
 }
 
-/** Looks at all timers and messages in a trace, and finds the one that came too late by most. */
+/** Finds the largest lateness of any timer or message in a trace. */
 export class Lateness {
   worstUs = 0;
   private readonly due = new Map<string, Due>();
   private readonly pauses = new Map<NodeId, number>();
-  /** The most that the network itself takes, µs. */
+  /** The maximum delay that the network profile adds on purpose. */
   private readonly transitUs: number;
-  /** Nobody knows how long messages may take once the network has changed. */
+  /** True once the network profile has changed. After that, the expected delay of a message is unknown. */
   private hasChanged = false;
 
   constructor({ maxUs, longUs }: Pick<NetworkProfile, "maxUs" | "longUs">) {
@@ -59,7 +59,7 @@ export class Lateness {
 
   private come(what: string, atUs: number): void {
     const due = this.due.get(what);
-    // What waited for a paused server is late on purpose.
+    // An event that waited for a paused server is late on purpose.
     if (due === undefined || due.pauses !== this.pausesOf(due.server)) return;
     this.due.delete(what);
     this.worstUs = Math.max(this.worstUs, atUs - due.atUs);

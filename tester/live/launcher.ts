@@ -1,4 +1,4 @@
-/** Starts the processes of a cluster, and takes their calls. */
+/** Starts a cluster's processes, and accepts their connections. */
 import { createServer, type Server as Listener, type Socket } from "node:net";
 import type { FromNode, Hello } from "./frame";
 import { LiveProcess, type Joining } from "./live-process";
@@ -10,7 +10,7 @@ export interface LauncherOptions {
 }
 
 export class Launcher {
-  /** All that run, by the word with which they call. */
+  /** The running processes, by the ID that each one sends in its hello. */
   private readonly running = new Map<string, LiveProcess>();
   private readonly spares = new Map<string, LiveProcess>();
   private readonly listener: Listener;
@@ -22,12 +22,12 @@ export class Launcher {
     this.listener = createServer({ noDelay: true }, (socket) => this.welcome(socket));
   }
 
-  /** From now on, processes can call. @returns the port */
+  /** Starts listening for connections, and returns the port. */
   async open(): Promise<number> {
     return (this.port = await listen(this.listener, 0));
   }
 
-  /** Ends all that runs. */
+  /** Kills all processes, and stops listening. */
   async close(): Promise<void> {
     this.isClosed = true;
     const all = [...this.running.values()];
@@ -37,8 +37,8 @@ export class Launcher {
   }
 
   /**
-   * A process for the folder of that name. It has joined when this resolves, or is gone.
-   * @param hasSpare starts another one beside it, which waits for its end and then begins at once
+   * Starts a process for the folder `name`. Resolves when the process has connected or exited.
+   * @param hasSpare also starts a spare process, which can take over immediately after a kill
    */
   async start(name: string, hasSpare: boolean): Promise<LiveProcess> {
     const ready = this.spares.get(name) ?? this.launch(name);
@@ -56,12 +56,12 @@ export class Launcher {
     return started;
   }
 
-  /** Somebody calls: one of our processes, if it knows the secret. */
+  /** Handles a new connection. It comes from one of our processes only if it sends the secret. */
   private welcome(socket: Socket): void {
     let isKnown = false;
     onJson(socket, (message: unknown) => {
       if (isKnown) return this.options.hear(message as FromNode);
-      // Anybody on this machine can call, and say anything.
+      // Any program on this machine can connect and send anything.
       const hello = message as Hello | undefined;
       if (hello?.secret !== this.options.joining.secret) return void socket.destroy();
       isKnown = true;

@@ -1,4 +1,4 @@
-/** A cluster of real processes on the wall clock, as one thing that people command. */
+/** A cluster of real processes on the wall clock, with methods that start, kill, pause and partition them. */
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -30,21 +30,21 @@ import { protocolOf } from "../protocols/protocols";
 export interface LiveOptions {
   program: Program;
   facts: LiveFacts;
-  /** The folder that keeps all of it. */
+  /** The folder for the cluster's disks and records. */
   data: string;
   network: NetworkProfile;
   disk: DiskKind;
-  /** A process waits for the end of each server, so that it is back within milliseconds. */
+  /** Keeps a spare process ready for each server, so that a restart takes only milliseconds. */
   hasSpares?: true;
   /** Servers on other machines. */
   far?: ReadonlyMap<NodeId, Far>;
-  /** Told what a node does, except for messages. */
+  /** Called for each effect of a node, except for messages. */
   heard: (node: NodeId, effect: Effect) => void;
-  /** Told that a server or a clerk is gone, and how its process ended. */
+  /** Called when the process of a server or clerk has exited. `how` describes the exit. */
   gone: (node: NodeId, how: string) => void;
 }
 
-/** The processes that have no server in them: the tester's own record, and all clerks. */
+/** The folder names for the two records that belong to no server: the tester's, and that of the process with all clerks. */
 const TESTER = "tester";
 const CLERKS = "clerks";
 
@@ -55,20 +55,20 @@ export class LiveCluster {
   private readonly switchboard: Switchboard;
   private readonly processes = new Map<string, ServerProcess>();
   private readonly incarnations = new Map<NodeId, number>();
-  /** For each process, the instant before which all that it did is done. */
+  /** For each process, the time before which all its events are complete. */
   private readonly doneUs = new Map<string, number>();
   private readonly launcher: Launcher;
   private readonly boots: Boots;
   private readonly record: RecordWriter;
   private readonly randomness: Randomness;
   private clerkProcess: Promise<ServerProcess> | undefined;
-  /** Told of a server's first words: it has said what state it is in, or thrown an error. */
+  /** Callbacks for each server's first message after a boot, which reports its state or an error. */
   private readonly booting = new Map<NodeId, () => void>();
   private isOver = false;
   private clerks = 0;
   private faults = 0;
 
-  /** Makes ready what is left in the folder of an earlier run; nothing is started yet. */
+  /** Prepares the data folder, and completes any records from an earlier run. It starts no process. */
   constructor(private readonly options: LiveOptions) {
     const { data, facts, program, network, disk } = options;
     mkdirSync(join(data, TESTER), { recursive: true });
@@ -101,18 +101,18 @@ export class LiveCluster {
     for (const { node, incarnation } of this.boots.up) this.buried(node, incarnation);
   }
 
-  /** From now on, processes can be started. */
+  /** Starts listening, so that processes can connect. */
   async open(): Promise<void> {
     await this.launcher.open();
   }
 
-  /** Starts all processes. @returns once every server has been booted */
+  /** Starts all servers, and resolves when they have booted. */
   async start(): Promise<void> {
     await this.open();
     await Promise.all(this.servers.map(({ id }) => this.restart(id)));
   }
 
-  /** Ends every process at once: what was acknowledged is on the disks. */
+  /** Kills all processes at once. Everything that they acknowledged is already on disk. */
   async stop(): Promise<void> {
     this.isOver = true;
     this.clock.stop();
@@ -122,10 +122,10 @@ export class LiveCluster {
     this.record.close();
   }
 
-  /** Completes the record of a process that is gone, by what is on its disk. @returns the instant at which it ends */
+  /** Completes the record of an exited process from its disk, and returns the time of its last line. */
   private completed(folder: string): number {
     const file = join(folder, "record.jsonl");
-    // Of one on another machine there is a copy here, and it comes complete.
+    // A server on another machine has only a copy here, and its host completes that record.
     if (this.farOf(basename(folder)) !== undefined) return existsSync(file) ? lastInstantOf(file) : 0;
     return completeRecord(file, new SavedFile(folder).number);
   }
@@ -134,12 +134,15 @@ export class LiveCluster {
     return [...(this.options.far?.values() ?? [])].find((far) => far.name === name);
   }
 
-  /** Where a server's process keeps its files. */
+  /** Returns the folder for a server's files. */
   folderOf(id: NodeId): string {
     return join(this.options.data, `S${id}`);
   }
 
-  /** The records of all processes, and how far each is complete. An idle process is asked, and has said so by the next time. */
+  /**
+   * The record of each process, and the time up to which it is complete. This also requests marks, so that the next call sees a
+   * later time for idle processes.
+   */
   get records(): Watched[] {
     for (const process of this.processes.values()) process.write({ kind: "mark" });
     return recordsIn(this.options.data).map((file) => {
@@ -158,12 +161,12 @@ export class LiveCluster {
     return new Majority(this.size, protocolOf(this.options.program.protocol).voting).size;
   }
 
-  /** All calls between nodes, and the network under them. */
+  /** The RPCs between nodes, and the network that carries them. */
   get calls(): Calls {
     return this.switchboard.calls;
   }
 
-  /** The server that leads the highest term, as far as it knows itself. */
+  /** The server with the highest term among those that claim to be the leader. */
   get leader(): ServerView | undefined {
     const leaders = this.servers.filter(({ isUp, isLeader }) => isUp && isLeader);
     return leaders.sort((a, b) => b.term - a.term)[0];
@@ -171,7 +174,7 @@ export class LiveCluster {
 
   // ---- processes ----
 
-  /** Starts a server's process, over what its disk holds. Nothing happens to one that is up. @returns once it has booted */
+  /** Starts a server's process with the state on its disk, and resolves when it has booted. Does nothing if the server is up. */
   async restart(id: NodeId): Promise<void> {
     const server = this.servers[id] as ServerView;
     if (server.isUp || this.isOver) return;
@@ -194,14 +197,14 @@ export class LiveCluster {
     await Promise.race([booted, started.gone]);
   }
 
-  /** SIGKILL, at whatever it is doing. @returns when it is gone */
+  /** Sends SIGKILL to a server, and resolves when its process has exited. */
   async kill(id: NodeId): Promise<void> {
     const found = this.processes.get(`S${id}`);
     found?.kill();
     await found?.gone;
   }
 
-  /** SIGKILL right after such an answer of the server's to a request. */
+  /** Makes a server kill itself right after the RPC reply that `trap` selects. */
   killOnAnswer(id: NodeId, trap: Trap): void {
     this.processes.get(`S${id}`)?.write({ kind: "trap", node: id, trap });
   }
@@ -223,7 +226,7 @@ export class LiveCluster {
     this.processes.get(`S${id}`)?.resume();
   }
 
-  /** A new clerk, in the process of all clerks; its node. */
+  /** Starts a clerk in the process that all clerks share, and returns its node ID. */
   async bootClerk(): Promise<NodeId> {
     const node = this.size + this.clerks++;
     this.clerkProcess ??= this.launchClerks();
@@ -231,7 +234,7 @@ export class LiveCluster {
     return node;
   }
 
-  /** Hands an event to a server or a clerk. */
+  /** Sends an event to a server or a clerk. */
   give(node: NodeId, event: EventIn): void {
     this.happenings.addGiven(node, event);
     this.switchboard.give(node, event);
@@ -313,12 +316,12 @@ export class LiveCluster {
     this.fault({ verb: "partition", sides }, ++this.faults);
   }
 
-  /** Opens every link. */
+  /** Restores all links. */
   heal(): void {
     this.fault({ verb: "heal" });
   }
 
-  /** What happens to messages that are sent from now on. */
+  /** Switches to a network profile. It applies to messages sent from now on. */
   become(profile: NetworkProfile): void {
     this.calls.network.profile = profile;
     this.fault({ verb: "network", profile: profile.name });
@@ -337,7 +340,7 @@ export class LiveCluster {
     this.note(recordedFault(fault, number, this.size));
   }
 
-  /** Writes down what the tester did, or the network. */
+  /** Records an action of the tester or of the network. */
   note(happening: Happening, call?: string): void {
     if (call === undefined) this.happenings.add(happening);
     this.record.append({ kind: "deed", atUs: this.clock.nowUs, happening, call });

@@ -1,4 +1,4 @@
-/** One real process of a cluster, seen from outside: started, stopped, continued and ended by its number. */
+/** A handle to one process of a live cluster. It starts the process, and pauses, resumes or kills it by PID. */
 import { mkdirSync } from "node:fs";
 import type { Socket } from "node:net";
 import { join } from "node:path";
@@ -13,7 +13,7 @@ import { ProcessGroup } from "../run/sandbox/process-group";
 import { SECRET, type ToNode } from "./frame";
 import { sendJson } from "./sockets";
 
-/** What is kept of what a process prints on standard error. */
+/** The number of characters kept from the end of a process's standard error. */
 const PRINTED_MAX = 4_096;
 
 export interface Joining {
@@ -25,14 +25,14 @@ export interface Joining {
   disk: DiskKind;
 }
 
-/** A real disk, or one that forgets at a kill what a power failure could take. */
+/** A `lossy` disk simulates a power failure: a kill loses everything that wasn't synced. */
 export type DiskKind = "real" | "lossy";
 
-/** What a cluster needs of a server's process, on whichever machine it runs. */
+/** A server's process, on this machine or another one. */
 export interface ServerProcess {
   readonly name: string;
   readonly pid: number | undefined;
-  /** Resolves when it is gone and all that it had said has been heard, with what ended it. */
+  /** Resolves with a description of the exit, once the process has exited and all its messages have arrived. */
   readonly gone: Promise<string>;
   write(message: ToNode): void;
   kill(): void;
@@ -40,7 +40,7 @@ export interface ServerProcess {
   resume(): void;
 }
 
-/** Returns how to start node/child.ts. A child that reads a whole run needs twice a server's memory. */
+/** Returns the launch settings for node/child.ts. A child that reads a whole run needs twice as much memory as a server. */
 export function childLaunch(args: string[], memoryMb = 2 * MEMORY_LIMIT_MB): ReturnType<typeof launchOf> {
   return launchOf(liveCommand(kitRoot(), args, limitsOf(memoryMb)), { kind: "none" });
 }
@@ -50,9 +50,8 @@ export class LiveProcess implements ServerProcess {
   private socket: Socket | undefined;
   private printed = "";
   private hasJoined: (() => void) | undefined;
-  /** Resolves when it has joined the switch. */
+  /** Resolves when the process has connected to the switchboard. */
   readonly joined = new Promise<void>((resolve) => (this.hasJoined = resolve));
-  /** Resolves when it is gone and all that it had said has been heard, with what ended it. */
   readonly gone: Promise<string>;
 
   constructor(
@@ -63,7 +62,7 @@ export class LiveProcess implements ServerProcess {
     mkdirSync(join(data, name), { recursive: true });
     const args = ["serve", data, name, word, String(port), String(originUs), disk];
     const launch = childLaunch(args, MEMORY_LIMIT_MB);
-    // Everybody on this machine can read a command line.
+    // The secret goes into the environment, because every user of this machine can read a command line.
     launch.env[SECRET] = secret;
     this.group = new ProcessGroup(launch, ["ignore", "ignore", "pipe"]);
     if (this.group.isStarted) {
@@ -77,7 +76,7 @@ export class LiveProcess implements ServerProcess {
     return this.group.worker;
   }
 
-  /** It has called. */
+  /** Attaches the connection that the process has opened. */
   join(socket: Socket): void {
     this.socket = socket;
     this.hasJoined?.();
@@ -87,12 +86,12 @@ export class LiveProcess implements ServerProcess {
     if (this.socket !== undefined) sendJson(this.socket, message);
   }
 
-  /** SIGKILL: it has no time for anything. */
+  /** Sends SIGKILL, so the process can't clean up. */
   kill(): void {
     this.group.kill();
   }
 
-  /** SIGSTOP: it stands still, and knows nothing of that. Where there is no such signal, it is asked to hold its events back. */
+  /** Sends SIGSTOP. On a system without that signal, it asks the process to queue its events instead. */
   pause(): void {
     if (!system.canStopProcesses) this.write({ kind: "pause" });
     else if (this.pid !== undefined) process.kill(this.pid, "SIGSTOP");

@@ -1,10 +1,10 @@
-/** Clients that ask a running cluster over HTTP as fast as it answers, and what they saw. */
+/** A load generator. Its clients send HTTP requests to a live cluster as fast as it replies, and record the results. */
 import { Agent } from "node:http";
 import type { Randomness } from "../engine/sim/random";
 import { send } from "./running";
 
 const KEYS = 20;
-/** One in so many operations writes. */
+/** The share of operations that are writes, in parts per million. */
 const WRITES_PPM = 500_000;
 
 export interface LoadOptions {
@@ -12,20 +12,20 @@ export interface LoadOptions {
   clients: number;
   forMs: number;
   randomness: Randomness;
-  /** Told the share that is done, from 0 to 1. */
+  /** Called with the elapsed fraction of the time, from 0 to 1. */
   progress: (share: number) => void;
 }
 
 export interface Loaded {
-  /** How long each answered operation took, ms, the shortest first. */
+  /** The latency of each successful operation, in ascending order. */
   latenciesMs: number[];
-  /** Operations without an answer in time. */
+  /** The number of operations that failed or timed out. */
   unanswered: number;
-  /** The history as Jepsen writes it: a line of EDN for each call and each return. */
+  /** The history in Jepsen's format: one line of EDN for each invocation and each completion. */
   history: string[];
 }
 
-/** Loads the key/value service of a cluster. */
+/** Sends load to a cluster's key/value service. */
 export async function load({ port, clients, forMs, randomness, progress }: LoadOptions): Promise<Loaded> {
   const agent = new Agent({ keepAlive: true, maxSockets: clients });
   const loaded: Loaded = { latenciesMs: [], unanswered: 0, history: [] };
@@ -53,8 +53,8 @@ export async function load({ port, clients, forMs, randomness, progress }: LoadO
       } else {
         loaded.unanswered++;
         tell("info", value);
-        if (status === 0) return; // The cluster has ended.
-        // Its operation may still happen, so that it counts as open: somebody else goes on.
+        if (status === 0) return; // The cluster has stopped.
+        // The operation may still take effect, so it stays open. As in Jepsen, the client continues under a new process ID.
         process += clients;
       }
       progress((performance.now() - beganAtMs) / forMs);

@@ -1,4 +1,4 @@
-/** A drawn schedule of real faults: processes are killed and stopped, and links are cut. */
+/** Injects random faults into a live cluster: it kills and pauses processes, and cuts links. */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Selector } from "../engine/net/message";
 import type { Stream } from "../engine/sim/random";
@@ -7,43 +7,43 @@ import type { LiveCluster } from "./live-cluster";
 import { loopback, NETWORKS } from "./networks";
 import type { ServerView } from "./sight";
 
-/** How long faults come one after another, and how long the cluster then has to itself, ms. */
+/** The length of each phase of faults, and of the calm phase that follows it. */
 const TROUBLE_MS = 4_000;
 const CALM_MS = 1_500;
-/** Long enough for the others to elect a leader, and to commit something, ms. */
+/** Long enough for the other servers to elect a leader and commit an entry. */
 const LATE_MS = 2_000;
-/** How long it takes until followers have what their leader has, and until they have read all that it sent, ms. */
+/** The time for followers to catch up with the leader (QUIET_MS), and to read its last messages (DRAINED_MS). */
 const QUIET_MS = 400;
 const DRAINED_MS = 50;
-/** Longer than any election timeout that students are told to use, ms. */
+/** Longer than any election timeout that the handouts recommend. */
 const OVERDUE_MS = 800;
-/** So long it waits at most for what it wants to hit, ms. */
+/** The maximum time to wait for the situation that a fault targets. */
 const PATIENCE_MS = 1_000;
-/** How long a leader's requests gather, ms: shorter than election timeouts. */
+/** How long a leader's requests are held and collected. It must be shorter than an election timeout. */
 const GATHERED_MS = 100;
-/** How many of those who vote in a duel are killed then. */
+/** The probability that a duel kills the voter right after its vote. */
 const MORTAL_PPM = 700_000;
-/** How long it takes until an answer has come, and its receiver has acted on it, ms. */
+/** The time for a reply to arrive and be handled. */
 const ANSWERED_MS = 60;
-/** How long a server that has lost its memory may take to get it back from the others, ms. */
+/** The time that a server without saved state gets to recover from its peers. */
 const RECOVERY_MS = 10_000;
 
-/** Which faults a right program of a lab part must bear. */
+/** The faults that a correct program for a lab part must tolerate. */
 export interface Bearable {
-  /** Servers keep what they have saved, and may crash. */
+  /** Servers may crash, and they keep their saved state. */
   crashes: boolean;
-  /** A crashed server asks the others for all that it knew: only one may crash at a time. */
+  /** A restarted server recovers its state from its peers, so only one server may crash at a time. */
   forgets: boolean;
 }
 
-/** Waits for something, but not for ever. */
+/** Waits until `condition` holds, for at most PATIENCE_MS. */
 async function until(condition: () => boolean): Promise<void> {
   for (const endMs = performance.now() + PATIENCE_MS; !condition() && performance.now() < endMs;) await sleep(2);
 }
 
 export class Nemesis {
   kills = 0;
-  /** Clients shall wait a moment. */
+  /** True while the clients should send no operations. */
   wantsQuiet = false;
   private isOver = false;
 
@@ -53,7 +53,7 @@ export class Nemesis {
     private readonly bearable: Bearable,
   ) {}
 
-  /** Injures the cluster until {@link stop}, and leaves it healthy. */
+  /** Injects faults until {@link stop} is called, and leaves the cluster healthy. */
   async run(): Promise<void> {
     while (!this.isOver) {
       const untilMs = performance.now() + TROUBLE_MS;
@@ -70,7 +70,7 @@ export class Nemesis {
     this.isOver = true;
   }
 
-  /** Every server is up, and all links are open. */
+  /** Resumes and restarts all servers, and restores all links. */
   private async cure(): Promise<void> {
     const { cluster } = this;
     for (const { id } of cluster.servers) cluster.resume(id);
@@ -79,7 +79,7 @@ export class Nemesis {
     await Promise.all(cluster.servers.map(({ id }) => cluster.restart(id)));
   }
 
-  /** The faults to draw from; what hurts most comes up most. */
+  /** The faults to choose from. The most effective ones appear several times. */
   private get faults(): readonly (() => Promise<void>)[] {
     const { crashes, forgets } = this.bearable;
     const network = [() => this.pause(), () => this.partition(), () => this.cut(), () => this.disturb()];
@@ -90,7 +90,7 @@ export class Nemesis {
     return [...network, ...kills, ...strong, ...strong, ...strong, ...strong];
   }
 
-  /** The leader half of the time. */
+  /** Picks the leader half of the time, and otherwise a random server. */
   private victim(): NodeId {
     const { leader, servers } = this.cluster;
     return leader !== undefined && this.dice.chance(500_000) ? leader.id : this.dice.pick(servers).id;
@@ -103,7 +103,7 @@ export class Nemesis {
     await this.cluster.restart(id);
   }
 
-  /** In the moment between an answer and whatever the server does after it. */
+  /** Kills a server between a reply and whatever it does next. */
   private async killAsItAnswers(): Promise<void> {
     const id = this.victim();
     if (!this.cluster.servers[id].isUp) return;
@@ -112,15 +112,16 @@ export class Nemesis {
     await this.kill(id);
   }
 
-  /** All servers at once. The leader comes back last, so that the others have only what they have saved themselves. */
+  /** Kills all servers at once. The leader restarts last, so the others must rely on their own saved state. */
   private async blackout(): Promise<void> {
     const { leader, servers } = this.cluster;
     await Promise.all(servers.map(({ id }) => this.kill(id, id === leader?.id ? LATE_MS : 0)));
   }
 
   /**
-   * The leader commits with a bare majority, and all of that majority end before the others of it have heard so. Then either
-   * the leader or they come back first, and meet those that know nothing: what a client was told must be on their disks.
+   * Lets the leader commit with a bare majority, and kills that majority before its followers learn of the commit. Then either
+   * the leader or those followers restart first, and join the servers that lack the entry. The entry survives only if it was
+   * saved.
    */
   private async betray(): Promise<void> {
     const { cluster, dice } = this;
@@ -137,7 +138,7 @@ export class Nemesis {
     await Promise.all(back);
   }
 
-  /** The leader's requests wait until there are some. Then these come through, and nothing that it sends after them. */
+  /** Collects some of the leader's requests and delivers them. All its later requests are dropped. */
   private async commitUnheard(leader: ServerView, witnesses: readonly NodeId[]): Promise<void> {
     const { clock, calls } = this.cluster;
     const theirs: Selector = { from: leader.id, to: witnesses, part: "request" };
@@ -145,7 +146,7 @@ export class Nemesis {
     await sleep(GATHERED_MS);
     const sinceUs = clock.nowUs;
     const later = calls.network.hold({ ...theirs, where: ({ sentAtUs }) => sentAtUs > sinceUs });
-    // They may end between their answer and what they do after it.
+    // Half of the time, kill the followers right after they reply.
     if (this.dice.chance(500_000)) for (const id of witnesses) this.cluster.killOnAnswer(id, "answer");
     const { applied } = leader;
     calls.network.release(first);
@@ -155,21 +156,21 @@ export class Nemesis {
   }
 
   /**
-   * All stand still until every election timer is overdue, and then go on at once. The followers stand for the same term, and
-   * their requests to the old leader wait in the network. One comes through, and the old leader votes. It may be killed right
-   * after that, and must remember its vote when the other request comes.
+   * Makes two candidates compete for one vote. All servers are paused until their election timers are overdue, so the followers
+   * start elections in the same term. Their requests to the old leader are held, and then delivered one at a time. The old leader
+   * may be killed after its first vote, and must still remember that vote when the second request arrives.
    */
   private async duel(): Promise<void> {
     const { cluster, dice } = this;
     const voter = cluster.leader?.id;
     if (voter === undefined) return;
     const ids = cluster.servers.map(({ id }) => id);
-    // All logs become equal, and no heartbeat is on its way any more.
+    // Wait until all logs are equal and no heartbeat is in flight.
     this.wantsQuiet = true;
     await sleep(QUIET_MS);
     cluster.pause(voter);
     await sleep(DRAINED_MS);
-    // Each half of the others hears the voter, and not the other half.
+    // Split the other servers into two halves. Each half can reach the voter, but not the other half.
     const others = dice.shuffle(ids.filter((id) => id !== voter));
     const half = others.splice(0, others.length / 2);
     for (const [a, b] of half.flatMap((one) => others.map((other) => [one, other]))) {
@@ -181,7 +182,7 @@ export class Nemesis {
     if (isMortal) cluster.killOnAnswer(voter, "answer");
     await sleep(OVERDUE_MS);
     const { network } = cluster.calls;
-    // It learns of the new term from a candidate, and not from an answer to its heartbeats.
+    // The voter must learn of the new term from a candidate, not from a reply to its heartbeats.
     const own = network.hold({ from: voter, part: "request" });
     const holds = [half, others].map((from) => network.hold({ from, to: voter, part: "request" }));
     for (const id of ids) cluster.resume(id);
@@ -196,7 +197,7 @@ export class Nemesis {
     this.wantsQuiet = false;
   }
 
-  /** One that is cut off stands for election again and again, and must remember the term that it came to. */
+  /** Isolates a server so that it starts several elections, and then kills it. It must remember the term that it reached. */
   private async exile(): Promise<void> {
     const id = this.victim();
     this.cluster.disconnect(id);

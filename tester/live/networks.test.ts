@@ -21,7 +21,7 @@ test("a file describes all links, and single ones apart", () => {
 });
 
 test.each([
-  ["{", "can't be read as JSON"],
+  ["{", "isn't valid JSON"],
   ['{"losePercent": 101}', "doesn't describe a network: losePercent: "],
   ['{"loss": 1}', "loss"],
   ['{"links": {"S0": {}}}', 'a link is written "S0 S1"'],

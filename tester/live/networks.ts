@@ -1,11 +1,11 @@
-/** What a real cluster's network does to messages: by a name, or as a file says. */
+/** The network profiles of a live cluster, chosen by name or read from a file. */
 import { existsSync } from "node:fs";
 import { UsageError } from "../base/usage-error";
 import * as z from "zod";
 import { duplicating, reliable, reordering, unreliable, type NetworkProfile } from "../engine/net/profile";
 import { readTextFile } from "../base/platform/text-file";
 
-/** Real messages take the time that they take: the switch adds nothing. */
+/** A profile that adds no delay, so messages take only their real transit time. */
 export const loopback: NetworkProfile = { ...reliable, minUs: 0, maxUs: 0 };
 
 export const NETWORKS: Readonly<Record<string, NetworkProfile>> = {
@@ -15,7 +15,7 @@ export const NETWORKS: Readonly<Record<string, NetworkProfile>> = {
   reordering,
 };
 
-/** Second copies come up to this much later, and messages that are overtaken take up to this much longer, ms. */
+/** The maximum extra delay of a duplicated or reordered message. */
 const LATER_MS = 200;
 
 const FILE_BYTES_MOST = 1024 * 1024;
@@ -25,7 +25,7 @@ const DELAY_MAX_MS = 60_000;
 const percent = z.number().min(0).max(100);
 const delay = z.number().min(0).max(DELAY_MAX_MS);
 const linkSchema = z.strictObject({
-  /** Least and most. */
+  /** The minimum and the maximum. */
   delayMs: z.tuple([delay, delay]).optional(),
   losePercent: percent.optional(),
   duplicatePercent: percent.optional(),
@@ -33,11 +33,11 @@ const linkSchema = z.strictObject({
 });
 type LinkFacts = z.infer<typeof linkSchema>;
 
-/** A file for `--net`. `links` has those that differ, one direction each: `"S0 S1"`. */
+/** The schema of a `--net` file. `links` overrides the settings for single directions, with keys like `"S0 S1"`. */
 const networkSchema = linkSchema.extend({
   links: z
     .record(z.string(), linkSchema)
-    .refine((links) => Object.keys(links).every((link) => LINK.test(link)), 'a link is written "S0 S1"')
+    .refine((links) => Object.keys(links).every((link) => LINK.test(link)), 'write each link in the form "S0 S1"')
     .optional(),
 });
 
@@ -62,7 +62,7 @@ function networkIn(file: string): NetworkProfile {
   try {
     json = JSON.parse(text);
   } catch (error) {
-    throw new UsageError(`${file} can't be read as JSON: ${(error as Error).message}`);
+    throw new UsageError(`${file} isn't valid JSON: ${(error as Error).message}`);
   }
   const read = networkSchema.safeParse(json);
   if (!read.success) {
@@ -78,7 +78,10 @@ function networkIn(file: string): NetworkProfile {
   return { ...profile, links: Object.fromEntries(own) };
 }
 
-/** The network of that name, or in that file. @throws UsageError */
+/**
+ * Returns the profile with this name, or reads it from this file.
+ * @throws UsageError if there is neither, or the file is invalid
+ */
 export function networkNamed(name: string): NetworkProfile {
   if (Object.hasOwn(NETWORKS, name)) return NETWORKS[name];
   if (existsSync(name)) return networkIn(name);

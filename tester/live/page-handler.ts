@@ -1,4 +1,4 @@
-/** Serves the page of a running cluster, and tells it what happens as long as it is open. */
+/** Serves the page of a live cluster, and streams updates to it. */
 import type { ServerResponse } from "node:http";
 import type { Breach } from "../laws/violation";
 import { secondsOf } from "../engine/trace/event";
@@ -9,9 +9,9 @@ import type { Session } from "./session";
 import type { Guard } from "./record/guard";
 import { conditionOf, type Moment, type Sight } from "./sight";
 
-/** How often an open page is told. */
+/** How often an open page gets an update. */
 const EVERY_MS = 250;
-/** News and changes that a page which opens later still gets. */
+/** The number of recent news lines and state changes that a newly opened page receives. */
 const KEPT = 100;
 
 const BODY = `<header>
@@ -25,7 +25,7 @@ const BODY = `<header>
 <p id="laws" role="status"></p>
 <form id="client" aria-label="Send a command"></form>
 <h2>Break it</h2>
-<p class="faint">Click on a server or a link in the picture, or use these buttons. Each strip shows the last minute.</p>
+<p class="faint">Click a server or a link in the picture, or use these buttons. The bar under each server shows its last minute.</p>
 <div id="lanes"></div>
 <div id="network"></div>
 <p id="cut" class="faint"></p>
@@ -34,25 +34,28 @@ const BODY = `<header>
 </div>
 </main>`;
 
-/** What the laws say of the run so far. */
+/** Returns the page's status line about the laws. */
 function lawsOf(looked: Guard["looked"]): Sight["laws"] {
   if (looked === undefined)
-    return { isBroken: false, text: "The run is too long to be checked on the way. Record it, and replay it." };
+    return { isBroken: false, text: "The run is too long to check live. Record it and replay it to check the laws." };
   const { events, breach } = looked;
   if (breach === undefined)
-    return { isBroken: false, text: events === 0 ? "" : `No law is broken in ${events} events.` };
+    return { isBroken: false, text: events === 0 ? "" : `No law was violated in ${events} events.` };
   return { isBroken: true, text: breachText(breach) };
 }
 
-/** `At 1.204 s: S0 and S2 are both leaders of term 1. That breaks a law: At most one leader per term (Raft §5.2).` */
+/**
+ * Describes a violation: `At 1.204 s: S0 and S2 are both leaders of term 1. This violates a law: At most one leader per term
+ * (Raft §5.2).`
+ */
 export function breachText({ atUs, what, title, source }: Breach): string {
   const where = source === "" ? "" : ` (${source})`;
-  return `At ${secondsOf(atUs)}: ${what} That breaks a law: ${title}${where}.`;
+  return `At ${secondsOf(atUs)}: ${what} This violates a law: ${title}${where}.`;
 }
 
-/** The last things of a kind, for pages that open later too. */
+/** A buffer of the most recent items, so that a page that opens later can catch up. */
 class Feed<T> {
-  /** How many there have been. */
+  /** The total number of items ever added. */
   count = 0;
   private readonly kept: T[] = [];
 
@@ -66,7 +69,7 @@ class Feed<T> {
     return this.kept.at(-1);
   }
 
-  /** Those that came after the first `seen`, as far as they are kept. */
+  /** Returns the items after the first `seen`, if they are still in the buffer. */
   since(seen: number): T[] {
     return this.kept.slice(Math.max(0, this.kept.length - (this.count - seen)));
   }
@@ -83,7 +86,7 @@ export class PageHandler {
     setInterval(() => this.note(), EVERY_MS).unref();
   }
 
-  /** Something happened, in a line. */
+  /** Adds a line to the page's news. */
   tell(text: string): void {
     this.news.add(text);
   }
@@ -91,13 +94,13 @@ export class PageHandler {
   readonly handle: Handler = ({ method, path, secret }, response) => {
     const [page, ...rest] = path;
     if (rest.length > 0 || method !== "GET" || (page !== "" && page !== "sight")) return undefined;
-    if (secret !== this.session().secret) return answer(403, "Use the address that raftlab live has printed.");
+    if (secret !== this.session().secret) return answer(403, "Use the address that raftlab live printed.");
     if (page === "sight") return this.stream(response);
     const html = documentOf({ title: "raftlab live", body: BODY, isServed: true, ...pageParts("live-page") });
     return { status: 200, text: html, type: "text/html; charset=utf-8" };
   };
 
-  /** Keeps how the servers are, where that has changed. */
+  /** Records the servers' conditions if they have changed. */
   private note(): void {
     const { cluster } = this.session();
     const conditions = cluster.servers.map(conditionOf);
@@ -105,12 +108,12 @@ export class PageHandler {
     this.moments.add({ atUs: cluster.clock.nowUs, conditions });
   }
 
-  /** Server-sent events, until the page is closed. */
+  /** Streams server-sent events until the page closes. */
   private stream(response: ServerResponse): undefined {
     response.writeHead(200, { "content-type": "text/event-stream", "cache-control": "no-store" });
     let [news, moments, seen] = [0, 0, -1];
     const tell = (): void => {
-      // A page that doesn't read must not fill this process's memory.
+      // Skip the update if the page isn't reading, or the buffer would grow without limit.
       if (response.writableNeedDrain) return;
       const { events, isAnew, next } = this.session().cluster.happenings.since(seen);
       const fresh = { events, isAnew, news: this.news.since(news), moments: this.moments.since(moments) };

@@ -1,4 +1,4 @@
-/** Servers and clerks of a story as real processes: does for them what the simulator's host does for realms. */
+/** Runs a scenario's servers and clerks as real processes. It is the counterpart of the simulator's host. */
 import type { HostOptions, Hosting, Started } from "../engine/cluster/host";
 import { Server } from "../engine/cluster/server";
 import type { Disk } from "../engine/cluster/disk";
@@ -11,11 +11,11 @@ import { eventOf } from "../engine/cluster/clerk";
 import type { ClerkRequest } from "../engine/trace/operations";
 import type { MethodCall } from "../engine/trace/replica-methods";
 
-/** A server as its process has shown itself so far. */
+/** A server's state, as its process has reported it so far. */
 class RealServer extends Server {
-  /** Its process has booted, and isn't to end. */
+  /** True if the process has booted and isn't being killed. */
   hasBooted = false;
-  /** Until its process is gone. */
+  /** Set while the process is being killed. It resolves when the process has exited. */
   ending: Promise<void> | undefined;
 
   override get isUp(): boolean {
@@ -28,7 +28,7 @@ class RealServer extends Server {
   }
 }
 
-/** What is on a server's disk at present. */
+/** Returns a read-only view of a server's current disk. */
 function diskIn(folder: string): Disk {
   return {
     get state() {
@@ -43,7 +43,7 @@ function diskIn(folder: string): Disk {
 
 export class RealHost implements Hosting {
   readonly servers: readonly RealServer[];
-  /** Who waits for what `start` returns, in the order of the calls. */
+  /** For each server, the callers that wait for the result of `start`, oldest first. */
   private readonly started = new Map<NodeId, ((started: Started | undefined) => void)[]>();
   private readonly operations = new Map<number, (value: string | undefined) => void>();
   private operationNumber = 0;
@@ -63,7 +63,7 @@ export class RealHost implements Hosting {
     this.options.sim.stop();
   }
 
-  /** Only virtual seconds are counted. */
+  /** Only the simulator detects message storms, because it counts per virtual second. */
   storm(): undefined {
     return undefined;
   }
@@ -124,7 +124,7 @@ export class RealHost implements Hosting {
     return Promise.resolve();
   }
 
-  /** A node has done something that others can see. */
+  /** Handles an effect that a node has reported. */
   hear(node: NodeId, effect: Effect): void {
     const server = this.servers[node] as RealServer | undefined;
     if (server === undefined) this.hearClerk(effect);
@@ -132,7 +132,7 @@ export class RealHost implements Hosting {
     void this.options.afterEvent();
   }
 
-  /** A server's process is gone, whoever has ended it. */
+  /** Handles the exit of a server's process, whatever caused it. */
   forget(id: NodeId): void {
     const server = this.servers[id] as RealServer | undefined;
     if (server === undefined) return;

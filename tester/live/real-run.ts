@@ -1,4 +1,4 @@
-/** One run of a scenario on real processes, with the story that the simulator also tells. */
+/** Runs one of the simulator's scenarios on real processes. */
 import { join } from "node:path";
 import { ClusterEngine } from "../engine/cluster/cluster";
 import { reliable } from "../engine/net/profile";
@@ -15,24 +15,24 @@ import { mergeRecords } from "./record/merged-record";
 import { loopback } from "./networks";
 import { RealHost } from "./real-host";
 
-/** Which run, and the folder for its files. */
+/** A run to execute, and the folder for its files. */
 interface RealRun {
   program: Program;
   scenario: Scenario;
   seed: number;
   data: string;
-  /** Ends it early. */
+  /** Aborts the run. */
   signal: AbortSignal;
 }
 
-/** What is left of such a run. */
+/** The output of a real run. */
 interface RealRecord {
   file: string;
-  /** Why the story couldn't be told to its end: something in the cluster wasn't as it had to be. */
+  /** The error that stopped the scenario early, if the cluster wasn't in the state that a step needed. */
   stumbled: string | undefined;
 }
 
-/** Starts the processes, tells the story, and ends them. */
+/** Starts the processes, runs the scenario, and kills the processes. */
 export async function runReal({ program, scenario, seed, data, signal }: RealRun): Promise<RealRecord> {
   const { lab, name, servers, maxRaftState = -1 } = scenario;
   let host!: RealHost;
@@ -70,7 +70,7 @@ export async function runReal({ program, scenario, seed, data, signal }: RealRun
     voting: protocolOf(program.protocol).voting,
     unreachableMaxMs: unreachableMaxMs(program.role),
     realm: () => {
-      throw new Error("a real server has its realm in its own process");
+      throw new Error("a real server runs in its own process, so it has no realm here");
     },
     real: { clock: live.clock, host: (options) => (host = new RealHost(live, options)) },
   });

@@ -1,4 +1,4 @@
-/** A test on real processes: its runs, and what came of them. */
+/** Runs a test on real processes, and judges its runs. */
 import { mkdirSync, renameSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Program } from "../engine/realm/program";
@@ -9,20 +9,20 @@ import type { Scenario } from "../course/scenario";
 import { judgeRecord, resultOfRecord } from "./record/judged-record";
 import { runReal } from "./real-run";
 
-/** A run for which the machine was too busy is made again, so many times in all. */
+/** The maximum number of attempts. A run is retried if it has no verdict, such as on a busy machine. */
 const TRIES = 3;
 
-/** A run that is to be made. */
+/** A run to execute. */
 interface RealTest {
   program: Program;
   scenario: Scenario;
   seed: number;
-  /** The record's file; the cluster's own files lie beside it, and go. */
+  /** The path of the record. The cluster's files go into a temporary folder next to it. */
   record: string;
   signal: AbortSignal;
 }
 
-/** Makes one run, and again where nobody can tell what it came to. The record stays unless it passed. */
+/** Executes one run, and retries it while its verdict is unknown. The record is kept unless the run passes. */
 export async function testReal({ record, signal, ...run }: RealTest): Promise<ScenarioResult> {
   const data = `${record}.d`;
   for (let tries = 1; ; tries++) {
@@ -44,7 +44,7 @@ function doubted(result: ScenarioResult, reason: string): ScenarioResult {
   return { ...result, verdict: "unknown", runs: [outcome], shown: outcome };
 }
 
-/** The runs of a test on several seeds as one result: it shows the first of the worst. */
+/** Combines the results of several seeds into one. It shows the first run with the worst verdict. */
 export function together(results: readonly ScenarioResult[]): ScenarioResult {
   const all = judged(
     results.flatMap(({ runs }) => runs),

@@ -1,11 +1,11 @@
-/** The running cluster of a data folder: one at a time, and how other commands reach it. */
+/** Lets other commands find and control the running cluster of a data folder. A folder has at most one. */
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { request, type IncomingMessage, type RequestOptions } from "node:http";
 import { join } from "node:path";
 import { text as textOf } from "node:stream/consumers";
 import { systemCode, withFile } from "../base/machine-error";
 
-/** Where a running cluster answers, and the secret that its commands need. */
+/** The HTTP port of a running cluster, and the secret that its control routes require. */
 export interface Running {
   port: number;
   secret: string;
@@ -22,13 +22,13 @@ export function forgetRunning(data: string): void {
   rmSync(join(data, FILE), { force: true });
 }
 
-/** What the cluster of a data folder has told; it may have ended without a word since. */
+/** Returns the port and secret that a data folder's cluster stored. The cluster may have crashed since then. */
 export function runningIn(data: string): Running | undefined {
   const file = join(data, FILE);
   return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Running) : undefined;
 }
 
-/** Asks the cluster of a data folder; `undefined` where none runs. */
+/** Sends a command to a data folder's cluster. Returns undefined if no cluster is running. */
 export async function ask(
   data: string,
   verb: string,
@@ -40,11 +40,11 @@ export async function ask(
   const path = ["control", verb, ...words].map(encodeURIComponent).join("/");
   const headers = { "x-secret": secret };
   try {
-    // On a connection of its own. `fetch` keeps connections alive, which Wine can't do.
+    // Use a new connection. `fetch` uses keep-alive, which doesn't work under Wine.
     const { status, text } = await send({ port, method: "POST", path: `/${path}`, headers, agent: false });
     return { isDone: status === 200, text: text.trimEnd() };
   } catch (error) {
-    if (systemCode(error) === "ECONNREFUSED") return undefined; // It ended without a word, and its file stayed.
+    if (systemCode(error) === "ECONNREFUSED") return undefined; // The cluster crashed and left its file behind.
     throw error;
   }
 }

@@ -1,4 +1,4 @@
-/** A cluster of real processes with its clients and its HTTP service: what `raftlab live` runs until Ctrl-C. */
+/** A live cluster with its clients and its HTTP service. `raftlab live` runs one until Ctrl-C. */
 import { randomBytes } from "node:crypto";
 import type { Server } from "node:http";
 import { isUsageError } from "../base/usage-error";
@@ -12,10 +12,10 @@ import { forgetRunning, tellRunning } from "./running";
 import type { ServerView } from "./sight";
 import { steer } from "./steering";
 
-/** What happens, for whoever watches. */
+/** An event to show to the user. */
 export interface News {
   atUs: number;
-  /** The servers that it is about, as they are now. */
+  /** The current state of the server that the event concerns. */
   server: ServerView;
   what:
     | { kind: "state" }
@@ -28,10 +28,10 @@ export type SessionOptions = Omit<LiveOptions, "heard" | "gone"> & { news: (news
 
 export class Session {
   readonly cluster: LiveCluster;
-  /** One of the two, as the cluster runs a key/value service or a log alone. */
+  /** A session uses `clerks` for a key/value service, and `log` for a plain log. */
   readonly clerks: Clerks;
   readonly log: LogClient;
-  /** Whoever knows it may command the cluster. */
+  /** The token that authorizes commands to the cluster. */
   readonly secret = randomBytes(8).toString("hex");
   private http: Server | undefined;
 
@@ -53,15 +53,15 @@ export class Session {
     return this.options.program;
   }
 
-  /** Whether it runs the key/value service, or a log alone. */
+  /** True if the cluster runs the key/value service. */
   get isKeyValue(): boolean {
     return this.options.program.role === "kv";
   }
 
-  /** @returns the port of its HTTP service; 0 takes any */
+  /** Starts the HTTP service and the servers, and returns the port. Port 0 picks a free one. */
   async start(port: number, handlers: readonly Handler[] = []): Promise<number> {
     const { data } = this.options;
-    // A course's own service has no routes: only a test can ask its clerks.
+    // A course's own service has no HTTP routes. Only a test can use its clerks.
     const ofLog = this.options.program.role === "raft" ? [logHandler(this.log)] : [];
     const own = this.isKeyValue ? [keyValueHandler(this.clerks)] : ofLog;
     const served = await serveHttp(port, [...own, this.control, ...handlers]);
@@ -78,10 +78,10 @@ export class Session {
     forgetRunning(this.options.data);
   }
 
-  /** `POST /control/kill/S1`, with the secret. */
+  /** Handles commands such as `POST /control/kill/S1`, which require the secret. */
   private readonly control: Handler = async ({ method, path: [room, verb = "", ...words], secret }) => {
     if (room !== "control") return undefined;
-    if (secret !== this.secret) return answer(403, "This needs the secret of the cluster.");
+    if (secret !== this.secret) return answer(403, "This request requires the cluster's secret.");
     if (method !== "POST") return answer(405, "Use POST.");
     try {
       return answer(200, await steer(this.cluster, verb, words));
@@ -98,7 +98,7 @@ export class Session {
     else if (effect[0] === "log") this.tell(node, { kind: "log", text: effect[2] });
     else if (effect[0] === "throw") {
       this.tell(node, { kind: "throw", error: thrownOf(effect) });
-      // As a process ends that doesn't handle its error.
+      // An uncaught error kills the server, as it would any real process.
       if (node < this.cluster.size) void this.cluster.kill(node);
     }
   }

@@ -1,7 +1,7 @@
-/** What there is to see of a running cluster. */
+/** The state of a running cluster that the live page displays. */
 import type { NodeId, TraceEvent } from "../engine/trace/event";
 
-/** What a server last said of itself, and how its process is. */
+/** A server's last reported state, and the state of its process. */
 export interface ServerView {
   id: NodeId;
   isUp: boolean;
@@ -12,7 +12,7 @@ export interface ServerView {
   applied: number;
 }
 
-/** How a server can be; the page's style sheet has a colour for each. */
+/** A server's condition. The page's style sheet has a color for each one. */
 export type Condition = "leader" | "follower" | "paused" | "down";
 
 export function conditionOf({ isUp, isPaused, isLeader }: ServerView): Condition {
@@ -21,30 +21,30 @@ export function conditionOf({ isUp, isPaused, isLeader }: ServerView): Condition
   return isLeader ? "leader" : "follower";
 }
 
-/** How all servers were from an instant on. */
+/** The conditions of all servers from `atUs` on. */
 export interface Moment {
   atUs: number;
   conditions: Condition[];
 }
 
-/** What its page is told several times a second. */
+/** The update that the live page receives several times a second. */
 export interface Sight {
-  /** The protocol's name, and what the servers are run as: `raft` for a log alone, or else a service. */
+  /** The protocol's name. `role` is `raft` for a plain log, or else the name of a service. */
   protocol: string;
   role: string;
-  /** The events since the last time. `isAnew`: some are missing, so these replace all earlier ones. */
+  /** The events since the last update. If `isAnew` is set, some were dropped, and these replace all earlier ones. */
   events: TraceEvent[];
   isAnew: boolean;
   atUs: number;
-  /** Requests between servers and from clients, since the cluster started. */
+  /** The number of RPCs from servers and clients since the cluster started. */
   requests: number;
   servers: (ServerView & { name: string })[];
-  /** What the laws say so far, in a sentence. */
+  /** The result of the law checks so far. */
   laws: { isBroken: boolean; text: string };
-  /** Links that are cut, `S0 → S1`. */
+  /** The links that are cut, such as `S0 → S1`. */
   cut: string[];
-  /** How the servers were since the last time, at each change. */
+  /** The changes of the servers' conditions since the last update. */
   moments: Moment[];
-  /** What has happened since the last time, a line each. */
+  /** The news lines since the last update. */
   news: string[];
 }

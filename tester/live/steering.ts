@@ -1,4 +1,4 @@
-/** What people do to a running cluster, from another terminal or from its page: a verb and its words. */
+/** The commands that control a running cluster, from another terminal or from its page. Each is a verb with arguments. */
 import { UsageError } from "../base/usage-error";
 import type { NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
@@ -15,7 +15,7 @@ function serverIn(cluster: LiveCluster, word: string | undefined): NodeId {
   );
 }
 
-/** Does the same to each server that is named. */
+/** Returns a command that applies `act` to each named server. */
 function toEach(done: string, act: (cluster: LiveCluster, id: NodeId) => Promise<unknown> | void): Verb {
   return async (cluster, words) => {
     const ids = words.length === 0 ? [serverIn(cluster, undefined)] : words.map((word) => serverIn(cluster, word));
@@ -37,18 +37,18 @@ function cut(cluster: LiveCluster, words: readonly string[]): string {
 
 function lose(cluster: LiveCluster, [word = ""]: readonly string[]): string {
   const percent = /^\d{1,3}%?$/.test(word) ? parseInt(word, 10) : -1;
-  if (percent < 0 || percent > 100) throw new UsageError("Give the share of messages to lose, in percent: 10.");
+  if (percent < 0 || percent > 100) throw new UsageError("Specify the percentage of messages to drop, such as 10.");
   cluster.become(
     percent === 0 ? loopback : { ...loopback, name: `one that loses ${percent} %`, losePpm: percent * 10_000 },
   );
-  return `The network loses ${percent} % of all messages.`;
+  return `The network now drops ${percent}% of messages.`;
 }
 
 const VERBS: Readonly<Record<string, Verb>> = {
   kill: toEach("killed", (cluster, id) => cluster.kill(id)),
   restart: toEach("up", (cluster, id) => cluster.restart(id)),
   pause: toEach("paused", (cluster, id) => cluster.pause(id)),
-  resume: toEach("going on", (cluster, id) => cluster.resume(id)),
+  resume: toEach("running again", (cluster, id) => cluster.resume(id)),
   cut,
   heal: (cluster) => {
     cluster.heal();
@@ -58,11 +58,11 @@ const VERBS: Readonly<Record<string, Verb>> = {
   network: (cluster, [name = ""]) => {
     const network = networkNamed(name);
     cluster.become(network);
-    return `The network is ${network.name} now.`;
+    return `The network is now ${network.name}.`;
   },
 };
 
-/** Does what a verb says. @returns a sentence @throws UsageError */
+/** Executes a command, and returns a confirmation for the user. @throws UsageError if the command is invalid */
 export async function steer(cluster: LiveCluster, verb: string, words: readonly string[]): Promise<string> {
   const act = Object.hasOwn(VERBS, verb) ? VERBS[verb] : undefined;
   if (act === undefined)

@@ -1,4 +1,6 @@
-/** The network of a real cluster: every message between its processes goes through here, and may get lost on its way. */
+/**
+ * The network of a live cluster. Every message between its processes passes through the switchboard, which may delay or drop it.
+ */
 import { Calls, type Nodes } from "../engine/net/calls";
 import type { NetworkProfile } from "../engine/net/profile";
 import type { Effect, EventIn } from "../engine/realm/mailbox";
@@ -8,11 +10,11 @@ import type { Happening, NodeId } from "../engine/trace/event";
 import { opened, sealed, type FromNode, type ToNode } from "./frame";
 import type { WallClock } from "./node/wall-clock";
 
-/** A node that is up, seen from the switch. */
+/** The switchboard's connection to a node that is up. */
 interface Line {
   incarnation: number;
   write: (message: ToNode) => void;
-  /** The node's own numbers of its calls, by the switch's. */
+  /** Maps the switchboard's RPC numbers to the node's own. */
   calls: Map<number, number>;
 }
 
@@ -20,15 +22,15 @@ export interface SwitchboardOptions {
   clock: WallClock;
   randomness: Randomness;
   network: NetworkProfile;
-  /** How long the caller of a dead or cut-off server may wait for the news, µs. */
+  /** The longest that an RPC to a crashed or disconnected server may take to fail. */
   unreachableMaxUs: number;
-  /** Told of each message that is lost, with the call that it belongs to. */
+  /** Called for each lost message, with its RPC's ID. */
   lost: (happening: Happening, call: string) => void;
-  /** Told of every event of the network. */
+  /** Called for every network event. */
   seen?: (happening: Happening) => void;
 }
 
-/** Does for processes what the simulator's network does for realms: the code is the same, but for the clock. */
+/** Routes messages between processes with the simulator's network code, driven by the wall clock. */
 export class Switchboard implements Nodes {
   readonly calls: Calls;
   private readonly lines = new Map<NodeId, Line>();
@@ -39,17 +41,17 @@ export class Switchboard implements Nodes {
     this.calls = new Calls(clock, record, this, randomness, network, unreachableMaxUs, new Edits());
   }
 
-  /** A node has come up. */
+  /** Registers a node that has booted. */
   connect(node: NodeId, incarnation: number, write: Line["write"]): void {
     this.lines.set(node, { incarnation, write, calls: new Map() });
   }
 
-  /** Its process is gone: what it was working on will not be answered. */
+  /** Removes a node whose process has exited. The requests that it was handling get no reply. */
   disconnect(node: NodeId): void {
     if (this.lines.delete(node)) this.calls.forget(node);
   }
 
-  /** Carries out what a node says to others. @returns the effects that aren't messages */
+  /** Sends a node's requests and replies, and returns its other effects. */
   perform({ node, atUs, effects }: FromNode): Effect[] {
     const line = this.lines.get(node);
     if (line === undefined) return [];
@@ -67,7 +69,7 @@ export class Switchboard implements Nodes {
     });
   }
 
-  /** Hands an event to a node that is up. */
+  /** Sends an event to a node, if it is up. */
   give(node: NodeId, event: EventIn, from: { call?: string; sentAtUs?: number } = {}): void {
     this.lines.get(node)?.write({ kind: "event", node, event, ...from });
   }
@@ -91,7 +93,7 @@ export class Switchboard implements Nodes {
   }
 
   held(): void {
-    // Nobody waits for what a hold has caught.
+    // Nothing in a live cluster needs to know that a message was held.
   }
 
   private note(happening: Happening): void {

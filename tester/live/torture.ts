@@ -1,4 +1,4 @@
-/** Clients and faults at once, for a while: what a cluster must bear without a wrong answer. */
+/** Runs clients and random faults together for a given time. The cluster must never violate a law. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { Randomness, type Stream } from "../engine/sim/random";
 import type { Asked } from "./clients";
@@ -6,12 +6,12 @@ import type { Guard } from "./record/guard";
 import { Nemesis, type Bearable } from "./nemesis";
 import type { Session } from "./session";
 
-/** How long the last operations may take once all faults are over, ms. What is open then counts as unanswered. */
+/** How long to wait for the last operations after the faults stop. Operations that are still open count as unanswered. */
 const LAST_ANSWERS_MS = 10_000;
-/** Operations of one time share keys, and later ones have others: a history of many operations on one key is hard to judge. */
+/** The clients switch to new keys this often, because a long history on one key is slow to check. */
 const KEYS_CHANGE_MS = 10_000;
 const KEYS = 3;
-/** How often it is told how it goes, ms. */
+/** How often progress is reported. */
 const TELL_EVERY_MS = 5_000;
 
 export interface TortureOptions {
@@ -20,11 +20,11 @@ export interface TortureOptions {
   forMs: number;
   bearable: Bearable;
   guard: Guard;
-  /** Told how it goes, every so often. */
+  /** Called periodically with the totals so far. */
   progress: (operations: number, kills: number) => void;
 }
 
-/** Tortures the cluster of a session until the time is over or a law is broken. @returns whether one is */
+/** Runs clients and faults until the time runs out or a law is violated. Returns true if a law was violated. */
 export async function torture(session: Session, options: TortureOptions): Promise<boolean> {
   const { seed, clients, forMs, bearable, guard, progress } = options;
   const randomness = new Randomness(seed);

@@ -123,7 +123,7 @@ live("servers on several machines: one goes away and comes back, and the record 
   hosts[0].signal("SIGKILL");
   await cluster.until(/S1 is gone \(127\S+ can't be reached\)/);
   const restart = ["live", "restart", "S1", "--data", cluster.data];
-  expect((await raftlab(restart)).stderr).toContain("doesn't answer. Start raftlab live host there first.");
+  expect((await raftlab(restart)).stderr).toContain("doesn't respond. Run raftlab live host on that machine first.");
   expect(await cluster.fetch("/kv/x/append", { method: "POST", body: "ther" })).toBe("ok\n");
   const again = host(PLACES[0], addresses[0].split(":")[1], "host0");
   await again.until(/Waits for/);

@@ -1,31 +1,34 @@
-/** What goes between a cluster and `raftlab live host` on another machine, over TCP: a line of JSON each, one server a connection. */
+/**
+ * The TCP protocol between a cluster and `raftlab live host` on another machine: one line of JSON per message, one connection per
+ * server.
+ */
 import { randomBytes } from "node:crypto";
 import type { Program } from "../../engine/realm/program";
 import type { FromNode, ToNode } from "../frame";
 import type { DiskKind } from "../live-process";
 
 export type ToHost =
-  /** First. The version of the kit must be the same on both sides. */
+  /** The first message. Both sides must run the same version of the kit. */
   | { kind: "hello"; secret: string; kit: string }
-  /** Which server of which cluster this is about, and how much of its record is known already. */
+  /** Names the cluster and the server, and says how many bytes of the server's record the cluster already has. */
   | { kind: "about"; cluster: string; name: string; program: Program; knownBytes: number }
-  /** Start it. `atUs` is the cluster's present instant. */
+  /** Starts the server. `atUs` is the cluster's current time. */
   | { kind: "begin"; atUs: number; disk: DiskKind }
   | { kind: "write"; message: ToNode }
   | { kind: "signal"; signal: "kill" | "pause" | "resume" };
 
 export type FromHost =
   | { kind: "refused"; why: string }
-  /** What the record has more. */
+  /** New lines of the server's record. */
   | { kind: "record"; text: string }
   /** The whole record has been sent. */
   | { kind: "ready" }
   | { kind: "up"; pid: number | undefined }
   | { kind: "told"; told: FromNode }
-  /** The process has ended, and its record is complete. */
+  /** The process has exited, and its record is complete. */
   | { kind: "gone"; how: string };
 
-/** A name for a cluster, under which other machines keep its files. */
+/** Returns a random cluster ID. Other machines store the cluster's files in a folder with that name. */
 export function newClusterId(): string {
   return randomBytes(8).toString("hex");
 }

@@ -10,5 +10,5 @@ test("a port at which another service answers ends in a sentence", async () => {
   const copied = inScratchFolder((data) =>
     FarProcess.copyRecord({ address, secret: "", cluster: "", name: "S1", data }, {} as Program),
   );
-  await expect(copied.finally(() => server.close())).rejects.toThrow("Start raftlab live host there first.");
+  await expect(copied.finally(() => server.close())).rejects.toThrow("Run raftlab live host on that machine first.");
 });

@@ -1,4 +1,4 @@
-/** A server's process on another machine, where `raftlab live host` waits for it. */
+/** Controls a server process on another machine, through `raftlab live host` on that machine. */
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
@@ -10,24 +10,24 @@ import type { FromHost, ToHost } from "./far-frame";
 import type { FromNode, ToNode } from "../frame";
 import type { DiskKind, ServerProcess } from "../live-process";
 
-/** How long the other machine may take to answer, ms. */
+/** The timeout for a reply from the other machine. */
 const ANSWER_MS = 5_000;
 const PORT = 7110;
 
 /** A server on another machine. */
 export interface Far {
-  /** `alice:7110` */
+  /** The host and port: `alice:7110`. */
   address: string;
   secret: string;
-  /** Which cluster it belongs to: its data there are under this name. */
+  /** The cluster's ID, which names its data folder on the other machine. */
   cluster: string;
-  /** `S1` */
+  /** The server's name: `S1`. */
   name: string;
-  /** The cluster's data folder here: it has a copy of the record. */
+  /** The cluster's local data folder, which holds a copy of the server's record. */
   data: string;
 }
 
-/** Until when the copy of a record is whole, µs; `undefined` where nothing is missing. */
+/** Returns the time (µs) up to which the local copy of a record is complete, or undefined if nothing is missing. */
 export function copiedUntil(folder: string): number | undefined {
   const file = join(folder, "copied-until");
   return existsSync(file) ? Number(readFileSync(file, "utf8")) : undefined;
@@ -54,19 +54,22 @@ export class FarProcess implements ServerProcess {
     this.socket = connect({ host: hostname, port: Number(port) || PORT, noDelay: true });
     onJson(this.socket, (message: FromHost | undefined) => this.take(message));
     this.socket.on("close", () => {
-      this.waiting?.(`${far.address} doesn't answer. Start raftlab live host there first.`);
+      this.waiting?.(`${far.address} doesn't respond. Run raftlab live host on that machine first.`);
       this.end(`${far.address} can't be reached`);
     });
   }
 
-  /** Copies what the server's record has more, and leaves. @throws UsageError */
+  /**
+   * Copies the missing part of the server's record, and disconnects.
+   * @throws UsageError if the host refuses or doesn't respond
+   */
   static async copyRecord(far: Far, program: Program): Promise<void> {
     const process = new FarProcess(far, () => undefined);
     await process.greet(program);
     process.socket.destroy();
   }
 
-  /** @throws UsageError */
+  /** Starts the server on the other machine. @throws UsageError if the host refuses or doesn't respond */
   static async start(
     far: Far,
     { program, disk, nowUs }: { program: Program; disk: DiskKind; nowUs: () => number },
@@ -86,7 +89,7 @@ export class FarProcess implements ServerProcess {
 
   kill(): void {
     this.send({ kind: "signal", signal: "kill" });
-    // Whoever doesn't hear that can't be waited for.
+    // Don't wait forever for a host that doesn't receive the signal.
     setTimeout(() => this.socket.destroy(), ANSWER_MS).unref();
   }
 
@@ -107,7 +110,7 @@ export class FarProcess implements ServerProcess {
     rmSync(join(this.folder, "copied-until"), { force: true });
   }
 
-  /** Sends something that has an answer, and waits for that. */
+  /** Sends a request and waits for its reply. */
   private ask(question: ToHost): Promise<void> {
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => this.socket.destroy(), ANSWER_MS);
@@ -128,7 +131,7 @@ export class FarProcess implements ServerProcess {
   private take(message: FromHost | undefined): void {
     switch (message?.kind) {
       case undefined:
-        // Another service has this port.
+        // The reply isn't JSON, so some other service is listening on this port.
         return void this.socket.destroy();
       case "refused":
         this.waiting?.(`${this.far.address}: ${message.why}`);
@@ -141,7 +144,7 @@ export class FarProcess implements ServerProcess {
         this.pid = message.pid;
         return this.waiting?.();
       case "told":
-        // The record comes before a mark.
+        // A message without effects is a mark. The host sends all earlier record lines before it.
         if (message.told.effects.length === 0) this.noteCopied(message.told.atUs);
         return this.hear(message.told);
       case "gone":

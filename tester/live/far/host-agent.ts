@@ -1,4 +1,4 @@
-/** `raftlab live host`: runs servers of clusters that other machines command. */
+/** `raftlab live host`: runs servers for clusters that other machines control. */
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
@@ -13,22 +13,22 @@ import { completeRecord } from "../record/record";
 import { SavedFile } from "../node/saved-file";
 import { steadyUs } from "../node/wall-clock";
 
-/** Bytes that a stranger may send. */
+/** The maximum number of bytes that a client may send before it has authenticated. */
 const STRANGER_BYTES = 65_536;
-/** How often the cluster gets what the record has more, ms. */
+/** How often the host sends new record lines to the cluster. */
 const COPY_EVERY_MS = 250;
 
 interface HostOptions {
   address: string;
   port: number;
-  /** Where servers keep their files. */
+  /** The folder for the servers' files. */
   data: string;
   secret: string;
-  /** Told what happens, in a line. */
+  /** Called with a status line when a server starts or exits. */
   told: (text: string) => void;
 }
 
-/** Waits for clusters. @returns the port @throws Error of the system's where it can't listen there */
+/** Listens for clusters, and returns the port. @throws Error if the system refuses the address or port */
 export async function serveHost(options: HostOptions): Promise<number> {
   mkdirSync(options.data, { recursive: true });
   const busy = new Map<string, Promise<void>>();
@@ -36,7 +36,7 @@ export async function serveHost(options: HostOptions): Promise<number> {
   return listen(server, options.port, options.address);
 }
 
-/** One connection: a server of some cluster. */
+/** One connection, which controls one server of a cluster. */
 class Guest {
   private isKnown = false;
   private data = "";
@@ -47,7 +47,7 @@ class Guest {
   constructor(
     private readonly socket: Socket,
     private readonly options: HostOptions,
-    /** For each folder in use, when its process will be gone. */
+    /** For each folder in use, a promise that resolves when its process has exited. */
     private readonly busy: Map<string, Promise<void>>,
   ) {
     let bytes = 0;
@@ -76,8 +76,8 @@ class Guest {
 
   private greet(message: ToHost | undefined): void {
     if (message?.kind !== "hello") return void this.socket.destroy();
-    if (message.secret !== this.options.secret) return this.refuse("the secret is another one there.");
-    if (message.kit !== kitIdentity().hash) return this.refuse("another version of raftlab runs there.");
+    if (message.secret !== this.options.secret) return this.refuse("that host uses a different secret.");
+    if (message.kit !== kitIdentity().hash) return this.refuse("that host runs a different version of raftlab.");
     this.isKnown = true;
   }
 
@@ -89,7 +89,7 @@ class Guest {
     if (this.socket.writable) sendJson(this.socket, message);
   }
 
-  /** Makes the server's folder ready, and sends what the cluster doesn't know of its record. */
+  /** Prepares the server's folder, and sends the part of its record that the cluster lacks. */
   private async prepare({ cluster, name, program, knownBytes }: ToHost & { kind: "about" }): Promise<void> {
     if (!isClusterId(cluster) || !/^S\d$/.test(name)) return void this.socket.destroy();
     this.data = join(this.options.data, cluster);
@@ -100,13 +100,14 @@ class Guest {
     writeFileSync(join(this.data, "program.json"), JSON.stringify(program));
     completeRecord(this.record, new SavedFile(this.folder).number);
     const bytes = existsSync(this.record) ? statSync(this.record).size : 0;
-    if (bytes < knownBytes) return this.refuse(`the data of ${name} are gone. Use --fresh to begin with empty disks.`);
+    if (bytes < knownBytes)
+      return this.refuse(`the files of ${name} are missing. Use --fresh to start with empty disks.`);
     this.sentBytes = knownBytes;
     this.copy();
     this.send({ kind: "ready" });
   }
 
-  /** What other clusters have left is no use to anybody. What else lies there is somebody's. */
+  /** Deletes the folders of clusters that are no longer running. Any other file belongs to the user and is left alone. */
   private forgetOthers(cluster: string): void {
     const inUse = [...this.busy.keys()];
     for (const name of readdirSync(this.options.data).filter(isClusterId)) {
@@ -121,7 +122,7 @@ class Guest {
     const launcher = new Launcher({
       joining,
       hear: (told) => {
-        // A mark says that all before it is recorded.
+        // A mark (a message without effects) promises that all earlier events are recorded, so send those first.
         if (told.effects.length === 0) this.copy();
         this.send({ kind: "told", told });
       },
@@ -135,17 +136,17 @@ class Guest {
       completeRecord(this.record, new SavedFile(folder).number);
       this.copy();
       this.send({ kind: "gone", how });
-      this.options.told(`${name} is gone (${how})`);
+      this.options.told(`${name} exited (${how})`);
       await launcher.close();
       this.busy.delete(folder);
     });
     this.busy.set(folder, ended);
     if (this.socket.destroyed) return process.kill();
-    this.options.told(`${name} runs (process ${process.pid ?? 0})`);
+    this.options.told(`${name} is running (process ${process.pid ?? 0})`);
     this.send({ kind: "up", pid: process.pid });
   }
 
-  /** Sends whole lines that the record has more. */
+  /** Sends the complete lines that were added to the record since the last call. */
   private copy(): void {
     if (!existsSync(this.record)) return;
     const fresh = readPart(this.record, this.sentBytes);

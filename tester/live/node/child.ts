@@ -1,7 +1,8 @@
 /**
- * A real process of a cluster: a server, or all clerks. `node live-child.js serve FOLDER NAME WORD PORT ORIGIN DISK` joins the
- * switch on that port. `node live-child.js replay FILE` runs a record again, and prints what came of it.
- * `node live-child.js watch FOLDER` holds a running cluster against the laws each time that it is asked.
+ * The entry point of a live cluster's child processes.
+ * `serve FOLDER NAME WORD PORT ORIGIN DISK` runs one server, or all clerks, and connects to the switchboard on PORT.
+ * `replay FILE` replays a record and prints the result.
+ * `watch FOLDER` checks a running cluster against the laws on each request.
  */
 import "../../load-course";
 import { readFileSync } from "node:fs";
@@ -25,7 +26,7 @@ import { SavedFile } from "./saved-file";
 import { WallClock } from "./wall-clock";
 import type { Look } from "../record/watch-process";
 
-/** All nodes of this process. They share one queue: one event ends before the next begins. */
+/** The nodes of this process. They share one queue, so each event finishes before the next one starts. */
 class NodeProcess {
   private readonly nodes = new Map<NodeId, LiveNode>();
   private readonly waiting: (() => Promise<void>)[] = [];
@@ -35,7 +36,7 @@ class NodeProcess {
 
   constructor(
     private readonly program: LoadedProgram,
-    /** Its files belong to another process until its first node boots. */
+    /** Opens the files lazily, because they belong to another process until the first node boots. */
     private readonly opens: { disk: () => SavedFile; record: () => RecordWriter },
     private readonly clock: WallClock,
     private readonly socket: Socket,
@@ -106,11 +107,11 @@ function serve([data, name, word, port, originUs, disk]: readonly string[]): voi
   const hello: Hello = { word, secret: process.env[SECRET]! };
   sendJson(socket, hello);
   onJson<ToNode>(socket, own.hear.bind(own), () => process.exit(1));
-  // Without the switch a server has nobody, and nobody has it.
+  // Without the switchboard, a server can't reach anything, so it exits.
   socket.on("close", () => process.exit());
 }
 
-/** Answers each line of {@link Look} with one of {@link Looked}. */
+/** Replies to each {@link Look} on standard input with a {@link Looked} on standard output. */
 function watch(data: string): void {
   const law = new LawWatch(startedWith(data));
   const look = ({ records, nowUs }: Look): void => sendJson(process.stdout, law.look(records, nowUs));
@@ -118,7 +119,7 @@ function watch(data: string): void {
 }
 
 endIfOrphaned();
-// What the machine refuses ends a server, and its end is told with this sentence.
+// A system error, such as a full disk, ends the process. The parent reports this message as the reason.
 process.on("uncaughtException", (error) => {
   process.stderr.write(machineSentence(error) ?? error.stack ?? error.message);
   process.exit(1);

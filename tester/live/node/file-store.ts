@@ -1,13 +1,13 @@
-/** What a file that is always whole needs of a disk, and a disk that forgets as much as it may. */
+/** The file operations that an atomic write needs, on a real disk or on one that loses unsynced data. */
 import { closeSync, fdatasyncSync, fsyncSync, openSync, renameSync, writeFileSync } from "node:fs";
 import { system } from "../../base/platform/system";
 
 export interface FileStore {
   write(file: string, text: string): void;
-  /** What is in the file stays, whatever happens to the machine. */
+  /** Makes the file's contents survive a power failure. */
   sync(file: string): void;
   rename(from: string, to: string): void;
-  /** Names in the folder stay too. */
+  /** Makes the folder's entries, including renames, survive a power failure. */
   syncFolder(folder: string): void;
 }
 
@@ -25,14 +25,14 @@ export const realStore: FileStore = {
   sync: (file) => synced(file, "r+", fdatasyncSync),
   rename: renameSync,
   syncFolder(folder) {
-    // Windows opens no folders, and keeps names by itself.
+    // Windows can't open a folder to sync it, and makes renames durable on its own.
     if (system.syncsFolders) synced(folder, "r", fsyncSync);
   },
 };
 
 /**
- * The worst that a disk may do when the power fails, as soon as a process is killed: what wasn't synced was only in memory. A
- * name may be there before the text behind it, and then half of the text is missing.
+ * A store that treats a killed process like a worst-case power failure: unsynced data exists only in memory. If a file is renamed
+ * before it is synced, half of its contents are lost.
  */
 export class LossyStore implements FileStore {
   private readonly texts = new Map<string, string>();

@@ -1,4 +1,4 @@
-/** One server or clerk of a real cluster, within its process: its realm, its timers and its disk. */
+/** One server or clerk inside a live cluster's process: its sandbox (realm), its timers and its disk. */
 import { endOfEvent } from "../../base/platform/end-of-event";
 import type { Effect, EventIn, Mailbox } from "../../engine/realm/mailbox";
 import type { Scheduled } from "../../engine/sim/simulator";
@@ -8,18 +8,18 @@ import type { RecordedTurn, RecordWriter } from "../record/record";
 import type { SavedFile } from "./saved-file";
 import type { WallClock } from "./wall-clock";
 
-/** The switch is told of so many timers. */
+/** The maximum number of timers that a node reports to the switchboard. */
 const TIMERS_TOLD = 8;
 
-/** What a node has around it. */
+/** The services that a node gets from its process. */
 export interface Surroundings {
   clock: WallClock;
   record: RecordWriter;
-  /** None for a clerk. */
+  /** Undefined for a clerk. */
   disk: SavedFile | undefined;
-  /** Tells the switch; on its way when it returns. */
+  /** Sends effects to the switchboard. They are on their way when this returns. */
   tell: (told: FromNode) => void;
-  /** A timer has come due: hands in an event when the node has time. */
+  /** Queues the event for a timer that has fired. */
   later: (event: EventIn) => void;
 }
 
@@ -35,18 +35,18 @@ export class LiveNode {
     private readonly around: Surroundings,
   ) {}
 
-  /** The process ends by SIGKILL, right after such an answer. */
+  /** Makes the process send itself SIGKILL right after the reply that `trap` selects. */
   trap(trap: Trap): void {
     this.trapped = trap;
   }
 
   /**
-   * One event: in, run, out, effects. The record has it before anything of it happens, so that nobody can have seen what the
-   * record doesn't know.
+   * Handles one event. The event is recorded before its effects are performed, so no other node can see an effect that the record
+   * lacks.
    */
   async turn(event: EventIn, more: Pick<RecordedTurn, "call" | "incarnation"> = {}): Promise<void> {
     const { clock, record, disk } = this.around;
-    // A timer that was cleared meanwhile.
+    // Skip a timer that was canceled while its event was queued.
     if (event[0] === "fire" && !this.timers.delete(event[1])) return;
     if (event[0] === "fire") this.delaysUs.delete(event[1]);
     const atUs = clock.nowUs;
@@ -59,7 +59,7 @@ export class LiveNode {
     this.perform(atUs, effects);
   }
 
-  /** In order: what comes before a save is on its way before that, and what comes after it waits until it is on the disk. */
+  /** Performs effects in order. Those before a save are sent before it, and those after it wait until the state is on disk. */
   private perform(atUs: number, effects: readonly Effect[]): void {
     let seen: Effect[] = [];
     const saves = effects.some(([kind]) => kind === "save");

@@ -1,19 +1,19 @@
-/** What one real server has saved, in a file that is always whole. */
+/** A live server's saved state, in a file that is replaced atomically. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { withFile } from "../../base/machine-error";
 import { realStore, type FileStore } from "./file-store";
 
 interface Saved {
-  /** Counts the saves of this server, from 1. */
+  /** The number of this save, starting at 1. */
   number: number;
   state?: string;
   snapshot?: string | undefined;
 }
 
 /**
- * The disk of a server. A save is on it when {@link save} returns, whatever happens to the process or the machine then: a
- * new file is written and synced before it takes the old one's name.
+ * A server's disk. Once {@link save} returns, the state survives a crash of the process or the machine: it writes and syncs a new
+ * file, and then renames that over the old one.
  */
 export class SavedFile {
   private saved: Saved = { number: 0 };
@@ -39,7 +39,7 @@ export class SavedFile {
     return this.saved.snapshot;
   }
 
-  /** Without a snapshot the one saved before stays. */
+  /** Saves the state. Without a `snapshot`, it keeps the previous one. */
   save(state: string, snapshot = this.saved.snapshot): void {
     this.saved = { number: this.saved.number + 1, state, snapshot };
     const { store, folder } = this;

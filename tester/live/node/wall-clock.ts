@@ -1,14 +1,14 @@
-/** Real time, counted as a run counts it: in microseconds from its beginning. */
+/** Real time, in microseconds since the start of a run. */
 import type { RunClock, Scheduled } from "../../engine/sim/simulator";
 
-/** The machine's own steady clock, µs. All processes of a machine read the same one. */
+/** Returns the machine's monotonic clock in µs. All processes on a machine share it. */
 export function steadyUs(): number {
   return Number(process.hrtime.bigint() / 1_000n);
 }
 
 /**
- * A clock on the wall. It never goes back, and it is always later than every message that has come in: so the order of
- * instants agrees with what caused what (Lamport 1978).
+ * A wall clock that never goes backward and is always later than every message received. Timestamps are therefore consistent with
+ * causality (Lamport 1978).
  */
 export class WallClock implements RunClock {
   private leastUs = 0;
@@ -18,7 +18,7 @@ export class WallClock implements RunClock {
   private readonly stopped: Promise<void>;
   private hasStopped!: () => void;
 
-  /** @param originUs what {@link steadyUs} was at the beginning of the run */
+  /** @param originUs the value of {@link steadyUs} at the start of the run */
   constructor(private readonly originUs: number) {
     this.stopped = new Promise((resolve) => (this.hasStopped = resolve));
   }
@@ -27,12 +27,12 @@ export class WallClock implements RunClock {
     return (this.leastUs = Math.max(this.leastUs, steadyUs() - this.originUs));
   }
 
-  /** A message has come that was sent at this instant. */
+  /** Advances the clock past the send time of a received message. */
   see(atUs: number): void {
     this.leastUs = Math.max(this.leastUs, atUs + 1);
   }
 
-  /** Does something at an instant, or as soon as possible if that is over. Never early, as Node's own timers can be. */
+  /** Runs an action at `atUs`, or as soon as possible if that time has passed. Unlike Node's timers, it never fires early. */
   at(atUs: number, action: () => void): Scheduled {
     const scheduled: Scheduled = { atUs, order: this.scheduled++, action };
     this.wait(scheduled);
@@ -49,12 +49,12 @@ export class WallClock implements RunClock {
     this.timers.delete(scheduled);
   }
 
-  /** Resolves at {@link stop}: time passes by itself. */
+  /** Resolves when {@link stop} is called. Real time passes without help, so there is nothing else to do. */
   run(): Promise<void> {
     return this.stopped;
   }
 
-  /** Nothing that was scheduled happens any more. */
+  /** Cancels all scheduled actions. */
   stop(): void {
     this.isStopped = true;
     for (const timer of this.timers.values()) clearTimeout(timer);

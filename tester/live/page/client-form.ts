@@ -1,4 +1,4 @@
-/** The fields from which people send the cluster a command. */
+/** The live page's form for sending a command to the cluster. */
 import { button, element } from "../../report/element";
 
 type Request = [method: string, path: string, body?: string];
@@ -8,7 +8,7 @@ function field(name: string, value: string): [HTMLElement, HTMLInputElement] {
   return [element("label", "", name, input), input];
 }
 
-/** Fills a form for the key/value service, or for a log alone. Another service has no routes, and gets no form. */
+/** Builds the form for the key/value service or for a plain log. Other services have no HTTP routes, so they get no form. */
 export function fillClientForm(form: HTMLElement, role: string): void {
   const output = element("output");
   const [keyLabel, key] = field("Key", "x");
@@ -18,18 +18,18 @@ export function fillClientForm(form: HTMLElement, role: string): void {
   const send = async (call: string, [method, path, body]: Request): Promise<void> => {
     const own = ++latest;
     const say = (text: string): void => void (own === latest && output.replaceChildren(element("span", "", text)));
-    say(`${call} waits …`);
+    say(`${call}: waiting…`);
     try {
       const response = await fetch(path, { method, body: body ?? null });
       const text = await response.text();
       say(`${call}: ${response.ok && method === "GET" ? JSON.stringify(text) : text.trim()}`);
     } catch {
-      say(`${call}: the cluster has ended, or can't be reached.`);
+      say(`${call}: the cluster has stopped or is unreachable.`);
     }
   };
   const ask = (op: string, method: string, suffix = ""): void => {
-    // A browser takes these keys for steps in the path.
-    if (/^\.\.?$/.test(key.value)) return output.replaceChildren("A key can't be one or two dots here.");
+    // A browser would treat the keys "." and ".." as relative path segments.
+    if (/^\.\.?$/.test(key.value)) return output.replaceChildren('This form can\'t send the keys "." and "..".');
     const args = method === "GET" ? [key.value] : [key.value, value.value];
     const call = `${op}(${args.map((each) => JSON.stringify(each)).join(", ")})`;
     void send(call, [method, `/kv/${encodeURIComponent(key.value)}${suffix}`, args[1]]);

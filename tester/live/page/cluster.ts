@@ -1,4 +1,4 @@
-/** The cluster view of the live page. It follows the cluster, and its menus command it. */
+/** The cluster view of the live page. It follows the running cluster, and its menus inject faults. */
 import type { TraceEvent } from "../../engine/trace/event";
 import { condensed } from "../../report/cluster-view/condensed";
 import { Film } from "../../report/cluster-view/film";
@@ -7,7 +7,10 @@ import type { Action } from "../../report/cluster-view/page/menu";
 import type { Target } from "../../report/cluster-view/sprite";
 import type { Sight } from "../sight";
 
-/** A longer film is shortened. One in which somebody looks back may grow further first. */
+/**
+ * A film with more than `most` events is condensed, leaving the last `kept` in full. The limit is higher while the user has
+ * paused.
+ */
 const EVENTS = { most: 40_000, mostWhilePaused: 200_000, kept: 10_000 };
 
 export class LiveView {
@@ -41,7 +44,7 @@ export class LiveView {
     this.view.play();
   }
 
-  /** Commands go to the cluster as it is now, whichever moment the view shows. */
+  /** Returns the menu for a target. It applies to the cluster's current state, even if the view shows an earlier time. */
   private actionsOf(target: Target): Action[] {
     const { servers, cut } = this.sight;
     const action = (label: string, ...words: string[]): Action => ({ label, run: () => this.command(...words) });

@@ -1,4 +1,4 @@
-/** The page of a running cluster: shows what it is told, and sends what its buttons say. */
+/** The live cluster's page. It displays the streamed updates, and sends the commands of its buttons. */
 import { button, element, find } from "../../report/element";
 import { shownLines } from "../../base/text/shown";
 import { roleWord } from "../../explain/picture";
@@ -10,7 +10,7 @@ import { Strip } from "./strip";
 import { Majority } from "../../engine/trace/majority";
 
 const NEWS_MAX = 200;
-const GONE = "The cluster has ended, or can't be reached.";
+const GONE = "The cluster has stopped or is unreachable.";
 const secret = new URLSearchParams(location.search).get("secret") ?? "";
 
 function tell(text: string): void {
@@ -31,7 +31,7 @@ function commandButton(text: string, words: () => string[]): HTMLButtonElement {
 
 type Server = Sight["servers"][number];
 
-/** One server: what it is, its last minute, and its buttons. */
+/** One server's row: its role, a strip of its last minute, and its buttons. */
 class Lane {
   private readonly lane = element("section", "lane");
   private readonly role = element("strong", "role");
@@ -86,7 +86,7 @@ function show(sight: Sight): void {
   for (const server of servers) lanes[server.id].show(server, sight);
   const seconds = (atUs - (before?.atUs ?? 0)) / 1_000_000;
   const pace = Math.round((requests - (before?.requests ?? 0)) / seconds);
-  find("pace").textContent = `${(atUs / 1_000_000).toFixed(0)} s, ${pace} requests a second`;
+  find("pace").textContent = `${(atUs / 1_000_000).toFixed(0)} s, ${pace} requests per second`;
   find("cut").textContent = cut.length === 0 ? "All links are open." : `Cut: ${cut.join(", ")}`;
   find("laws").textContent = shownLines(laws.text);
   find("laws").classList.toggle("broken", laws.isBroken);
@@ -96,13 +96,13 @@ function show(sight: Sight): void {
 
 find("network").append(
   commandButton("Heal all links", () => ["heal"]),
-  commandButton("Lose 10 %", () => ["loss", "10"]),
-  commandButton("Lose nothing", () => ["loss", "0"]),
+  commandButton("Drop 10% of messages", () => ["loss", "10"]),
+  commandButton("Drop no messages", () => ["loss", "0"]),
 );
 const size = button("Larger", () => {
   size.textContent = document.body.classList.toggle("stage") ? "Smaller" : "Larger";
 });
-const picture = element("a", "", "Draw what happened so far");
+const picture = element("a", "", "Open the timeline so far");
 picture.href = `/run?secret=${encodeURIComponent(secret)}`;
 picture.target = "_blank";
 find("tools").append(size, picture);

@@ -1,4 +1,4 @@
-/** The last minute of one server, as a strip: from left to right, what it was at each moment. */
+/** A strip that shows one server's condition over the last minute, from left to right. */
 import { element } from "../../report/element";
 import type { Condition } from "../sight";
 
@@ -13,7 +13,7 @@ export class Strip {
   readonly element = Object.assign(element("div", "strip"), { ariaHidden: "true" });
   private stretches: Stretch[] = [];
 
-  /** From this instant on it was like this. */
+  /** Records the server's condition from `fromUs` on. */
   add(fromUs: number, condition: Condition): void {
     if (this.stretches.at(-1)?.condition !== condition) this.stretches.push({ fromUs, condition });
   }

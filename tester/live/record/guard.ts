@@ -1,16 +1,19 @@
-/** Looks again and again whether a running cluster keeps the laws. */
+/** Periodically checks a running cluster against the laws. */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Breach } from "../../laws/violation";
 import type { Looked } from "./law-watch";
 import type { LiveCluster } from "../live-cluster";
 import { WatchProcess } from "./watch-process";
 
-/** Between two looks, ms; and so many times as long as a look takes, because the servers need the processor too. */
+/**
+ * The pause between checks is at least REST_MS, and at least REST_FACTOR times the last check's duration, to leave CPU time for
+ * the servers.
+ */
 const REST_MS = 1_000;
 const REST_FACTOR = 3;
 
 export class Guard {
-  /** What the laws said last; `undefined` once nobody looks any more, because the run has become too long. */
+  /** The result of the latest check, or undefined once the run has become too long to check. */
   looked: Looked | undefined = { events: 0, breach: undefined };
   private readonly watch: WatchProcess;
   private isOver = false;
@@ -23,7 +26,7 @@ export class Guard {
     this.watch = new WatchProcess(data);
   }
 
-  /** Looks until a law is broken, or until {@link end}. @returns the breach */
+  /** Checks until a law is violated or {@link end} is called. Returns the violation, if any. */
   async run(): Promise<Breach | undefined> {
     for (let restMs = REST_MS; !this.isOver;) {
       await sleep(restMs);

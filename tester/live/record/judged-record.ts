@@ -1,4 +1,4 @@
-/** Holds the record of a real run against the laws that every simulated run is held against. */
+/** Checks the record of a real run against the same laws as a simulated run. */
 import { judgeRun } from "../../protocols/judge-run";
 import { showsItsPoint } from "../../laws/shows-its-point";
 import type { Breach } from "../../laws/violation";
@@ -20,7 +20,7 @@ import { Retelling } from "./retelling";
 
 type RunHead = Pick<RecordedHead, "facts" | "program">;
 
-/** What is told of a run that no scenario has steered. */
+/** Returns a placeholder scenario for a run that had none. */
 function unsteered({ lab, maxRaftState }: LiveFacts): Steered {
   const card = { title: "real processes", points: 0, ...cardOf(lab, "live") };
   return { ...card, shows: [], maxRaftState: maxRaftState < 0 ? undefined : maxRaftState };
@@ -39,13 +39,13 @@ function headEvent({ facts, program }: RunHead): Happening {
   return firstEvent(steeredBy(facts), { seed, edits: "", servers }, program);
 }
 
-/** The laws that such a run owes; given each of its events in order, they answer with a breach. */
+/** Returns a checker for the run's laws. Call it with each event in order; it returns a violation if it finds one. */
 export function lawsFor(head: RunHead): ReturnType<typeof judgeRun> {
   const run = { n: 0, atUs: 0, ...headEvent(head) } as EventOf<"run">;
   return judgeRun(protocolOf(head.program.protocol), steeredBy(head.facts).laws ?? [], run);
 }
 
-/** What happened in the run, in order, each with its instant. */
+/** Yields the run's events in order, each with its time. */
 function* toldBy(file: string): Generator<{ atUs: number; happening: Happening }> {
   const retelling = new Retelling();
   let atUs = 0;
@@ -56,7 +56,7 @@ function* toldBy(file: string): Generator<{ atUs: number; happening: Happening }
   yield { atUs, happening: { kind: "end" } };
 }
 
-/** The trace of a record, up to `last` events. */
+/** Converts a record to a trace of at most `last` events. */
 export function traceOfRecord(file: string, last = Infinity): Trace {
   const trace = new Trace();
   for (const { atUs, happening } of toldBy(file)) {
@@ -66,7 +66,7 @@ export function traceOfRecord(file: string, last = Infinity): Trace {
   return trace;
 }
 
-/** All events that nodes were given, numbered from 1, each with the trace's event that tells of it. */
+/** Returns the events that the nodes handled, numbered from 1, each with its position in the trace. */
 export function turnsOfRecord(file: string): HandedEvent[] {
   const retelling = new Retelling();
   const turns: HandedEvent[] = [];
@@ -80,12 +80,12 @@ export function turnsOfRecord(file: string): HandedEvent[] {
   return turns;
 }
 
-/** What the laws say of a record. */
+/** The result of checking a record against the laws. */
 export interface Judged {
   breach: Breach | undefined;
-  /** Events until there, the one that showed it included. */
+  /** The number of events checked, including the one with the violation. */
   events: number;
-  /** Of clients, with an answer and in all. */
+  /** The number of client operations that completed (`answered`) and that were started (`asked`). */
   answered: number;
   asked: number;
   crashes: number;
@@ -95,12 +95,12 @@ export interface Judged {
 }
 
 /**
- * Servers with short election timeouts hold needless elections if heartbeats come so late, ms. Nobody can tell then whether
- * a demand wasn't met by their fault.
+ * Heartbeats this late can cause needless elections in servers with short timeouts. A missed deadline then may not be the
+ * program's fault.
  */
 const LATE_MS = 100;
 
-/** A demand that isn't met on a machine that was too busy is no failure. */
+/** Turns a missed deadline or check into an unknown verdict if the machine was too busy. */
 function forgiven(breach: Breach, happening: Happening, lateUs: number): Breach {
   const isDemand = happening.kind === "unmet" || breach.law === showsItsPoint.name;
   const lateMs = Math.round(lateUs / 1_000);
@@ -108,7 +108,7 @@ function forgiven(breach: Breach, happening: Happening, lateUs: number): Breach 
   return { ...breach, unknown: `the machine was busy: a timer or a message was ${lateMs} ms late` };
 }
 
-/** Holds a record of any length against all laws, without keeping it. */
+/** Checks a record against all laws. It streams the file, so the record can have any length. */
 export function judgeRecord(file: string): Judged {
   const head = headOf(file);
   const law = lawsFor(head);
@@ -144,10 +144,10 @@ function count(judged: Judged, happening: Happening): void {
   else if (happening.kind === "apply") judged.commits = Math.max(judged.commits, happening.index);
 }
 
-/** Events of the longest run that is shown: a longer one would need more memory than there is. */
+/** The maximum number of events in a run that can be displayed. A longer trace doesn't fit in memory. */
 const SHOWN_MAX = 1_000_000;
 
-/** The same as the result of a test, for all that shows one. Its token is the file. */
+/** Wraps a judged record as a test result, so that the usual reports can show it. The file's path serves as its token. */
 export function resultOfRecord(file: string, judged: Judged): ScenarioResult {
   const { facts } = headOf(file);
   const { breach, events, virtualUs, rpcs, commits } = judged;

@@ -32,9 +32,9 @@ test("two leaders of a term are found as soon as nothing earlier can come any mo
   write(0, 20, ["state", 7, true]);
   expect(look(20, 2)).toBeUndefined();
   write(1, 30, ["state", 7, true]);
-  // S1 may still end within its last event.
+  // S1 could still be killed in the middle of its last event.
   expect(look(40, 30)).toBeUndefined();
-  // Neither has anything to do any more.
+  // Both servers have finished all their events.
   expect(look(50, 50)).toBe("one-leader-a-term");
   for (const writer of writers) writer.close();
 });

@@ -1,4 +1,4 @@
-/** Holds a running cluster against the laws, while its processes write their records. */
+/** Checks a running cluster against the laws while its processes are still writing their records. */
 import type { Breach } from "../../laws/violation";
 import { lawsFor } from "./judged-record";
 import { RecordReader, type Recorded, type RecordedHead } from "./record";
@@ -7,19 +7,19 @@ import { Retelling } from "./retelling";
 /** The record of one process. */
 export interface Watched {
   file: string;
-  /** While its process runs: all that it does before this instant is done and recorded, µs. */
+  /** While the process runs, the time before which all its events are complete and recorded. */
   doneUs?: number | undefined;
 }
 
-/** One record, and what was read of it and not yet judged. */
+/** One record, and the lines that have been read from it but not yet checked. */
 interface Source {
   reader: RecordReader;
   lines: Recorded[];
 }
 
-/** What the laws say of the run so far. */
+/** The result of checking the run so far. */
 export interface Looked {
-  /** Events that were held against them. */
+  /** The number of events checked. */
   events: number;
   breach: Breach | undefined;
 }
@@ -34,7 +34,7 @@ export class LawWatch {
     this.law = lawsFor(head);
   }
 
-  /** Reads on, as far as nobody can write anything earlier any more. */
+  /** Checks new lines, up to the latest time before which no process can still add a line. */
   look(records: readonly Watched[], nowUs: number): Looked {
     const breach = this.firstBreach(records, nowUs);
     return { events: this.events, breach };
@@ -45,7 +45,7 @@ export class LawWatch {
     for (const { file, doneUs = Infinity } of records) {
       const { reader, lines } = this.sourceOf(file);
       for (const line of reader.read()) lines.push(line as Recorded);
-      // The last event of a process may still be cut.
+      // A kill may still cut off the effects of a process's last event.
       const isDone = reader.last === undefined || reader.last.atUs < doneUs;
       untilUs = Math.min(untilUs, isDone ? doneUs : reader.last!.atUs);
       if (!isDone) continue;
@@ -58,7 +58,7 @@ export class LawWatch {
         if (breach !== undefined) return breach;
       }
     }
-    // What the clients saw is judged as if the run ended here. Whether that can't be told is for the end to say.
+    // Check the clients' history as if the run ended here. An undecided result is left for the final check to report.
     const breach = this.law({ n: this.events, atUs: untilUs, kind: "end" });
     return breach?.unknown === undefined ? breach : undefined;
   }
@@ -69,7 +69,7 @@ export class LawWatch {
     return known;
   }
 
-  /** Takes the lines before an instant out of all sources, in their order. */
+  /** Removes the lines before `untilUs` from all sources, and returns them in time order. */
   private before(untilUs: number): Recorded[] {
     const taken = [...this.sources.values()].flatMap(({ lines }) => {
       const end = lines.findIndex(({ atUs }) => atUs >= untilUs);

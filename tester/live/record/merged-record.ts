@@ -1,4 +1,4 @@
-/** Puts the records of all processes of a cluster together into one file, which can be replayed anywhere. */
+/** Merges the records of a cluster's processes into one file that can be replayed on any machine. */
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { copiedUntil } from "../far/far-process";
@@ -10,15 +10,15 @@ interface Source {
   next: Recorded | RecordedHead;
 }
 
-/** The records of a cluster's data folder, by the folders of their processes. */
+/** Returns the paths of the records in a cluster's data folder, one per process folder. */
 export function recordsIn(data: string): string[] {
   const folders = readdirSync(data, { withFileTypes: true }).filter((entry) => entry.isDirectory());
   const files = folders.map(({ name }) => join(data, name, "record.jsonl"));
-  // A process that has just been started has none yet.
+  // A process that has just started has no record yet.
   return files.filter((file) => existsSync(file)).sort();
 }
 
-/** All lines in the order of their instants, which agrees with what caused what. */
+/** Yields the lines of all files in time order, which is consistent with causality. */
 function* mergedLines(files: readonly string[]): Generator<Recorded | RecordedHead> {
   const sources: Source[] = files.flatMap((file) => {
     const lines = readRecord(file);
@@ -34,14 +34,15 @@ function* mergedLines(files: readonly string[]): Generator<Recorded | RecordedHe
   }
 }
 
-/** Writes the record of the cluster in a data folder to a file. @returns how many events it has */
+/** Merges the records in a data folder into `file`, and returns the number of events. */
 export function mergeRecords(data: string, file: string): number {
   rmSync(file, { force: true });
   const writer = new RecordWriter(file);
   writer.append({ kind: "head", atUs: 0, format: "raftlab/live/1", ...startedWith(data) });
   let events = 0;
   const files = recordsIn(data);
-  // The cluster may go on meanwhile. What led to an event is written down before it, and so read with it until here.
+  // The cluster may still be running. An event's causes are recorded before it, so all causes of the events up to `untilUs` are
+  // in the files.
   const copiedUs = files.map((each) => copiedUntil(dirname(each)) ?? Infinity);
   const untilUs = Math.min(Math.max(0, ...files.map(lastInstantOf)), ...copiedUs);
   for (const line of mergedLines(files)) {

@@ -1,4 +1,4 @@
-/** The program in a record of version 0.2 names no service. */
+/** The program in a record from version 0.2 doesn't name its service. */
 import { KEY_VALUE, LoneServer, programOf } from "../../engine/realm/lone-server.fixture";
 import { withService } from "./replay";
 

@@ -1,4 +1,4 @@
-/** The record of a real run: what each process was given and did, a line each, only ever appended. */
+/** The record of a real run: an append-only file with one line for each event that a process handled, including its effects. */
 import { appendFileSync, closeSync, existsSync, fstatSync, ftruncateSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { readAt, readPart } from "../../base/read-part";
@@ -11,40 +11,40 @@ import { withFault } from "../../engine/trace/fault-text";
 import { withGaps } from "../frame";
 import { TextChanges } from "./text-changes";
 
-/** One event that a server or a clerk was given, with all that it did then. */
+/** One event that a server or clerk handled, with all its effects. */
 export interface RecordedTurn {
   kind: "turn";
   atUs: number;
   node: NodeId;
   event: EventIn;
   effects: Effect[];
-  /** Of a request: the call that it belongs to, `<caller>.<incarnation>.<number>`. */
+  /** For a request, the RPC's ID: `<caller>.<incarnation>.<number>`. */
   call?: string | undefined;
-  /** Of a boot: which one of this node. */
+  /** For a boot, the node's boot number. */
   incarnation?: number | undefined;
-  /** Saves of this server after this event. */
+  /** The server's total number of saves after this event. */
   saves?: number | undefined;
-  /** The process ended within this event: only so many of its effects happened. Where records are put together. */
+  /** If the process was killed during this event, the number of effects that happened. The reader sets it from a `cut` line. */
   kept?: number | undefined;
 }
 
-/** What the tester did, or the network. */
+/** An action of the tester or of the network. */
 export interface RecordedDeed {
   kind: "deed";
   atUs: number;
   happening: Happening;
-  /** Of a lost message: the call that it belongs to. */
+  /** For a lost message, the RPC's ID. */
   call?: string | undefined;
 }
 
-/** The process ended within the event before: only so many of its effects happened. */
+/** Says that the process was killed during the previous event, and only its first `kept` effects happened. */
 interface RecordedCut {
   kind: "cut";
   atUs: number;
   kept: number;
 }
 
-/** First line of a record that is put together: what the run was, and the program that ran. */
+/** The first line of a merged record: the run's settings and its program. */
 export interface RecordedHead {
   kind: "head";
   atUs: 0;
@@ -53,23 +53,23 @@ export interface RecordedHead {
   program: Program;
 }
 
-/** What a real cluster was started with. */
+/** The settings that a live cluster was started with. */
 export interface LiveFacts {
   lab: string;
-  /** The scenario that steered it, where one did. */
+  /** The name of the scenario that drove the cluster, if any. */
   scenario?: string;
   servers: number;
   seed: number;
-  /** Bytes; −1 for no bound. */
+  /** In bytes, or -1 for no limit. */
   maxRaftState: number;
-  /** The machines of the servers, where there are several. */
+  /** The servers' machines, if the cluster spans several. */
   hosts?: string;
 }
 
 export type Recorded = RecordedTurn | RecordedDeed;
 type Line = Recorded | RecordedCut | RecordedHead;
 
-/** Digits of the hash with which a line begins. It depends on all lines before. */
+/** The length of the hash at the start of each line. The hash covers that line and all earlier ones. */
 const HASH_DIGITS = 16;
 const FIRST_HASH = "0".repeat(HASH_DIGITS);
 
@@ -80,7 +80,7 @@ function nextHash(before: string, json: string): string {
 const PIECE_BYTES = 1_048_576;
 const NEW_LINE = 10;
 
-/** The last whole line, and where it ends. */
+/** Returns the last complete line, and the offset of its end. */
 function lastLine(descriptor: number): { text: string; end: number } {
   const { size } = fstatSync(descriptor);
   for (let length = PIECE_BYTES; ; length *= 4) {
@@ -93,7 +93,7 @@ function lastLine(descriptor: number): { text: string; end: number } {
   }
 }
 
-/** The instant of the last line, of a record that somebody may be writing; 0 where there is none. */
+/** Returns the time of a record's last line, or 0 if it has none. The record may still be growing. */
 export function lastInstantOf(file: string): number {
   const descriptor = openSync(file, "r");
   const { text } = lastLine(descriptor);
@@ -101,7 +101,7 @@ export function lastInstantOf(file: string): number {
   return text === "" ? 0 : (JSON.parse(text.slice(HASH_DIGITS)) as Line).atUs;
 }
 
-/** What each node saves, from its latest boot on. */
+/** Tracks each node's saved state since its latest boot, so that the record can store only the changes. */
 class SavedTexts {
   private readonly nodes = new Map<NodeId, TextChanges>();
 
@@ -111,15 +111,15 @@ class SavedTexts {
   }
 }
 
-/** Appends to a record. What is appended stays, even if the process is killed right after. */
+/** Appends to a record. An appended line survives even if the process is killed right afterward. */
 export class RecordWriter {
   private readonly texts = new SavedTexts();
   private readonly descriptor: number;
   private hash = FIRST_HASH;
-  /** The last line of the process before. */
+  /** The last line that the previous process wrote. */
   readonly last: Line | undefined;
 
-  /** Goes on with a record. Half a line at its end belongs to an event that had no effects yet, and goes. */
+  /** Opens a record for appending. It drops a partial last line, whose event can't have had any effects yet. */
   constructor(private readonly file: string) {
     this.descriptor = withFile(file, () => openSync(file, "a+"));
     const { text, end } = lastLine(this.descriptor);
@@ -143,9 +143,9 @@ export class RecordWriter {
 }
 
 /**
- * Completes the record of a server whose process is gone, and says at which instant it ends. A process writes down what it
- * will do, and then does it. How far it came shows on its disk.
- * @param saves how often the server has saved
+ * Completes the record of a server whose process has exited, and returns the time of its last line. A process records its effects
+ * before it performs them, so only its disk shows how far it got.
+ * @param saves the number of saves according to the server's disk
  */
 export function completeRecord(file: string, saves: number): number {
   if (!existsSync(file)) return 0;
@@ -159,14 +159,14 @@ export function completeRecord(file: string, saves: number): number {
   return last?.atUs ?? 0;
 }
 
-/** A record that doesn't hold what was written; the message is a sentence. */
+/** Thrown if a record was changed after it was written. The message is meant for the user. */
 export class DamagedRecord extends Error {}
 
-/** Reads a record in its order, and reads on while somebody writes it. */
+/** Reads a record incrementally, even while a process is writing it. */
 export class RecordReader {
-  /** Known from the head of a whole run. */
+  /** The number of servers. Only a merged record has it, in its first line. */
   private servers: number | undefined;
-  /** The line that came last: it isn't told yet, as it may have been cut. */
+  /** The most recent line. It is held back because a `cut` line may still follow. */
   last: Recorded | RecordedHead | undefined;
   private offset = 0;
   private hash = FIRST_HASH;
@@ -174,7 +174,7 @@ export class RecordReader {
 
   constructor(private readonly file: string) {}
 
-  /** What has come since the last time, but for the last line. @throws DamagedRecord */
+  /** Yields the lines added since the last call, except for the very last one. @throws DamagedRecord */
   *read(): Generator<Recorded | RecordedHead> {
     for (const bytes of linesIn(this.file, this.offset)) {
       this.offset += bytes.length + 1;
@@ -188,7 +188,7 @@ export class RecordReader {
     }
   }
 
-  /** The last line: its process is gone, and its record complete. */
+  /** Returns the line that was held back. Call it only when no `cut` line can follow. */
   takeLast(): Recorded | RecordedHead | undefined {
     const { last } = this;
     this.last = undefined;
@@ -199,10 +199,10 @@ export class RecordReader {
     const json = text.slice(HASH_DIGITS);
     this.hash = nextHash(this.hash, json);
     if (!text.startsWith(this.hash))
-      throw new DamagedRecord(`${this.file} was changed after the run: a line doesn't follow from those before it.`);
+      throw new DamagedRecord(`${this.file} was changed after the run: the checksum of a line doesn't match.`);
     const line = JSON.parse(json) as Line;
     if (line.kind === "head") this.servers = line.facts.servers;
-    // In a record of an earlier version, a fault has only its text.
+    // In a record from an earlier version, a fault has only its text.
     if (line.kind === "deed" && this.servers !== undefined)
       return { ...line, happening: withFault(line.happening, this.servers) ?? line.happening };
     if (line.kind !== "turn") return line;
@@ -211,7 +211,7 @@ export class RecordReader {
   }
 }
 
-/** All lines of a record in order. @throws DamagedRecord */
+/** Yields all lines of a record in order. @throws DamagedRecord */
 export function* readRecord(file: string): Generator<Recorded | RecordedHead> {
   const reader = new RecordReader(file);
   yield* reader.read();
@@ -221,23 +221,23 @@ export function* readRecord(file: string): Generator<Recorded | RecordedHead> {
 
 const HEAD = '{"kind":"head"';
 
-/** Whether a file holds a whole run, by how it begins. */
+/** Returns whether a file starts like a merged record. */
 export function isWholeRun(file: string): boolean {
   return readPart(file, HASH_DIGITS, HEAD.length).toString("latin1") === HEAD;
 }
 
-/** What the cluster of a data folder was started with. */
+/** Reads the settings and the program of the cluster in a data folder. */
 export function startedWith(data: string): Pick<RecordedHead, "facts" | "program"> {
   const read = (name: string): unknown => JSON.parse(readFileSync(join(data, name), "utf8"));
   return { facts: read("facts.json") as LiveFacts, program: read("program.json") as Program };
 }
 
-/** The first line of the record of a whole run. */
+/** Returns the first line of a merged record. */
 export function headOf(file: string): RecordedHead {
   return readRecord(file).next().value as RecordedHead;
 }
 
-/** The whole lines of a file from a place on; the file may be larger than the memory. */
+/** Yields a file's complete lines from offset `from`. It reads in chunks, because the file may not fit in memory. */
 function* linesIn(file: string, from: number): Generator<Buffer> {
   let parts: Buffer[] = [];
   for (let at = from; ;) {

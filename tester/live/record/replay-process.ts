@@ -1,4 +1,4 @@
-/** Replays a record in a process of its own, as every submission runs. */
+/** Replays a record in a child process, to isolate the submission's code. */
 import { resolve } from "node:path";
 import type { Readable } from "node:stream";
 import { childLaunch } from "../live-process";
@@ -7,7 +7,7 @@ import { endInWords } from "../../run/sandbox/process-end";
 import { ProcessGroup } from "../../run/sandbox/process-group";
 import type { Replayed } from "./replay";
 
-/** @throws KitFault where the process breaks down */
+/** @throws KitFault if the child process crashes */
 export async function replayApart(file: string): Promise<Replayed> {
   const group = new ProcessGroup(childLaunch(["replay", resolve(file)]), ["ignore", "pipe", "pipe"]);
   const printed = ["", ""];
@@ -17,6 +17,6 @@ export async function replayApart(file: string): Promise<Replayed> {
       pipe.on("data", (text: string) => (printed[fd - 1] += text));
     }
   const end = await group.ended;
-  if (end.code !== 0) throw new KitFault(`The record can't be replayed.\n${endInWords(end)}: ${printed[1].trim()}`);
+  if (end.code !== 0) throw new KitFault(`The replay of the record failed.\n${endInWords(end)}: ${printed[1].trim()}`);
   return JSON.parse(printed[0]) as Replayed;
 }

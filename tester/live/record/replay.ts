@@ -1,4 +1,4 @@
-/** Runs a record again: each realm is given the same events, and must do the same on them, byte for byte. */
+/** Replays a record: each node gets the same events again, and must produce the same effects, byte for byte. */
 import { endOfEvent } from "../../base/platform/end-of-event";
 import type { Program } from "../../engine/realm/program";
 import type { Effect } from "../../engine/realm/mailbox";
@@ -7,28 +7,28 @@ import type { NodeId } from "../../engine/trace/event";
 import { DamagedRecord, readRecord, type RecordedTurn } from "./record";
 import { roleInterface } from "../../course/roles";
 
-/** What came of it. */
+/** The result of a replay. */
 export interface Replayed {
-  /** Events that were handed in, and effects that were compared. */
+  /** The number of events replayed. `effects` counts the effects that were compared. */
   events: number;
   effects: number;
-  /** Where a node did something else than in the real run, which is told first. */
+  /** The first effect that differs from the real run, if any. */
   difference?: Difference | undefined;
-  /** The file can't be believed, in a sentence. */
+  /** A message for the user, if the file is damaged. */
   damage?: string;
 }
 
 interface Difference {
   node: NodeId;
   atUs: number;
-  /** Kind of the event. */
+  /** The kind of the event. */
   event: string;
-  /** What it did in the real run and in the replay, as JSON; `nothing` where it did less. */
+  /** The effect in the real run (`real`) and in the replay (`again`), as JSON, or `nothing` if it is missing. */
   real: string;
   again: string;
 }
 
-/** For a debugger: the same program as it wants it, and when an event begins and ends, by its number from 1. */
+/** Hooks for a debugger: a debug build of the program, and callbacks before and after each event, numbered from 1. */
 export interface Debugged {
   program: Program;
   begins: (event: number) => void;
@@ -76,12 +76,15 @@ function difference({ node, atUs, event, effects }: RecordedTurn, again: readonl
   return undefined;
 }
 
-/** The fields of an effect are texts, numbers and flags. */
+/** Compares two effects. Their fields are primitives, so `===` is enough. */
 function isSame(a: Effect | undefined, b: Effect | undefined): boolean {
   return a !== undefined && a.length === b?.length && a.every((field, i) => field === b[i]);
 }
 
-/** Programs in records of version 0.2 don't name their service. The script hands it over as its call's last argument. */
+/**
+ * Upgrades a program from a version 0.2 record, which doesn't name its service. The service is added as the last argument of the
+ * script's final call.
+ */
 export function withService(program: Program): Program {
   const service = program.service ?? roleInterface(program.role);
   if (service === "raft" || program.service !== undefined) return program;

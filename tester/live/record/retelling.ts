@@ -1,4 +1,4 @@
-/** Tells the record of a real run as the trace of a run: the same events, under the same names. */
+/** Converts the record of a real run to the events of a simulator trace. */
 import { utf8Bytes } from "../../base/platform/utf8";
 import type { Effect } from "../../engine/realm/mailbox";
 import { thrownOf } from "../../engine/realm/thrown";
@@ -8,32 +8,32 @@ import type { Recorded, RecordedDeed, RecordedTurn } from "./record";
 import { answerOf } from "../../engine/cluster/clerk";
 import type { ClerkRequest } from "../../engine/trace/operations";
 
-/** A call, as a trace numbers it. */
+/** An RPC, with its number in the trace. */
 interface Call {
   number: number;
   from: NodeId;
   to: NodeId;
-  /** How often its request has arrived. */
+  /** The number of copies of the request that have arrived. */
   arrived: number;
 }
 
-/** What is known of one node that is up. */
+/** The state of a node that is up. */
 interface Known {
   incarnation: number;
-  /** The calls that its requests belong to. */
+  /** The RPCs that the node is handling, by its request number. */
   requests: Map<number, Call>;
-  /** Of the turn before: how many effects happened, and how many a crash cut off. */
+  /** The number of effects of the node's last event that happened (`kept`), and that a crash cut off (`cut`). */
   kept: number;
   cut: number;
 }
 
-/** Takes a record's lines in the order of their instants. Calls and operations are numbered as they come. */
+/** Converts a record's lines, which must come in time order. It numbers RPCs and operations as they appear. */
 export class Retelling {
   private readonly calls = new Map<string, Call>();
   private readonly operations = new Map<string, { operation: number; isInJson: boolean }>();
   private readonly nodes = new Map<NodeId, Known>();
 
-  /** What one line tells, in order. */
+  /** Yields the trace events for one line. */
   *tell(line: Recorded): Iterable<Happening> {
     if (line.kind === "deed") {
       const told = this.deed(line);
@@ -83,7 +83,7 @@ export class Retelling {
       case "ask":
         return this.invoke(server, event[1], { op: event[2], key: "", args: event[3], isWrite: event[4] });
       case "slow":
-        throw new Error("only the simulator slows a service down");
+        throw new Error("only the simulator can slow a service down");
       default:
         return recordOf(server, event);
     }

@@ -1,13 +1,13 @@
-/** Saved texts as a record keeps them: a server saves its whole log again with each entry, and little of it is new. */
+/** Delta-encodes saved state for a record. A server saves its whole log for each new entry, so little changes between saves. */
 import { ChangingText, type Change } from "../../base/text/changing-text";
 import type { Effect } from "../../engine/realm/mailbox";
 
-/** What one node saves, from its boot on. */
+/** The saved state and snapshot of one node since its boot. */
 export class TextChanges {
   private readonly state = new ChangingText();
   private readonly snapshot = new ChangingText();
 
-  /** For the record: the same list, with changes in place of saved texts. */
+  /** Returns the effects, with each saved string replaced by its change from the previous one. */
   packed(effects: readonly Effect[]): unknown[] {
     return effects.map((effect) => {
       if (effect[0] !== "save") return effect;
@@ -16,7 +16,7 @@ export class TextChanges {
     });
   }
 
-  /** Undoes {@link packed}; to be called in the same order. */
+  /** Reverses {@link packed}. Call it for the same effects in the same order. */
   unpacked(packed: readonly unknown[]): Effect[] {
     return (packed as Effect[]).map((effect) => {
       if (effect[0] !== "save") return effect;

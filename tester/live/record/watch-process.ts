@@ -1,4 +1,4 @@
-/** Holds a running cluster against the laws in a process of its own: the switch must not wait for that. */
+/** Runs the law checks for a live cluster in a child process, so that they don't block the switchboard. */
 import { resolve } from "node:path";
 import type { Duplex, Readable } from "node:stream";
 import { childLaunch } from "../live-process";
@@ -6,7 +6,7 @@ import { ProcessGroup } from "../../run/sandbox/process-group";
 import { onJson, sendJson } from "../sockets";
 import type { Looked, Watched } from "./law-watch";
 
-/** What it is asked, a line each: the records, and the present instant. */
+/** A request for a check, sent as one line of JSON: the records and the current time. */
 export interface Look {
   records: Watched[];
   nowUs: number;
@@ -24,7 +24,10 @@ export class WatchProcess {
     this.group.pipe<Duplex>(0).on("error", () => undefined);
   }
 
-  /** One look at a time. @returns `undefined` where the process is gone: the run has become too long for it */
+  /**
+   * Requests a check. Calls must not overlap. Resolves with undefined if the process has exited, which happens when the run gets
+   * too long.
+   */
   look(look: Look): Promise<Looked | undefined> {
     const looked = new Promise<Looked | undefined>((done) => (this.answered = done));
     if (this.group.isStarted) sendJson(this.group.pipe<Duplex>(0), look);
