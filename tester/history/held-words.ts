@@ -4,12 +4,12 @@ import type { KeyValueInput } from "../laws/linearizability/model-operations";
 import { shorten } from "./report/words";
 import type { AnyOperation } from "./judged-part";
 
-/** More of a state or of a bar's label than this hides the rest. */
+/** The maximum length of a displayed state or bar label. Longer text would crowd out everything else. */
 export const MOST_SHOWN = 80;
-/** So much of either end of a text is kept, which is more than is shown of it. */
+/** The number of characters kept from each end of a string. This is more than is ever displayed. */
 const KEPT = 100;
 
-/** A text that grows, by its ends: a key may be appended to a hundred thousand times. */
+/** The two ends of a growing string. A key may get 100,000 appends, so the whole string isn't stored. */
 class Ends {
   private head: string;
   private tail: string;
@@ -27,24 +27,24 @@ class Ends {
     this.length += text.length;
   }
 
-  /** In quotes; of a long one, both ends. */
+  /** Returns the string in quotes. A long string has an ellipsis in the middle. */
   spelled(): string {
     if (this.length <= KEPT) return JSON.stringify(this.head);
     return `${JSON.stringify(this.head).slice(0, -1)}…${JSON.stringify(this.tail).slice(1)}`;
   }
 }
 
-/** What a get saw or a put left; of a long text, both ends. */
+/** Formats the value of a get or a put. A long string is reduced to its two ends. */
 export function heldEnds(state: string): string {
   return state.startsWith(TEXT_MARK) ? new Ends(state.slice(TEXT_MARK.length)).spelled() : spellHeld(state);
 }
 
-/** What a part holds at first. */
+/** Formats the initial value of a key or register. */
 export function holdsAtFirst({ name, model }: ParsedHistory): string {
   return name === "key-value" ? JSON.stringify(textHeld(model.initial)) : model.initial;
 }
 
-/** What a part holds after each operation of an order, in a few words. */
+/** Returns a short form of a key's or register's value after each operation in `order`. */
 export function holdsAfter(history: ParsedHistory, order: readonly AnyOperation[]): string[] {
   if (history.name === "key-value") return keyHolds(order.map(({ input }) => input as KeyValueInput));
   let state = history.model.initial;

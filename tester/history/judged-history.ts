@@ -9,7 +9,7 @@ import { secondsOf } from "../engine/trace/event";
 import { heldEnds, holdsAfter, holdsAtFirst, MOST_SHOWN } from "./held-words";
 import { judge, violated, type AnyOperation, type JudgedPart } from "./judged-part";
 
-/** More of an operation is told nowhere: a history of long answers would be held in memory twice. */
+/** The maximum length of an operation's description. Without it, long replies would be held in memory twice. */
 const MOST_TOLD = 10_000;
 
 function bars(history: ParsedHistory, { operations, verdict, order }: JudgedPart, part: number): PageOperation[] {
@@ -36,7 +36,7 @@ function bars(history: ParsedHistory, { operations, verdict, order }: JudgedPart
   });
 }
 
-/** In a lane of one key its name would only take room. */
+/** Returns a bar's label. It omits the key, because the chart normally shows only one key. */
 function labelOf({ name, model }: ParsedHistory, { input, output }: AnyOperation): string {
   if (name !== "key-value") return shorten(model.tell(input, output), MOST_SHOWN);
   const { op, value } = input as KeyValueInput;
@@ -66,8 +66,8 @@ function saidOfViolation(history: ParsedHistory, bad: readonly JudgedPart[], par
       ...(others.length === 0 ? [] : [`The same is true of ${listed(others)}.`]),
     ],
     stop:
-      `The longest order that fits has ${order.length} of the ${counted(operations.length, "operation")} on ${name}. ` +
-      `After these it holds ${holds}, and no other operation fits next.`,
+      `The longest valid order has ${order.length} of the ${counted(operations.length, "operation")} on ${name}. ` +
+      `After them, the value is ${holds}, and no other operation can come next.`,
   };
 }
 
@@ -81,18 +81,20 @@ function saidOf(history: ParsedHistory, parts: readonly JudgedPart[]): Said {
     return {
       verdict: "unknown",
       headline: `Unknown: ${open.verdict.why}, on ${open.name}.`,
-      sentences: ["A larger --budget searches longer. Don't count this as passed: the history may be right or wrong."],
+      sentences: [
+        "Use a larger --budget to search longer. This isn't a pass: the history may or may not be linearizable.",
+      ],
     };
   }
   return {
     verdict: "linearizable",
     headline:
-      "Linearizable: there is an order of the operations, each between its call and its return, that explains all answers.",
+      "Linearizable: the operations have an order that explains all results, with each one taking effect between its call and its return.",
     sentences: parts.length === 0 ? [ALL_FAILED] : [],
   };
 }
 
-/** Judges a history without problems, and says all that there is to say. `file` as it was named. */
+/** Checks a history that was read without errors, and builds its report. `file` is the name that the user typed. */
 export function judgedHistory(file: string, history: ParsedHistory, budget: Budget): HistoryReport {
   const parts = judge(history, budget);
   const operations = parts.flatMap((part, i) => bars(history, part, i)).sort((a, b) => a.from - b.from);

@@ -8,22 +8,22 @@ import type { KeyValueInput, KeyValueOutput } from "../laws/linearizability/mode
 import type { Operation } from "../laws/linearizability/operation";
 import { clientName } from "./report/words";
 
-/** An operation of whichever model. */
+/** An operation of any model. */
 export type AnyOperation = Operation<unknown, unknown>;
 
-/** One key or register, judged. */
+/** The result for one key or register. */
 export interface JudgedPart {
-  /** As a sentence names it: `key "x"`, `the register`. */
+  /** The name for use in a sentence: `key "x"`, `the register`. */
   name: string;
   operations: AnyOperation[];
   verdict: Verdict<unknown, unknown>;
-  /** The order found, or the longest beginning of one. */
+  /** The valid order that was found, or else the longest valid prefix. */
   order: readonly AnyOperation[];
-  /** Which of the well-known ways to go wrong it was, in a sentence, where that can be seen without trying orders. */
+  /** A sentence that names a well-known anomaly, such as a stale read, if one is evident without a search. */
   anomaly?: string | undefined;
 }
 
-/** All keys together may take as many steps as so many alone: else a history of many keys would take as many times as long. */
+/** All keys together get this multiple of one key's step budget, so that the time doesn't grow with the number of keys. */
 const KEYS_WORTH = 10;
 
 function nameOf({ name }: ParsedHistory, part: string): string {
@@ -31,14 +31,17 @@ function nameOf({ name }: ParsedHistory, part: string): string {
   return part === "" ? "the register" : `register ${part}`;
 }
 
-/** Each part by itself, so that one's violation doesn't hide another's order. In the order of their names. */
+/**
+ * Checks each key or register separately, so that a violation on one doesn't hide the order of another. The results are sorted by
+ * name.
+ */
 export function judge(history: ParsedHistory, budget: Budget): JudgedPart[] {
   const parts = groupBy(history.operations, ({ input }) => history.model.partOf(input));
   const spent: Spent = { steps: 0 };
   return inOrder([...parts.keys()]).map((part) => judgePart(history, part, parts.get(part)!, budget, spent));
 }
 
-/** 2 before 10. A text by what is in it, not by its quotes. */
+/** Sorts names in natural order (2 before 10), ignoring the quotes around a string. */
 function inOrder(names: readonly string[]): string[] {
   const collator = new Intl.Collator("en", { numeric: true });
   const bare = new Map(names.map((name) => [name, /^"(.*)"$/s.exec(name)?.[1] ?? name]));
@@ -79,7 +82,10 @@ function anomalyIn({ name, clock }: ParsedHistory, operations: readonly AnyOpera
   return `${kind[0].toUpperCase()}${kind.slice(1)}: ${what} Expected ${expected}, got ${got}.`;
 }
 
-/** The parts that have no order: first one whose anomaly has a name, told with the fewest operations; on a tie by name. */
+/**
+ * Returns the keys or registers that aren't linearizable: those with a named anomaly first, then by the size of the
+ * counterexample, then by name.
+ */
 export function violated(parts: readonly JudgedPart[]): JudgedPart[] {
   const rank = ({ anomaly }: JudgedPart) => (anomaly === undefined ? 1 : 0);
   const size = ({ verdict }: JudgedPart) => (verdict.kind === "not" ? verdict.smallest.length : 0);

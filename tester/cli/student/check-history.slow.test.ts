@@ -30,7 +30,7 @@ test.each([
   const [html, json] = [join(scratch, `${name}.html`), join(scratch, `${name}.json`)];
   const printed = await raftlab(["check-history", `${SAMPLES}/${name}.txt`, "--html", html, "--json", json]);
   expect(printed).toMatchObject({ code, stderr: "" });
-  const headline = code === 0 ? "\nLinearizable: there is an order" : "\nNot linearizable: no order";
+  const headline = code === 0 ? "\nLinearizable: the operations have an order" : "\nNot linearizable: no order";
   expect(printed.stdout).toContain(headline);
   expect(printed.stdout).toContain(`\nPicture:  ${html}\n`);
   const results = historySchema.parse(JSON.parse(readFileSync(json, "utf8")));
@@ -49,13 +49,13 @@ test("a violation is told by its name, with few operations, and where the longes
   expect(stdout).toContain(`explains what the clients saw.
   Stale read: client 9 appended "x 9 6 y" to "3" (line 92 to line 119), and `);
   expect(stdout).toContain(`
-The smallest set found that has no order:
-  client  lines    what it asked for → what it saw
+The smallest set found with no valid order:
+  client  lines    operation → result
   9       24–27    append("3", "x 9 1 y")
   9       92–119   append("3", "x 9 6 y")
   8       152–153  get("3") → "x 9 1 y"
 
-The longest order that fits has `);
+The longest valid order has `);
   expect(stdout).toContain("Picture:  npx raftlab check-history ");
 });
 
@@ -64,7 +64,7 @@ test("standard input", () => {
   const command = [join(kitRoot(), builtPath("cli.js")), "check-history", "-"];
   const { status, stdout } = spawnSync(process.execPath, command, { input, encoding: "utf8" });
   expect(status).toBe(1);
-  expect(stdout).toMatch(/^standard input: a key-value history, 38 operations of 1 client on 8 keys\.\n/);
+  expect(stdout).toMatch(/^standard input: a key-value history, 38 operations by 1 client on 8 keys\.\n/);
 });
 
 test("a register", async () => {
@@ -88,7 +88,7 @@ test("a history that makes no sense is neither right nor wrong", async () => {
     code: 2,
     stdout: "",
     stderr:
-      `raftlab: ${name}: line 1 says ok for client 3, which has no operation open.\n` +
+      `raftlab: ${name}: line 1 reports ok for client 3, which has no open operation.\n` +
       "Unknown: the history can't be understood, so it was not checked.\n",
   });
   expect(() => readFileSync(html)).toThrow("ENOENT");
@@ -165,7 +165,7 @@ test("lines without end are refused in a sentence, and take no memory", () => {
   const { status, stdout, stderr } = judgedWithin(64, name);
   expect({ status, stdout }).toEqual({ status: 2, stdout: "" });
   expect(stderr).toBe(
-    `raftlab: ${name}: line 1 is longer than 16,777,216 characters, the most that is read: write one event a line.\n` +
+    `raftlab: ${name}: line 1 exceeds the limit of 16,777,216 characters: write one event per line.\n` +
       "Unknown: the history can't be understood, so it was not checked.\n",
   );
 });
@@ -174,7 +174,7 @@ test("values that nest deeply are refused in a sentence", async () => {
   const deep = "[".repeat(5_000) + "]".repeat(5_000);
   const { code, stdout, stderr } = await raftlab(["check-history", file([`{:process 0, :value ${deep}}`])]);
   expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
-  expect(stderr).toContain("line 1 nests values deeper than 256 levels, the most that is read.\n");
+  expect(stderr).toContain("line 1 nests values deeper than the limit of 256 levels.\n");
 });
 
 /** A history of one key as EDN. */
@@ -197,7 +197,7 @@ longTest("100,000 operations on one key, one of them wrong, get a verdict", () =
   const { status, stdout } = judgedWithin(320, file(lines));
   expect(status).toBe(1);
   expect(stdout).toContain('saw a value that nobody wrote to 0: "never written"');
-  expect(stdout).toMatch(/\nThe longest order that fits has 99,?\d\d\d of the 100000 operations on key 0\./);
+  expect(stdout).toMatch(/\nThe longest valid order has 99,?\d\d\d of the 100000 operations on key 0\./);
 });
 
 longTest("right ones too, and more than a browser can show are not drawn", async () => {

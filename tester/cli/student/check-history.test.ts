@@ -72,10 +72,10 @@ test("a history in which every operation failed is linearizable, and says that t
 });
 
 test.each([
-  ["acquire", "calls acquire, and there is no model for locks"],
-  ["enqueue", "calls enqueue, and there is no model for queues"],
-  ["txn", "calls txn, and there is no model for transactions"],
-  ["shuffle", "calls shuffle, and no model has that operation"],
+  ["acquire", "calls acquire, but there is no model for locks"],
+  ["enqueue", "calls enqueue, but there is no model for queues"],
+  ["txn", "calls txn, but there is no model for transactions"],
+  ["shuffle", "calls shuffle, but no model has that operation"],
 ])("a history of %s has no model, which is said once", (f, words) => {
   expect(verdictOf(events(f, "ok", [0, 1]))).toMatchObject({
     exitCode: 2,

@@ -1,33 +1,37 @@
-/** Recognizes the format of a history by its first lines. */
+/** Detects the format of a history from its first lines. */
 import { EdnFormat } from "./edn/lines";
 import type { FormatReader, Sink } from "./event";
 import { isBareColumns, isLogged, LogFormat } from "./log-lines";
 import { TraceFormat } from "./trace-lines";
 
-const UNLIKE_ANY = "isn't the beginning of a history: neither a trace of the kit, nor Jepsen's EDN, JSON or log";
+const UNLIKE_ANY = "doesn't start a history: expected a raftlab trace, or Jepsen's EDN, JSON or log format";
 
-/** EDN and JSON can both begin with such lines. */
+/** Matches a line with only opening brackets, which could start either EDN or JSON. */
 const ONLY_OPENS = /^\s*(?:[[{]|\[\s*\{)\s*$/;
-/** A list of events and its first event. */
+/** At most two such lines can come first: one opens the list of events, and one opens the first event. */
 const OPENING_LINES_MOST = 2;
 
-/** A tag, a map, or what they may stand in. Some loggers put brackets around the time. */
+/**
+ * Matches a tag or a map, possibly inside a vector or list. A bracket alone isn't enough, because some logs start with `[time]`.
+ */
 const BEGINS_EDN = /^(?:[#{]|[[(]\s*(?:[#{[(\]);]|$))/;
-/** An object, perhaps in a list, and the name of its first field. In EDN a keyword would follow the colon. */
+/**
+ * Matches the start of an object, possibly in an array, up to its first colon. In EDN, a keyword's name would follow the colon.
+ */
 const BEGINS_JSON = /^(?:\[\s*)?\{\s*"[^"]{0,99}"\s*:(?!(?!true|false|null)[a-z])/;
 
-/** Whether an object that begins a line has the fields with which a trace stamps its events. */
+/** Returns whether a line starts an object with the fields of a trace event. */
 function beginsTrace(text: string): boolean {
   if (!/^\s*\{\s*"/.test(text)) return false;
   return /"atUs"\s*:/.test(text) || (/"(?:n|kind)"\s*:/.test(text) && !/"process"\s*:/i.test(text));
 }
 
-/** Reads lines in whichever format they are. */
+/** Detects the format, and passes the lines to that format's reader. */
 export class AnyFormat implements FormatReader {
   private format: FormatReader | undefined;
-  /** Lines of opening brackets, kept until a further line shows the format. */
+  /** Lines with only opening brackets, buffered until a later line reveals the format. */
   private readonly opening: { text: string; line: number }[] = [];
-  /** The first line that is like no format. Only a log can follow it. */
+  /** The number of the first line that matches no format. After such a line, the file can only be a log. */
   private strangeLine: number | undefined;
 
   constructor(private readonly sink: Sink) {}

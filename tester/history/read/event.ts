@@ -1,36 +1,36 @@
 import type { Value } from "./value";
 
-/** `fail`: it didn't happen. `info`: nobody knows whether it did, or will. */
+/** `fail` means that the operation didn't take effect. `info` means that its outcome is unknown. */
 export const EVENT_TYPES = ["invoke", "ok", "fail", "info"] as const;
 export type EventType = (typeof EVENT_TYPES)[number];
 
-/** One line of a history, whichever format it came in. */
+/** One event of a history, in any format. */
 export interface HistoryEvent {
-  /** Counts from 1. */
+  /** The line number, starting at 1. */
   line: number;
-  /** The number that the file itself gives the event, where people know it by that. */
+  /** The event's own number, if the format has one that users see. */
   number?: number;
   type: EventType;
-  /** Who asks, one operation at a time: `3`, `C0`. */
+  /** The client, such as `3` or `C0`. It has one open operation at a time. */
   client: string;
-  /** Tells the operations of a client apart, where the format numbers them. */
+  /** The operation's number, if the format has one. */
   operation?: number;
-  /** What is asked for: `get`, `cas`. Absent where a return leaves it to its invocation. */
+  /** The operation's name: `get`, `cas`. A completion may omit it. */
   f?: string;
   /** Absent where the line has none. */
   key?: Value | undefined;
   value?: Value | undefined;
-  /** µs from the start of the test, where the line says so. */
+  /** The time since the start of the test, if the event has one. */
   atUs?: number | undefined;
 }
 
-/** What is wrong with a line, in words that follow «line 7». */
+/** An error in a line. `text` completes a sentence that starts with "line 7". */
 export interface Problem {
   line: number;
   text: string;
 }
 
-/** Takes what a format's reader finds, in the file's order. */
+/** Receives the events and errors that a format's reader finds, in file order. */
 export interface Sink {
   event(event: HistoryEvent): void;
   problem(line: number, text: string): void;
@@ -39,13 +39,13 @@ export interface Sink {
 /** Reads the lines of one format, in order. */
 export interface FormatReader {
   take(text: string, line: number): void;
-  /** No more lines. */
+  /** Called after the last line. */
   end(): void;
 }
 
-/** A line for people to recognise, cut to a bearable length. */
+/** Returns a line, shortened for an error message. */
 export function quote(line: string): string {
-  // Only so much of a long line is looked at.
+  // Slice first, so that a very long line isn't processed in full.
   const text = line.trimStart().slice(0, 200).trimEnd();
   return text.length <= 80 ? text : `${text.slice(0, 79)}…`;
 }

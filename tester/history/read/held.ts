@@ -1,9 +1,9 @@
-/** What a key of a key/value history holds, as a state of the model: a text behind a mark, another value as it is spelled. */
+/** Encodes a key's value as a state of the key/value model: a string with a prefix, and any other value in its canonical form. */
 import { spell, type Value } from "./value";
 
-/** No other value's spelling begins so. */
+/** The prefix of a string. No other value's canonical form starts with it. */
 export const TEXT_MARK = '"';
-/** A key that was never written, or holds `nil`. */
+/** The state of a key that was never written, or holds `nil`. */
 const NOTHING = "";
 
 export function held(value: Value): string {
@@ -11,13 +11,13 @@ export function held(value: Value): string {
   return value.kind === "text" ? TEXT_MARK + value.text : spell(value);
 }
 
-/** The text that a key holds; one that was never written reads as the empty text. @returns `undefined` for other values */
+/** Returns the string in a state, "" for an unwritten key, and undefined for any other value. */
 export function textHeld(state: string): string | undefined {
   if (state === NOTHING) return "";
   return state.startsWith(TEXT_MARK) ? state.slice(TEXT_MARK.length) : undefined;
 }
 
-/** What a key holds, for people. */
+/** Formats a state for display. */
 export function spellHeld(state: string): string {
   if (state === NOTHING) return "nil";
   return state.startsWith(TEXT_MARK) ? JSON.stringify(state.slice(TEXT_MARK.length)) : state;

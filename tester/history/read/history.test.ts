@@ -5,7 +5,7 @@ import { encode } from "../../engine/trace/codec";
 import type { TraceEvent } from "../../engine/trace/event";
 import { readHistory, type ParsedHistory, type ModelName } from "./history";
 
-/** A history's operations in short: client, words, from, to. */
+/** Summarizes each operation of a history: client, description, start and end. */
 function told({ model, operations }: ParsedHistory): string[] {
   return operations.map(
     ({ client, input, output, invokedAt, returnedAt }) =>
@@ -34,7 +34,7 @@ describe("Jepsen's EDN", () => {
 
   test("one vector, also with several events a line, or an event over several", () => {
     expect(told(readHistory(`[${PAIR.join("\n ")}]\n`))).toEqual(PAIR_TOLD);
-    // Events of one line are told apart by their places.
+    // Events on the same line are ordered by their position.
     expect(told(readHistory(`[${PAIR.join(" ")}]`))).toEqual([`0 append("k", "a") 1-3`, `1 get("k") → "a" 2-4`]);
     const printed = PAIR.map((event) => event.replaceAll(", ", ",\n  "));
     expect(told(readHistory(`[${printed.join("\n ")}]`))).toEqual([`0 append("k", "a") 1-11`, `1 get("k") → "a" 6-16`]);
@@ -149,12 +149,15 @@ describe("the kit's own trace", () => {
   test.each([
     [
       `{"n":1,"atUs":2,"kind":"invoke","server":3,"operation":1,"op":"get"}`,
-      /^1 is an event `invoke` whose field "key"/,
+      /^1 is an `invoke` event with an invalid field "key"/,
     ],
-    [`{"n":1,"atUs":2,"kind":"ok","server":"x","operation":1}`, /^1 is an event `ok` whose field "server" isn't right/],
-    [`{"n":1,"atUs":2,"kind":`, /^1 is no JSON object: /],
-    [`{"n":1}`, /^1 isn't an event of a trace: \{"n":1\}$/],
-    [`{"n":1,"atUs":2,"kind":"ok","server":3,"operation":1}`, /^1 says ok for client C3, which has no operation open$/],
+    [`{"n":1,"atUs":2,"kind":"ok","server":"x","operation":1}`, /^1 is an `ok` event with an invalid field "server"/],
+    [`{"n":1,"atUs":2,"kind":`, /^1 isn't a valid JSON object: /],
+    [`{"n":1}`, /^1 isn't a trace event: \{"n":1\}$/],
+    [
+      `{"n":1,"atUs":2,"kind":"ok","server":3,"operation":1}`,
+      /^1 reports ok for client C3, which has no open operation$/,
+    ],
   ])("nonsense: %s", (line, sentence) => {
     expect(problems(line)).toEqual([expect.stringMatching(sentence)]);
   });
@@ -162,7 +165,7 @@ describe("the kit's own trace", () => {
   test("a return of another operation", () => {
     const wrong = { ...events[4], operation: 5 } as TraceEvent;
     expect(problems(jsonl([events[0], events[2], wrong]))).toEqual([
-      "3 says ok of operation 5 for client C0, whose open operation is the put of line 2, operation 1",
+      "3 reports ok for operation 5, but the open operation of client C0 is the put from line 2 (operation 1)",
     ]);
   });
 });
@@ -172,92 +175,94 @@ describe("histories that make no sense are told by line", () => {
   const invoke = put(`:type :invoke, :f :put, :key "k", :value "a"`);
 
   test.each<[string, string[], string]>([
-    ["a return without an invoke", [PAIR[2]], "1 says ok for client 0, which has no operation open"],
-    ["two returns", [PAIR[0], PAIR[2], PAIR[2]], "3 says ok for client 0, which has no operation open"],
-    ["two open operations", [invoke, invoke], "2 invokes put for client 0, whose put of line 1 is still open"],
+    ["a return without an invoke", [PAIR[2]], "1 reports ok for client 0, which has no open operation"],
+    ["two returns", [PAIR[0], PAIR[2], PAIR[2]], "3 reports ok for client 0, which has no open operation"],
+    ["two open operations", [invoke, invoke], "2 invokes put for client 0, whose put from line 1 is still open"],
     [
       "a return of another function",
       [invoke, put(`:type :ok, :f :get, :key "k", :value ""`)],
-      "2 says ok of get for client 0, whose open operation is the put of line 1",
+      "2 reports ok for get, but the open operation of client 0 is the put from line 1",
     ],
     [
       "a return for another key",
       [invoke, put(`:type :fail, :f :put, :key "q"`)],
-      '2 says fail for key "q" for client 0, whose open operation is the put of line 1, on key "k"',
+      '2 reports fail for key "q", but the open operation of client 0 is the put from line 1 (key "k")',
     ],
     [
       "a return with another text",
       [invoke, put(`:type :ok, :f :put, :key "k", :value "b"`)],
-      "2 says ok of put with another value than was to be put",
+      "2 completes a put with a different value than its invocation",
     ],
     [
       "an unknown function",
       [...PAIR, put(`:type :invoke, :f :delete, :key "k"`)],
-      "5 calls delete, which a key-value history doesn't have; it has get, put, append",
+      "5 calls delete, but a key-value history has only get, put, append",
     ],
     [
       "functions of two models",
       [...PAIR, put(`:type :invoke, :f :read, :value nil`)],
-      "5 calls read, which a key-value history doesn't have; it has get, put, append",
+      "5 calls read, but a key-value history has only get, put, append",
     ],
     [
       "a get without an answer",
       [PAIR[1], `{:process 1, :type :ok, :f :get, :key "k"}`],
-      "2 says ok of a get without the value that it read",
+      "2 completes a get without the value that it read",
     ],
     ["no key", [put(`:type :invoke, :f :get`)], "1 calls get without a key"],
     ["nothing to put", [put(`:type :invoke, :f :put, :key "k"`)], "1 calls put without a value to put"],
     [
       "no text to append",
       [put(`:type :invoke, :f :append, :key "k", :value 3`)],
-      "1 calls append without a text to append",
+      "1 calls append without a string to append",
     ],
     ["no process", [`{:type :invoke, :f :get, :key "k"}`], "1 has no :process number"],
-    ["an unknown type", [put(`:type :maybe, :f :get`)], "1 has no :type out of :invoke, :ok, :fail, :info"],
+    [
+      "an unknown type",
+      [put(`:type :maybe, :f :get`)],
+      "1 has no valid :type: expected one of :invoke, :ok, :fail, :info",
+    ],
     ["no function", [put(`:type :invoke`)], "1 has no :f, the function that was called"],
     ["a cas without its pair", [put(`:type :invoke, :f :cas, :value 3`)], "1 calls cas without a vector [from to]"],
     ["a write of nothing", [put(`:type :invoke, :f :write`)], "1 calls write without a value"],
     [
       "a read of another key",
       [put(`:type :invoke, :f :read, :value [7 nil]`), put(`:type :ok, :f :read, :value [8 1]`)],
-      "2 says ok of read for another key than was asked for",
+      "2 completes a read with a different key than its invocation",
     ],
     [
       "a cas that was another",
       [put(`:type :invoke, :f :cas, :value [1 2]`), put(`:type :ok, :f :cas, :value [1 3]`)],
-      "2 says ok of cas with another value than was asked for",
+      "2 completes a cas with a different value than its invocation",
     ],
-    ["a line cut off", [PAIR[0], PAIR[1].slice(0, 30), PAIR[2]], `2 isn't a whole EDN map: ${PAIR[1].slice(0, 30)}`],
-    ["a text without its end", [PAIR[0].slice(0, -2), PAIR[2]], `1 isn't a whole EDN map: ${PAIR[0].slice(0, -2)}`],
-    ["a bracket too many", [`${PAIR[0]}}`, PAIR[2]], `1 isn't a whole EDN map: ${PAIR[0]}}`],
-    ["words after an event", [PAIR[0], `${PAIR[2]} indeed`], `2 is no EDN map: ${PAIR[2]} indeed`],
-    ["a vector without its end", [`[${PAIR[0]}`, PAIR[2]], "1 opens a vector of events that doesn't end"],
+    ["a line cut off", [PAIR[0], PAIR[1].slice(0, 30), PAIR[2]], `2 isn't a complete EDN map: ${PAIR[1].slice(0, 30)}`],
+    ["a text without its end", [PAIR[0].slice(0, -2), PAIR[2]], `1 isn't a complete EDN map: ${PAIR[0].slice(0, -2)}`],
+    ["a bracket too many", [`${PAIR[0]}}`, PAIR[2]], `1 isn't a complete EDN map: ${PAIR[0]}}`],
+    ["words after an event", [PAIR[0], `${PAIR[2]} indeed`], `2 isn't a valid EDN map: ${PAIR[2]} indeed`],
+    ["a vector without its end", [`[${PAIR[0]}`, PAIR[2]], "1 opens a vector of events that is never closed"],
     [
       "a log line without its columns",
       ["INFO  jepsen.util - 0\t:invoke\t:read\tnil", "INFO  jepsen.util - 0 :ok :read"],
-      "2 isn't a line with client, :type, :f and value: INFO  jepsen.util - 0 :ok :read",
+      "2 doesn't have the columns client, :type, :f and value: INFO  jepsen.util - 0 :ok :read",
     ],
     ["a log line whose value is cut off", ["0\t:invoke\t:cas\t[1"], "1 has the value [1, which isn't EDN"],
     [
       "another kind of file",
       ["<html>"],
-      "1 isn't the beginning of a history: neither a trace of the kit, nor Jepsen's EDN, JSON or log",
+      "1 doesn't start a history: expected a raftlab trace, or Jepsen's EDN, JSON or log format",
     ],
   ])("%s", (_, lines, sentence) => {
-    // What follows from a nonsense, such as a return whose invocation couldn't be read, may be told after it.
+    // Follow-on errors may come after the first one, such as a completion whose invocation was unreadable.
     expect(problems(lines.join("\n"))[0]).toBe(sentence);
   });
 
   test("a model that was asked for and isn't there", () => {
-    expect(problems(PAIR[0], "register")).toEqual([
-      "1 calls append, which a register history doesn't have; it has read, write, cas",
-    ]);
+    expect(problems(PAIR[0], "register")).toEqual(["1 calls append, but a register history has only read, write, cas"]);
   });
 
   test("each client's first nonsense is told, and others go on", () => {
     expect(problems([PAIR[2], PAIR[2], PAIR[3]].join("\n"))).toEqual([
-      "1 says ok for client 0, which has no operation open",
-      "3 says ok for client 1, which has no operation open",
+      "1 reports ok for client 0, which has no open operation",
+      "3 reports ok for client 1, which has no open operation",
     ]);
   });
 

@@ -1,4 +1,4 @@
-/** Reads a history of clients from a file. */
+/** Reads a history of client operations from a file. */
 import type { Insight } from "../../laws/linearizability/insight";
 import type { Model } from "../../laws/linearizability/model";
 import { AnyFormat } from "./any-format";
@@ -15,15 +15,15 @@ import type { Vocabulary } from "./vocabulary";
 export const MODELS = ["key-value", "register"] as const;
 export type ModelName = (typeof MODELS)[number];
 
-/** What clients asked for and saw, from a file of any format. */
+/** The operations of a history and their results, from a file in any format. */
 export interface ParsedHistory extends Paired<unknown, unknown> {
   name: ModelName;
-  // Which model's is known at run time only; a model takes what its own vocabulary has made.
+  // The model is known only at run time. It always receives inputs that its own vocabulary parsed.
   model: Model<unknown, unknown, string>;
   insight: Insight<unknown, unknown, string>;
   /** False if none of the models has the history's operations. `name` means nothing then. */
   hasModel: boolean;
-  /** What the operations' event numbers are: of the file's lines, or of the trace's events. */
+  /** Whether event numbers refer to the file's lines or to the trace's events. */
   clock: "line" | "event";
 }
 
@@ -32,17 +32,18 @@ const WORDS: Readonly<Record<ModelName, Vocabulary<unknown, unknown>>> = {
   register: registerWords,
 };
 
-/** A program that can't decode a character writes this one, so values that differed may have become equal. */
+/** A decoder writes this character in place of invalid bytes, so different values may have become equal. */
 const LOST = "\uFFFD";
-const HAS_LOST = "has a key or value with the character U+FFFD, which stands for one that was lost in a wrong encoding";
-/** A part in UTF-16 has these, and so has a file that a crash left with a hole. */
-const HAS_ZEROS = "has zero bytes, so the file is damaged, mixes encodings or is no text: save it as UTF-8";
+const HAS_LOST =
+  "has a key or value with the character U+FFFD, which means that a character was lost to a wrong encoding";
+/** Zero bytes appear in UTF-16 text, and in a file that a crash left with a hole. */
+const HAS_ZEROS = "contains NUL bytes, so the file is damaged, mixes encodings or isn't text: save it as UTF-8";
 
 function modelWith(f = ""): ModelName | undefined {
   return MODELS.find((name) => WORDS[name].functions.includes(f));
 }
 
-/** Reads a history that comes in pieces, in any of the formats of docs/reference/check-history.md. Holds its operations alone. */
+/** Reads a history in chunks, in any format of docs/reference/check-history.md. It keeps only the operations in memory. */
 export class HistoryReader {
   private readonly lines = new Lines((text, line) => this.take(text, line));
   private readonly problems: Problem[] = [];
@@ -52,7 +53,7 @@ export class HistoryReader {
   });
   private name: ModelName | undefined;
   private pairing: Pairing<unknown, unknown> | undefined;
-  /** Whether any line so far had a {@link LOST} character. */
+  /** True if any line so far contained the {@link LOST} character. */
   private hasLost = false;
   private hasZeros = false;
   private hasModel = true;
@@ -65,14 +66,14 @@ export class HistoryReader {
     this.lines.feed(piece);
   }
 
-  /** Whether more of the file would change nothing: it is too large, or makes no sense anyway. */
+  /** True if reading more would be useless, because the file is too large or unreadable. */
   get isFull(): boolean {
     const problems = this.problems.length + (this.pairing?.problems.length ?? 0);
     const isUnreadable = this.lines.fault !== undefined || this.hasZeros || !this.hasModel;
     return isUnreadable || problems >= PROBLEMS_MOST || (this.pairing?.count ?? 0) > OPERATIONS_MOST;
   }
 
-  /** No more pieces. */
+  /** Returns the history. Call it after the last chunk. */
   end(): ParsedHistory {
     this.lines.end();
     if (!this.hasZeros && this.hasModel) this.format.end();
@@ -90,7 +91,7 @@ export class HistoryReader {
     this.hasZeros = text.includes("\0");
     if (this.hasZeros) return this.problem(line, HAS_ZEROS);
     this.hasLost ||= text.includes(LOST);
-    // Files that were put together have a byte order mark at the start of each.
+    // Concatenated files can each start with a byte order mark.
     this.format.take(text.startsWith("\uFEFF") ? text.slice(1) : text, line);
   }
 
@@ -102,10 +103,16 @@ export class HistoryReader {
     this.pairing ??= new Pairing(WORDS[this.name]);
     this.pairing.take(event);
     if (this.pairing.count !== OPERATIONS_MOST + 1) return;
-    this.problem(event.line, `begins operation ${grouped(OPERATIONS_MOST + 1)}, one more than are judged at once`);
+    this.problem(
+      event.line,
+      `starts operation ${grouped(OPERATIONS_MOST + 1)}, but the limit is ${grouped(OPERATIONS_MOST)} operations`,
+    );
   }
 
-  /** An unknown first operation, or one of another workload, ends the reading: more lines would only repeat it. */
+  /**
+   * Stops reading at an unknown first operation, or at an operation of another Jepsen workload. More lines would only repeat the
+   * error.
+   */
   private refusesModel({ type, f, line }: HistoryEvent): boolean {
     if (type !== "invoke" || f === undefined || modelWith(f) !== undefined) return false;
     if (this.name !== undefined && otherSubjectOf(f) === undefined) return false;
@@ -119,7 +126,7 @@ export class HistoryReader {
   }
 }
 
-/** A history from a file's whole text. */
+/** Parses a history from a file's full text. */
 export function readHistory(text: string, choice: ModelName | "auto" = "auto"): ParsedHistory {
   const reader = new HistoryReader(choice);
   reader.feed(text);

@@ -1,4 +1,4 @@
-/** Events of a file as operations on a key/value store. */
+/** Interprets a history's events as operations on a key/value store. */
 import { keyValueStore, keyValueStoreInsight, tellKeyValue } from "../../laws/linearizability/key-value";
 import { type KeyValueInput, type KeyValueOutput } from "../../laws/linearizability/model-operations";
 import type { Operation } from "../../laws/linearizability/operation";
@@ -13,22 +13,22 @@ function inputOf({ f, key, value }: HistoryEvent): KeyValueInput | string {
   if (op === "get") return { op, key: spell(key), value: "" };
   if (value === undefined) return `calls ${op} without a value to ${op}`;
   if (op === "put") return { op, key: spell(key), value: held(value) };
-  return value.kind === "text" ? { op, key: spell(key), value: value.text } : "calls append without a text to append";
+  return value.kind === "text" ? { op, key: spell(key), value: value.text } : "calls append without a string to append";
 }
 
 function outputOf({ value }: HistoryEvent, { op, value: asked }: KeyValueInput): { output: string } | string {
   if (op === "get") {
-    return value === undefined ? "says ok of a get without the value that it read" : { output: held(value) };
+    return value === undefined ? "completes a get without the value that it read" : { output: held(value) };
   }
-  // Many clients say `nil` of a write.
+  // Many clients report `nil` as the result of a write.
   const isSame =
     value === undefined || value.kind === "nil" || held(value) === (op === "put" ? asked : TEXT_MARK + asked);
   return isSame
     ? { output: "" }
-    : `says ok of ${op} with another value than was to be ${op === "put" ? "put" : "appended"}`;
+    : `completes ${op === "put" ? "a put" : "an append"} with a different value than its invocation`;
 }
 
-/** get, put and append, as lab 3's clerks call them, and puts of any value. */
+/** The operations of Lab 3's clerks: get, put and append. Unlike in Lab 3, a put may have any value. */
 export const keyValueWords: Vocabulary<KeyValueInput, KeyValueOutput> = {
   name: "key-value",
   model: { ...keyValueStore(TEXT_MARK), tell: (input, output) => tellKeyValue(input, output, spellHeld) },
@@ -42,9 +42,8 @@ export const keyValueWords: Vocabulary<KeyValueInput, KeyValueOutput> = {
 };
 
 /**
- * The operations of a file with what they put and saw as plain texts, as the law of lab 3 has them.
- *
- * @returns `undefined` where they put or saw anything else
+ * Converts the operations' values to plain strings, as Lab 3's linearizability law expects them.
+ * @returns undefined if any value isn't a string
  */
 export function plainTexts(
   operations: readonly Operation<KeyValueInput, KeyValueOutput>[],

@@ -1,7 +1,7 @@
 import { check } from "../../laws/linearizability/check";
 import { readHistory } from "./history";
 
-/** Values that look alike, each of another kind: no two are equal. */
+/** Values that look alike but have different types, so no two are equal. */
 const UNLIKE = [
   "1",
   '"1"',
@@ -43,7 +43,7 @@ const UNLIKE = [
   '"\\""',
   '#inst "2020-01-01T00:00:00Z"',
 ];
-/** Two ways to write each. */
+/** Pairs of equal values, written differently. */
 const ALIKE = [
   ["1", "+1"],
   ["1.0", "1.00"],
@@ -76,7 +76,7 @@ function verdictOf(text: string): string {
   return check(model, operations, undefined, insight).kind;
 }
 
-/** One operation, from its invocation to its return. */
+/** Returns the invocation and the completion of one operation. */
 function did(process: number, f: string, answer: string, asked = "nil"): Line[] {
   return [
     [process, "invoke", f, asked],
@@ -84,7 +84,7 @@ function did(process: number, f: string, answer: string, asked = "nil"): Line[] 
   ];
 }
 
-/** A write of one value, and then a read of another. */
+/** Returns a write of one value, followed by a read of another. */
 function written(first: string, second: string, [write, read] = ["write", "read"], asked = "nil"): Line[] {
   return [...did(0, write, "nil", first), ...did(1, read, second, asked)];
 }
@@ -92,7 +92,7 @@ function written(first: string, second: string, [write, read] = ["write", "read"
 const FORMATS: [string, (first: string, second: string) => string][] = [
   ["a register", (first, second) => edn(written(first, second), ":key 0,")],
   ["a key", (first, second) => edn(written(first, second, ["put", "get"]), ":key 0,")],
-  // Alone, a vector of two values would be a key and its value.
+  // Without a key, a two-element vector would be read as a key and its value.
   ["a register of a log", (first, second) => log(written(`[0 ${first}]`, `[0 ${second}]`, undefined, "[0 nil]"))],
 ];
 
@@ -133,7 +133,7 @@ test("so it is for registers by key, for a cas, and for clients", () => {
   expect(verdictOf(tuples("1", '"1"'))).toBe("linearizable");
   expect(verdictOf(tuples("1", "+1"))).toBe("not");
   expect(readHistory(edn(did(0, "read", '["1" 3]', "[1 nil]"))).problems[0].text).toBe(
-    "says ok of read for another key than was asked for",
+    "completes a read with a different key than its invocation",
   );
   const cas = (from: string) => edn([...did(0, "write", "1", "1"), ...did(0, "cas", "nil", `[${from} 2]`)]);
   expect(["1", "1.0", '"1"', "1N"].map((from) => verdictOf(cas(from)))).toEqual(["linearizable", "not", "not", "not"]);

@@ -5,7 +5,7 @@ import { HistoryReader, readHistory } from "./history";
 import { DEPTH_MOST, FILE_MOST, LINE_MOST, OPERATIONS_MOST, PROBLEMS_MOST, VALUES_MOST } from "./limits";
 
 const problems = (text: string) => readHistory(text).problems.map(({ line, text }) => `${line} ${text}`);
-const DEEP = `nests values deeper than ${DEPTH_MOST} levels, the most that is read`;
+const DEEP = `nests values deeper than the limit of ${DEPTH_MOST} levels`;
 
 const nested = (levels: number) => "[".repeat(levels) + "]".repeat(levels);
 const TRACE = `{"n":1,"atUs":1,"kind":"invoke","server":3,"operation":1,"op":"put","key":"k","value":`;
@@ -28,8 +28,8 @@ describe("values that nest deeply are told in one sentence", () => {
   });
 
   test("over many lines", () => {
-    expect(problems("[\n".repeat(5_000))).toEqual(["2 isn't a whole EDN map: ["]);
-    expect(problems("{:a\n".repeat(5_000))).toEqual(["1 isn't a whole EDN map: {:a"]);
+    expect(problems("[\n".repeat(5_000))).toEqual(["2 isn't a complete EDN map: ["]);
+    expect(problems("{:a\n".repeat(5_000))).toEqual(["1 isn't a complete EDN map: {:a"]);
   });
 
   test("but not what servers say to each other in a trace", () => {
@@ -39,7 +39,7 @@ describe("values that nest deeply are told in one sentence", () => {
 });
 
 test("a long line is refused in one sentence, and no more of it is held than is read", () => {
-  const sentence = `1 is longer than ${LINE_MOST.toLocaleString("en-US")} characters, the most that is read: write one event a line`;
+  const sentence = `1 exceeds the limit of ${LINE_MOST.toLocaleString("en-US")} characters: write one event per line`;
   for (const begin of ['{:process 0, :value "', "0\t:invoke\t:read\t", '{"n":1,"x":"', "<html>"]) {
     const reader = new HistoryReader();
     reader.feed(begin);
@@ -63,7 +63,7 @@ test("nonsense is counted only so far", () => {
 
 test("a log line of words that look like its beginning takes no time", () => {
   expect(problems("jepsen.util.".repeat(1_000_000))[0]).toMatch(
-    /^1 isn't a line with client, :type, :f and value: jepsen/,
+    /^1 doesn't have the columns client, :type, :f and value: jepsen/,
   );
 });
 

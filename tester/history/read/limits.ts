@@ -1,26 +1,26 @@
-/** How much of a file is read. What goes beyond is refused in a sentence, so that no file takes all memory. */
+/** Limits on a history file, so that no input can exhaust memory. Exceeding one gives an error message. */
 
-/** Characters of one line, or of one event that is printed over several. */
+/** The maximum number of characters in one line, or in one event that spans several lines. */
 export const LINE_MOST = 16 * 1024 * 1024;
-/** Bytes of a file: three times as many as half a million operations of the usual length take. */
+/** The maximum file size in bytes: three times the size of 500,000 typical operations. */
 export const FILE_MOST = 256 * 1024 * 1024;
-/** Levels of vectors, maps, sets and tags within each other. No test writes values that nest deeper than ten or so. */
+/** The maximum nesting depth of vectors, maps, sets and tags. Real tests nest about ten levels at most. */
 export const DEPTH_MOST = 256;
-/** Values within one event, however deep. */
+/** The maximum number of values in one event, at any depth. */
 export const VALUES_MOST = 1_000_000;
-/** Operations of a history. */
+/** The maximum number of operations in a history. */
 export const OPERATIONS_MOST = 500_000;
-/** Lines that make no sense, after which reading stops. */
+/** Reading stops after this many errors. */
 export const PROBLEMS_MOST = 1_000;
-/** Digits of a number: fractions are reduced, which takes the square of their digits. */
+/** The maximum number of digits in a number. Reducing a fraction takes time quadratic in its length. */
 export const DIGITS_MOST = 1_000;
 
-/** What is wrong with a line whose values are too many to be read. */
+/** Returns the error for a line with too many values. */
 export function tooMany(): string {
-  return `holds an event of more than ${VALUES_MOST.toLocaleString("en-US")} values, the most that is read`;
+  return `has an event that exceeds the limit of ${VALUES_MOST.toLocaleString("en-US")} values`;
 }
 
-/** What is wrong with a line that nests deeper than is read. */
+/** Returns the error for a line that nests too deeply. */
 export function tooDeep(): string {
-  return `nests values deeper than ${DEPTH_MOST} levels, the most that is read`;
+  return `nests values deeper than the limit of ${DEPTH_MOST} levels`;
 }

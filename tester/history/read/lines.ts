@@ -1,15 +1,15 @@
 import { withPlainLineEnds } from "../../base/text/decode";
 import { LINE_MOST } from "./limits";
 
-/** Takes a line without its end. `line` counts from 1. */
+/** Receives a line without its line ending. `line` counts from 1. */
 export type TakeLine = (text: string, line: number) => void;
 
-/** Cuts a text that comes in pieces into lines. Of a line it holds no more than is read. */
+/** Splits a stream of chunks into lines. It buffers at most {@link LINE_MOST} characters. */
 export class Lines {
-  /** What is wrong with the text, where it is too large. Nothing is read then. */
+  /** The error for a line that is too long. Reading stops once it is set. */
   fault: { line: number; text: string } | undefined;
   private line = 1;
-  /** Of the line that has begun. */
+  /** The chunks of the current line. */
   private pieces: string[] = [];
   private length = 0;
   /** The `\r` or `\r\r` at the end of the last piece: a `\n` may follow. */
@@ -33,7 +33,7 @@ export class Lines {
     }
   }
 
-  /** No more pieces: what is left is the last line. */
+  /** Emits the remaining text as the last line. */
   end(): void {
     if (this.fault === undefined) this.cut();
   }
@@ -41,7 +41,7 @@ export class Lines {
   private add(piece: string): void {
     this.length += piece.length;
     if (this.length > LINE_MOST) {
-      this.tell(`is longer than ${grouped(LINE_MOST)} characters, the most that is read: write one event a line`);
+      this.tell(`exceeds the limit of ${grouped(LINE_MOST)} characters: write one event per line`);
     } else this.pieces.push(piece);
   }
 
@@ -59,7 +59,7 @@ export class Lines {
   }
 }
 
-/** `16,777,216` */
+/** Formats a number with thousands separators: `16,777,216`. */
 export function grouped(count: number): string {
   return count.toLocaleString("en-US");
 }

@@ -4,16 +4,16 @@ import { quote, type EventType, type FormatReader, type HistoryEvent, type Sink 
 import { tooDeep, tooMany } from "./limits";
 import { isNemesis } from "./nemesis";
 
-/** The loggers to which Jepsen writes operations and nothing else. `jepsen.util$fn` is a frame of a stack trace. */
+/** The loggers that Jepsen uses only for operations. `jepsen.util$fn` is excluded, because it is a stack frame. */
 const LOGGER = /jepsen\.(?:util|print)(?!\$)/i;
 
-/** Where an operation begins in a line of any other logger. To pass such a line over would leave the operation unjudged. */
+/** Matches an operation in a line from any other logger. Skipping such a line would leave the operation unchecked. */
 const OPERATION = /(?<![\w.:])\d{1,9}[\s,;|]{0,99}:(?:invoke|ok|fail|info)[\s,;|]{0,99}:\w/i;
 
 /**
- * `INFO  jepsen.util - 0	:invoke	:read	nil`; newer ones say `jepsen.print: 0	…`, a history.txt has the columns alone. A tab
- * ends the value: what follows is an error. An editor may have made spaces of the tabs. Every repetition before the value
- * has an end, so that no line takes long to be refused.
+ * Matches the columns of an operation, as in `INFO jepsen.util - 0 :invoke :read nil`. Newer logs start with `jepsen.print: 0`,
+ * and history.txt has only the columns. Tabs separate them, unless an editor has turned them into spaces. A tab after the value
+ * starts an error message. All repetitions before the value are bounded, so a line that doesn't match fails quickly.
  */
 const COLUMNS =
   /^\s{0,99}(?:-|:(?=\s))?\s{0,99}(:?[\w.-]{1,99})\s{1,99}:(invoke|ok|fail|info)\s{1,99}:(\S{1,99})\s{1,99}([^\t]+)/i;
@@ -32,7 +32,7 @@ function columnsAtStart(text: string): Columns | undefined {
   return { client, type: type.toLowerCase() as EventType, f: f.toLowerCase(), value };
 }
 
-/** The part of a log's line that must be an operation; `undefined` if the line is about something else. */
+/** Returns the part of a log line that should be an operation, or undefined if the line is about something else. */
 function operationIn(text: string): string | undefined {
   if (columnsAtStart(text) !== undefined) return text;
   const logger = LOGGER.exec(text);
@@ -41,22 +41,22 @@ function operationIn(text: string): string | undefined {
   return logger === null ? undefined : text.slice(logger.index + logger[0].length).replace(/^:(?=\d)/, "");
 }
 
-/** Whether a line of a log is about an operation. */
+/** Returns whether a log line describes an operation. */
 export function isLogged(line: string): boolean {
   return operationIn(line) !== undefined;
 }
 
-/** Whether a line is columns without the logger's words before them. */
+/** Returns whether a line has only the columns, with no logger prefix. */
 export function isBareColumns(line: string): boolean {
   return columnsAtStart(line) !== undefined;
 }
 
 function eventOf(operation: string, text: string, line: number): HistoryEvent | string | undefined {
   const columns = columnsAtStart(operation);
-  if (columns === undefined) return `isn't a line with client, :type, :f and value: ${quote(text)}`;
+  if (columns === undefined) return `doesn't have the columns client, :type, :f and value: ${quote(text)}`;
   const { client, type, f, value: shown } = columns;
   if (isNemesis(client, f)) return undefined;
-  // Their values decide nothing, and where tabs have become spaces an error follows them.
+  // Ignore the value of a fail or an info. It doesn't matter, and without tabs it can't be separated from the error after it.
   if (type === "fail" || type === "info") return { line, type, client, f };
   const value = ednValue(shown);
   if (typeof value !== "string") return { line, type, client, f, value };
@@ -64,11 +64,11 @@ function eventOf(operation: string, text: string, line: number): HistoryEvent | 
   return value === "too many" ? tooMany() : `has the value ${quote(shown)}, which isn't EDN`;
 }
 
-/** The lines that Jepsen's logger writes, columns between tabs. */
+/** Reads the tab-separated lines that Jepsen's logger writes. */
 export class LogFormat implements FormatReader {
   constructor(
     private readonly sink: Sink,
-    /** All lines are operations, and no others stand between them. */
+    /** True if every line must be an operation. */
     private readonly isBare: boolean,
   ) {}
 

@@ -1,4 +1,4 @@
-/** Says what a history is about if none of the models has its operations. */
+/** Explains why a history can't be checked when no model supports its operations. */
 
 /** The operations of Jepsen's other workloads. */
 const OTHER_SUBJECTS: Readonly<Record<string, readonly string[]>> = {
@@ -13,9 +13,9 @@ export function otherSubjectOf(f: string | undefined): string | undefined {
   return Object.keys(OTHER_SUBJECTS).find((subject) => OTHER_SUBJECTS[subject].some((name) => name === f));
 }
 
-/** Returns the words that follow "line 7". */
+/** Returns the error message, which completes a sentence that starts with "line 7". */
 export function noModelFor(f: string): string {
   const subject = otherSubjectOf(f);
   const lack = subject === undefined ? "no model has that operation" : `there is no model for ${subject}`;
-  return `calls ${f}, and ${lack}. The models are key-value (get, put, append) and register (read, write, cas)`;
+  return `calls ${f}, but ${lack}. The models are key-value (get, put, append) and register (read, write, cas)`;
 }

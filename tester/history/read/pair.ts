@@ -1,4 +1,4 @@
-/** Pairs the invocations of a history with their answers. */
+/** Pairs the invocations in a history with their completions. */
 import type { Operation } from "../../laws/linearizability/operation";
 import type { HistoryEvent, Problem } from "./event";
 import { spell } from "./value";
@@ -10,38 +10,38 @@ interface Open<Input> {
   input: Input;
 }
 
-/** Invocations and what became of them. The order of the events is the only clock. */
+/** A history's operations. Only the order of events matters, not their timestamps. */
 export interface Paired<Input, Output> {
-  /** In the order of their invocations. */
+  /** Sorted by invocation. */
   operations: Operation<Input, Output>[];
-  /** How many more operations failed. They are left out. */
+  /** The number of failed operations. They aren't in `operations`. */
   failed: number;
-  /** What makes no sense, in the file's order. With any, nothing should be judged. */
+  /** The errors, in file order. A history with errors must not be checked. */
   problems: Problem[];
-  /** µs from the start, by event, where the file says so. */
+  /** The time since the start by event number, if the file has times. */
   timesUs: ReadonlyMap<number, number>;
 }
 
-/** Makes operations of events that come one by one. */
+/** Builds operations from a stream of events. */
 export class Pairing<Input, Output> {
   readonly problems: Problem[] = [];
   private readonly timesUs = new Map<number, number>();
   private readonly done: Operation<Input, Output>[] = [];
   private readonly open = new Map<string, Open<Input>>();
-  /** Clients whose line couldn't be understood: what else is said of them would only repeat it. */
+  /** Clients that had an error. Their later events are skipped to avoid follow-on errors. */
   private readonly lost = new Set<string>();
   private last = -1;
   private failed = 0;
 
   constructor(private readonly vocabulary: Vocabulary<Input, Output>) {}
 
-  /** Operations so far. */
+  /** The number of operations so far. */
   get count(): number {
     return this.done.length + this.open.size;
   }
 
   take(event: HistoryEvent): void {
-    // Several events of one line, or numbers that don't rise: then the place in the file counts.
+    // If events share a line or their numbers don't increase, use their order in the file.
     this.last = Math.max(event.number ?? event.line, this.last + 1);
     if (event.atUs !== undefined) this.timesUs.set(this.last, event.atUs);
     if (this.lost.has(event.client)) return;
@@ -51,16 +51,16 @@ export class Pairing<Input, Output> {
     this.lost.add(event.client);
   }
 
-  /** @returns what is wrong */
+  /** Opens an operation. Returns an error message, if any. */
   private invoke(event: HistoryEvent): string | undefined {
     const { client, f } = event;
     const before = this.open.get(client);
     if (before !== undefined) {
-      return `invokes ${f} for client ${client}, whose ${before.event.f} of line ${before.event.line} is still open`;
+      return `invokes ${f} for client ${client}, whose ${before.event.f} from line ${before.event.line} is still open`;
     }
     const { functions, name } = this.vocabulary;
     if (f === undefined || !functions.includes(f)) {
-      return `calls ${f}, which a ${name} history doesn't have; it has ${functions.join(", ")}`;
+      return `calls ${f}, but a ${name} history has only ${functions.join(", ")}`;
     }
     const input = this.vocabulary.inputOf(event);
     if (typeof input === "string") return input;
@@ -68,11 +68,11 @@ export class Pairing<Input, Output> {
     return undefined;
   }
 
-  /** An ok, a fail or an info. @returns what is wrong */
+  /** Completes an operation with an ok, fail or info. Returns an error message, if any. */
   private settle(event: HistoryEvent): string | undefined {
     const { client, type } = event;
     const open = this.open.get(client);
-    if (open === undefined) return `says ${type} for client ${client}, which has no operation open`;
+    if (open === undefined) return `reports ${type} for client ${client}, which has no open operation`;
     const mismatch = mismatchOf(open.event, event);
     if (mismatch !== undefined) return mismatch;
     this.open.delete(client);
@@ -94,7 +94,7 @@ export class Pairing<Input, Output> {
     this.done.push({ client: event.client, input, output, invokedAt, returnedAt });
   }
 
-  /** No more events. */
+  /** Returns the operations. Those that are still open count as never having returned. */
   end(): Paired<Input, Output> {
     for (const open of this.open.values()) this.finish(open, undefined, undefined);
     const operations = this.done.sort((a, b) => a.invokedAt - b.invokedAt);
@@ -102,15 +102,15 @@ export class Pairing<Input, Output> {
   }
 }
 
-/** Whether a return belongs to its invocation. @returns what is wrong */
+/** Returns an error message if a completion doesn't match its invocation. */
 function mismatchOf(invoked: HistoryEvent, returned: HistoryEvent): string | undefined {
   const { client, type } = returned;
-  const asked = `client ${client}, whose open operation is the ${invoked.f} of line ${invoked.line}`;
-  if (returned.f !== undefined && returned.f !== invoked.f) return `says ${type} of ${returned.f} for ${asked}`;
+  const asked = `the open operation of client ${client} is the ${invoked.f} from line ${invoked.line}`;
+  if (returned.f !== undefined && returned.f !== invoked.f) return `reports ${type} for ${returned.f}, but ${asked}`;
   if (returned.operation !== invoked.operation) {
-    return `says ${type} of operation ${returned.operation} for ${asked}, operation ${invoked.operation}`;
+    return `reports ${type} for operation ${returned.operation}, but ${asked} (operation ${invoked.operation})`;
   }
   if (returned.key === undefined) return undefined;
   const [key, askedKey] = [spell(returned.key), invoked.key === undefined ? "none" : spell(invoked.key)];
-  return key === askedKey ? undefined : `says ${type} for key ${key} for ${asked}, on key ${askedKey}`;
+  return key === askedKey ? undefined : `reports ${type} for key ${key}, but ${asked} (key ${askedKey})`;
 }

@@ -1,4 +1,4 @@
-/** Events of a file as operations on registers. */
+/** Interprets a history's events as operations on registers. */
 import { register, registerInsight } from "../../laws/linearizability/register";
 import { type RegisterInput, type RegisterOutput } from "../../laws/linearizability/model-operations";
 import type { HistoryEvent } from "./event";
@@ -6,17 +6,20 @@ import { NIL, spell, type Value } from "./value";
 import type { Vocabulary } from "./vocabulary";
 
 interface Asked {
-  /** Spelled; `""` for a lone register. */
+  /** The key in its canonical form, or "" if there is only one register. */
   key: string;
   value: Value | undefined;
 }
 
-/** The two values of a vector of two. */
+/** Returns the elements of a two-element vector, or undefined for any other value. */
 function pairOf(value: Value | undefined): readonly [Value, Value] | undefined {
   return value?.kind === "sequence" && value.items.length === 2 ? [value.items[0], value.items[1]] : undefined;
 }
 
-/** jepsen.independent says `[key value]`. A cas's own value is a pair too, so there the value within must be one. */
+/**
+ * Returns an event's key and value. jepsen.independent writes `[key value]`. A plain cas has a pair too, so a cas has a key only
+ * if its second element is a vector.
+ */
 function asked({ f, key, value }: HistoryEvent): Asked {
   if (key !== undefined && key.kind !== "nil") return { key: spell(key), value };
   const tuple = pairOf(value);
@@ -43,20 +46,20 @@ function outputOf(event: HistoryEvent, input: RegisterInput): { output: Register
   const { key, value } = asked({ ...event, f: input.op });
   const hasValue = value !== undefined && value.kind !== "nil";
   if ((hasValue || input.op === "read") && key !== input.key) {
-    return `says ok of ${input.op} for another key than was asked for`;
+    return `completes a ${input.op} with a different key than its invocation`;
   }
   if (input.op === "read") {
-    return value === undefined ? "says ok of a read without the value that it read" : { output: spell(value) };
+    return value === undefined ? "completes a read without the value that it read" : { output: spell(value) };
   }
   if (hasValue) {
     const again = inputOf({ ...event, f: input.op });
     const isSame = JSON.stringify(again) === JSON.stringify(input);
-    if (!isSame) return `says ok of ${input.op} with another value than was asked for`;
+    if (!isSame) return `completes a ${input.op} with a different value than its invocation`;
   }
   return { output: true };
 }
 
-/** read, write and cas, on one register or on several by key. */
+/** The operations read, write and cas, on one register or on several with keys. */
 export const registerWords: Vocabulary<RegisterInput, RegisterOutput> = {
   name: "register",
   model: register(spell(NIL)),

@@ -1,7 +1,7 @@
-/** One history, as different tools and editors write it. */
+/** The same history, as different tools and editors write it. */
 import { readHistory } from "./history";
 
-/** The operations of a history in short, or what is wrong with it. */
+/** Returns a summary of a history's operations, or its errors. */
 function read(lines: readonly string[], end = "\n"): string[] {
   const { model, operations, problems } = readHistory(lines.join(end));
   if (problems.length > 0) return problems.map(({ line, text }) => `${line} ${text}`);
@@ -67,13 +67,13 @@ test("JSON's long integers keep all digits", () => {
 });
 
 test.each<[string, string[], RegExp]>([
-  ["JSON that is cut off", ["[", JSONL.join(",\n")], /^1 opens a vector of events that doesn't end$/],
-  ["JSON with Python's None", [JSONL[3].replace("null", "None")], /^1 isn't a whole JSON object: /],
+  ["JSON that is cut off", ["[", JSONL.join(",\n")], /^1 opens a vector of events that is never closed$/],
+  ["JSON with Python's None", [JSONL[3].replace("null", "None")], /^1 isn't a complete JSON object: /],
   ["JSON of something else", ['{"history": []}'], /^1 has no "process" number$/],
-  ["an indented trace", ["{", '  "n": 0, "atUs": 0, "kind": "run"', "}"], /^1 begins an event of a trace, and/],
-  ["a trace's kind in capitals", ['{"n":1,"atUs":1,"kind":"OK","operation":1}'], /^1 isn't an event of a trace/],
-  ["a log's line with commas", [...LOG, "my.test 2,:invoke,:read,nil"], /^6 isn't a line with client/],
-  ["a log whose end is UTF-16", [...LOG, [...LOG[0]].join("\0")], /^6 has zero bytes/],
+  ["an indented trace", ["{", '  "n": 0, "atUs": 0, "kind": "run"', "}"], /^1 starts a trace event, but/],
+  ["a trace's kind in capitals", ['{"n":1,"atUs":1,"kind":"OK","operation":1}'], /^1 isn't a trace event/],
+  ["a log's line with commas", [...LOG, "my.test 2,:invoke,:read,nil"], /^6 doesn't have the columns client/],
+  ["a log whose end is UTF-16", [...LOG, [...LOG[0]].join("\0")], /^6 contains NUL bytes/],
   [
     "values that were lost before",
     ['0\t:invoke\t:write\t"\uFFFD"'],

@@ -6,7 +6,7 @@ import { quote, type FormatReader, type HistoryEvent, type Sink } from "./event"
 import { DEPTH_MOST, tooDeep } from "./limits";
 import { textValue } from "./value";
 
-/** More events no run has. Numbers beyond may not rise by one any more. */
+/** No run has more events. The limit keeps event numbers small enough to increment exactly. */
 const EVENTS_MOST = 1e12;
 
 const number = z.int().nonnegative().max(EVENTS_MOST);
@@ -16,15 +16,15 @@ const invoke = z.object({ ...stamp, op: z.string(), key: text, value: text.optio
 const ok = z.object({ ...stamp, value: text.optional() });
 const run = z.object({ servers: z.number() });
 
-/** Where in an event zod found what, in a few words. */
+/** Formats zod's first error for an event. */
 function complaint(kind: string, error: z.ZodError): string {
   const [{ path, message }] = error.issues;
-  return `is an event \`${kind}\` whose field "${path.join(".")}" isn't right: ${message}`;
+  return `is an \`${kind}\` event with an invalid field "${path.join(".")}": ${message}`;
 }
 
-/** The kit's own trace (`raftlab replay --trace`), whole or filtered down to `invoke` and `ok`. */
+/** Reads the kit's own trace (`raftlab replay --trace`), complete or filtered to `invoke` and `ok` events. */
 export class TraceFormat implements FormatReader {
-  /** Until a `run` event says how many, clerks are known by their node. */
+  /** The number of servers, from the `run` event. Without it, clerks are named by their node number. */
   private servers = 0;
 
   constructor(private readonly sink: Sink) {}
@@ -36,22 +36,22 @@ export class TraceFormat implements FormatReader {
     if (event.kind === "run") this.run(event, line);
     else if (event.kind === "invoke") this.invoke(event, line);
     else if (event.kind === "ok") this.ok(event, line);
-    // Only `invoke` and `ok` have this field. To pass over one that is misspelled would leave its operation unjudged.
+    // Only `invoke` and `ok` have an `operation` field. Skipping one with a misspelled kind would leave its operation unchecked.
     else if (event.kind === undefined || "operation" in event)
-      this.sink.problem(line, `isn't an event of a trace: ${quote(text)}`);
+      this.sink.problem(line, `isn't a trace event: ${quote(text)}`);
   }
 
   end(): void {}
 
   private parse(text: string, line: number): { kind?: unknown } | undefined {
     if (nestsDeeperThan(DEPTH_MOST, text)) {
-      // What servers say to each other, however it nests, is no client's operation.
+      // Other events, such as messages between servers, are ignored, so they may nest to any depth.
       if (!/^\{"n":\d+,"atUs":\d+,"kind":"(?!run|invoke|ok)\w/.test(text)) this.sink.problem(line, tooDeep());
       return undefined;
     }
     const event = parsedJson(text);
     if (typeof event === "object" && event !== null) return event;
-    this.sink.problem(line, `is no JSON object: ${quote(text)}`);
+    this.sink.problem(line, `isn't a valid JSON object: ${quote(text)}`);
     return undefined;
   }
 
@@ -63,7 +63,7 @@ export class TraceFormat implements FormatReader {
 
   private invoke(event: object, line: number): void {
     if ("args" in event)
-      return this.sink.problem(line, "is an operation of a lab's own service: raftlab replay judges it");
+      return this.sink.problem(line, "is an operation of a lab's own service: check it with raftlab replay");
     const { data, error } = invoke.safeParse(event);
     if (error) return this.sink.problem(line, complaint("invoke", error));
     const { op: f, key, value, ...rest } = data;
@@ -81,7 +81,7 @@ export class TraceFormat implements FormatReader {
   }
 }
 
-/** Whether brackets stand open that deep somewhere, texts of JSON left out. */
+/** Returns whether brackets nest deeper than `levels`, ignoring those inside JSON strings. */
 function nestsDeeperThan(levels: number, text: string): boolean {
   if (text.length <= levels) return false;
   let depth = 0;

@@ -3,7 +3,7 @@ import { anyText } from "../../base/text/any-text.fixture";
 import { EdnReader } from "./edn/reader";
 import { spell } from "./value";
 
-/** A value as a test makes it, with nothing of the code under test. */
+/** The test's own representation of a value, independent of the code under test. */
 type Tree =
   | { kind: "atom"; text: string }
   | { kind: "long" | "big"; value: number }
@@ -40,7 +40,9 @@ const { tree } = fc.letrec<{ tree: Tree }>((tie) => {
   };
 });
 
-/** The twin of comparing spellings: goes through both values, and looks for each part of a set in the other. */
+/**
+ * A slow, obvious equality check to compare against. It walks both values, and searches one set for each element of the other.
+ */
 function isSame(a: Tree, b: Tree): boolean {
   if (a.kind !== b.kind) return false;
   if ("value" in a && "value" in b) return a.value === b.value;
@@ -62,7 +64,7 @@ function entries(items: readonly Tree[]): [Tree, Tree][] {
   return items.flatMap((key, i): [Tree, Tree][] => (i % 2 === 0 ? [[key, items[i + 1]]] : []));
 }
 
-/** The value as EDN, in one of the ways to write it. */
+/** Writes a value as EDN, in one of two equivalent styles. */
 function write(value: Tree, isOther: boolean): string {
   const all = (items: readonly Tree[]) => items.map((each) => write(each, isOther));
   const sign = (number: number) => (isOther && number >= 0 ? `+${number}` : String(number));
@@ -106,7 +108,7 @@ test("two values have one spelling exactly where they are equal, however they ar
     }),
     { numRuns: 2_000 },
   );
-  // Leaves alone, so that many pairs are equal, and many differ by their kind alone.
+  // Use only leaves, so that many pairs are equal and many differ only in their type.
   fc.assert(
     fc.property(leaf, leaf, (a, b) => {
       expect(spellingOf(write(a, true)) === spellingOf(write(b, false))).toBe(isSame(a, b));

@@ -1,18 +1,15 @@
-/** The kinds of value that have no parts, texts apart. */
+/** The kinds of scalar values, other than strings. */
 type AtomKind = "nil" | "boolean" | "number" | "keyword" | "symbol" | "character";
 
-/**
- * A value of a history, whichever format it came in. Its {@link spell}ing says of which kind it is. Values are compared by
- * their spellings, and by nothing else.
- */
+/** A value in a history, from any format. Values are compared only by their canonical form, which {@link spell} returns. */
 export type Value =
   | { readonly kind: "text"; readonly text: string }
   | { readonly kind: AtomKind; readonly spelling: string }
-  /** A vector or a list: EDN takes them for equal. */
+  /** A vector or a list. EDN treats the two as equal. */
   | { readonly kind: "sequence"; readonly items: readonly Value[] }
-  /** The spellings of its elements: no two are equal. */
+  /** A set, stored as the canonical forms of its elements. */
   | { readonly kind: "set"; readonly elements: ReadonlySet<string> }
-  /** By the spellings of its keys. */
+  /** A map, keyed by the canonical forms of its keys. */
   | { readonly kind: "map"; readonly entries: ReadonlyMap<string, Value> }
   | { readonly kind: "tagged"; readonly tag: string; readonly of: Value };
 
@@ -23,10 +20,9 @@ export function textValue(text: string): Value {
 }
 
 /**
- * The one spelling of a value, in EDN: two values are equal exactly where their spellings are. It shows the kind (`1`,
- * `1.0`, `1N`, `"1"`, `:a`, `":a"`). Vectors and lists are spelled alike. The parts of sets and maps are sorted.
- *
- * Recursive: a value nests no deeper than `DEPTH_MOST`.
+ * Returns a value's canonical form in EDN. Two values are equal exactly when their forms are equal. The form shows the type (`1`,
+ * `1.0`, `1N`, `"1"`, `:a`, `":a"`), writes lists as vectors, and sorts sets and maps.
+ * Recursion is safe here, because a value nests at most `DEPTH_MOST` levels deep.
  */
 export function spell(value: Value): string {
   switch (value.kind) {

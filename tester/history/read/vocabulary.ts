@@ -3,17 +3,17 @@ import type { Model } from "../../laws/linearizability/model";
 import type { Operation } from "../../laws/linearizability/operation";
 import type { HistoryEvent } from "./event";
 
-/** What a model's operations are called in a file, and what they mean. */
+/** A model, and the rules for reading its operations from a file. */
 export interface Vocabulary<Input, Output> {
-  /** As `--model` names it. */
+  /** The name for `--model`. */
   name: "key-value" | "register";
   model: Model<Input, Output, string>;
-  /** What is known of these operations. */
+  /** Returns the facts about these operations that speed up the search. */
   insightOf(operations: readonly Operation<Input, Output>[]): Insight<Input, Output, string>;
-  /** The functions that it knows: `get`. */
+  /** The names of the supported operations, such as `get`. */
   functions: readonly string[];
-  /** @returns what an `invoke` asks for, or, as a text, what is wrong with it */
+  /** Returns the input of an `invoke` event, or an error message. */
   inputOf(event: HistoryEvent): Input | string;
-  /** @returns what an `ok` answers to `input`, in `output`, or, as a text, what is wrong with it */
+  /** Returns the output of an `ok` event for `input`, or an error message. */
   outputOf(event: HistoryEvent, input: Input): { output: Output } | string;
 }

@@ -1,28 +1,28 @@
-/** What a judged history is told from, and its picture drawn: plain data, written into the page as JSON. */
+/** The data for a history's report and its chart. The page embeds it as JSON. */
 
 type PageVerdict = "linearizable" | "not" | "unknown";
 
-/** One bar. */
+/** One operation, which the chart draws as a bar. */
 export interface PageOperation {
   client: string;
-  /** The key, or what else the model judges apart; an index of {@link PageData.parts}. */
+  /** The operation's key or register, as an index into {@link PageData.parts}. */
   part: number;
-  /** In words: `get("x") → "ab"`. */
+  /** The description: `get("x") → "ab"`. */
   text: string;
-  /** The same without the part, for the bar: `get → "ab"`. */
+  /** The bar's label, which omits the key: `get → "ab"`. */
   label: string;
-  /** Its events' numbers. `to` is `null` where it never returned. */
+  /** The event numbers of the invocation and the return. `to` is null if the operation never returned. */
   from: number;
   to: number | null;
-  /** Where the file says so: `1.204 s to 1.310 s`. */
+  /** The time range, if the file has times: `1.204 s to 1.310 s`. */
   time?: string;
-  /** Its place in the order of its part, from 1; `null` where none was found for it. */
+  /** The position in its key's order, from 1, or null if the order doesn't include it. */
   place: number | null;
-  /** What the part holds after it, cut to its end; only with a place. */
+  /** The key's value after this operation, shortened. It is set only if `place` is. */
   after?: string;
-  /** Of the smallest set of operations that has no order. */
+  /** True if the operation is in the smallest set found that has no valid order. */
   isSmallest: boolean;
-  /** What stood next where the longest order stopped: none of these fits. */
+  /** True if the operation was a candidate to extend the longest valid order, but didn't fit. */
   isStuck: boolean;
 }
 
@@ -33,27 +33,27 @@ interface PagePart {
 }
 
 export interface PageData {
-  /** What an event's number is: `line` of the file, or `event` of the trace. */
+  /** Whether event numbers refer to the file's lines or to the trace's events. */
   clock: "line" | "event";
   parts: PagePart[];
-  /** The part that is shown first. */
+  /** The index of the part to show first. */
   first: number;
-  /** In the order of their invocations. */
+  /** Sorted by invocation. */
   operations: PageOperation[];
 }
 
-/** All that there is to say. */
+/** The full result of checking a history. */
 export interface HistoryReport {
-  /** The file as it was named. */
+  /** The file name that the user typed. */
   file: string;
-  /** As `--model` names it. */
+  /** The model's name, as for `--model`. */
   model: string;
   verdict: PageVerdict;
   /** The verdict in a sentence. */
   headline: string;
-  /** What more there is to say: which anomaly it was, why it is unknown and what to do. */
+  /** Further explanation, such as the anomaly's name, or what to do about an unknown verdict. */
   sentences: string[];
-  /** Where the longest order stops, in a sentence; only for `not`. */
+  /** A description of where the longest valid order ends. Only the verdict `not` has one. */
   stop?: string | undefined;
   data: PageData;
 }

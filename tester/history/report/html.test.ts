@@ -56,7 +56,7 @@ describe("the page", () => {
 
   test("says the verdict, the smallest set and where the order stops without running anything", () => {
     expect(page).toContain("<h1>✕ Not linearizable: ");
-    expect(page).toContain("The smallest set found that has no order");
+    expect(page).toContain("The smallest set found with no valid order");
     expect(page).toContain("<td>0</td><td>1–2</td>");
     expect(page).toContain("<td>1</td><td>3–</td>");
   });
@@ -69,17 +69,17 @@ describe("the page", () => {
 
 test("the terminal tells the same", () => {
   expect(historyText(REPORT, "FILE", paintFor(false)).split("\n")).toEqual([
-    "a<b>.txt: a key-value history, 2 operations of 2 clients on 1 key; 1 never returned.",
+    "a<b>.txt: a key-value history, 2 operations by 2 clients on 1 key; 1 never returned.",
     "",
     REPORT.headline,
     "",
-    "The smallest set found that has no order:",
-    "  client  lines  what it asked for → what it saw",
+    "The smallest set found with no valid order:",
+    "  client  lines  operation → result",
     `  0       1–2    put("</script>", "<b>&")`,
     `  1       3–     get("</script>") → "<!--"`,
     "",
     "The longest order takes 1 of the 2 operations.",
-    "  client  lines  what it asked for → what it saw",
+    "  client  lines  operation → result",
     `  1       3–     get("</script>") → "<!--"`,
     "",
     "Picture:  FILE",

@@ -1,4 +1,4 @@
-/** The page about a history: its verdict, its tables of operations, and its chart. */
+/** The HTML report for a history: its verdict, its tables of operations, and its chart. */
 import { displayed } from "../../base/text/displayed";
 import { documentOf, escape, type PageParts } from "../../report/markup";
 import type { HistoryReport, PageOperation } from "./history-report";
@@ -14,7 +14,7 @@ function table(caption: string, operations: readonly PageOperation[], clock: str
   if (operations.length === 0) return "";
   return `<table>
 <caption>${caption}</caption>
-<thead><tr><th>client</th><th>${clock}s</th><th>what it asked for → what it saw</th></tr></thead>
+<thead><tr><th>client</th><th>${clock}s</th><th>operation → result</th></tr></thead>
 <tbody>
 ${operations.map(row).join("\n")}
 </tbody>
@@ -25,8 +25,8 @@ function violationTables(report: HistoryReport): string {
   if (report.verdict !== "not") return "";
   const { clock } = report.data;
   return `<div class="tables">
-${table("◆ The smallest set found that has no order", smallestOf(report), clock)}
-${table("✕ Where the longest order stops, none of these fits", stuckOf(report), clock)}
+${table("◆ The smallest set found with no valid order", smallestOf(report), clock)}
+${table("✕ None of these can extend the longest valid order", stuckOf(report), clock)}
 </div>`;
 }
 
@@ -45,14 +45,14 @@ function legend({ verdict }: HistoryReport): string {
   return [
     bar("", "from invocation to return"),
     bar("open", "never returned"),
-    `<span><span class="point">3</span>takes effect here, third</span>`,
+    `<span><span class="point">3</span>takes effect here, as number 3 in the order</span>`,
     ...(verdict === "not" ? [bar("smallest", "◆ smallest set"), bar("stuck", "✕ can’t come next")] : []),
   ].join("\n");
 }
 
-/** The picture: one file that loads nothing, with a lane a client. */
+/** Returns a self-contained HTML page whose chart has one lane per client. */
 export function historyPage(raw: HistoryReport, parts: PageParts): string {
-  // The page's script draws what is in the data: that is shown already.
+  // Sanitize the whole report, because the page's script displays the data as it is.
   const report: HistoryReport = displayed(raw);
   const { file, model, headline, sentences, stop, data, verdict } = report;
   const said = [...sentences, ...(stop === undefined ? [] : [stop])].map((text) => `<p>${escape(text)}</p>`);
@@ -67,16 +67,16 @@ ${violationTables(report)}
 ${options(report)}
 </select></label>
 ${verdict === "not" ? '<label><input type="checkbox" id="only"> only the smallest set</label>' : ""}
-<span>Zoom <button id="wider" aria-label="smaller">−</button> <button id="closer" aria-label="larger">+</button></span>
+<span>Zoom <button id="wider" aria-label="Zoom out">−</button> <button id="closer" aria-label="Zoom in">+</button></span>
 <div class="legend">
 ${legend(report)}
 </div>
 </div>
-<main id="chart" aria-label="A lane a client, time from left to right"><div id="canvas"></div></main>
+<main id="chart" aria-label="One lane per client, with time from left to right"><div id="canvas"></div></main>
 <footer>
-<section id="detail" aria-live="polite" aria-label="The chosen operation"></section>
-<p class="faint keys">Keys: Tab to the operations, arrows along a client and between clients, <kbd>n</kbd> and
-<kbd>p</kbd> to the next and the previous in the order.</p>
+<section id="detail" aria-live="polite" aria-label="The selected operation"></section>
+<p class="faint keys">Press Tab to reach the operations, and the arrow keys to move between them. <kbd>n</kbd> and
+<kbd>p</kbd> select the next and the previous operation in the order.</p>
 </footer>`;
   const title = `${file}: ${verdict === "not" ? "not linearizable" : verdict}`;
   return documentOf({ title, ...parts, data, body });

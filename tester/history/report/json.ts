@@ -1,4 +1,4 @@
-/** What `raftlab check-history --json FILE` writes. This schema is its single source; docs/reference/check-history.md explains it. */
+/** The schema of the file that `raftlab check-history --json FILE` writes. docs/reference/check-history.md explains it. */
 import * as z from "zod";
 
 const count = z.number().int().nonnegative();
@@ -34,5 +34,5 @@ export const historySchema = z.strictObject({
   problems: z.array(z.strictObject({ line: count, text: z.string() })),
 });
 
-/** One invocation of `raftlab check-history`. */
+/** The result of one `raftlab check-history` command. */
 export type HistoryResults = z.infer<typeof historySchema>;

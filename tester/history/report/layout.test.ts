@@ -46,7 +46,7 @@ test("nothing at all is no error", () => {
   expect(layOut([], SCALE)).toMatchObject({ bars: [], lanes: [], rows: 0 });
 });
 
-/** A history that was linearizable while it was made: 0 invokes, takes effect or returns, client by client. */
+/** Builds a linearizable history. On each of its turns, a client invokes an operation, lets it take effect, or returns. */
 function made(turns: readonly number[]): PageOperation[] {
   const done: PageOperation[] = [];
   const open = new Map<number, PageOperation>();

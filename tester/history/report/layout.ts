@@ -1,26 +1,26 @@
 import { groupBy } from "../../base/group-by";
 import type { PageOperation } from "./history-report";
 
-/** Widths in px, at zoom 1. */
+/** The chart's widths at zoom 1. */
 export interface Scale {
-  /** Between one event and the next. */
+  /** The distance between consecutive events. */
   stepPx: number;
-  /** The narrowest bar: its label needs room. */
+  /** The minimum width of a bar, which leaves room for its label. */
   narrowestPx: number;
 }
 
-/** A bar, placed. */
+/** An operation's bar, with its position. */
 export interface Bar {
   operation: PageOperation;
   leftPx: number;
   widthPx: number;
-  /** From 0, over all lanes. */
+  /** The row, counted from 0 across all lanes. */
   row: number;
-  /** From the bar's left edge to where the operation takes effect; `undefined` without a place in the order. */
+  /** The offset within the bar at which the operation takes effect. Undefined if the order doesn't include it. */
   pointPx?: number;
 }
 
-/** A client's rows. More than one where it went on after an operation that never returned. */
+/** A client's rows. It has several if it continued after an operation that never returned. */
 interface Lane {
   client: string;
   row: number;
@@ -28,23 +28,23 @@ interface Lane {
 }
 
 export interface Layout {
-  /** By their left edges. */
+  /** Sorted by left edge. */
   bars: Bar[];
   lanes: Lane[];
   rows: number;
   widthPx: number;
-  /** Where the longest order stops; `undefined` where it reaches the end. */
+  /** The x position where the longest valid order ends, or undefined if the order is complete. */
   stopPx?: number | undefined;
 }
 
-/** S0 before S10, 2 before 10. */
+/** Compares names in natural order: S2 before S10. */
 export function byName(a: string, b: string): number {
   return a.localeCompare(b, "en", { numeric: true });
 }
 
 /**
- * Where each event lies. Only the events of the shown operations count, evenly spaced, so that a quiet stretch takes no
- * room; more where a bar would be too narrow to read.
+ * Returns the x position of each event. Events are spaced evenly, so idle time takes no room. Extra space is added where a bar
+ * would be too narrow to read.
  */
 function positions(shown: readonly PageOperation[], { stepPx, narrowestPx }: Scale): Map<number, number> {
   const begunAt = new Map<number, number>();
@@ -61,8 +61,8 @@ function positions(shown: readonly PageOperation[], { stepPx, narrowestPx }: Sca
 }
 
 /**
- * The instants at which operations take effect, from left to right in their order, each within its bar. An operation goes
- * right after the last invocation that its predecessors needed; those that share such a gap share its width.
+ * Places the point at which each operation takes effect, in order from left to right, each inside its bar. A point goes right
+ * after the latest invocation of the operation or its predecessors. Points in the same gap divide it evenly.
  */
 function points(bars: readonly Bar[], stepPx: number): void {
   const ordered = bars
@@ -75,7 +75,7 @@ function points(bars: readonly Bar[], stepPx: number): void {
   }
 }
 
-/** Those that a violation is told with come first, so that they are seen together; then by name. */
+/** Orders the clients by name, but puts those involved in the violation first so that they appear together. */
 function clientsOf(bars: readonly Bar[]): string[] {
   const marked = new Set<string>();
   for (const { operation } of bars) if (operation.isSmallest || operation.isStuck) marked.add(operation.client);
@@ -84,7 +84,7 @@ function clientsOf(bars: readonly Bar[]): string[] {
   return clients.sort((a, b) => rank(a) - rank(b) || byName(a, b));
 }
 
-/** Gives each client its rows: a bar goes to the first that is free. */
+/** Assigns rows. Each bar goes in the first free row of its client. */
 function rowsOf(bars: readonly Bar[]): Pick<Layout, "lanes" | "rows"> {
   const clients = clientsOf(bars);
   const lanes: Lane[] = [];
@@ -103,14 +103,14 @@ function rowsOf(bars: readonly Bar[]): Pick<Layout, "lanes" | "rows"> {
   return { lanes, rows: row };
 }
 
-/** The highest of these, or 0. They may be too many to be the arguments of one call. */
+/** Returns the largest value, or 0. There may be too many values to spread into `Math.max`. */
 function highest(values: Iterable<number>): number {
   let most = 0;
   for (const value of values) most = Math.max(most, value);
   return most;
 }
 
-/** Places the operations of a picture, which are in the order of their invocations. */
+/** Computes the chart's layout. The operations must be sorted by invocation. */
 export function layOut(shown: readonly PageOperation[], scale: Scale): Layout {
   const at = positions(shown, scale);
   const widthPx = highest(at.values()) + scale.narrowestPx;

@@ -4,9 +4,9 @@ import type { Paint } from "../../report/terminal/paint";
 import type { HistoryReport, PageOperation } from "./history-report";
 import { countsOf, shorten, smallestOf, spanOf, stuckOf } from "./words";
 
-/** More of a text than this would hide the others. */
+/** The maximum length of an operation's description in a table. */
 const MOST_OF_A_TEXT = 100;
-/** So would more operations. */
+/** The maximum number of rows in a table. */
 const MOST_OPERATIONS = 12;
 
 function table(rows: readonly (readonly Shown[])[]): Shown[] {
@@ -24,7 +24,7 @@ function rowsOf(operations: readonly PageOperation[], clock: "line" | "event"): 
     spanOf(each),
     shownLine(shorten(each.text, MOST_OF_A_TEXT)),
   ]);
-  const lines = table([[line`client`, line`${clock}s`, line`what it asked for → what it saw`], ...rows]);
+  const lines = table([[line`client`, line`${clock}s`, line`operation → result`], ...rows]);
   const more = operations.length - first.length;
   return more === 0 ? lines : [...lines, line`  … and ${more} more: the picture shows them all`];
 }
@@ -35,7 +35,11 @@ function violationOf(report: HistoryReport, paint: Paint): Shown[] {
   const stuck = stuckOf(report);
   const lines: Shown[] = [];
   if (smallest.length > 0) {
-    lines.push(line``, paint.strong(line`The smallest set found that has no order:`), ...rowsOf(smallest, data.clock));
+    lines.push(
+      line``,
+      paint.strong(line`The smallest set found with no valid order:`),
+      ...rowsOf(smallest, data.clock),
+    );
   }
   if (stop !== undefined) {
     lines.push(line``, paint.strong(shown(stop)), ...(stuck.length > 0 ? rowsOf(stuck, data.clock) : []));
@@ -43,7 +47,7 @@ function violationOf(report: HistoryReport, paint: Paint): Shown[] {
   return lines;
 }
 
-/** The verdict for a terminal. `picture` says where the picture is, or how to get one. */
+/** Formats the report for a terminal. `picture` is the path of the HTML page, or a hint on how to get one. */
 export function historyText(report: HistoryReport, picture: string, paint: Paint): Shown {
   const { verdict } = report;
   const { file, model, headline, sentences } = displayed({ ...report, data: undefined });

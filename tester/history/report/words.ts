@@ -2,38 +2,38 @@ import { counted } from "../../base/text/counted";
 import { line, type Shown } from "../../base/text/shown";
 import type { HistoryReport, PageOperation } from "./history-report";
 
-/** `405 operations of 10 clients on 10 keys; 3 never returned`. */
+/** Returns a summary such as `405 operations by 10 clients on 10 keys; 3 never returned`. */
 export function countsOf({ data, model }: Pick<HistoryReport, "data" | "model">): Shown {
   const clients = new Set(data.operations.map(({ client }) => client)).size;
   const open = data.operations.filter(({ to }) => to === null).length;
   const parts = model === "register" ? counted(data.parts.length, "register") : counted(data.parts.length, "key");
-  const all = line`${counted(data.operations.length, "operation")} of ${counted(clients, "client")} on ${parts}`;
+  const all = line`${counted(data.operations.length, "operation")} by ${counted(clients, "client")} on ${parts}`;
   return open === 0 ? all : line`${all}; ${open} never returned`;
 }
 
-/** Between which events: `12–18`; `12–` for what never returned. */
+/** Formats an operation's range of events: `12–18`, or `12–` if it never returned. */
 export function spanOf({ from, to }: Pick<PageOperation, "from" | "to">): Shown {
   return line`${from}–${to ?? ""}`;
 }
 
-/** A long text by its beginning and its end. `most` is at least 3. */
+/** Shortens a text to `most` characters by replacing its middle with an ellipsis. `most` must be at least 3. */
 export function shorten(text: string, most: number): string {
   if (text.length <= most) return text;
   const head = Math.ceil((most - 1) / 2);
   return `${text.slice(0, head)}…${text.slice(text.length - (most - 1 - head))}`;
 }
 
-/** The smallest set that the report is about: of the part that is shown first. */
+/** Returns the smallest set without a valid order, for the part that the report shows first. */
 export function smallestOf({ data }: HistoryReport): PageOperation[] {
   return data.operations.filter(({ isSmallest, part }) => isSmallest && part === data.first);
 }
 
-/** What could come next where the longest order of that part stops. */
+/** Returns the operations that failed to extend the longest valid order of the part that the report shows first. */
 export function stuckOf({ data }: HistoryReport): PageOperation[] {
   return data.operations.filter(({ isStuck, part }) => isStuck && part === data.first);
 }
 
-/** A client in a sentence: a number alone would say nothing. */
+/** Returns a client's name for use in a sentence: `client 3` or `C0`. */
 export function clientName(client: string): string {
   return /^\d/.test(client) ? `client ${client}` : client;
 }

@@ -1,10 +1,10 @@
-/** Makes an event of the fields of a map in EDN or an object in JSON. */
+/** Converts an EDN map or a JSON object to a history event. */
 import { EVENT_TYPES, type HistoryEvent } from "../event";
 import { isNemesis } from "../nemesis";
 import { spell, type Value } from "../value";
 import type { Syntax } from "./reader";
 
-/** A map's fields by their names in lower case: `process`. */
+/** A map's fields, keyed by lowercase name: `process`. */
 export type Fields = ReadonlyMap<string, Value>;
 
 /** How each syntax writes the name of a field or a type. */
@@ -13,7 +13,7 @@ const WRITTEN: Readonly<Record<Syntax, (name: string) => string>> = {
   JSON: (name) => `"${name}"`,
 };
 
-/** `key` for `:key`, `"key"`, `":key"` and `"Key"`. A key that went unnoticed would make one register of many. */
+/** Normalizes `:key`, `"key"`, `":key"` and `"Key"` to `key`. Missing that field would merge many registers into one. */
 function plainName(spelling: string): string {
   return spelling
     .replace(/^"?\s*:?|"$/g, "")
@@ -21,7 +21,10 @@ function plainName(spelling: string): string {
     .toLowerCase();
 }
 
-/** The fields of a map, tagged (`#jepsen.history.Op{…}`) or not. Of two spellings of one name, `:key` or `"key"` counts. */
+/**
+ * Returns the fields of a map, which may be tagged (`#jepsen.history.Op{…}`). If a name appears in several forms, `:key` wins,
+ * then `"key"`.
+ */
 export function fieldsOf(value: Value): Fields | undefined {
   if (value.kind === "tagged") return fieldsOf(value.of);
   if (value.kind !== "map") return undefined;
@@ -34,19 +37,19 @@ export function fieldsOf(value: Value): Fields | undefined {
   return fields;
 }
 
-/** The name that a keyword, a symbol or a text is. */
+/** Returns the normalized name of a keyword, symbol or string. */
 function nameOf(value: Value | undefined): string | undefined {
   if (value?.kind === "text") return plainName(value.text);
   return value?.kind === "keyword" || value?.kind === "symbol" ? plainName(value.spelling) : undefined;
 }
 
-/** @returns what is wrong, in words; `undefined` for a line of the nemesis, which no client sees */
+/** Returns the event, an error message, or undefined for an event of the nemesis (Jepsen's fault injector). */
 export function eventOf(fields: Fields, line: number, syntax: Syntax): HistoryEvent | string | undefined {
   const written = WRITTEN[syntax];
   const process = fields.get("process");
   if (process?.kind !== "number" && process?.kind !== "text" && process?.kind !== "keyword") {
     const isOfTrace = fields.has("kind") && fields.has("atus");
-    if (isOfTrace) return "begins an event of a trace, and a trace must have one event on each line and nothing else";
+    if (isOfTrace) return "starts a trace event, but a trace must have exactly one event per line and nothing else";
     return `has no ${written("process")} number`;
   }
   const client = spell(process);
@@ -54,7 +57,8 @@ export function eventOf(fields: Fields, line: number, syntax: Syntax): HistoryEv
   if (isNemesis(client, f)) return undefined;
   const typeName = nameOf(fields.get("type"));
   const type = EVENT_TYPES.find((each) => each === typeName);
-  if (type === undefined) return `has no ${written("type")} out of ${EVENT_TYPES.map(written).join(", ")}`;
+  if (type === undefined)
+    return `has no valid ${written("type")}: expected one of ${EVENT_TYPES.map(written).join(", ")}`;
   if (f === undefined) return `has no ${written("f")}, the function that was called`;
   return { line, type, client, f, key: fields.get("key"), value: fields.get("value"), atUs: timeUsOf(fields) };
 }

@@ -6,29 +6,29 @@ import type { Value } from "../value";
 import { eventOf, fieldsOf, type Fields } from "./fields";
 import { EdnReader, type Fault, type Syntax } from "./reader";
 
-/** An event printed over more lines than this is taken for one that doesn't end. */
+/** An event that spans more lines than this is treated as unterminated. */
 const LINES_AN_EVENT = 50;
 
 /** What an event is called in each syntax. */
 const EVENT_IS: Readonly<Record<Syntax, string>> = { EDN: "EDN map", JSON: "JSON object" };
 
-/** Whether a text is whole values, one of them an event. */
+/** Returns whether a text consists of complete values, at least one of which is an event. */
 function holdsEvent(text: string, syntax: Syntax): boolean {
   const reader = new EdnReader(text, syntax);
   for (let hasEvent = false; ;) {
     const read = reader.next();
     if (typeof read === "string") return read === "nothing" && hasEvent;
     const fields = fieldsOf(read);
-    // An error within an event often has a type too.
+    // Require both fields, because an error map inside an event often has a `type` too.
     if (fields?.has("type") && fields.has("process")) hasEvent = true;
   }
 }
 
-/** Takes lines in order, and joins those over which one event is printed. */
+/** Parses lines in order, and joins the lines of an event that spans several. */
 class EdnEvents implements FormatReader {
-  /** What has begun and not ended. */
+  /** The text of an event that isn't complete yet. */
   private begun: { line: number; text: string } | undefined;
-  /** After what makes no sense, lines are passed over until one holds a whole event: the rest would only repeat it. */
+  /** True after a syntax error. Lines are then skipped until one has a complete event, to avoid follow-on errors. */
   private isLost = false;
 
   constructor(
@@ -38,29 +38,29 @@ class EdnEvents implements FormatReader {
 
   take(text: string, line: number): void {
     if (this.isLost || this.begun !== undefined) {
-      // What stands open before a whole event will not end any more.
+      // A line with a complete event means that the unfinished event will never be closed.
       if (holdsEvent(text, this.syntax)) this.end();
       else if (this.isLost) return;
     }
     const { begun } = this;
     this.begun = begun === undefined ? { line, text } : { line: begun.line, text: `${begun.text}\n${text}` };
-    if (this.begun.text.length > LINE_MOST) this.lose(`is an event of more than ${grouped(LINE_MOST)} characters`);
+    if (this.begun.text.length > LINE_MOST) this.lose(`starts an event of more than ${grouped(LINE_MOST)} characters`);
     else this.read();
     if (this.begun !== undefined && line - this.begun.line >= LINES_AN_EVENT) this.end();
   }
 
-  /** Whether what was taken last makes no sense, or isn't whole. */
+  /** True if the most recent input was malformed or incomplete. */
   get isWrong(): boolean {
     return this.isLost || this.begun !== undefined;
   }
 
-  /** No more lines, or none that could belong to what has begun. */
+  /** Reports an unfinished event as an error. Called when no more lines can belong to it. */
   end(): void {
     this.isLost = false;
     if (this.begun !== undefined) this.lose(this.faultIn(this.begun.text, "unfinished"));
   }
 
-  /** Hands on the events of what has begun, and keeps what doesn't end yet. */
+  /** Emits the complete events in the buffered text, and keeps the rest. */
   private read(): void {
     const { line, text } = this.begun!;
     const reader = new EdnReader(text, this.syntax);
@@ -77,7 +77,7 @@ class EdnEvents implements FormatReader {
       }
       if (typeof read === "string") return this.lose(this.faultIn(text, read));
       const fields = fieldsOf(read);
-      if (fields === undefined) return this.lose(`is no ${EVENT_IS[this.syntax]}: ${quote(text)}`);
+      if (fields === undefined) return this.lose(`isn't a valid ${EVENT_IS[this.syntax]}: ${quote(text)}`);
       this.event(fields, line);
     }
   }
@@ -97,17 +97,17 @@ class EdnEvents implements FormatReader {
   private faultIn(text: string, fault: Fault): string {
     if (fault === "too deep") return tooDeep();
     if (fault === "too many") return tooMany();
-    return `isn't a whole ${EVENT_IS[this.syntax]}: ${quote(text.split("\n", 1)[0])}`;
+    return `isn't a complete ${EVENT_IS[this.syntax]}: ${quote(text.split("\n", 1)[0])}`;
   }
 }
 
-/** Jepsen's EDN or JSON: maps, one a line or printed over several, bare or in one vector or list (`history.edn`). */
+/** Reads Jepsen's EDN or JSON: maps on one or more lines each, possibly inside one vector or list (`history.edn`). */
 export class EdnFormat implements FormatReader {
   private readonly events: EdnEvents;
-  /** The sign that ends the vector or list in which the events stand, and the line on which it begins. */
+  /** The closing bracket of the vector or list around the events, and the line where it opens. */
   private around: { end: string; line: number } | undefined;
   private hasBegun = false;
-  /** The last line that isn't blank is kept back: it may end the vector. */
+  /** The last non-blank line. It is held back because it may close the vector. */
   private last: { text: string; line: number } | undefined;
 
   constructor(
@@ -123,7 +123,7 @@ export class EdnFormat implements FormatReader {
     this.last = { text: this.hasBegun ? text : this.begin(text, line), line };
   }
 
-  /** Takes the opening bracket off, where there is one. Comments may stand before it. */
+  /** Removes the opening bracket, if there is one. Comment lines may precede it. */
   private begin(text: string, line: number): string {
     const from = text.search(/\S/);
     const sign = text[from];
@@ -143,12 +143,12 @@ export class EdnFormat implements FormatReader {
     const end = text.trimEnd();
     if (end.endsWith(this.around.end)) return this.events.take(end.slice(0, -1), line);
     this.events.take(text, line);
-    // What is wrong with the last line says more.
-    if (!this.events.isWrong) this.sink.problem(this.around.line, "opens a vector of events that doesn't end");
+    // An error in the last line is more useful, so don't add this one to it.
+    if (!this.events.isWrong) this.sink.problem(this.around.line, "opens a vector of events that is never closed");
   }
 }
 
-/** One value on its own, as in a log line's last column. */
+/** Parses a text that holds exactly one value, such as the last column of a log line. */
 export function ednValue(text: string): Value | Fault {
   const reader = new EdnReader(text);
   const value = reader.next();

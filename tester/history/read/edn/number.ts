@@ -1,23 +1,22 @@
 import { DIGITS_MOST } from "../limits";
 
-/** Numbers, as Clojure prints and reads them: EDN's, fractions, and integers of other bases. */
+/** Number syntax as Clojure reads and prints it: EDN's numbers, fractions, and integers in other bases. */
 const INTEGER = /^([+-]?)(?:(0[xX][0-9a-fA-F]+)|0([0-7]+)|([1-9]\d?)[rR]([0-9a-zA-Z]+)|(0|[1-9]\d*))(N?)$/;
 const FRACTION = /^([+-]?)(\d+)\/(\d+)$/;
 const DECIMAL = /^([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d+))?(M?)$/;
 
-/** An integer without `N` is a long: 64 bits. Clojure's reader takes larger ones for those with `N`. */
+/** An integer without `N` is a 64-bit long. Clojure reads a larger one as if it had an `N`. */
 const LONG_MOST = 2n ** 63n - 1n;
 const LONG_LEAST = -(2n ** 63n);
-/** Digits that a long has at most. */
+/** The maximum number of digits in a long. */
 const LONG_DIGITS = 19;
-/** Digits of an exponent: more fit into no decimal of Clojure's. */
+/** The maximum number of digits in an exponent. Clojure's decimals can't hold more. */
 const EXPONENT_DIGITS = 9;
 
 /**
- * The one spelling of a number that shows its kind: `1` (a long), `1N` (an integer of any size), `1.0` (a double), `1M`
- * (a decimal), `1/2`. Numbers of one kind that are equal are spelled alike: `+1` and `1`, `1.50` and `1.5`, `2/4` and `1/2`.
- *
- * @returns `undefined` for what is no number
+ * Returns the canonical form of a number, which shows its type: `1` (long), `1N` (big integer), `1.0` (double), `1M` (decimal) or
+ * `1/2`. Equal numbers of one type get the same form: `+1` and `1`, `1.50` and `1.5`, `2/4` and `1/2`.
+ * @returns undefined if the token isn't a number
  */
 export function spellNumber(token: string): string | undefined {
   return spellSpecial(token) ?? spellInteger(token) ?? spellFraction(token) ?? spellDecimal(token);
@@ -41,7 +40,7 @@ function spellInteger(token: string): string | undefined {
   return size === undefined ? undefined : integer(sign === "-" && size !== 0n, String(size), suffix);
 }
 
-/** The integer that these digits are in a base. @returns `undefined` where they aren't of that base */
+/** Parses digits in a base. Returns undefined if they aren't valid in that base. */
 function digitsOf(digits: string, base: number): bigint | undefined {
   if (base > 36 || digits.length > DIGITS_MOST) return undefined;
   let value = 0n;
@@ -74,7 +73,7 @@ function spellFraction(token: string): string | undefined {
   const common = greatestCommon(over, under);
   const spelled = String(over / common);
   const isNegative = sign === "-" && over !== 0n;
-  // A fraction that comes out even is an integer.
+  // A fraction that divides evenly is an integer.
   return under === common ? integer(isNegative, spelled, "") : `${isNegative ? "-" : ""}${spelled}/${under / common}`;
 }
 
@@ -87,17 +86,17 @@ function spellDecimal(token: string): string | undefined {
   const parts = DECIMAL.exec(token);
   if (parts === null) return undefined;
   const [, sign, whole, fraction, exponent, suffix] = parts;
-  // Digits alone, and no integer: `08`.
+  // Plain digits that didn't parse as an integer, such as `08`, aren't a number.
   if (fraction === undefined && exponent === undefined && suffix === "") return undefined;
   if (suffix === "M") return spellExact(sign === "-", whole, fraction, exponent);
-  // Digits beyond those of a double change nothing. Minus zero equals zero.
+  // Round to a double, and treat -0 as 0.
   const value = Number(token) || 0;
   if (!Number.isFinite(value)) return value > 0 ? "##Inf" : "##-Inf";
   const spelled = String(value);
   return /[.e]/.test(spelled) ? spelled : `${spelled}.0`;
 }
 
-/** A decimal that is exact: its digits without zeros at either end, and the power of ten they are to be multiplied by. */
+/** Returns the canonical form of an exact decimal, computed from its significant digits and its power of ten. */
 function spellExact(isNegative: boolean, whole: string, fraction = "", exponent = "0"): string | undefined {
   if (exponent.replace(/^[+-]?0*/, "").length > EXPONENT_DIGITS) return undefined;
   const digits = `${whole}${fraction}`.replace(/^0+/, "");
@@ -107,14 +106,14 @@ function spellExact(isNegative: boolean, whole: string, fraction = "", exponent 
   return `${isNegative ? "-" : ""}${shift(significant, power)}M`;
 }
 
-/** A loop: on a long run of zeros within, an expression would look for its end again and again. */
+/** Removes trailing zeros. A regular expression would take quadratic time on a long run of inner zeros. */
 function trimZeros(digits: string): string {
   let end = digits.length;
   while (digits[end - 1] === "0") end--;
   return digits.slice(0, end);
 }
 
-/** Digits written out where that is short, else with an exponent. */
+/** Formats digits × 10^power: in full if that is short, and otherwise with an exponent. */
 function shift(digits: string, power: number): string {
   if (power === 0) return digits;
   if (power > 0) return power <= LONG_DIGITS ? digits + "0".repeat(power) : `${digits}E${power}`;

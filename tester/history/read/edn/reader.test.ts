@@ -2,7 +2,7 @@ import { DEPTH_MOST, VALUES_MOST } from "../limits";
 import { spell } from "../value";
 import { EdnReader } from "./reader";
 
-/** The spellings of a text's values, and what ended it. */
+/** Returns the canonical forms of a text's values, followed by the reason that reading stopped. */
 function read(text: string): string[] {
   const reader = new EdnReader(text);
   const found: string[] = [];

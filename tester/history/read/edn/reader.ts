@@ -4,15 +4,15 @@ import { spellNumber } from "./number";
 import { tagged } from "./tagged";
 
 /**
- * Why there is no value: nothing was left, the text ends within one, what follows belongs to none, or it nests deeper or
- * holds more than is read.
+ * The reason that the reader returned no value: the text is exhausted, ends inside a value, has a syntax error, nests too deeply,
+ * or has too many values.
  */
 export type Fault = "nothing" | "unfinished" | "malformed" | "too deep" | "too many";
 
-/** What has been opened and not closed: a collection, a tag, or `#_`, which drops the value behind it. */
+/** An unfinished construct: a collection, a tag, or `#_`, which discards the next value. */
 interface Open {
   readonly kind: "sequence" | "map" | "set" | "tag" | "discard";
-  /** The sign that closes a collection. */
+  /** The bracket that closes a collection. */
   readonly end: string;
   readonly tag: string;
   readonly items: Value[];
@@ -26,7 +26,7 @@ const ESCAPES: ReadonlyMap<string, string> = new Map([
   ["f", "\f"],
   ["\\", "\\"],
   ['"', '"'],
-  // JSON's alone.
+  // Only JSON has this escape.
   ["/", "/"],
 ]);
 const CHARACTERS: ReadonlyMap<string, string> = new Map([
@@ -38,19 +38,19 @@ const CHARACTERS: ReadonlyMap<string, string> = new Map([
   ["formfeed", "\f"],
 ]);
 
-/** Ends a token. `#` and `'` may stand within one. */
+/** The characters that end a token. `#` and `'` may appear inside one. */
 const ENDS_TOKEN = new Uint8Array(128);
 for (const sign of ' \t\n\r\f\v,()[]{}";\\') ENDS_TOKEN[sign.charCodeAt(0)] = 1;
 
 /** JSON is read as a dialect of EDN, because `JSON.parse` rounds long integers, and would make different values equal. */
 export type Syntax = "EDN" | "JSON";
 
-/** Reads the values of a text one after the other. No text makes it recurse: what is open is on a stack. */
+/** Reads the values of a text one at a time. It uses an explicit stack, so deep nesting can't overflow the call stack. */
 export class EdnReader {
-  /** Where the next value is looked for. */
+  /** The current offset in the text. */
   at = 0;
   private open: Open[] = [];
-  /** The next backslash from `at` on, so that a text is searched for one once. */
+  /** The offset of the next backslash, cached so that the text is scanned for backslashes only once. */
   private backslash = -1;
 
   constructor(
@@ -58,7 +58,7 @@ export class EdnReader {
     private readonly syntax: Syntax = "EDN",
   ) {}
 
-  /** After a fault the text is not read further. */
+  /** Returns the next value. Don't call it again after a fault. */
   next(): Value | Fault {
     for (let values = 0; ;) {
       const read = this.step();
@@ -70,7 +70,7 @@ export class EdnReader {
     }
   }
 
-  /** Takes one token. @returns the value that it ends, if it ends one */
+  /** Consumes one token. Returns the value that the token completes, if any. */
   private step(): Value | Fault | undefined {
     this.skipBlank();
     const { text } = this;
@@ -100,7 +100,7 @@ export class EdnReader {
     }
   }
 
-  /** Takes a colon, a number, or one of JSON's three words. */
+  /** Consumes a colon, a number, `true`, `false` or `null`. */
   private jsonToken(sign: string): Value | Fault | undefined {
     if (sign === ":") {
       this.at++;
@@ -125,7 +125,7 @@ export class EdnReader {
     return collect(open) ?? "malformed";
   }
 
-  /** Puts a value where it belongs. @returns it where it belongs to nothing */
+  /** Adds a value to the enclosing construct. Returns the value if it is at the top level. */
   private put(value: Value): Value | undefined {
     for (;;) {
       const open = this.open.at(-1);
@@ -152,7 +152,7 @@ export class EdnReader {
     }
     const tag = this.token();
     if (tag.startsWith("#")) return atomOf(`#${tag}`);
-    // Nothing behind it, or a text: `#"…"` is an expression of Clojure's, and no EDN.
+    // The tag is empty, as in `#"…"`, which is a Clojure regular expression and not EDN.
     return tag === "" ? "malformed" : this.push({ kind: "tag", end: "", tag, items: [] });
   }
 
@@ -207,7 +207,7 @@ function indexOrEnd(text: string, sign: string, from: number): number {
   return at < 0 ? text.length : at;
 }
 
-/** What stands behind a backslash in a text: a sign, or a character's number in octal or, behind `u`, hexadecimal digits. */
+/** Parses the escape after a backslash in a string: a single character, an octal code, or `u` with a hexadecimal code. */
 function escapeAt(text: string, at: number): { meant: string; end: number } | Fault {
   if (at >= text.length) return "unfinished";
   const simple = ESCAPES.get(text[at]);
@@ -224,7 +224,7 @@ function collect({ kind, items }: Open): Value | undefined {
   if (kind === "sequence") return { kind, items };
   if (kind === "set") {
     const elements = new Set(items.map(spell));
-    // An element twice: no set.
+    // A set with a duplicate element is malformed.
     return elements.size === items.length ? { kind, elements } : undefined;
   }
   if (kind !== "map" || items.length % 2 !== 0) return undefined;
@@ -241,7 +241,7 @@ function atomOf(token: string): Value {
   return number === undefined ? { kind: "symbol", spelling: token } : { kind: "number", spelling: number };
 }
 
-/** `\a`, `\newline`, `\u0041`. What can't be seen is spelled by its number. */
+/** Parses a character such as `\a` or `\u0041`, or a named one. An invisible character is normalized to its code. */
 function characterOf(name: string): Value | undefined {
   const code = /^u([0-9a-fA-F]{4})$/.exec(name)?.[1];
   const meant = code === undefined ? (CHARACTERS.get(name) ?? name) : String.fromCharCode(parseInt(code, 16));

@@ -1,6 +1,6 @@
 import { textValue, type Value } from "../value";
 
-/** A value behind a tag. Of the tags that EDN itself defines, equal values get one spelling. */
+/** Returns a tagged value. For EDN's built-in tags, equal values are normalized to one form. */
 export function tagged(tag: string, of: Value): Value {
   // `#:user{:id 7}` is `{:user/id 7}`.
   if (tag.startsWith(":") && of.kind === "map") return qualified(tag.slice(1), of.entries);
@@ -9,7 +9,7 @@ export function tagged(tag: string, of: Value): Value {
   return { kind: "tagged", tag, of: tag === "uuid" ? textValue(of.text.toLowerCase()) : of };
 }
 
-/** Puts the namespace before the keys that have none. `_` says that a key shall have none. */
+/** Adds the namespace to keys that have none. The namespace `_` means that a key stays unqualified. */
 function qualified(namespace: string, entries: ReadonlyMap<string, Value>): Value {
   const rename = (key: string): string => {
     if (!/^[:a-zA-Z]/.test(key) || key === "nil" || key === "true" || key === "false") return key;
@@ -22,13 +22,13 @@ function qualified(namespace: string, entries: ReadonlyMap<string, Value>): Valu
 
 const INSTANT = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?(?:Z|([+-])(\d\d):(\d\d))$/;
 
-/** A timestamp of RFC 3339 in UTC, with no more digits than it needs. @returns `undefined` for another text */
+/** Normalizes an RFC 3339 timestamp to UTC without trailing zeros. Returns undefined for any other text. */
 function instantOf(text: string): string | undefined {
   const parts = INSTANT.exec(text);
   if (parts === null) return undefined;
   const [, date, time] = /^(.{10})T(.{8})/.exec(text)!;
   const local = new Date(`${date}T${time}Z`);
-  // `2020-02-31` is no day, and would be taken for another one.
+  // Reject a date such as `2020-02-31`, which `Date` would roll over to March.
   if (Number.isNaN(local.getTime()) || !local.toISOString().startsWith(`${date}T${time}`)) return undefined;
   const [sign, hours, minutes] = [parts[8], parts[9], parts[10]];
   const aheadMs = sign === undefined ? 0 : Number(`${sign}1`) * (Number(hours) * 60 + Number(minutes)) * 60_000;

@@ -3,16 +3,16 @@ import type { PageOperation } from "../history-report";
 import { clientName } from "../words";
 import { element } from "../../../report/element";
 
-/** As in page.css: a row's height, and the space over the first one. */
+/** The height of a row, and the space above the first row. Both must match page.css. */
 const ROW_PX = 44;
 const TOP_PX = 24;
-/** What is drawn beyond what is in view, so that scrolling shows no edge. */
+/** Bars are drawn this far outside the viewport, so that scrolling shows no gaps. */
 const MARGIN_PX = 600;
 
 const STEP_PX = 22;
 const NARROWEST_PX = 150;
 
-/** The lanes and bars. Only bars in view are in the document, however long the history is. */
+/** The chart of lanes and bars. Only the bars near the viewport are in the DOM, so a history can have any length. */
 export class Chart {
   private layout!: Layout;
   private drawn = new Map<Bar, HTMLElement>();
@@ -48,7 +48,7 @@ export class Chart {
     this.draw();
   }
 
-  /** Chooses a bar and brings it into view. */
+  /** Selects an operation's bar and scrolls it into view. */
   choose(operation: PageOperation | undefined, focus: boolean): void {
     const bar = this.layout.bars.find((each) => each.operation === operation);
     if (bar !== undefined) this.go(bar, focus);
@@ -72,14 +72,14 @@ export class Chart {
   }
 
   private drawStop(stopPx: number): void {
-    const stop = element("div", "", element("span", "", "✕ the longest order stops here"));
+    const stop = element("div", "", element("span", "", "✕ the longest valid order ends here"));
     stop.id = "stop";
     stop.style.left = `${stopPx}px`;
     stop.style.height = `${this.layout.rows * ROW_PX + TOP_PX}px`;
     this.canvas.append(stop);
   }
 
-  /** Puts bars in view into the document, and takes others out. */
+  /** Adds the bars near the viewport to the DOM, and removes the others. */
   private draw(): void {
     const { scrollLeft, clientWidth, scrollTop, clientHeight } = this.frame;
     const isNear = ({ leftPx, widthPx, row }: Bar) =>
@@ -96,7 +96,7 @@ export class Chart {
         this.drawn.delete(bar);
       }
     }
-    // One bar is in the order of Tab; the arrow keys go on from there.
+    // Only one bar is a tab stop. The arrow keys reach the others.
     const entry = this.chosen ?? this.layout.bars[0];
     for (const [bar, made] of this.drawn) made.tabIndex = bar === entry ? 0 : -1;
   }
@@ -141,7 +141,7 @@ export class Chart {
 
   private reveal({ leftPx, widthPx, row, pointPx }: Bar): void {
     const { frame } = this;
-    // Of a bar wider than the view, the instant at which it takes effect is what matters.
+    // For a wide bar, center on the point where it takes effect.
     const at = widthPx > frame.clientWidth / 2 ? leftPx + (pointPx ?? 0) : leftPx + widthPx / 2;
     if (leftPx < frame.scrollLeft || leftPx + widthPx > frame.scrollLeft + frame.clientWidth - 120) {
       frame.scrollLeft = at - frame.clientWidth / 2;
@@ -159,7 +159,7 @@ export class Chart {
     this.go(next, true);
   }
 
-  /** The bar to which a key leads. */
+  /** Returns the bar that a key press moves to. */
   private neighbour(from: Bar, key: string): Bar | undefined {
     const { bars } = this.layout;
     const place = from.operation.place;

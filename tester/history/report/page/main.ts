@@ -1,4 +1,4 @@
-/** What runs in the page: choosing what is shown, and telling all of one operation. */
+/** The script of the history page. It filters the chart, and shows the details of the selected operation. */
 import type { PageData, PageOperation } from "../history-report";
 import { clientName } from "../words";
 import { Chart } from "./chart";
@@ -6,19 +6,22 @@ import { element, find } from "../../../report/element";
 
 const data = JSON.parse(find("data").textContent!) as PageData;
 const part = find("part") as HTMLSelectElement;
-/** Absent where there is no smallest set. */
+/** Null if the history has no violation. */
 const only = document.getElementById("only") as HTMLInputElement | null;
 const chart = new Chart(find("chart"), find("canvas"), tell);
 
-/** All that is known of an operation, in the panel below. */
+/** Shows an operation's details in the panel below the chart. */
 function tell(operation: PageOperation): void {
   const { client, place, after, from, to, time } = operation;
-  const returned = to === null ? "never seen to return" : `returned at ${data.clock} ${to}`;
-  const facts = [`invoked at ${data.clock} ${from}, ${returned}${time === undefined ? "" : ` (${time})`}.`];
+  const returned = to === null ? "never returned" : `returned at ${data.clock} ${to}`;
+  const facts = [`Invoked at ${data.clock} ${from}, ${returned}${time === undefined ? "" : ` (${time})`}.`];
   if (place !== null)
-    facts.push(`Number ${place} in the order${after === undefined ? "" : `; then it holds ${after}`}.`);
-  if (operation.isStuck) facts.push("Where the longest order stops, this could come next, and doesn't fit.");
-  if (operation.isSmallest) facts.push("◆ One of the smallest set that has no order.");
+    facts.push(
+      `It is number ${place} in the order${after === undefined ? "" : `, and the value after it is ${after}`}.`,
+    );
+  if (operation.isStuck)
+    facts.push("Its timing lets it extend the longest valid order, but its result doesn't fit there.");
+  if (operation.isSmallest) facts.push("◆ It belongs to the smallest set found with no valid order.");
   const first = element("p", "", element("span", "", `${clientName(client)}: `), element("code", "", operation.text));
   find("detail").replaceChildren(first, element("p", "", facts.join(" ")));
 }
