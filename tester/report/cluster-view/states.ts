@@ -12,7 +12,9 @@ function looksAlike(a: ServerState, b: ServerState): boolean {
 
 function hasSameLog(a: ServerState, b: ServerState): boolean {
   const [own, other] = [a.log.value, b.log.value];
-  return own?.first === other?.first && own?.length === other?.length && a.commitIndex.value === b.commitIndex.value;
+  const hasSameRange = own?.first === other?.first && own?.length === other?.length;
+  const hasSameLastTerm = own?.entries[own.length - 1]?.term === other?.entries[other.length - 1]?.term;
+  return hasSameRange && hasSameLastTerm && a.commitIndex.value === b.commitIndex.value;
 }
 
 /** The states of a run, at any event. */

@@ -166,7 +166,10 @@ export class ClusterView {
     const { film, cursor } = player;
     // With reduced motion nothing glides: the picture changes only at events, and messages stand halfway.
     const isStepped = reducedMotion.matches;
-    const moment = momentOf(film, isStepped ? { ...cursor, ms: film.pace.ms[cursor.place] } : cursor);
+    const moment = momentOf(
+      film,
+      isStepped && player.mode !== "paused" ? { ...cursor, ms: film.pace.ms[cursor.place] } : cursor,
+    );
     if (isStepped) for (const message of moment.messages) if (!message.isHeld) message.part = 0.5;
     this.moment = moment;
     this.stage.draw(sceneOf(film, moment, Math.max(WIDTH_MIN_PX, this.widthPx), emphasisOf(player)));
