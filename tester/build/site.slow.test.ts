@@ -116,7 +116,7 @@ else
       await page.locator("#picture title", { hasText: /^S\d, leader/ }).waitFor({ state: "attached" });
       // Without a GPU, a picture that moves keeps a core busy.
       await page.emulateMedia({ reducedMotion: "reduce" });
-      await page.getByRole("button", { name: "Pause", exact: true }).click();
+      await page.getByRole("button", { name: /^Pause/ }).click();
       expect(await graveFaults(page)).toEqual([]);
       const loaded = requests.filter((url) => /^http/.test(url)).map(sentBytes);
       expect(loaded.reduce((sum, each) => sum + each)).toBeLessThan(LOAD_MAX);
@@ -138,7 +138,7 @@ else
       await driver.press("Raft.requestVote");
       expect(await page.innerText(".cm-activeLine")).toContain(`todo("2a", "Raft.requestVote")`);
       await driver.press("Figure 8");
-      await page.click("[title='Next step of the story']");
+      await page.click("[title^='Next step']");
       await page.waitForSelector(".cv-caption >> text=(a) S0 is the leader of term 2");
     });
 

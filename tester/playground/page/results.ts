@@ -64,5 +64,8 @@ export class Results {
 }
 
 function cells(label: string, title: string, note: string): HTMLElement[] {
-  return [element("span", "label", label), element("span", "", `${title} `, element("span", "faint", note))];
+  return [
+    element("span", "label", label),
+    element("span", "", `${title} `, element("span", "faint", note && `(${note})`)),
+  ];
 }
