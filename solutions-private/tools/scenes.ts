@@ -54,8 +54,18 @@ const SCRIPTS: Readonly<Record<string, readonly Beat[]>> = {
 
 /** The fields of Figure 2's messages, and of a log entry. */
 const PAPER_FIELDS = [
-  ...["term", "candidateId", "lastLogIndex", "lastLogTerm", "voteGranted"],
-  ...["leaderId", "prevLogIndex", "prevLogTerm", "entries", "command", "leaderCommit", "success"],
+  "term",
+  "candidateId",
+  "lastLogIndex",
+  "lastLogTerm",
+  "voteGranted",
+  "leaderId",
+  "prevLogIndex",
+  "prevLogTerm",
+  "entries",
+  "command",
+  "leaderCommit",
+  "success",
 ];
 
 /** Saved state and console output would show how the program is written. */

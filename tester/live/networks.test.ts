@@ -24,7 +24,7 @@ test.each([
   ["{", "isn't valid JSON"],
   ['{"losePercent": 101}', "doesn't describe a network: losePercent: "],
   ['{"loss": 1}', "loss"],
-  ['{"links": {"S0": {}}}', 'a link is written "S0 S1"'],
+  ['{"links": {"S0": {}}}', 'write each link in the form "S0 S1"'],
 ])("%s is refused in a sentence", (text, sentence) => {
   expect(() => networkNamed(written(text))).toThrow(sentence);
 });

@@ -57,7 +57,7 @@ describe("the scenes give away no code", () => {
 
   test("they have no saved state, console output, stack trace or server's fields", () => {
     const kinds =
-      "run boot crash fault state start started apply arm disarm fire send deliver answer return lose noreply";
+      "run boot crash fault step state start started apply arm disarm fire send deliver answer return lose noreply";
     expect(events.filter(({ kind }) => !kinds.split(" ").includes(kind))).toEqual([]);
     expect(new Set(scenes.flatMap(Object.keys))).toEqual(new Set(["title", "story", "events"]));
     expect(text).not.toMatch(/\.ts\b|=>|this\./);
