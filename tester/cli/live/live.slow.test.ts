@@ -43,7 +43,7 @@ live("a Raft alone has a log that people can add to", async () => {
   expect(await cluster.fetch("/log", { method: "POST", body: "one" })).toBe("index 1\n");
   expect(await cluster.fetch("/log")).toBe('1  "one"\n');
   const [, secret] = await cluster.until(/secret=(\w+)/);
-  expect(await cluster.fetch("/?secret=wrong")).toContain("Use the address that raftlab live has printed.");
+  expect(await cluster.fetch("/?secret=wrong")).toContain("Use the address that raftlab live printed.");
   expect(await cluster.fetch(`/?secret=${secret}`)).toContain("Your servers, live");
   expect(await cluster.fetch(`/run?secret=${secret}`)).toContain("No law was broken");
   cluster.signal("SIGINT");
