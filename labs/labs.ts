@@ -1,6 +1,6 @@
 /**
- * The kit's lab parts, for the type checker. The build replaces this list with all that it finds in the folders of labs/
- * (tester/build/course/lab-list.ts), so it needs no edit.
+ * The list of lab parts, for the type checker only. The build replaces it with the lab parts that it finds in labs/
+ * (tester/build/course/lab-list.ts), so you don't need to edit it.
  */
 export { default as "1a" } from "./1a/lab";
 export { default as "1b" } from "./1b/lab";

@@ -2,7 +2,7 @@
  * Your Raft. Figure 2 is in the extended Raft paper. docs/students/interface.md says what you may rely on.
  *
  * Each `todo("2a", …)` marks a gap, and names the lab part that needs it. Replace it with your code. Add any fields,
- * methods, types and files. Keep the names and types that are here: the tester and your k/v server use them.
+ * methods, types and files. Keep the names and types that are here: the tester and your key/value server use them.
  */
 import { todo, type ApplyCh, type Json, type Peer, type Persister, type RaftState, type StartResult } from "raftlab";
 
@@ -54,8 +54,8 @@ export class Raft {
    * @param peers all servers of the cluster, in the same order everywhere. `peers[i].call("Raft.requestVote", args)`
    *   calls a method of server i and resolves to the reply, or to `undefined` if there is none
    * @param me the index of this server in `peers`
-   * @param persister keeps what must survive a crash
-   * @param applyCh takes the committed entries, each once and in the order of the log
+   * @param persister stores the state that must survive a crash
+   * @param applyCh receives the committed entries, each once and in the order of the log
    */
   constructor(
     protected readonly peers: readonly Peer[],
@@ -72,7 +72,7 @@ export class Raft {
   /**
    * Returns the current term, and whether this server believes that it is the leader.
    *
-   * The tester calls this after every event. Answer from your fields, and change nothing.
+   * The tester calls this after every event. Just read your fields, and don't change any state.
    */
   getState(): RaftState {
     return todo("2a", "Raft.getState");
@@ -97,13 +97,13 @@ export class Raft {
    *
    * Returns at once, without waiting for agreement. The command may never be committed.
    * @returns the index that the command gets if it is committed (the first is 1), the current term, and whether this
-   *   server believes that it is the leader. If it doesn't, the command is not taken, and index and term mean nothing
+   *   server believes that it is the leader. If it doesn't, the command is rejected, and index and term mean nothing
    */
   start(command: Json): StartResult {
     return todo("2b", "Raft.start");
   }
 
-  /** Saves the state that Figure 2 calls persistent, with `persister.save`. Find out where you must call this. */
+  /** Saves the state that Figure 2 calls persistent, with `persister.save`. It is up to you where to call this. */
   protected persist(): void {
     todo("2c", "Raft.persist");
   }
@@ -122,7 +122,7 @@ export class Raft {
   }
 
   /**
-   * The tester no longer needs this server. Soon after this call, it must send nothing and save nothing.
+   * The tester no longer needs this server. Soon after this call, it must stop sending and saving.
    *
    * A crash never calls this method.
    */
@@ -131,7 +131,7 @@ export class Raft {
   }
 }
 
-/** Tells `peers[i].call` the arguments and replies of your methods. */
+/** Gives `peers[i].call` the argument and reply types of your methods. */
 declare module "raftlab" {
   interface Callable {
     Raft: Raft;

@@ -30,14 +30,14 @@ export type PutAppendReply = Record<string, never>;
 export class KVServer {
   /** The Raft below this server. The tester calls its `getState`, and passes its RPCs to it. */
   readonly raft: Raft;
-  /** Delivers what Raft has committed, in order: `for await (const msg of this.applyCh)`. */
+  /** Delivers the committed commands, in order: `for await (const msg of this.applyCh)`. */
   protected readonly applyCh = new ApplyChannel();
 
   /**
    * Creates a server that is new or restarted. Must return at once.
    * @param servers all servers, in the same order on every server
    * @param me the index of this server in `servers`
-   * @param persister keeps what must survive a crash. Raft uses the same one, and it also saves the service's snapshots
+   * @param persister stores the state that must survive a crash. Raft shares it, and saves your snapshots in it
    * @param maxRaftState the limit for `persister.raftStateSize()` in Lab 3B, in bytes. −1 means no limit
    */
   constructor(
@@ -63,12 +63,12 @@ export class KVServer {
     return todo("3a", "KVServer.putAppend");
   }
 
-  /** Returns everything that this server needs after a restart, as text for `raft.snapshot`. */
+  /** Returns everything that this server needs after a restart, as a string for `raft.snapshot`. */
   protected makeSnapshot(): string {
     return todo("3b", "KVServer.makeSnapshot");
   }
 
-  /** Restores the state from a text that {@link makeSnapshot} returned. */
+  /** Restores the state from a string that {@link makeSnapshot} returned. */
   protected readSnapshot(snapshot: string): void {
     todo("3b", "KVServer.readSnapshot");
   }
@@ -80,7 +80,7 @@ export class KVServer {
   }
 }
 
-/** Tells `peers[i].call` the arguments and replies of your methods. */
+/** Gives `peers[i].call` the argument and reply types of your methods. */
 declare module "raftlab" {
   interface Callable {
     KVServer: KVServer;

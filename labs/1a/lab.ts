@@ -1,4 +1,4 @@
-/** Lab 1A: what the kit knows of this lab part. */
+/** The definition of Lab 1A: its service, laws and tests. */
 import { lab, service } from "raftlab/kit";
 import { SINGLE_STORE_IN_GO } from "../shared/go/store";
 import { askedOnce, BEYOND } from "../shared/go-labs";

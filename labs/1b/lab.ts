@@ -1,4 +1,4 @@
-/** Lab 1B: what the kit knows of this lab part. */
+/** The definition of Lab 1B: its service, laws and tests. */
 import { lab, service } from "raftlab/kit";
 import { STORE_WITH_LOCKS_IN_GO } from "../shared/go/store";
 import { LOCK_OPERATIONS, oneHolder, onlyGetAndPut } from "../shared/lock/laws";

@@ -1,4 +1,4 @@
-/** Lab 2A: what the kit knows of this lab part. */
+/** The definition of Lab 2A: its settings and tests. */
 import { lab } from "raftlab/kit";
 import { BEYOND, GO_LABS_SERVERS } from "../shared/go-labs";
 import initialElection from "./scenarios/initial-election";

@@ -1,4 +1,4 @@
-/** Lab 2B: what the kit knows of this lab part. */
+/** The definition of Lab 2B: its settings and tests. */
 import { lab } from "raftlab/kit";
 import { BEYOND, GO_LABS_SERVERS } from "../shared/go-labs";
 import basicAgreement from "./scenarios/basic-agreement";
@@ -110,7 +110,7 @@ export default lab({
       beyond: {
         "lone-server": BEYOND.loneServer,
         "even-cluster": BEYOND.evenCluster,
-        "long-absence": "it doesn't count the calls to a server that is away.",
+        "long-absence": "it doesn't count the requests to a disconnected server.",
         kill: BEYOND.kill,
       },
     },

@@ -1,4 +1,4 @@
-/** Lab 2D: what the kit knows of this lab part. */
+/** The definition of Lab 2D: its settings and tests. */
 import { lab } from "raftlab/kit";
 import { BEYOND, GO_LABS_SERVERS } from "../shared/go-labs";
 import snapshotBasic from "./scenarios/snapshot-basic";

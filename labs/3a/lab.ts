@@ -1,4 +1,4 @@
-/** Lab 3A: what the kit knows of this lab part. */
+/** The definition of Lab 3A: its service, settings and tests. */
 import { lab } from "raftlab/kit";
 import { askedOnce, BEYOND, GO_LABS_SERVERS } from "../shared/go-labs";
 import keyValue from "../shared/key-value";
@@ -31,7 +31,7 @@ import randomFaults from "./scenarios/random-faults";
 import kill from "./scenarios/kill";
 
 export default lab({
-  title: "the k/v service",
+  title: "the key/value service",
   service: keyValue,
   isAudited: true,
   walks: { "random-faults": 34_000, "random-faults-asked-once": 34_000 },

@@ -1,4 +1,4 @@
-/** Lab 3B: what the kit knows of this lab part. */
+/** The definition of Lab 3B: its service, settings and tests. */
 import { lab } from "raftlab/kit";
 import { askedOnce, BEYOND, GO_LABS_SERVERS } from "../shared/go-labs";
 import keyValue from "../shared/key-value";
@@ -19,7 +19,7 @@ import unreliableRecoverConcurrentPartitionLinearizable from "./scenarios/unreli
 import kill from "./scenarios/kill";
 
 export default lab({
-  title: "the k/v service with snapshots",
+  title: "the key/value service with snapshots",
   service: keyValue,
   isAudited: true,
   walks: { "crashes-around-saves": 20_000, "crashes-asked-once": 20_000 },

@@ -1,4 +1,4 @@
-/** Lab 4A: what the kit knows of this lab part. */
+/** The definition of Lab 4A: its service, laws and tests. */
 import { lab, service } from "raftlab/kit";
 import { oneOrder, ownResults, SUBMIT } from "../shared/counter/laws";
 import { COUNTER_IN_GO } from "../shared/go/counter";
@@ -16,6 +16,7 @@ import restartSubmit from "./scenarios/restart-submit";
 import shutdown from "./scenarios/shutdown";
 import unreliable from "./scenarios/unreliable";
 import randomFaults from "./scenarios/random-faults";
+import { withId } from "../shared/versioned/law-id";
 
 const counter = service({
   name: "rsm-counter",
@@ -34,15 +35,18 @@ const counter = service({
   languages: { go: COUNTER_IN_GO },
 });
 
-const allGetResults = inOwnWords("has kept the lead", {
+const allGetResults = inOwnWords("stayed leader", {
   title: "A leader gives each submit its result",
-  what: "A healthy leader has sent submits away with ErrWrongLeader.",
+  what: "A healthy leader rejected submits with ErrWrongLeader.",
 });
 
-const allReturn = inOwnWords("after the heal", {
-  title: "A deposed leader ends its submits",
-  what: "Submits still wait at a leader whose entries another leader has replaced.",
-});
+const allReturn = withId(
+  "a-deposed-leader-ends-its-submits",
+  inOwnWords("submits at", {
+    title: "Submits return when their leader is deposed",
+    what: "Submits are still waiting at a deposed leader, although a new leader has replaced its entries.",
+  }),
+);
 
 export default lab({
   title: "the state machine layer",
@@ -71,7 +75,7 @@ export default lab({
       servers: GO_LABS_SERVERS,
       beyond: {
         "lone-server": BEYOND.loneServer,
-        shutdown: "the edition of 2026 has no Kill, and that of 2025 only asks that submits return after it.",
+        shutdown: "its 2026 edition has no Kill, and its 2025 edition only requires that submits return after Kill.",
       },
     },
   },

@@ -1,4 +1,4 @@
-/** Lab 4B: what the kit knows of this lab part. */
+/** The definition of Lab 4B: its service, settings and tests. */
 import { lab } from "raftlab/kit";
 import { askedOnce, BEYOND, GO_LABS_SERVICE } from "../shared/go-labs";
 import { REPLICATED } from "../shared/replicated/service";
@@ -57,7 +57,7 @@ export default lab({
       ...GO_LABS_SERVICE,
       beyond: {
         "leader-cut-off": BEYOND.deposed,
-        "no-leader": "it sets no limit on how often a client asks.",
+        "no-leader": "it doesn't limit how often a client retries.",
         lock: "it tests the lock only on the single server.",
         "random-faults": BEYOND.repeats,
         kill: BEYOND.kill,

@@ -1,4 +1,4 @@
-/** Lab 4C: what the kit knows of this lab part. */
+/** The definition of Lab 4C: its service, settings and tests. */
 import { lab } from "raftlab/kit";
 import { GO_LABS_SERVICE } from "../shared/go-labs";
 import { REPLICATED } from "../shared/replicated/service";

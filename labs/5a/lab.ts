@@ -1,4 +1,4 @@
-/** Lab 5A: what the kit knows of this lab part. */
+/** The definition of Lab 5A: its service, settings and tests. */
 import { lab } from "raftlab/kit";
 import { BEYOND, GO_LABS_SERVICE } from "../shared/go-labs";
 import { SHARDED } from "../shared/sharded/service";
@@ -33,7 +33,7 @@ import kill from "./scenarios/kill";
 import oldSteps from "./scenarios/old-steps";
 import oldStepsAfterSnapshots from "./scenarios/old-steps-after-snapshots";
 
-const REPEATS = "before its part B, a group has to refuse only the steps of older configurations.";
+const REPEATS = "until its part B, a group only has to reject move requests from older configurations.";
 
 export default lab({
   ...SHARDED,

@@ -1,4 +1,4 @@
-/** Lab 5B: what the kit knows of this lab part. */
+/** The definition of Lab 5B: its service, settings and tests. */
 import { lab } from "raftlab/kit";
 import { GO_LABS_SERVICE } from "../shared/go-labs";
 import { SHARDED } from "../shared/sharded/service";

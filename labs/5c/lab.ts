@@ -1,4 +1,4 @@
-/** Lab 5C: what the kit knows of this lab part. */
+/** The definition of Lab 5C: its service, settings and tests. */
 import { lab } from "raftlab/kit";
 import { GO_LABS_SERVICE } from "../shared/go-labs";
 import { SHARDED } from "../shared/sharded/service";
@@ -36,7 +36,7 @@ export default lab({
     "go-labs": {
       ...GO_LABS_SERVICE,
       beyond: {
-        "old-controller-returns": "the groups that an old controller calls are all running when it comes back.",
+        "old-controller-returns": "when an old controller returns, all the groups that it contacts are still running.",
       },
       scenarios: { "old-controller-finds-its-change-done": oldControllerFindsItsChangeDone },
     },

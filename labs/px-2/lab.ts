@@ -1,4 +1,4 @@
-/** Lab PX-2: what the kit knows of this lab part. */
+/** The definition of Lab PX-2: its settings and tests. */
 import { lab, worth } from "raftlab/kit";
 import serversRestart from "../2c/scenarios/servers-restart";
 import majoritiesTakeTurns from "../2c/scenarios/majorities-take-turns";

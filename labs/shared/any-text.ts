@@ -1,16 +1,16 @@
-/** Keys and values that a careless service confuses. */
+/** Steps that write and read unusual keys and values. */
 import type { Clerk, ScenarioContext } from "raftlab/kit";
 
-/** Texts that are easily taken for something else. */
+/** Strings that a careless service might mishandle. */
 const KEYS = ["", " ", "x", "X", "é", "日本", "a\nb", '"', "0", "-1", "null", "constructor", "__proto__", "toString"];
 const VALUES = ["", " ", "0", "null", "undefined", '{"op":"put"}', "a\tb\nc", "ü", "🙂", "a=b", "x,y;z|:"];
 
-/** Every later message and save may carry this value, so it is written only once. */
+/** Every later message and save may carry this value, so the test writes it only once. */
 const LONG_VALUE = "x".repeat(2_000);
 
-/** Writes odd texts, the empty one too, as keys and as values. Some keys are written more than once. */
+/** Writes unusual strings, including the empty one, as keys and as values. Some keys are written more than once. */
 export async function writeAnyText({ cluster, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
-  // Some are read before they are written, the others are written at once.
+  // Read half of the keys before they are written.
   for (const key of cluster.dice.sample(KEYS, KEYS.length / 2)) await clients.get(clerk, key);
   const values = cluster.dice.shuffle(VALUES);
   for (const [i, key] of cluster.dice.shuffle(KEYS).entries()) {

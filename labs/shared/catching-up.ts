@@ -1,12 +1,12 @@
 import type { NodeId, ScenarioContext } from "raftlab/kit";
 import { smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "./compaction";
 
-/** How a server is taken out of the cluster. */
+/** How a server is removed from the cluster. */
 export type Absence = "disconnect" | "crash";
 
 /**
- * The classic test of snapshots. In each round one server is away while the others go on past a snapshot; in every
- * third round it is the leader. Then it catches up by the snapshot and the entries after it.
+ * MIT's test of snapshots. In each round, one server is away while the others commit past a snapshot. In every third round, that
+ * server is the leader. It must then catch up from the snapshot and the entries after it.
  */
 export async function catchingUp(stage: ScenarioContext, absence: Absence, rounds: number): Promise<void> {
   const { cluster, demands } = stage;

@@ -1,7 +1,7 @@
-/** Last steps that show that a cluster can still change its leader, whatever the test was about. */
+/** Final steps that check that a cluster can still change its leader, whatever the test was about. */
 import { reliable, type Clerk, type ScenarioContext } from "raftlab/kit";
 
-/** The leader goes away, another is elected, and the first comes back. */
+/** Disconnects the leader, waits for a new one, and reconnects the old one. */
 export async function anotherLeads({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   cluster.disconnect(leader);
@@ -9,7 +9,7 @@ export async function anotherLeads({ cluster, demands }: ScenarioContext): Promi
   cluster.reconnect(leader);
 }
 
-/** The leader goes away. The next one must have all that was agreed on, and go on after it (Raft §5.4.3). */
+/** Disconnects the leader. The next leader must have all committed entries, and append new ones after them (Raft §5.4.3). */
 export async function anotherGoesOn({ cluster, demands }: ScenarioContext): Promise<void> {
   const command = cluster.command("handed on");
   const index = await demands.agree("handed on", { command });
@@ -21,9 +21,10 @@ export async function anotherGoesOn({ cluster, demands }: ScenarioContext): Prom
   cluster.reconnect(leader);
 }
 
-/** The leader goes away. The next one must take a client's writes, and know the earlier ones (Raft §8). */
+/** Disconnects the leader. The next leader must accept a client's writes, and know the earlier ones (Raft §8). */
 export async function anotherServes({ cluster, demands, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
-  // A new leader may back up over a long log one entry at a time (Raft §5.3). Under loss it would be deposed before it is done.
+  // A new leader may back up over a long log one entry at a time (Raft §5.3). With lost messages, it would be deposed before it
+  // finishes.
   if (cluster.isLossy) cluster.become(reliable);
   await clients.append(clerk, "handed on", "(by one leader)");
   const leader = await demands.leader();

@@ -1,6 +1,6 @@
 import type { Cluster, Demands } from "raftlab/kit";
 
-/** Leaders come and go at drawn instants, with commands in flight at each of them. */
+/** Disconnects and reconnects leaders at random times, always with commands in flight. */
 export async function storm(cluster: Cluster, demands: Demands, rounds: number): Promise<void> {
   for (let round = 0; round < rounds; round++) {
     const leader = await demands.leader();

@@ -1,11 +1,11 @@
-/** Crashes, cuts and changes of leader while clients start commands. */
+/** Crashes, disconnections and leader changes while clients submit commands. */
 import { everyoneRestarts, reliable, type ScenarioContext } from "raftlab/kit";
 
 const CLIENTS = 3;
 const ROUNDS = 10;
 const ROUND_MS = 700;
 
-/** How long a client waits before it believes that its command isn't committed, ms. */
+/** How long a client waits for its command to be committed before it gives up. */
 const PATIENCE_MS = 400;
 
 /** A command that a client saw committed. */
@@ -15,7 +15,7 @@ interface Committed {
 }
 
 /**
- * Clients start commands at any server that takes them, while servers crash, restart, leave and return at random. At
+ * Clients submit commands to any server that accepts them, while servers randomly crash, restart, disconnect and reconnect. At
  * the end all servers restart, and each command that a client saw committed must still be at its index.
  */
 export async function churn(stage: ScenarioContext): Promise<void> {
@@ -44,7 +44,7 @@ export async function churn(stage: ScenarioContext): Promise<void> {
   for (const { index, command } of committed) demands.holds(index, command);
 }
 
-/** Starts one command after another, at whichever server takes it. Returns those that it saw committed. */
+/** Submits one command after another to any server that accepts it. Returns the commands that it saw committed. */
 async function client({ cluster, demands }: ScenarioContext, isOver: () => boolean): Promise<Committed[]> {
   const committed: Committed[] = [];
   while (!isOver()) {

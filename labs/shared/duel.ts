@@ -10,25 +10,25 @@ import {
 } from "raftlab/kit";
 import { latestOfEachLink } from "./messages";
 
-/** How long a candidate may take to raise its term, ms: a few elections. */
+/** Time for a candidate to raise its term: a few elections. */
 const STANDS_WITHIN_MS = 3_000;
 
 /**
- * Steers three servers to where one might vote twice in a term (Raft §5.2). Two candidates of one term are paused,
- * their requests for votes are held, and the voter has just restarted. It demands nothing.
+ * Sets up three servers so that one of them could vote twice in a term (Raft §5.2). Two candidates in the same term are paused,
+ * their vote requests are held, and the voter has just restarted. A duel checks nothing itself, and leaves that to the laws.
  */
 export class Duel {
-  /** The candidate that wins, and the other. */
+  /** The first candidate wins, and the second must lose. */
   readonly first: NodeId;
   readonly second: NodeId;
   /** The held requests of each candidate. */
   private readonly holds: Map<NodeId, Hold>;
-  /** All their requests, including those from before they raised their term. */
+  /** All requests from the candidates, including those sent before they raised their term. */
   private readonly asked: readonly Message[];
   private readonly stoodAtUs = new Map<NodeId, number>();
-  /** Those that have asked for votes, in this order. */
+  /** The candidates that have asked for votes, in the order in which they asked. */
   private readonly standing: NodeId[] = [];
-  /** From this instant on, the candidates' answers pass. Some programs answer by requests. */
+  /** The time from which the candidates' replies are no longer held. Some programs send their replies as requests. */
   private answersFromUs = Infinity;
 
   private constructor(
@@ -40,21 +40,24 @@ export class Duel {
     const candidates = cluster.dice.shuffle(cluster.except(voter));
     if (candidates[0] === loser) candidates.reverse();
     [this.first, this.second] = candidates as [NodeId, NodeId];
-    // What was sent before may still arrive.
+    // Don't hold messages that a candidate sent before it raised its term.
     const where = ({ from, sentAtUs, isAnswer }: Message): boolean =>
       sentAtUs >= this.standsSinceUs(from) && !(isAnswer && sentAtUs >= this.answersFromUs);
     this.holds = new Map(candidates.map((from) => [from, cluster.hold({ from, part: "request", where })]));
     this.asked = cluster.capture({ from: candidates, where: isUnasked }).seen;
   }
 
-  /** When a candidate raised its term; infinite if it hasn't. {@link oneStands} looks after every event. */
+  /**
+   * Returns the time at which a candidate raised its term, or Infinity if it hasn't. {@link oneStands} calls this after every
+   * event.
+   */
   private standsSinceUs(id: NodeId): number {
     const { cluster, stoodAtUs } = this;
     if (!stoodAtUs.has(id) && cluster.server(id).term > this.termBefore) stoodAtUs.set(id, cluster.nowUs);
     return stoodAtUs.get(id) ?? Infinity;
   }
 
-  /** Whether a candidate asked the others before it raised its term. */
+  /** Whether a candidate sent requests before it raised its term. */
   private get hasPreVotes(): boolean {
     return this.asked.some(({ from, sentAtUs }) => this.standing.includes(from) && sentAtUs < this.standsSinceUs(from));
   }
@@ -62,11 +65,13 @@ export class Duel {
   /** Waits until one more candidate has asked for votes, and pauses it. Returns whether there was one. */
   private async oneStands(): Promise<boolean> {
     const { cluster, first, second, standing } = this;
-    // A program that saves in the background asks a little later than it raises its term.
+    // A program that saves in the background sends its requests a little after it raises its term.
     const hasAsked = (id: NodeId): boolean =>
       this.standsSinceUs(id) < Infinity && this.holds.get(id)!.caught.length > 0;
     const next = (): NodeId | undefined => [first, second].find((id) => hasAsked(id) && !standing.includes(id));
-    if (!(await cluster.reach("a candidate of the duel asks for votes", () => next() !== undefined, STANDS_WITHIN_MS)))
+    if (
+      !(await cluster.reach("one of the two candidates asks for votes", () => next() !== undefined, STANDS_WITHIN_MS))
+    )
       return false;
     const candidate = next()!;
     standing.push(candidate);
@@ -75,10 +80,10 @@ export class Duel {
   }
 
   /**
-   * Begins a duel. The voter crashes, and the two others campaign unheard. Each is paused once it has raised its term.
-   * With pre-votes (Ongaro's thesis §9.6), the first candidate gets its pre-vote from the other one, and the second
-   * from the voter, which restarts just for that.
-   * @param loser the candidate that comes second; a random one by default
+   * Starts a duel. The voter crashes, and the other two become candidates whose requests are held. Each is paused once it has
+   * raised its term. With pre-votes (Ongaro's thesis §9.6), the first candidate gets its pre-vote from the second. The second
+   * gets its pre-vote from the voter, which restarts just for that.
+   * @param loser the second candidate; a random one by default
    */
   static async begin(cluster: Cluster, voter: NodeId, loser?: NodeId): Promise<Duel> {
     const before = cluster.server(voter).term;
@@ -99,8 +104,9 @@ export class Duel {
   }
 
   /**
-   * A program with pre-votes may refuse all votes for one timeout after it has started or heard a leader (Ongaro's thesis
-   * §4.2.3). Waiting does no harm there: a server can't raise its term alone.
+   * Waits until the server is willing to vote. A program with pre-votes may reject all vote requests for one timeout after it
+   * starts or hears from a leader (Ongaro's thesis §4.2.3). Waiting is safe in that case, because such a server can't raise its
+   * term alone.
    */
   private async untilReadyToVote(id: NodeId): Promise<void> {
     const { cluster } = this;
@@ -112,8 +118,8 @@ export class Duel {
   }
 
   /**
-   * Begins a duel whose voter is a leader and doesn't crash. It learns of the new term from a candidate's answer, and
-   * has saved the term before anybody asks for its vote.
+   * Starts a duel whose voter is the leader and doesn't crash. The voter learns of the new term from a candidate's reply, and
+   * saves that term before it is asked for its vote.
    */
   static async beginWithLeader(cluster: Cluster, voter: NodeId): Promise<Duel> {
     const unheard = cluster.hold({ from: voter, part: "request" });
@@ -129,7 +135,7 @@ export class Duel {
     return duel;
   }
 
-  /** Delivers a candidate's last request to `to`. The answer waits, because the candidate is paused. */
+  /** Delivers a candidate's last request to `to`. The candidate is paused, so it doesn't see the reply yet. */
   async ask(candidate: NodeId, to: NodeId): Promise<void> {
     const { cluster } = this;
     const latest = (caught: Message[]): Message[] => latestOfEachLink(caught.filter((message) => message.to === to));
@@ -138,14 +144,14 @@ export class Duel {
     const answers = cluster.capture({ from: to, to: candidate });
     if (hold !== undefined) cluster.release(hold, latest);
     await cluster.reach(
-      "the voter answers a candidate, or crashes",
+      "the voter replies to a candidate, or crashes",
       () => answers.seen.length > 0 || !cluster.server(to).isUp,
       SAVED_MS,
     );
     await cluster.sleep(ARRIVAL_MS);
   }
 
-  /** The same, and a copy arrives with it: the vote may not be saved yet when the copy is answered. */
+  /** Like `ask`, but a duplicate arrives with the request. The voter may reply to the duplicate before it has saved its vote. */
   async askTwice(candidate: NodeId, to: NodeId): Promise<void> {
     const requests = this.holds.get(candidate)?.caught.filter((message) => message.to === to) ?? [];
     await Promise.all([
@@ -154,15 +160,15 @@ export class Duel {
     ]);
   }
 
-  /** Cuts the first candidate off, and lets it read the voter's answer. Returns whether it leads now. */
+  /** Disconnects the first candidate, and lets it process the voter's reply. Returns whether it became leader. */
   async win(): Promise<boolean> {
     const { cluster, first } = this;
     cluster.disconnect(first);
     cluster.resume(first);
-    return cluster.reach("the first candidate wins the duel", () => cluster.server(first).isLeader, SAVED_MS);
+    return cluster.reach("the first candidate wins the election", () => cluster.server(first).isLeader, SAVED_MS);
   }
 
-  /** The second candidate asks a server that has voted for the first: it must not win. */
+  /** Lets the second candidate ask a server that has voted for the first. The second candidate must not win. */
   async tryAgain(server: NodeId): Promise<void> {
     await this.untilReadyToVote(server);
     await this.ask(this.second, server);

@@ -1,23 +1,20 @@
-/** Holds back what a candidate asks, while its voter still hears the leader of the term before. */
+/** Holds a candidate's vote requests while its voter still hears from the previous leader. */
 import { LEADER_WITHIN_MS, type Cluster, type Message, type NodeId } from "raftlab/kit";
 
-/** A server that is reachable again hears its leader within this time: a heartbeat of 200 ms, and slack. */
+/** Time for a reconnected server to hear from its leader: a heartbeat of 200 ms, with some slack. */
 const HEARD_WITHIN_MS = 250;
 
-/** A candidate whose requests for votes are on their way, and the one server that they may reach. */
+/** A candidate whose vote requests are held, and the one server that they can reach. */
 export interface HeldVote {
   candidate: NodeId;
   voter: NodeId;
-  /** The requests, until they are released. */
+  /** The held requests. The list is valid until `release` is called. */
   requests: readonly Message[];
-  /** Lets the requests arrive. */
+  /** Delivers the requests. */
   release: () => void;
 }
 
-/**
- * Cuts the leader off, waits until another server raises its term, and returns it. If none does, it returns a random
- * one.
- */
+/** Disconnects the leader, and returns the first other server that raises its term, or a random one if none does. */
 export async function nextCandidate(cluster: Cluster, leader: NodeId): Promise<NodeId> {
   const others = cluster.except(leader);
   const before = Math.max(...cluster.servers.map((id) => cluster.server(id).term));
@@ -28,8 +25,8 @@ export async function nextCandidate(cluster: Cluster, leader: NodeId): Promise<N
 }
 
 /**
- * Cuts the leader off until another of three servers asks for votes. Then the voter hears the leader again, while the
- * candidate's requests are held. Pre-votes aren't held. It demands nothing.
+ * Disconnects the leader of three servers until another one asks for votes. Then reconnects the leader to the voter, and holds
+ * the candidate's requests. Pre-votes aren't held. This step checks nothing itself.
  */
 export async function holdVote(cluster: Cluster, leader: NodeId): Promise<HeldVote> {
   const candidate = await nextCandidate(cluster, leader);
@@ -39,6 +36,6 @@ export async function holdVote(cluster: Cluster, leader: NodeId): Promise<HeldVo
   cluster.cut(candidate, leader);
   cluster.reconnect(leader);
   const answers = cluster.capture({ from: voter, to: leader });
-  await cluster.reach("the voter answers the old leader", () => answers.seen.length > 0, HEARD_WITHIN_MS);
+  await cluster.reach("the voter replies to the old leader", () => answers.seen.length > 0, HEARD_WITHIN_MS);
   return { candidate, voter, requests: requests.caught, release: () => cluster.release(requests) };
 }

@@ -11,6 +11,6 @@ export default service({
     append: { takes: { key: "string", value: "string" }, isWrite: true },
   },
   model: keyValueLaw,
-  // All clerks use one key, so each read is a witness of all writes before it.
+  // All clerks use the same key, so each read shows all earlier writes.
   walk: { read: ["get", "x"], write: (unique) => ["append", "x", `(${unique})`] },
 });

@@ -1,33 +1,33 @@
-/** Steers snapshots, and the answers to them, to arrive late. */
+/** Steps that delay snapshots and the replies to them. */
 import { ARRIVAL_MS, committed, SAVED_MS, type Message, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { fill, pieces, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, twoSnapshots, untilInstalled } from "./compaction";
 import { carriesOneOf, TOLD_WITHIN_MS } from "./messages";
 import { Sleeper } from "./sleeper";
 
-/** A command is committed within this time over healthy links: two slow heartbeats, and slack. */
+/** Time to commit a command on healthy links: two slow heartbeats, with some slack. */
 const COMMIT_WITHIN_MS = 1_500;
 
-/** A leader that gathers commands has sent them by then, ms. */
+/** Time for a leader that batches commands to send them. */
 const SENT_WITHIN_MS = 12;
 
-/** A log may keep some entries before its snapshot. A server that lacks so many gets the snapshot all the same. */
+/** A program may keep some entries from before its snapshot. A server that is this far behind still needs the snapshot. */
 const BEYOND_A_TAIL = 2 * SNAPSHOT_EVERY;
 
-/** What the receiver of a late snapshot knows of the entries that the snapshot covers. */
+/** Whether the receiver of a late snapshot has only stored the entries that it covers, or knows that they are committed. */
 export type Knowledge = "stored" | "committed";
 
 /**
- * Steers a snapshot to a server that has acknowledged later entries, which are committed with that acknowledgement.
- * Then the sender goes away, and the next leader must have those entries.
- * @param covered "committed" if the receiver has also just heard that the snapshot's entries are committed
+ * Delivers a snapshot to a server that has acknowledged later entries, which that acknowledgment commits. Then disconnects the
+ * sender. The next leader must have those entries.
+ * @param covered "committed" if the receiver has also just learned that the snapshot's entries are committed
  */
 export async function lateSnapshot(stage: ScenarioContext, covered: Knowledge): Promise<void> {
-  // A log may keep some entries before its snapshot: then only the second one is sent.
+  // If a program keeps some entries from before its snapshot, it sends only the second snapshot.
   for (const snapshots of [1, 2]) await sendLate(stage, covered, snapshots);
   await twoSnapshots(stage);
 }
 
-/** @param count how many snapshots fall due while the entries are on their way */
+/** @param count the number of snapshots that come due while the entries are in flight */
 async function sendLate(stage: ScenarioContext, covered: Knowledge, count: number): Promise<void> {
   const { cluster, demands } = stage;
   let last = await demands.agree("filling");
@@ -36,7 +36,7 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   const leader = await demands.leader();
   const [late, other] = cluster.dice.shuffle(cluster.except(leader));
 
-  // Entries around a snapshot are on their way to one server; the other gets those that it covers.
+  // Hold the entries around a snapshot for one follower. The other follower gets only those that the snapshot covers.
   const commands = Array.from({ length: within + 2 }, () => cluster.command("around it"));
   const toLate = { from: leader, to: late, part: "request" } as const;
   const entries = cluster.hold({ ...toLate, where: carriesOneOf(commands) });
@@ -44,10 +44,10 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   const snapshot = cluster.hold(snapshots(stage, leader, late));
   const answers = cluster.hold({ from: other, to: leader });
   for (const [i, command] of commands.entries()) {
-    if (i <= within) await cluster.sleep(i < within ? ARRIVAL_MS : SENT_WITHIN_MS); // none overtakes another
+    if (i <= within) await cluster.sleep(i < within ? ARRIVAL_MS : SENT_WITHIN_MS); // keeps the messages in order
     await demands.tryAt(leader, command);
   }
-  // All are on their way before the first is committed.
+  // All entries are sent before the first is committed.
   await cluster.sleep(SENT_WITHIN_MS);
   const startedUs = cluster.nowUs;
   cluster.release(answers);
@@ -56,12 +56,12 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   cluster.disconnect(other);
   cluster.release(after);
 
-  // Now the entries arrive, and right after them the snapshot.
+  // Deliver the entries, and then immediately the snapshot.
   const arriving = ({ sentAtUs }: Message): boolean => covered === "committed" || sentAtUs <= startedUs;
   cluster.release(entries, (caught) => caught.filter(arriving).sort((a, b) => a.call - b.call));
   await cluster.sleep(0.1);
   cluster.release(snapshot);
-  // Nothing repairs its log after that.
+  // Keep the leader from repairing the follower's log afterward.
   const { nowUs } = cluster;
   const repairs = cluster.hold({ ...toLate, where: ({ sentAtUs }) => sentAtUs > nowUs });
   await cluster.reach(
@@ -78,15 +78,18 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
 }
 
 /**
- * Steers a snapshot to a server that has applied more than it covers, and whose own snapshot covers less. The server
- * has nothing to take from it (Raft §7). It is paused meanwhile, and gets the entries before the snapshot.
+ * Delivers a snapshot to a server that has applied more than it covers, but whose own snapshot covers less. The server needs
+ * nothing from it (Raft §7). The server is paused during the setup, and gets the entries before it gets the snapshot.
  */
 export async function overtakenSnapshot(stage: ScenarioContext): Promise<void> {
   const isSent = (await overtake(stage, 0)) || (await overtake(stage, BEYOND_A_TAIL));
   stage.cluster.mark("a snapshot follows the entries to the paused server", isSent);
 }
 
-/** Returns whether the leader sent a snapshot. @param extra the paused server falls behind by so many more entries */
+/**
+ * Returns whether the leader sent a snapshot.
+ * @param extra the number of additional entries that the paused server misses
+ */
 async function overtake(stage: ScenarioContext, extra: number): Promise<boolean> {
   const { cluster, demands } = stage;
   const last = await fill(stage, SNAPSHOT_EVERY + 1);
@@ -104,7 +107,7 @@ async function overtake(stage: ScenarioContext, extra: number): Promise<boolean>
   );
   await sleeper.refuseHeartbeats();
   await cluster.sleep(TOLD_WITHIN_MS);
-  // A leader that backs up one entry for each refusal needs a snapshot of everything.
+  // A leader that backs up one entry per rejection sends a snapshot in time only if it covers everything.
   await cluster.snapshot(leader, extra > 0 ? end : cluster.dice.int(last + 1, end - 1));
   const isSent = await sleeper.untilSnapshot();
   await cluster.sleep(TOLD_WITHIN_MS);
@@ -114,33 +117,36 @@ async function overtake(stage: ScenarioContext, extra: number): Promise<boolean>
 }
 
 /**
- * The same as {@link lateSnapshot} with "stored", for servers that send entries with their heartbeats alone: the others
- * stand still until all is on its way.
+ * Like {@link lateSnapshot} with "stored", but for programs that send entries only with heartbeats. The followers are paused
+ * until all messages have been sent.
  */
 export async function snapshotBehindEntries(stage: ScenarioContext): Promise<void> {
   const isSent = (await sendBehind(stage, 0)) || (await sendBehind(stage, BEYOND_A_TAIL));
   stage.cluster.mark("a snapshot follows the heartbeats to the paused server", isSent);
 }
 
-/** Returns whether the leader sent a snapshot. @param extra the snapshot covers so many more entries */
+/**
+ * Returns whether the leader sent a snapshot.
+ * @param extra the number of additional entries that the snapshot covers
+ */
 async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolean> {
   const { cluster, demands } = stage;
   const last = await fill(stage, 1);
   const leader = await demands.leader();
   const [late, other] = cluster.dice.shuffle(cluster.except(leader));
   const commands = Array.from({ length: extra + 4 }, () => cluster.command("around it"));
-  // The waits are short, because a leader may step down if it isn't answered.
+  // The waits are short, because a leader may step down if it gets no replies.
   const start = async (some: readonly string[], to: NodeId): Promise<void> => {
     const sent = cluster.capture({ from: leader, to, where: carriesOneOf(some.slice(-1)) });
     for (const command of some) {
-      await cluster.sleep(ARRIVAL_MS); // none overtakes another
+      await cluster.sleep(ARRIVAL_MS); // keeps the messages in order
       await demands.tryAt(leader, command);
     }
     await cluster.waitUpTo(TOLD_WITHIN_MS, () => sent.seen.length > 0);
     sent.close();
     await cluster.sleep(SAVED_MS);
   };
-  // Nothing is committed yet: the leader isn't answered.
+  // The leader gets no replies, so nothing is committed yet.
   const sleeper = new Sleeper(stage, leader, late, commands);
   const answers = cluster.hold({ from: other, to: leader, part: "answer" });
   await start(commands.slice(0, -2), other);
@@ -172,9 +178,9 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
 }
 
 /**
- * A server comes back and gets a snapshot. Its leader gets the answer only after it has made the next snapshot. The
- * answer confirms only the first one.
- * @param waitMs how long to wait for the leader to send the next snapshot, which doesn't arrive
+ * Reconnects a server, which gets a snapshot. Its reply reaches the leader only after the leader has taken the next snapshot, and
+ * confirms only the first one.
+ * @param waitMs how long to wait for the leader to send the next snapshot, which is then lost
  */
 export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent: NodeId, waitMs = 0): Promise<void> {
   const { cluster, demands } = stage;
@@ -191,7 +197,7 @@ export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent:
   await cluster.snapshot(leader);
   const sent = cluster.capture(pieces(stage, leader, absent));
   await cluster.waitUpTo(waitMs, () => sent.seen.length > 0);
-  if (waitMs > 0) cluster.mark("the next snapshot is sent in vain", sent.seen.length > 0);
+  if (waitMs > 0) cluster.mark("the next snapshot is sent and lost", sent.seen.length > 0);
   sent.close();
   await cluster.sleep(ARRIVAL_MS);
   cluster.mend(leader, absent);

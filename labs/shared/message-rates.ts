@@ -1,15 +1,15 @@
-/** Limits on the messages between servers. They count each link separately, as the handouts do. */
+/** Limits on the number of messages between servers. Each link is counted separately, as the handouts say. */
 import { QUIET_MESSAGES_A_SECOND, type Capture, type NodeId, type ScenarioContext } from "raftlab/kit";
 
-/** One direction between two servers. It includes answers that are sent as requests. */
+/** One direction between two servers. Replies count too if the program sends them as requests. */
 interface Link {
   from: NodeId;
   to: NodeId;
-  /** The requests since the counting began. */
+  /** The requests since counting started. */
   sent: Capture;
 }
 
-/** Starts to count the requests on each link. */
+/** Starts counting the requests on each link. */
 export function countLinks({ cluster }: ScenarioContext): readonly Link[] {
   const { servers } = cluster;
   return servers.flatMap((from) =>
@@ -18,14 +18,13 @@ export function countLinks({ cluster }: ScenarioContext): readonly Link[] {
 }
 
 /**
- * Returns the most heartbeats in so many seconds. It allows one extra, because counting may begin just before a
- * heartbeat.
+ * Returns the maximum number of heartbeats in `seconds`. It allows one extra, because counting may start just before a heartbeat.
  */
 export function heartbeatsIn(seconds: number): number {
   return Math.ceil(QUIET_MESSAGES_A_SECOND * seconds) + 1;
 }
 
-/** Demands that no server has sent another more than `limit` requests. */
+/** Checks that no server has sent more than `limit` requests to any other server. */
 export function atMostOnEachLink(
   { cluster, demands }: ScenarioContext,
   links: readonly Link[],
@@ -38,10 +37,10 @@ export function atMostOnEachLink(
   }
 }
 
-/** Lets so many seconds pass, and demands that nobody sends more than heartbeats. */
+/** Waits for `seconds`, and checks that no server exceeds the heartbeat rate in that time. */
 export async function quietSeconds(stage: ScenarioContext, seconds: number): Promise<void> {
   const links = countLinks(stage);
   await stage.cluster.sleep(seconds * 1_000);
-  const why = `a leader sends each peer at most ${QUIET_MESSAGES_A_SECOND} a second while nothing happens`;
-  atMostOnEachLink(stage, links, heartbeatsIn(seconds), `in ${seconds} quiet seconds`, why);
+  const why = `an idle leader may send each peer at most ${QUIET_MESSAGES_A_SECOND} per second`;
+  atMostOnEachLink(stage, links, heartbeatsIn(seconds), `in ${seconds} idle seconds`, why);
 }

@@ -1,18 +1,18 @@
-/** What scenarios assume about the messages of a program that they can't read. */
+/** Assumptions about a program's messages, for tests that can't parse them. */
 import type { Message } from "raftlab/kit";
 
-/** A usual heartbeat comes within this time, and no election yet. */
+/** Long enough for a typical heartbeat, but too short for an election to start. */
 export const USUAL_HEARTBEAT_MS = 140;
 
-/** Returns the last message of each link and method. */
+/** Returns the last message for each link and method. */
 export function latestOfEachLink(messages: readonly Message[]): Message[] {
   return [...new Map(messages.map((message) => [`${message.from}>${message.to} ${message.method}`, message])).values()];
 }
 
-/** A leader announces a commit within this time: a slow heartbeat, and slack. */
+/** Time for a leader to announce a commit: a slow heartbeat, with some slack. */
 export const TOLD_WITHIN_MS = 300;
 
-/** Returns a test of whether a message has one of these commands in it. */
+/** Returns a predicate for messages that contain one of the given commands. */
 export function carriesOneOf(some: readonly string[]): (message: Message) => boolean {
   return ({ text }) => some.some((command) => text.includes(command));
 }

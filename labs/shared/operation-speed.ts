@@ -1,14 +1,14 @@
-/** Demands that a client's operations come back quickly, one after another. */
+/** Checks the latency of a client's sequential operations. */
 import type { ScenarioContext } from "raftlab/kit";
 import { anotherServes } from "./change-of-leader";
 
 /**
- * An operation needs a round trip to a majority, not a heartbeat: the bound is a third of the least time between two
- * heartbeats that the classic suite allows.
+ * The limit for the average operation, which should wait for a round trip to a majority and not for a heartbeat. It is a third of
+ * the shortest heartbeat interval that MIT's tests allow.
  */
 const EACH_MS = 33.3;
 
-/** One client appends as fast as it is answered. */
+/** One client sends each append as soon as the previous one returns. */
 export async function oneAfterTheOther(stage: ScenarioContext, operations: number): Promise<void> {
   const { cluster, demands, clients } = stage;
   const clerk = await clients.clerk();

@@ -1,19 +1,19 @@
-/** What the hardest tests of the k/v service have in common. */
+/** Shared steps for the hardest tests of the key/value service. */
 import { blackouts, repartition, type Cluster, type ScenarioContext } from "raftlab/kit";
 import { workload } from "./workload";
 
-/** Partitions come and go, and meanwhile every server crashes at once, again and again. `clerks` are divided, too. */
+/** Partitions come and go, and meanwhile all servers crash at once, `times` times. The partitions also separate `clerks`. */
 async function partitionsAndBlackouts(cluster: Cluster, times: number, clerks: readonly number[] = []): Promise<void> {
   await Promise.all([repartition(cluster, { rounds: 3, lastMs: [400, 1_200], clerks }), blackouts(cluster, times)]);
 }
 
-/** Five clients work on two keys meanwhile. */
+/** Five clients work on two keys during the partitions and crashes. */
 export async function clientsDespiteAll(stage: ScenarioContext): Promise<void> {
   const work = { clerks: 5, operations: 12, keys: 2, thinkMs: 400 };
   await workload(stage, work, () => partitionsAndBlackouts(stage.cluster, 2));
 }
 
-/** Fifteen clients work on random keys meanwhile, and the partitions divide them. */
+/** Fifteen clients work on random keys during the partitions and crashes. The partitions also separate the clients. */
 export async function dividedClientsDespiteAll(stage: ScenarioContext): Promise<void> {
   const work = { clerks: 15, operations: 6, keys: 4, thinkMs: 700, putPpm: 150_000 };
   const idsOf = (clerks: readonly { id: number }[]): number[] => clerks.map(({ id }) => id);

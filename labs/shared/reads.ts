@@ -1,20 +1,20 @@
-/** Steers a client's reads to one server. Where any server may answer a read, a client would seldom ask that one. */
+/** Steps that direct a client's reads to one server. If any server may answer reads, a client would rarely pick that one. */
 import { SETTLE_MS, type Clerk, type Cluster, type NodeId, type ScenarioContext } from "raftlab/kit";
 
-/** From now on the client reaches only this server. It asks for `x` there, and the server may or may not answer. */
+/** Cuts the client's links to all other servers, and reads `x`. The read may or may not complete. */
 export async function readAt(cluster: Cluster, server: NodeId, clerk: Clerk, withinMs: number): Promise<void> {
   for (const other of cluster.except(server)) cluster.cut(clerk.id, other);
   if (clerk.open === undefined) void clerk.get("x");
   await cluster.waitUpTo(withinMs, () => clerk.open === undefined);
 }
 
-/** The same, where the scenario counts on the answer. */
+/** Like `readAt`, for tests that rely on the read completing. */
 export async function answeredAt(cluster: Cluster, server: NodeId, clerk: Clerk, withinMs: number): Promise<void> {
   await readAt(cluster, server, clerk, withinMs);
-  cluster.mark("the only server in reach answers the read", clerk.open === undefined);
+  cluster.mark("the only reachable server answers the read", clerk.open === undefined);
 }
 
-/** A client reads these keys, at this server if it answers, and otherwise at any. */
+/** Reads the keys from `server` if it answers, and otherwise from any server. */
 export async function getAt(
   { cluster, clients }: ScenarioContext,
   server: NodeId,

@@ -1,31 +1,31 @@
-/** Entries that two of three servers commit, one of which crashes at that instant. */
+/** Steps in which two of three servers commit entries, and one of the two crashes immediately. */
 import { SAVED_MS, type NodeId, type ScenarioContext, type Started } from "raftlab/kit";
 
-/** A slow heartbeat, and slack, ms. */
+/** A slow heartbeat, with some slack. */
 export const HEARTBEAT_WITHIN_MS = 1_200;
 
-/** The label of the command that stands where the first entry of an old tail stood. */
+/** The label of the command that replaces the first entry of an old tail. */
 const REPLACING = "in their place";
 
-/** A leader, the one follower that it reaches, and the server that never gets the entries. */
+/** The servers' roles: the leader, the one follower that it can reach, and the server that never gets the entries. */
 export interface Cast {
   leader: NodeId;
   holder: NodeId;
   absent: NodeId;
 }
 
-/** How many entries there are, and who must have saved them. */
+/** The number of entries, and the server that must have saved them. */
 export interface Entries {
-  /** The number of commands, which are started together. */
+  /** The number of commands. They are submitted together. */
   commands: number;
-  /** This server restarts from its disk, and the other one is cut off. */
+  /** The server that restarts from its disk. The other one is disconnected. */
   comesBack: "holder" | "leader";
 }
 
 /**
- * Starts commands. As soon as they are committed, one of the two servers crashes and the other is cut off. The one that
- * restarts must have them (Raft §5.3, Figure 2).
- * @param meanwhile runs between the start of the commands and their commit
+ * Submits commands. As soon as they are committed, one of the two servers crashes and the other is disconnected. The one that
+ * restarts must have the commands (Raft §5.3, Figure 2).
+ * @param meanwhile runs after the commands are submitted, and before they are committed
  */
 export async function savedByTwo(
   { cluster, demands }: ScenarioContext,
@@ -51,7 +51,10 @@ export async function savedByTwo(
   await demands.agree("by all");
 }
 
-/** The holder led before, and its log ends in `length` entries that nobody else has. It and the absent server are cut off. */
+/**
+ * Makes the holder a former leader whose log ends in `length` entries that no other server has. Leaves the holder and the absent
+ * server disconnected.
+ */
 export async function withAnOldTail({ cluster, demands }: ScenarioContext, length: number): Promise<Cast> {
   const holder = await demands.leader();
   cluster.disconnect(holder);
@@ -64,15 +67,15 @@ export async function withAnOldTail({ cluster, demands }: ScenarioContext, lengt
 }
 
 /**
- * A committed entry replaces a server's last one. Then that server restarts: it never applies the old entry.
- * @param justBefore what happens to the server right before the entry arrives
+ * Replaces a server's last entry with a committed one, and restarts that server. It must never apply the old entry.
+ * @param justBefore a fault to inject at the server right before the new entry arrives
  */
 export async function replacedOnDisk(stage: ScenarioContext, justBefore: (holder: NodeId) => unknown): Promise<void> {
   const { cluster, demands } = stage;
   const { holder } = await withAnOldTail(stage, 1);
   const entry = cluster.hold({ to: holder, where: ({ text }) => text.includes(REPLACING) });
   cluster.heal();
-  await cluster.reach("the replacing entry is held", () => entry.caught.length > 0, HEARTBEAT_WITHIN_MS);
+  await cluster.reach("the replacement entry is held", () => entry.caught.length > 0, HEARTBEAT_WITHIN_MS);
   await justBefore(holder);
   cluster.release(entry);
   await cluster.sleep(SAVED_MS);

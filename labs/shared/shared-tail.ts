@@ -1,20 +1,20 @@
 import { LEADER_WITHIN_MS, type NodeId, type ScenarioContext } from "raftlab/kit";
 
-/** Two of five servers that share entries which nobody else has, and three that have a leader of a later term. */
+/** Five servers: two that share entries which the others don't have, and three that have a leader in a later term. */
 export interface SharedTail {
-  /** It took the entries as a leader. */
+  /** The server that accepted the entries as leader. */
   former: NodeId;
   companion: NodeId;
   leader: NodeId;
   others: readonly NodeId[];
 }
 
-/** Time for a slow leader's next heartbeat, ms. */
+/** Time for a slow leader's next heartbeat. */
 const HEARTBEAT_MS = 250;
 
 /**
- * A leader and a companion share `count` entries that can't be committed, while the others elect a leader. The
- * companion restarts a few times and still has the entries, which must not count as further copies. It demands nothing.
+ * Gives the leader and one follower `count` entries that can't be committed, while the others elect a new leader. The follower
+ * restarts a few times and keeps the entries, which must not count as additional replicas. This step checks nothing itself.
  */
 export async function shareTail({ cluster, demands }: ScenarioContext, count: number): Promise<SharedTail> {
   const former = await demands.leader();

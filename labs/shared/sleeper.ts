@@ -1,11 +1,11 @@
-/** Makes a leader of any design send a snapshot to a server that is about to get the entries, too. */
+/** Makes any leader, whatever its design, send a snapshot to a server that is also about to get the entries. */
 import { ARRIVAL_MS, type Cluster, type Hold, type NodeId, type ScenarioContext, type Selector } from "raftlab/kit";
 import { pieces } from "./compaction";
 import { carriesOneOf, TOLD_WITHIN_MS } from "./messages";
 
 /**
- * A paused server that gets some entries, and whose leader is to believe that it lacks them. A leader that waits for answers
- * believes that anyway. One that advances nextIndex when it sends needs a refusal first.
+ * A paused server that receives some entries, while its leader is led to believe that it doesn't have them. A leader that waits
+ * for replies believes that anyway. A leader that advances nextIndex on sending needs a rejection first.
  */
 export class Sleeper {
   private readonly cluster: Cluster;
@@ -14,7 +14,7 @@ export class Sleeper {
   private readonly snapshots: Hold;
   private readonly answers: Hold;
 
-  /** Pauses the server. The leader must not have these commands yet. */
+  /** Pauses the server. Call this before you submit `commands` to the leader. */
   constructor(
     stage: ScenarioContext,
     leader: NodeId,
@@ -31,7 +31,7 @@ export class Sleeper {
     this.answers = cluster.hold({ from: id, to: leader });
   }
 
-  /** It wakes up for the next heartbeat, if that overtakes the entries. Then the entries arrive. */
+  /** Briefly resumes the server for the next heartbeat, if that overtakes the entries. Then delivers the entries. */
   async refuseHeartbeats(): Promise<void> {
     const { cluster, id } = this;
     const next = cluster.capture(this.requests);
@@ -46,7 +46,7 @@ export class Sleeper {
     cluster.release(this.entries, (caught) => [...caught].sort((a, b) => a.call - b.call));
   }
 
-  /** The leader gets the refusals. Its snapshot, or the first piece, arrives behind the entries. Returns whether it sent one. */
+  /** Delivers the rejections to the leader, and then its snapshot or first piece to the server. Returns whether it sent one. */
   async untilSnapshot(): Promise<boolean> {
     const { cluster } = this;
     cluster.release(this.answers);

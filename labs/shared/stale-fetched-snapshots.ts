@@ -2,16 +2,16 @@ import { reliable, scenario, SETTLE_MS, type Hold, type NodeId, type ScenarioCon
 import { anotherGoesOn } from "./change-of-leader";
 import { burst, smallAtRest, SNAPSHOT_EVERY, snapshotsTo, twoSnapshots } from "./compaction";
 
-/** A late snapshot has had its effect after this time. */
+/** Time for a server to handle a late snapshot. */
 const HANDLED_MS = 50;
 
 /**
- * The test of stale snapshots for protocols in which a laggard may fetch its snapshot, so that it comes in a reply. The first
- * one is held, and the laggard gets another. The first arrives when the laggard has gone on: by a few entries, by further
- * snapshots, or to another leader. The service doesn't go back, and no entry is lost.
+ * The stale snapshot test for protocols in which a lagging server may fetch its snapshot, so that it arrives in a reply. The
+ * first snapshot is held, and the server gets another one. The first arrives after the server has moved on by a few entries, by
+ * more snapshots, or to another leader. The service must not roll back, and no entry may be lost.
  */
 export default scenario(
-  "a stale snapshot, late and often",
+  "a stale snapshot arrives late and repeatedly",
   {
     points: 5,
     shows: ["compaction"],
@@ -29,7 +29,7 @@ export default scenario(
       cluster.disconnect(absent);
       await twoSnapshots(stage);
       const stale = await holdFirstSnapshot(stage, absent);
-      // A laggard that waits for its first answer asks for no second one.
+      // A server that keeps waiting for its first reply never asks for a second snapshot.
       const { applied } = cluster.server(await demands.leader());
       const hasCaughtUp = (): boolean => cluster.server(absent).applied >= applied;
       if (await cluster.reach("another snapshot overtakes the held one", hasCaughtUp, SETTLE_MS)) await goOn(stage);

@@ -1,10 +1,13 @@
 import { swarm, type ScenarioContext } from "raftlab/kit";
 import { anotherGoesOn } from "./change-of-leader";
 
-/** Faults of a schedule that ends with a majority healed. */
+/** The number of random faults before a majority is healed. */
 const STEPS = 30;
 
-/** A random schedule with commands all the while; then a majority is healed and must agree, then everybody, and another leader goes on. */
+/**
+ * Injects random faults while commands are submitted. Then a majority is healed and must reach agreement, followed by the whole
+ * cluster. Finally, a new leader must take over.
+ */
 export async function swarmThenAgreement(stage: ScenarioContext, faults: { crashes: boolean }): Promise<void> {
   const { cluster, demands } = stage;
   await swarm(cluster, { steps: STEPS, commands: true, ...faults });

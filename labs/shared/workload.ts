@@ -1,16 +1,16 @@
 import type { Clerk, ScenarioContext } from "raftlab/kit";
 import { anotherServes } from "./change-of-leader";
 
-/** What clients do: a fixed number of operations, so that a run's cost is known. */
+/** The clients' workload. It has a fixed number of operations, so that a run's cost is predictable. */
 export interface Workload {
   clerks: number;
-  /** The number of operations of each clerk. */
+  /** The number of operations per clerk. */
   operations: number;
-  /** `"own"` gives each clerk its own key. A number gives them so many keys to share. */
+  /** The number of keys that the clerks share, or `"own"` to give each clerk its own key. */
   keys: "own" | number;
   /** The longest pause before an operation; 10 by default. */
   thinkMs?: number;
-  /** The shares of gets and puts; 450,000 and 50,000 by default. The other operations are appends. */
+  /** The shares of gets and puts, in parts per million: 450,000 and 50,000 by default. The other operations are appends. */
   getPpm?: number;
   putPpm?: number;
 }
@@ -20,8 +20,8 @@ const GET_PPM = 450_000;
 const PUT_PPM = 50_000;
 
 /**
- * Clients work while `meanwhile` causes faults. It must leave all servers healthy, because every remaining operation
- * must then be answered. At the end another leader takes over, and all keys are read once more.
+ * Runs a workload while `meanwhile` injects faults. `meanwhile` must leave all servers healthy, because all remaining operations
+ * must then complete. At the end, a new leader takes over, and all keys are read again.
  */
 export async function workload(
   stage: ScenarioContext,
@@ -38,7 +38,7 @@ export async function workload(
   await readBack(stage, clerks, workers);
 }
 
-/** Every key is read once, each by the first client that has used it. */
+/** Reads every key once, with the first client that used it. */
 async function readBack(
   { clients }: ScenarioContext,
   clerks: readonly Clerk[],
@@ -53,14 +53,14 @@ async function readBack(
   }
 }
 
-/** What a client does next. */
+/** One planned operation of a client. */
 interface Step {
   thinkMs: number;
   op: "get" | "put" | "append";
   key: string;
 }
 
-/** One client's operations. They are drawn in advance, so that one client's fate changes no other client's draws. */
+/** One client's operations. They are chosen up front, so that one client's timing doesn't affect another's random choices. */
 class ClientWork {
   readonly keys: readonly string[];
   private readonly steps: readonly Step[];
@@ -78,7 +78,7 @@ class ClientWork {
     this.steps = Array.from({ length: operations }, () => this.draw());
   }
 
-  /** Runs one operation after another, as fast as the service answers. */
+  /** Runs the operations one after another, each after its pause. */
   async run(): Promise<void> {
     for (const step of this.steps) {
       await this.stage.cluster.sleep(step.thinkMs);
@@ -87,7 +87,7 @@ class ClientWork {
     }
   }
 
-  /** Demands that each open or remaining operation is answered in time. */
+  /** Checks that each pending or remaining operation completes in time. */
   async demandAnswers(): Promise<void> {
     const { cluster, clients } = this.stage;
     while (this.done < this.steps.length) {

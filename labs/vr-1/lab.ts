@@ -1,4 +1,4 @@
-/** Lab VR-1: what the kit knows of this lab part. */
+/** The definition of Lab VR-1: its settings and tests. */
 import { lab, worth } from "raftlab/kit";
 import initialElection from "../2a/scenarios/initial-election";
 import reElection from "../2a/scenarios/re-election";

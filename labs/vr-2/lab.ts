@@ -1,4 +1,4 @@
-/** Lab VR-2: what the kit knows of this lab part. */
+/** The definition of Lab VR-2: its settings and tests. */
 import { lab, worth } from "raftlab/kit";
 import longAbsence from "../2b/scenarios/long-absence";
 import serversRestart from "../2c/scenarios/servers-restart";

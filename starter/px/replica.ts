@@ -2,7 +2,7 @@
  * Your Multi-Paxos. Every server is an acceptor, and one of them leads at a time. docs/students/interface.md says what you
  * may rely on. The handouts in labs/px-1 and labs/px-2 say what to build.
  *
- * Each `todo("px-1", …)` marks a gap, and the lab part that needs it. Replace it with your code. Add fields, methods,
+ * Each `todo("px-1", …)` marks a gap, and names the lab part that needs it. Replace it with your code. Add fields, methods,
  * types and files as you like. Keep the names and shapes of what is here: the tester reads them to explain a failure.
  */
 import { todo, type ApplyCh, type Json, type Peer, type Persister, type RaftState, type StartResult } from "raftlab";
@@ -14,9 +14,9 @@ export interface Accepted {
   command: Json;
 }
 
-/** Decided commands, from slot `from` on without a gap. */
+/** The decided commands of consecutive slots, starting at slot `from`. */
 export interface Decisions {
-  /** Lab PX-2: stands for the slots before `from`, if they are forgotten. */
+  /** Lab PX-2: replaces the slots before `from`, if the sender has discarded them. */
   snapshot?: { slot: number; ballot: number; data: string };
   from: number;
   commands: Json[];
@@ -25,18 +25,18 @@ export interface Decisions {
 /** Phase 1: a server that wants to lead asks the acceptors for a promise. */
 export interface PrepareArgs {
   ballot: number;
-  /** The first slot whose decision the sender doesn't know. */
+  /** The first slot for which the sender doesn't know the decision. */
   from: number;
 }
 
 export interface PrepareReply {
   /** The highest ballot that the acceptor has promised. */
   promised: number;
-  /** Only if the acceptor promises `ballot`: what it knows of the slots from `from` on. */
+  /** Present only if the acceptor promises `ballot`: its decided and accepted commands, starting at slot `from`. */
   promise?: { decisions: Decisions; accepted: Accepted[] };
 }
 
-/** Phase 2: the leader proposes commands. Without proposals it is a heartbeat. */
+/** Phase 2: the leader proposes commands. A request with no proposals is a heartbeat. */
 export interface AcceptArgs {
   ballot: number;
   proposals: { slot: number; command: Json }[];
@@ -44,13 +44,13 @@ export interface AcceptArgs {
   decided: number;
 }
 
-/** The leader tells a server decisions that it has missed. */
+/** The leader sends a server the decisions that it has missed. */
 export interface DecideArgs {
   ballot: number;
   decisions: Decisions;
 }
 
-/** Answers `accept` and `decide`. A `promised` above the leader's ballot is a refusal. */
+/** The reply to `accept` and `decide`. If `promised` is higher than the leader's ballot, the request was rejected. */
 export interface Reply {
   promised: number;
   /** The acceptor knows the decisions of all slots up to this one. */
@@ -66,8 +66,8 @@ export class Replica {
    * @param peers all servers of the cluster, in the same order everywhere. `peers[i].call("Replica.prepare", args)` calls
    *   a method of server i and resolves to the reply, or to `undefined` if there is none
    * @param me the index of this server in `peers`
-   * @param persister keeps what must survive a crash
-   * @param applyCh takes the decided commands, each once and in the order of the slots
+   * @param persister stores the state that must survive a crash
+   * @param applyCh receives the decided commands, each once and in the order of the slots
    */
   constructor(
     protected readonly peers: readonly Peer[],
@@ -82,9 +82,9 @@ export class Replica {
   }
 
   /**
-   * The ballot that this server has promised, as `term`, and whether this server believes that it leads.
+   * Returns the ballot that this server has promised, as `term`, and whether this server believes that it leads.
    *
-   * The tester calls this after every event. Answer from your fields, and change nothing.
+   * The tester calls this after every event. Just read your fields, and don't change any state.
    */
   getState(): RaftState {
     return todo("px-1", "Replica.getState");
@@ -100,7 +100,7 @@ export class Replica {
     return todo("px-1", "Replica.accept");
   }
 
-  /** RPC handler: the leader tells decisions that this server has missed. */
+  /** RPC handler: the leader sends the decisions that this server has missed. */
   decide(args: DecideArgs): Reply {
     return todo("px-1", "Replica.decide");
   }
@@ -108,14 +108,14 @@ export class Replica {
   /**
    * The service asks for `command` to get the next free slot.
    *
-   * Returns at once. The command may still be lost, if another server takes over the lead.
-   * @returns the slot as `index`, counted from 1, and the ballot as `term`. If `isLeader` is false, the command isn't taken
+   * Returns at once. The command may still be lost, if another server becomes leader.
+   * @returns the slot as `index`, counted from 1, and the ballot as `term`. If `isLeader` is false, the command is rejected
    */
   start(command: Json): StartResult {
     return todo("px-1", "Replica.start");
   }
 
-  /** Saves what an acceptor must not forget, with `persister.save`. Find out where to call it. */
+  /** Saves the state that an acceptor must not forget, with `persister.save`. It is up to you where to call this. */
   protected persist(): void {
     todo("px-2", "Replica.persist");
   }
@@ -133,7 +133,7 @@ export class Replica {
     todo("px-2", "Replica.snapshot");
   }
 
-  /** The tester is done with this server. Soon after, it may send and save nothing more. A crash never calls this. */
+  /** The tester no longer needs this server. Soon after this call, it must stop sending and saving. A crash never calls this. */
   kill(): void {
     todo("px-1", "Replica.kill");
   }

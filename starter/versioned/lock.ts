@@ -1,8 +1,8 @@
-/** Your lock. It lives in a client, and keeps all that it shares with other clients in the store. */
+/** Your lock. It runs in a client, and keeps all shared state in the store. */
 import { todo } from "raftlab";
 import type { VersionedClerk } from "./protocol";
 
-/** One client's handle on the lock of one name. */
+/** One client's handle on a named lock. */
 export class Lock {
   /** @param name is the same for all clients that compete for this lock */
   constructor(
@@ -15,7 +15,7 @@ export class Lock {
     todo("1b", "Lock.acquire");
   }
 
-  /** Frees the lock, which this client holds. */
+  /** Releases the lock. This client must be holding it. */
   async release(): Promise<void> {
     todo("1b", "Lock.release");
   }

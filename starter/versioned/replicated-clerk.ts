@@ -1,4 +1,4 @@
-/** Your clerk of the replicated store: an application calls it, and it finds the leader. */
+/** Your clerk for the replicated store: the client library that an application calls, and that finds the leader. */
 import { todo, type Peer } from "raftlab";
 import type { GetResult, PutResult, VersionedClerk } from "./protocol";
 import type {} from "./replicated-store";
@@ -8,12 +8,12 @@ export class ReplicatedClerk implements VersionedClerk {
   /** @param servers the servers that run your `ReplicatedStore` */
   constructor(protected readonly servers: readonly Peer[]) {}
 
-  /** Returns the value and the version of `key`. Keeps trying until a leader answers. */
+  /** Returns the value and the version of `key`. Retries until a leader replies. */
   async get(key: string): Promise<GetResult> {
     return todo("4b", "ReplicatedClerk.get");
   }
 
-  /** Writes `value` if `key` has this version. Keeps trying until a leader answers. */
+  /** Writes `value` if `key` has the given version. Retries until a leader replies. */
   async put(key: string, value: string, version: number): Promise<PutResult> {
     return todo("4b", "ReplicatedClerk.put");
   }

@@ -1,4 +1,4 @@
-/** Your server of the replicated store. Clerks call its methods as `"ReplicatedStore.x"`. */
+/** Your server for the replicated store. Clerks call its methods as `"ReplicatedStore.x"`. */
 import { todo, type Peer, type Persister } from "raftlab";
 import type { Raft } from "../raft";
 import type { GetArgs, GetResult, PutArgs, PutReply, WrongLeader } from "./protocol";
@@ -17,22 +17,22 @@ export class ReplicatedStore {
     this.raft = todo("4b", "the constructor of ReplicatedStore");
   }
 
-  /** RPC handler: as in Lab 1A, if this server leads. */
+  /** RPC handler: works as in Lab 1A, if this server is the leader. */
   async get(args: GetArgs): Promise<GetResult | WrongLeader> {
     return todo("4b", "ReplicatedStore.get");
   }
 
-  /** RPC handler: as in Lab 1A, if this server leads. */
+  /** RPC handler: works as in Lab 1A, if this server is the leader. */
   async put(args: PutArgs): Promise<PutReply | WrongLeader> {
     return todo("4b", "ReplicatedStore.put");
   }
 
-  /** Returns all keys, values and versions as text, for your `Rsm`. */
+  /** Returns all keys, values and versions as a string, for your `Rsm`. */
   snapshot(): string {
     return todo("4c", "ReplicatedStore.snapshot");
   }
 
-  /** Replaces all keys, values and versions by those of a snapshot, for your `Rsm`. */
+  /** Replaces all keys, values and versions with those in a snapshot, for your `Rsm`. */
   restore(snapshot: string): void {
     todo("4c", "ReplicatedStore.restore");
   }
@@ -43,7 +43,7 @@ export class ReplicatedStore {
   }
 }
 
-/** Tells `call` the arguments and replies of your methods. */
+/** Gives `call` the argument and reply types of your methods. */
 declare module "raftlab" {
   interface Callable {
     ReplicatedStore: ReplicatedStore;

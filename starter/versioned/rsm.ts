@@ -1,26 +1,26 @@
-/** Your state machine layer. It sits between your Raft and any service, so that a service needs to know nothing of Raft. */
+/** Your state machine layer. It sits between your Raft and any service, so that services don't need to know about Raft. */
 import { ApplyChannel, todo, type Peer, type Persister } from "raftlab";
 import { Raft } from "../raft";
 import type { WrongLeader } from "./protocol";
 
 /** The service above the layer. Requests are JSON. */
 export interface StateMachine<Request, Result> {
-  /** Carries out one committed request. */
+  /** Executes one committed request. */
   execute(request: Request): Result;
-  /** Returns the whole state as text. */
+  /** Returns the whole state as a string. */
   snapshot(): string;
-  /** Replaces the whole state by one that {@link snapshot} returned. */
+  /** Replaces the whole state with one that {@link snapshot} returned. */
   restore(snapshot: string): void;
 }
 
-/** What `submit` returns. */
+/** The result of `submit`. */
 export type Submitted<Result> = { status: "OK"; result: Result } | WrongLeader;
 
-/** A replicated state machine: every server carries out the same requests in the same order. */
+/** A replicated state machine: every server executes the same requests in the same order. */
 export class Rsm<Request, Result> {
   /** The Raft below this layer. */
   readonly raft: Raft;
-  /** Delivers what Raft has committed, in order: `for await (const msg of this.applyCh)`. */
+  /** Delivers the committed commands, in order: `for await (const msg of this.applyCh)`. */
   protected readonly applyCh = new ApplyChannel();
 
   /**
@@ -39,7 +39,7 @@ export class Rsm<Request, Result> {
     todo("4a", "the constructor of Rsm");
   }
 
-  /** Puts a request into the log, and waits until this server has carried it out or has lost the lead. */
+  /** Appends a request to the log, and waits until this server has executed it or is no longer the leader. */
   async submit(request: Request): Promise<Submitted<Result>> {
     return todo("4a", "Rsm.submit");
   }

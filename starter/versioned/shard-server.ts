@@ -1,4 +1,4 @@
-/** Your server of one group. Clerks and controllers call its methods as `"ShardServer.x"`. */
+/** Your server for one shard group. Clerks and controllers call its methods as `"ShardServer.x"`. */
 import { todo, type Peer, type Persister } from "raftlab";
 import type { Raft } from "../raft";
 import type { GetArgs, GetResult, PutArgs, PutReply, WrongLeader } from "./protocol";
@@ -20,12 +20,12 @@ export class ShardServer {
     this.raft = todo("5a", "the constructor of ShardServer");
   }
 
-  /** RPC handler: as in Lab 4B, if this group serves the key's shard. */
+  /** RPC handler: works as in Lab 4B, if this group serves the key's shard. */
   async get(args: GetArgs): Promise<GetResult | WrongGroup | WrongLeader> {
     return todo("5a", "ShardServer.get");
   }
 
-  /** RPC handler: as in Lab 4B, if this group serves the key's shard. */
+  /** RPC handler: works as in Lab 4B, if this group serves the key's shard. */
   async put(args: PutArgs): Promise<PutReply | WrongGroup | WrongLeader> {
     return todo("5a", "ShardServer.put");
   }
@@ -35,12 +35,12 @@ export class ShardServer {
     return todo("5a", "ShardServer.freezeShard");
   }
 
-  /** RPC handler: takes the data of a shard, and begins to serve it. */
+  /** RPC handler: stores the data of a shard, and starts serving it. */
   async installShard(args: InstallArgs): Promise<MoveReply | WrongLeader> {
     return todo("5a", "ShardServer.installShard");
   }
 
-  /** RPC handler: drops the data of a frozen shard. */
+  /** RPC handler: deletes the data of a frozen shard. */
   async deleteShard(args: MoveArgs): Promise<MoveReply | WrongLeader> {
     return todo("5a", "ShardServer.deleteShard");
   }
@@ -51,7 +51,7 @@ export class ShardServer {
   }
 }
 
-/** Tells `call` the arguments and replies of your methods. */
+/** Gives `call` the argument and reply types of your methods. */
 declare module "raftlab" {
   interface Callable {
     ShardServer: ShardServer;

@@ -2,7 +2,7 @@
 import { todo } from "raftlab";
 import type { GetArgs, GetResult, PutArgs, PutReply } from "./protocol";
 
-/** It never crashes, and it remembers nothing about clerks. */
+/** The store's server. It never crashes, and it keeps no state about clerks. */
 export class Store {
   /** RPC handler: returns the value and the version of a key. */
   get(args: GetArgs): GetResult {
@@ -15,7 +15,7 @@ export class Store {
   }
 }
 
-/** Tells `call` the arguments and replies of your methods. */
+/** Gives `call` the argument and reply types of your methods. */
 declare module "raftlab" {
   interface Callable {
     Store: Store;

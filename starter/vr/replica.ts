@@ -3,11 +3,11 @@
  * docs/students/interface.md says what you may rely on.
  *
  * Each `todo("vr-1", …)` marks a gap, and names the lab part that needs it. Replace it with your code. Add any fields,
- * methods, types and files. Keep the names and types that are here: the tester and your k/v server use them.
+ * methods, types and files. Keep the names and types that are here: the tester and your key/value server use them.
  */
 import { todo, type ApplyCh, type Json, type Peer, type Persister, type RaftState, type StartResult } from "raftlab";
 
-/** The primary asks a backup to take an operation (§4.1 step 3). */
+/** The primary asks a backup to append an operation to its log (§4.1 step 3). */
 export interface Prepare {
   view: number;
   opNumber: number;
@@ -15,22 +15,22 @@ export interface Prepare {
   commitNumber: number;
 }
 
-/** A backup's answer: it has all operations up to `opNumber` (§4.1 step 4). `null` if it doesn't answer. */
+/** A backup's reply: it has all operations up to `opNumber` (§4.1 step 4). `null` means no acknowledgment. */
 export type PrepareOk = { view: number; opNumber: number } | null;
 
-/** A sign of life of a primary that has nothing to prepare (§4.1 step 6). */
+/** The heartbeat of a primary that has nothing to prepare (§4.1 step 6). */
 export interface Commit {
   view: number;
   commitNumber: number;
 }
 
-/** A replica asks all others to begin a view (§4.2 step 1). */
+/** A replica asks all others to start a new view (§4.2 step 1). */
 export interface StartViewChange {
   view: number;
   replica: number;
 }
 
-/** A replica sends what it has to the primary of the new view (§4.2 step 2). */
+/** A replica sends its state to the primary of the new view (§4.2 step 2). */
 export interface DoViewChange {
   view: number;
   replica: number;
@@ -40,7 +40,7 @@ export interface DoViewChange {
   commitNumber: number;
 }
 
-/** The new primary says that its view has begun (§4.2 step 4). */
+/** The new primary announces that its view has started (§4.2 step 4). */
 export interface StartView {
   view: number;
   log: Json[];
@@ -53,15 +53,15 @@ export class Replica {
   // Put the state of §4, Figure 2 here.
 
   /**
-   * Creates a replica that is new or restarted. It begins in view 0, in status normal, unless it has run before.
+   * Creates a replica that is new or restarted. It starts in view 0, in status normal, unless it has run before.
    *
    * Must return at once. Start background work here, as timers and async functions.
    * @param peers all replicas, in the same order everywhere: the primary of view v is number v mod n.
    *   `peers[i].call("Replica.prepare", args)` calls a method of replica i and resolves to the reply, or to `undefined` if
    *   there is none
    * @param me the index of this replica in `peers`
-   * @param persister keeps what must survive a crash. Don't save the log: a replica gets it from the others (§4.3)
-   * @param applyCh takes the committed operations, each once and in the order of the log
+   * @param persister stores the state that must survive a crash. Don't save the log: a replica gets it from the others (§4.3)
+   * @param applyCh receives the committed operations, each once and in the order of the log
    */
   constructor(
     protected readonly peers: readonly Peer[],
@@ -75,9 +75,9 @@ export class Replica {
   }
 
   /**
-   * The view as `term`, and whether this replica believes that it is the view's primary, in status normal.
+   * Returns the view as `term`, and whether this replica believes that it is the view's primary, in status normal.
    *
-   * The tester calls this after every event. Answer from your fields, and change nothing. This isn't the GetState of §5.2.
+   * The tester calls this after every event. Just read your fields, and don't change any state. This isn't the GetState of §5.2.
    */
   getState(): RaftState {
     return todo("vr-1", "Replica.getState");
@@ -88,7 +88,7 @@ export class Replica {
    *
    * Returns at once, without waiting for agreement. The operation may never be committed.
    * @returns the op-number as `index`, from 1, the view as `term`, and whether this replica believes that it is the
-   *   primary. If it isn't, the operation is not taken, and index and term mean nothing
+   *   primary. If it isn't, the operation is rejected, and index and term mean nothing
    */
   start(operation: Json): StartResult {
     return todo("vr-1", "Replica.start");
@@ -99,7 +99,7 @@ export class Replica {
     return todo("vr-1", "Replica.prepare");
   }
 
-  /** RPC handler: what is committed by now (§4.1 step 7). */
+  /** RPC handler: the primary's current commit number (§4.1 step 7). */
   commit(args: Commit): void {
     todo("vr-1", "Replica.commit");
   }
@@ -114,7 +114,7 @@ export class Replica {
     todo("vr-1", "Replica.doViewChange");
   }
 
-  /** RPC handler: a view has begun (§4.2 step 5). */
+  /** RPC handler: a new view has started (§4.2 step 5). */
   startView(args: StartView): PrepareOk {
     return todo("vr-1", "Replica.startView");
   }
@@ -133,7 +133,7 @@ export class Replica {
   }
 
   /**
-   * The tester no longer needs this replica. Soon after this call, it must send nothing and save nothing.
+   * The tester no longer needs this replica. Soon after this call, it must stop sending and saving.
    *
    * A crash never calls this method.
    */

@@ -1,7 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { ODD_TEXTS, readBack, writeOddTexts } from "../../shared/versioned/traffic";
 
-/** Odd texts are keys and values, and a second clerk reads them. */
+/** One clerk writes unusual strings as keys and values, and a second clerk reads them back. */
 export default scenario(
   "any key and any value",
   { points: 8, shows: ["service"], servers: 1, network: reliable, quick: 2, grade: 8 },

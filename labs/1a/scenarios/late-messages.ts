@@ -2,10 +2,7 @@ import { duplicating, reliable, reordering, scenario } from "raftlab/kit";
 import { holdReply, holdRequest } from "../../shared/versioned/held-put";
 import { beginPut, read, readBack, withTraffic } from "../../shared/versioned/traffic";
 
-/**
- * A put, and then a reply, is so late that the clerk may have tried again. Then the network reorders and repeats
- * messages.
- */
+/** Delays a put, and then a reply, for so long that the clerk may retry. Then the network reorders and duplicates messages. */
 export default scenario(
   "late and repeated messages",
   {

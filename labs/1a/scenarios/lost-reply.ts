@@ -3,8 +3,8 @@ import { holdReply, untilIdle } from "../../shared/versioned/held-put";
 import { beginPut, read, readBack } from "../../shared/versioned/traffic";
 
 /**
- * The write is done, and its reply is lost. The retry is refused. The second time, another clerk has written in
- * between. The clerk's doubt must not outlast its put.
+ * A put succeeds, but its reply is lost, so the server rejects the retry. In the second round, another clerk writes before the
+ * retry. The clerk must not carry its uncertainty about one put over to the next.
  */
 export default scenario(
   "the reply to a put is lost",

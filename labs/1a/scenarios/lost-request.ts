@@ -2,9 +2,9 @@ import { reliable, scenario } from "raftlab/kit";
 import { holdRequest, untilIdle } from "../../shared/versioned/held-put";
 import { beginPut, read, readBack } from "../../shared/versioned/traffic";
 
-/** The first attempt never arrives. The retry does the write, finds no key, or finds that another clerk was faster. */
+/** The first attempt at a put is lost. The retry succeeds, finds no such key, or finds that another clerk wrote first. */
 export default scenario(
-  "a put is lost on its way",
+  "a put request is lost",
   { points: 12, shows: ["service"], servers: 1, network: reliable, quick: 2, grade: 8, promises: ["hold", "lose"] },
   async (stage) => {
     const { cluster, clients } = stage;

@@ -3,11 +3,11 @@ import { holdReply } from "../../shared/versioned/held-put";
 import { beginPut, readBack } from "../../shared/versioned/traffic";
 
 /**
- * Clerks come one after another, and each loses the reply to its put. A server that remembered them would accept the
- * retry. It answers MIT's TestMemPutManyClientsReliable, which measures the heap.
+ * Clerks run one after another, and each loses the reply to its put. A server that remembered its clerks would accept the retry.
+ * This test replaces MIT's TestMemPutManyClientsReliable, which measures the heap.
  */
 export default scenario(
-  "the server remembers no clerk",
+  "the server keeps no state per clerk",
   {
     points: 10,
     shows: ["service"],

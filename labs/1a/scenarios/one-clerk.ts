@@ -1,9 +1,9 @@
 import { reliable, scenario } from "raftlab/kit";
 import { put, read, readBack, write } from "../../shared/versioned/traffic";
 
-/** One clerk meets each case of get and put, on two keys. It answers MIT's TestReliablePut. */
+/** One clerk tries every case of get and put, on two keys. Corresponds to MIT's TestReliablePut. */
 export default scenario(
-  "one clerk, and each row of the table",
+  "one clerk tries every case of get and put",
   { points: 10, shows: ["service"], servers: 1, network: reliable, classic: true, quick: 1, grade: 4 },
   async (stage) => {
     const { clients } = stage;

@@ -1,9 +1,9 @@
 import { reliable, scenario } from "raftlab/kit";
 import { beginPut, put, read, readBack } from "../../shared/versioned/traffic";
 
-/** A get and a put wait for half a minute. A clerk never gives up. */
+/** A get and a put can't reach the server for 30 seconds. A clerk must never give up. */
 export default scenario(
-  "the server is out of reach",
+  "the server is unreachable",
   { points: 8, shows: ["service"], servers: 1, network: reliable, quick: 1, grade: 4, promises: ["disconnect"] },
   async (stage) => {
     const { cluster, clients } = stage;

@@ -1,7 +1,7 @@
 import { scenario, unreliable } from "raftlab/kit";
 import { readBack, write } from "../../shared/versioned/traffic";
 
-/** One clerk writes version after version, and reads each. It answers MIT's TestUnreliableNet. */
+/** One clerk writes 40 versions of a key, and reads each one. Corresponds to MIT's TestUnreliableNet. */
 export default scenario(
   "one clerk on an unreliable network",
   {

@@ -1,7 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { keepsOthersOut, lockUsers } from "../../shared/lock/stories";
 
-/** Two clients take the lock, and each must wait for the other once. It answers MIT's TestReliableBasic. */
+/** Two clients acquire the lock, and each must wait for the other once. Corresponds to MIT's TestReliableBasic. */
 export default scenario(
   "a second client waits",
   { points: 8, shows: ["service"], servers: 1, network: reliable, classic: true, quick: 1, grade: 4 },

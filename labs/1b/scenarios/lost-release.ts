@@ -3,11 +3,11 @@ import { Contest, LOCK, lockUsers, LOOKED_MS } from "../../shared/lock/stories";
 import { holdReply, holdRequest, untilIdle } from "../../shared/versioned/held-put";
 
 /**
- * A release is done, and its reply is lost. The retry comes when another client holds the lock, and a third one waits.
- * Then the request of a release is lost.
+ * A release succeeds, but its reply is lost. The retry arrives while a second client holds the lock and a third one waits. Then
+ * the second client's release request is lost.
  */
 export default scenario(
-  "a release meets the next holder",
+  "a release is retried after another client has the lock",
   { points: 14, shows: ["service"], servers: 1, network: reliable, quick: 2, grade: 8, promises: ["hold", "lose"] },
   async (stage) => {
     const { cluster, clients } = stage;

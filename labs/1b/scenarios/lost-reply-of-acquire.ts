@@ -3,8 +3,8 @@ import { Contest, keepsOthersOut, lockUsers, LOOKED_MS } from "../../shared/lock
 import { holdReply } from "../../shared/versioned/held-put";
 
 /**
- * The first put of an acquire is done, and its reply is lost. The client hears ErrMaybe, and must find out that it has
- * won.
+ * The first put of an acquire succeeds, but its reply is lost. The client gets ErrMaybe, and must find out that it holds the
+ * lock.
  */
 export default scenario(
   "a client has the lock and doesn't know it",

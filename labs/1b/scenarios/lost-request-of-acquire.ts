@@ -3,11 +3,11 @@ import { Contest, LOCK, lockUsers, LOOKED_MS } from "../../shared/lock/stories";
 import { holdRequest, untilIdle } from "../../shared/versioned/held-put";
 
 /**
- * The first put of an acquire is lost, and another client takes the lock before the retry. Both began at the same
- * instant.
+ * Two clients start to acquire the lock at the same time. One client's first put is lost, and the other gets the lock before the
+ * retry.
  */
 export default scenario(
-  "a client hears ErrMaybe and has lost",
+  "a client gets ErrMaybe and doesn't have the lock",
   { points: 12, shows: ["service"], servers: 1, network: reliable, quick: 2, grade: 8, promises: ["hold", "lose"] },
   async (stage) => {
     const { cluster, clients } = stage;

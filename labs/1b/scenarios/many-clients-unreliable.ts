@@ -1,7 +1,7 @@
 import { scenario, unreliable } from "raftlab/kit";
 import { takeTurns } from "../../shared/lock/stories";
 
-/** Every client must get each of its turns. It answers MIT's TestManyClientsUnreliable. */
+/** Each of ten clients must get the lock twice. Corresponds to MIT's TestManyClientsUnreliable. */
 export default scenario(
   "ten clients on an unreliable network",
   {

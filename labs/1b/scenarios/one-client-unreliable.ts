@@ -1,7 +1,7 @@
 import { scenario, unreliable } from "raftlab/kit";
 import { takeTurns } from "../../shared/lock/stories";
 
-/** One client takes and frees the lock many times. It answers MIT's TestOneClientUnreliable. */
+/** One client acquires and releases the lock many times. Corresponds to MIT's TestOneClientUnreliable. */
 export default scenario(
   "one client on an unreliable network",
   {

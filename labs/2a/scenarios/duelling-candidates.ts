@@ -2,11 +2,11 @@ import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 
 /**
- * Requests for votes are held until several candidates have asked in the same term, and then arrive in a burst,
- * in a drawn order: nobody votes twice (Raft §5.2).
+ * Holds vote requests until several candidates are running in the same term, and then delivers them all at once, in random order.
+ * No server may vote twice (Raft §5.2).
  */
 export default scenario(
-  "duelling candidates",
+  "dueling candidates",
   { points: 5, shows: ["re-election"], servers: 5, network: reliable, promises: ["disconnect", "hold"] },
   async (stage) => {
     const { cluster, demands } = stage;

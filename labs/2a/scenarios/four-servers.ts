@@ -1,9 +1,7 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 
-/**
- * Half of an even cluster is no majority: split two and two, nobody new may lead (Raft §5.2).
- */
+/** Splits four servers into two pairs. Half of a cluster isn't a majority, so neither pair may elect a new leader (Raft §5.2). */
 export default scenario(
   "an even cluster split in half",
   {

@@ -3,7 +3,7 @@ import { anotherLeads } from "../../shared/change-of-leader";
 import { quietSeconds } from "../../shared/message-rates";
 
 /**
- * While nothing happens, a leader's heartbeats are few, and go to everybody (Raft §5.2). Without them another leads.
+ * An idle leader sends heartbeats to every follower, but not too often. When they stop, another server takes over (Raft §5.2).
  */
 export default scenario(
   "heartbeats at a reasonable rate",
@@ -17,8 +17,8 @@ export default scenario(
       .map((to) => [to, cluster.capture({ from: leader, to, part: "request" })] as const);
     await quietSeconds(stage, seconds);
     for (const [to, { seen }] of heartbeats) {
-      const what = `messages from ${cluster.name(leader)} to ${cluster.name(to)} in ${seconds} quiet seconds`;
-      demands.atLeast(seconds, seen.length, what, "a follower that hears nothing starts an election");
+      const what = `messages from ${cluster.name(leader)} to ${cluster.name(to)} in ${seconds} idle seconds`;
+      demands.atLeast(seconds, seen.length, what, "a follower that gets no heartbeats starts an election");
     }
     await anotherLeads(stage);
   },

@@ -2,8 +2,8 @@ import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 
 /**
- * A server that was alone for long comes back with a term far above all others: everybody adopts it, and there is
- * a leader again (Raft §5.1).
+ * A server is disconnected for a long time, and returns with a much higher term. The others must adopt that term and elect a
+ * leader again (Raft §5.1).
  */
 export default scenario(
   "a server rejoins with a huge term",

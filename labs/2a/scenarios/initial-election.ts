@@ -1,6 +1,6 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 
-/** A cluster elects a leader and, while nothing happens, keeps it (Raft §5.2). */
+/** A cluster elects a leader, and keeps it as long as nothing fails (Raft §5.2). */
 export default scenario(
   "initial election",
   { points: 2, shows: ["election"], servers: 3, network: reliable, classic: true },

@@ -12,13 +12,13 @@ import {
 } from "raftlab/kit";
 import { nextCandidate } from "../../shared/held-vote";
 
-/** Long enough for a candidate that has found its votes to lead, ms. */
+/** Time for a candidate to count the votes that it has received and become leader. */
 const COUNTED_MS = 5;
 
 /**
- * A candidate's requests for votes arrive when its term has a leader already, and another candidate's when its term is
- * over: neither that leader nor those who follow it or have moved on may vote for it (Raft §5.2). The candidate stands
- * still meanwhile and finds the answers together.
+ * One candidate's vote requests arrive after its term already has a leader. Another's arrive after its term has ended. Neither
+ * the leader nor the other servers may grant their vote (Raft §5.2). The candidate is paused in the meantime, so it gets all the
+ * replies at once.
  */
 export default scenario(
   "late requests for votes",
@@ -36,7 +36,7 @@ export default scenario(
   },
 );
 
-/** One candidate asks, and is heard once the others have a leader in its term, or in the one after it. */
+/** Delays a candidate's requests until the others have elected a leader in its term or, with `isTermOver`, in a later one. */
 async function askLate({ cluster, demands }: ScenarioContext, { isTermOver }: { isTermOver: boolean }): Promise<void> {
   const first = await demands.leader();
   await isFollowed(cluster, first);
@@ -50,17 +50,17 @@ async function askLate({ cluster, demands }: ScenarioContext, { isTermOver }: { 
   );
   cluster.pause(candidate);
 
-  // The others elect a leader in the candidate's term. The one before hasn't voted in it.
+  // The others elect a leader in the candidate's term. The previous leader hasn't voted in that term.
   let leader = await demands.leader();
   await isFollowed(cluster, leader, first, candidate);
   if (isTermOver) {
     cluster.disconnect(leader);
     cluster.reconnect(first);
-    // The first still says that it leads.
+    // The first leader still claims to be leader, so look for one with a higher term.
     const { term } = cluster.server(leader);
     const next = (): NodeId | undefined =>
       cluster.except(leader, candidate).find((id) => cluster.server(id).isLeader && cluster.server(id).term > term);
-    await cluster.reach("a leader follows in the next term", () => next() !== undefined, LEADER_WITHIN_MS);
+    await cluster.reach("a leader is elected in a later term", () => next() !== undefined, LEADER_WITHIN_MS);
     leader = next() ?? leader;
   }
 
@@ -73,7 +73,7 @@ async function askLate({ cluster, demands }: ScenarioContext, { isTermOver }: { 
   cluster.release(silence);
 }
 
-/** Waits until a leader has sent a heartbeat to all but these. */
+/** Waits until the leader has sent a heartbeat to every server that isn't `absent`. */
 async function isFollowed(cluster: Cluster, leader: NodeId, ...absent: NodeId[]): Promise<void> {
   const others = cluster.except(leader, ...absent);
   const sent = cluster.capture({ from: leader, to: others, part: "request" });

@@ -1,8 +1,6 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 
-/**
- * A cluster of one elects itself: its own vote is a majority (Raft §5.2).
- */
+/** A single server elects itself, because its own vote is a majority (Raft §5.2). */
 export default scenario(
   "a cluster of one",
   { points: 3, shows: ["election"], servers: 1, network: reliable },

@@ -2,11 +2,11 @@ import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 
 /**
- * Two candidates ask for votes in the same term, and one wins: the other one yields to it and holds no election of its
- * own (Raft §5.2). The schedule is steered; a duel that doesn't come about demands nothing of a loser.
+ * Two candidates ask for votes in the same term, and one wins. The loser must follow the winner, and not start another election
+ * (Raft §5.2). The test controls message delivery to set this up, and skips the check if the setup fails.
  */
 export default scenario(
-  "the loser of an election yields",
+  "the loser of an election follows the winner",
   { points: 6, shows: ["re-election"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -14,7 +14,7 @@ export default scenario(
     const candidates = (): number[] => [...new Set(hold.caught.map(({ from }) => from))];
     await cluster.reach("two candidates' requests are held", () => candidates().length === 2, ELECTION_GRACE_MS);
     cluster.release(hold);
-    await cluster.reach("one of the two wins at once", () => cluster.claimant() !== undefined, 20);
+    await cluster.reach("one of the two candidates wins immediately", () => cluster.claimant() !== undefined, 20);
     await cluster.sleep(10);
     const leader = cluster.claimant();
     const term = (id: number): number => cluster.server(id).term;

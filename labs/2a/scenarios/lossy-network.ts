@@ -1,10 +1,8 @@
 import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS, unreliable } from "raftlab/kit";
 
-/**
- * A tenth of all messages is lost and all are slow: elections take longer, and succeed.
- */
+/** The network loses 10% of all messages and delays the rest. Elections take longer, but must still succeed. */
 export default scenario(
-  "elections under loss",
+  "elections with lost messages",
   {
     points: 6,
     shows: ["re-election"],

@@ -1,9 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 
-/**
- * Seven servers, of which three at a time are cut off, again and again: a leader each time (Raft §5.2).
- */
+/** Repeatedly disconnects three of seven servers. The other four must have a leader each time (Raft §5.2). */
 export default scenario(
   "multiple elections",
   {

@@ -13,15 +13,15 @@ import {
 import { anotherLeads } from "../../shared/change-of-leader";
 import { nextCandidate } from "../../shared/held-vote";
 
-/** Long enough for a candidate to ask again, and shorter than most election timeouts, ms. */
+/** Long enough for a candidate to resend its request, but shorter than most election timeouts. */
 const SLOW_VOTE_MS = 200;
 
 /**
- * A candidate whose votes were held back is alone in a later term, where nobody hears it, when they arrive: they elect
- * nobody in that term (Raft §5.2). The schedule is steered.
+ * Holds a candidate's votes until it is isolated and has moved to a later term. The old votes must not elect it in that term
+ * (Raft §5.2).
  */
 export default scenario(
-  "old votes for a candidate that is alone",
+  "old votes reach an isolated candidate",
   {
     points: 5,
     shows: ["re-election"],
@@ -34,7 +34,7 @@ export default scenario(
     const hold = cluster.hold({ part: "answer" });
     const answers = (id: number): number => hold.caught.filter(({ to }) => to === id).length;
     const asked = (): number | undefined => cluster.servers.find((id) => answers(id) >= cluster.majority);
-    await cluster.reach("a majority's answers are held", () => asked() !== undefined, ELECTION_GRACE_MS);
+    await cluster.reach("a majority's replies are held", () => asked() !== undefined, ELECTION_GRACE_MS);
     const candidate = asked();
     if (candidate === undefined) cluster.release(hold);
     else await campaignAlone(stage, hold, candidate);
@@ -47,7 +47,7 @@ export default scenario(
   },
 );
 
-/** A candidate goes on to a later term where nobody hears it; then come the answers to what it asked in the one before. */
+/** Isolates a candidate until it moves to a later term, and then delivers the replies to its earlier requests. */
 async function campaignAlone({ cluster, demands }: ScenarioContext, answers: Hold, candidate: NodeId): Promise<void> {
   const { term } = cluster.server(candidate);
   for (const other of cluster.except(candidate)) {
@@ -55,18 +55,18 @@ async function campaignAlone({ cluster, demands }: ScenarioContext, answers: Hol
     cluster.cut(other, candidate);
   }
   await cluster.reach(
-    "the candidate raises its term alone",
+    "the isolated candidate raises its term",
     () => cluster.server(candidate).term > term,
     ELECTION_GRACE_MS,
   );
-  // One that asks first whether it could win has no later term: then all answers just arrive.
+  // A server that uses pre-votes stays in its term. In that case, deliver all the replies.
   const isLater = cluster.server(candidate).term > term;
   for (const other of cluster.except(candidate)) cluster.mend(other, candidate);
   cluster.release(answers, (caught) => caught.filter(({ to }) => !isLater || to === candidate));
   if (isLater) await demands.noLeader([candidate], 100);
 }
 
-/** A candidate reaches one voter, whose answers are slow. However often it asks, that is one vote. */
+/** A candidate can reach only one voter, whose replies are slow. That is one vote, no matter how often the candidate asks. */
 async function oneSlowVoter({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const candidate = await nextCandidate(cluster, leader);
@@ -76,7 +76,7 @@ async function oneSlowVoter({ cluster, demands }: ScenarioContext): Promise<void
   const { term } = cluster.server(candidate);
   await cluster.sleep(SLOW_VOTE_MS);
   await cluster.reach(
-    "the slow voter answers twice, or the term ends",
+    "the slow voter replies twice, or the term ends",
     () => votes.caught.length > 1 || cluster.server(candidate).term > term,
     SETTLE_MS,
   );
@@ -85,7 +85,10 @@ async function oneSlowVoter({ cluster, demands }: ScenarioContext): Promise<void
   cluster.heal();
 }
 
-/** The first part once more, for programs with pre-votes: these are answered, so that the candidate does get to a later term. */
+/**
+ * Like `campaignAlone`, but for programs that use pre-votes. Pre-votes get replies here, so the candidate does reach a later
+ * term.
+ */
 async function onlyVotesAreLate({ cluster, demands }: ScenarioContext): Promise<void> {
   await untilNotDeposed(cluster, await demands.leader());
   const sent = cluster.capture({ part: "request" });
@@ -97,7 +100,7 @@ async function onlyVotesAreLate({ cluster, demands }: ScenarioContext): Promise<
   const rivals = cluster.hold({ from: others, where: isUnasked });
   await cluster.sleep(SLOW_VOTE_MS);
   votes.close();
-  // One that asks again in the same term would win.
+  // Hold repeated requests, because a candidate that asks again in the same term would win.
   const asked = sent.seen.find(({ from, sentAtUs }) => from === candidate && sentAtUs >= stoodAtUs);
   const repeated = cluster.hold({ from: candidate, where: ({ text }) => text === asked?.text });
   await cluster.reach(

@@ -2,11 +2,11 @@ import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 
 /**
- * Links that work in one direction only: a leader that can't hear, followers that can't speak. Nobody owes a leader
- * then, but there must never be two in a term; healed, there must be one (Raft §5.2).
+ * Some links work in only one direction. First the leader receives nothing, and then random links fail. No leader is required
+ * during these faults, but no term may have two. After the network heals, there must be a leader (Raft §5.2).
  */
 export default scenario(
-  "one-way cuts",
+  "one-way link failures",
   {
     points: 6,
     shows: ["re-election"],

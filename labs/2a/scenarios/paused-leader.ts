@@ -1,8 +1,8 @@
 import { elect, ELECTION_GRACE_MS, LEADER_WITHIN_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 
 /**
- * A leader that stops for longer than an election, and then goes on where it was: it finds a new term (Raft §5.1). Its last
- * heartbeats arrive in the middle of that election, and once more when it leads again.
+ * A leader is paused for longer than an election takes. When it resumes, it finds a newer term (Raft §5.1). Its last heartbeats
+ * arrive during that election, and again after it has been re-elected.
  */
 export default scenario(
   "a paused leader comes back",

@@ -2,8 +2,7 @@ import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS, swarm, SWARM_FAULTS }
 import { anotherLeads } from "../../shared/change-of-leader";
 
 /**
- * A random schedule: each run draws which kinds of fault it has, and how often; then a majority is healed and must
- * elect a leader.
+ * Injects random faults. Each run picks the kinds of fault and their rates. Then a majority is healed, and must elect a leader.
  */
 export default scenario(
   "random faults, then a leader",

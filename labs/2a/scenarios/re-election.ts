@@ -1,8 +1,8 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 
 /**
- * A new leader is elected when the old one is gone; the old one steps down when it comes back; and there is
- * no new leader without a majority (Raft §5.2).
+ * The cluster elects a new leader when the old one is disconnected. The old leader steps down when it returns. Without a
+ * majority, no new leader is elected (Raft §5.2).
  */
 export default scenario(
   "election after network failure",
@@ -32,6 +32,6 @@ export default scenario(
     await demands.leader();
     cluster.reconnect(absent[0]);
     await demands.calm(ELECTION_GRACE_MS);
-    cluster.step(`${cluster.name(second)} had been the second leader`);
+    cluster.step(`${cluster.name(second)} was the second leader`);
   },
 );

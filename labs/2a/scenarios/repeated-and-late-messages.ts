@@ -1,11 +1,8 @@
 import { duplicating, ELECTION_GRACE_MS, reliable, reordering, scenario, SETTLE_MS } from "raftlab/kit";
 
-/**
- * Requests arrive twice, and late ones after newer ones: nobody may be moved by the second copy (Raft §5.5: RPCs are
- * idempotent).
- */
+/** Requests arrive twice and out of order. A duplicate must have no effect (Raft §5.5: RPCs are idempotent). */
 export default scenario(
-  "elections under duplication and reordering",
+  "elections with duplicated and reordered messages",
   {
     points: 5,
     shows: ["re-election"],

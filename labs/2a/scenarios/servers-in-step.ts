@@ -1,18 +1,18 @@
 import { ELECTION_GRACE_MS, even, scenario } from "raftlab/kit";
 
 /**
- * Time for an election, ms. A program may look at its clock every 100 ms and so choose among a few timeouts only. Then two
- * servers that look at the same instant collide in every third round, and in 30 rounds nearly never. This is longer
- * than the usual bound, because the test is about elections that never end, and not about slow ones.
+ * The time limit for an election. A program may check its clock only every 100 ms, which leaves it few distinct timeouts. Two
+ * servers that check at the same instant then collide in one round out of three, but almost never 30 times in a row. The limit is
+ * longer than usual because this test looks for elections that never end, not for slow ones.
  */
 const PATIENCE_MS = 30_000;
 
 /**
- * All servers boot at the same instant, every timer fires on time, and every message takes equally long. Only a random
- * timeout keeps the votes from being split for ever (Raft §5.2).
+ * All servers boot at the same instant, every timer fires exactly on time, and all messages have the same latency. Only a random
+ * election timeout keeps the votes from being split forever (Raft §5.2).
  */
 export default scenario(
-  "servers in step",
+  "servers with identical timing",
   {
     points: 2,
     shows: ["re-election"],

@@ -13,13 +13,15 @@ import {
 import { anotherLeads } from "../../shared/change-of-leader";
 import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 
-/** So long they may be apart, ms. Once it is much longer: whoever has lost many elections tries again as soon as before. */
+/**
+ * How long the servers stay isolated. One round is much longer, to check that many lost elections don't slow a candidate down.
+ */
 const APART_MS = [300, 1_500] as const;
 const LONG_APART_MS = 20_000;
 
 /**
- * Every server becomes a candidate alone, with terms close to each other, and then all hear each other at once:
- * votes split, and one leader a term is elected all the same (Raft §5.2).
+ * Isolates every server until all are candidates with similar terms, and then reconnects them at once. Votes are split, but the
+ * cluster must still elect a leader, and at most one per term (Raft §5.2).
  */
 export default scenario(
   "split votes",
@@ -46,20 +48,20 @@ export default scenario(
 );
 
 /**
- * Timers seldom split a vote by themselves. So the leader goes away, two servers are paused when they have asked for votes,
- * and their requests arrive together.
+ * Forces a split vote, which timers rarely cause on their own. Disconnects the leader, pauses two servers right after they ask
+ * for votes, and delivers their requests together.
  */
 async function askAtOnce({ cluster, demands }: ScenarioContext): Promise<void> {
   await cluster.sleep(USUAL_HEARTBEAT_MS);
   const leader = await demands.leader();
   const { term } = cluster.server(leader);
   cluster.disconnect(leader);
-  // Pre-votes pass, because their senders haven't raised their terms.
+  // Pre-votes get through, because their senders haven't raised their terms.
   const isForVotes = (message: Message): boolean => isUnasked(message) && cluster.server(message.from).term > term;
   const requests = cluster.hold({ from: cluster.except(leader), where: isForVotes });
   const candidates: NodeId[] = [];
   const next = (): NodeId | undefined => requests.caught.find(({ from }) => !candidates.includes(from))?.from;
-  for (const mark of ["a first candidate asks", "a second candidate asks"]) {
+  for (const mark of ["the first candidate asks for votes", "the second candidate asks for votes"]) {
     if (!(await cluster.reach(mark, () => next() !== undefined, LEADER_WITHIN_MS))) break;
     candidates.push(next()!);
     cluster.pause(candidates.at(-1)!);

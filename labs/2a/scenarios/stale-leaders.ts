@@ -1,15 +1,15 @@
 import { LEADER_WITHIN_MS, reliable, scenario, SETTLE_MS, type Cluster, type Message, type NodeId } from "raftlab/kit";
 import { latestOfEachLink } from "../../shared/messages";
 
-/** Between two deliveries of the same old messages, ms: less than any election timeout. */
+/** The interval at which the old messages are redelivered. It is shorter than any election timeout. */
 const AGAIN_EVERY_MS = 50;
 
-/** Between two old messages to one server, ms: it answers each by itself. */
+/** The gap between two old messages to the same server, so that the server replies to each one separately. */
 const APART_MS = 5;
 
 /**
- * What two former leaders once sent is delivered again and again, while there is no leader: messages of an older term
- * must not keep an election from coming (Raft §5.2). It takes two, because none of them hears its own messages.
+ * Keeps redelivering the messages of two former leaders while the cluster has no leader. Messages from an older term must not
+ * delay an election (Raft §5.2). The test needs two former leaders, because a server never receives its own messages.
  */
 export default scenario(
   "messages from former leaders",
@@ -33,12 +33,12 @@ export default scenario(
 
     cluster.disconnect(second);
     const last = await demands.leader();
-    // A shortened story may leave the second one its place: what it has sent isn't old then.
+    // In a run with some faults removed, the second leader may still be leader. Its messages aren't old in that case.
     if (last === second) return;
     cluster.reconnect(second);
     await isHeard(cluster, last);
 
-    // Its links stay open: it may have been the first leader, too.
+    // Pause the last leader but keep its links up, because it may also have been the first leader.
     cluster.pause(last);
     const present = cluster.except(last);
     const stale = cluster.server(last).term;
@@ -46,7 +46,7 @@ export default scenario(
       const leader = cluster.claimant(present);
       return leader !== undefined && cluster.server(leader).term > stale;
     };
-    // The last one may have followed the second at once, and been captured as well: that isn't old.
+    // The last leader may have taken over so early that its messages were captured too. They aren't old, so leave them out.
     const old = capture.seen.filter(({ from, sentAtUs }) => from !== last || sentAtUs < secondSinceUs);
     const echoes = oneForEach(latestOfEachLink(old)).map(async (group, i) => {
       await cluster.sleep(i * APART_MS);
@@ -58,7 +58,7 @@ export default scenario(
   },
 );
 
-/** In groups, in which no server gets more than one message. */
+/** Splits messages into groups that have at most one message for each server. */
 function oneForEach(messages: readonly Message[]): Message[][] {
   const groups = new Map<string, Message[]>();
   for (const message of messages) {
@@ -68,11 +68,15 @@ function oneForEach(messages: readonly Message[]): Message[][] {
   return [...groups.values()];
 }
 
-/** Waits until a leader has sent everybody a heartbeat, and they have its term. */
+/** Waits until the leader has sent a heartbeat to every other server, and they have adopted its term. */
 async function isHeard(cluster: Cluster, leader: NodeId): Promise<void> {
   const others = cluster.except(leader);
   const sent = cluster.capture({ from: leader, part: "request" });
   const { term } = cluster.server(leader);
   const isKnown = (): boolean => others.every((id) => cluster.server(id).term >= term);
-  await cluster.reach("everybody hears the leader", () => sent.seen.length >= others.length && isKnown(), SETTLE_MS);
+  await cluster.reach(
+    "every server receives the leader's heartbeat",
+    () => sent.seen.length >= others.length && isKnown(),
+    SETTLE_MS,
+  );
 }

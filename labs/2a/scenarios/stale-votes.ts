@@ -1,12 +1,12 @@
 import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, reliable, scenario, type ScenarioContext } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 
-/** A request, its answer, and what follows from that, ms. */
+/** Time for a request, its reply, and the reaction to the reply. */
 const EXCHANGE_MS = 8;
 
 /**
- * Answers to requests for votes are held back until their candidates are in later terms, and then arrive at once:
- * an old answer says nothing about a new election (Raft §5.2).
+ * Holds replies to vote requests until the candidates are in later terms, and then delivers them all at once. An old reply must
+ * not count in a new election (Raft §5.2).
  */
 export default scenario(
   "votes from an older term",
@@ -26,14 +26,14 @@ export default scenario(
 );
 
 /**
- * The first who asks hears its answers late. Meanwhile it votes for another server, whom half of the others don't hear:
- * they would vote for the first one still.
+ * Delays the replies to the first candidate. Meanwhile it votes for another server, which half of the others can't hear. That
+ * half would still vote for the first candidate.
  */
 async function votesMeanwhile({ cluster }: ScenarioContext): Promise<void> {
   const { servers } = cluster;
   const answers = servers.map((to) => cluster.hold({ to, part: "answer" }));
   const asking = (): number | undefined => servers.find((id) => answers[id].caught.length >= cluster.majority);
-  await cluster.reach("a candidate's answers are held", () => asking() !== undefined, LEADER_WITHIN_MS);
+  await cluster.reach("the replies to a candidate are held", () => asking() !== undefined, LEADER_WITHIN_MS);
   const first = asking() ?? cluster.dice.pick(servers);
   answers[first].close();
   const others = cluster.dice.shuffle(cluster.except(first));
@@ -44,7 +44,7 @@ async function votesMeanwhile({ cluster }: ScenarioContext): Promise<void> {
       cluster.cut(other, one);
     }
   for (const id of cluster.except(first)) cluster.release(answers[id]);
-  await cluster.reach("another server wins meanwhile", () => cluster.claimant() !== undefined, LEADER_WITHIN_MS);
+  await cluster.reach("another server wins in the meantime", () => cluster.claimant() !== undefined, LEADER_WITHIN_MS);
   for (const one of cluster.claimant(half) === undefined ? others : half) cluster.cut(one, first);
   cluster.release(answers[first]);
   await cluster.sleep(EXCHANGE_MS);

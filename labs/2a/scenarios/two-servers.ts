@@ -1,11 +1,9 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 
-/** They begin apart for so long, ms: a server that has lost many elections tries again as soon as before. */
+/** How long the servers are apart at the start. Many lost elections must not slow a candidate down. */
 const APART_MS = 60_000;
 
-/**
- * A cluster of two needs both: either alone must not lead, and both together must.
- */
+/** A cluster of two needs both servers. Neither may become leader alone, and together they must elect a leader. */
 export default scenario(
   "a cluster of two",
   { points: 3, shows: ["election"], servers: 2, network: reliable, promises: ["disconnect"] },

@@ -1,23 +1,22 @@
 import { LEADER_WITHIN_MS, reliable, SAVED_MS, scenario, SETTLE_MS, type NodeId } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 
-/** Longer than a slow election timeout, ms. */
+/** Longer than a slow election timeout. */
 const ALONE_MS = 1_100;
 
-/** So long the voter follows the winner first, ms: for one message, or for several heartbeats. */
+/** How long the voter follows the winner before it is isolated: for one message, or for several heartbeats. */
 const FOLLOWING_MS = [5, 300] as const;
 
-/** A request and its answer over a healthy network, and slack, ms. */
+/** Time for a request and its reply on a healthy network, with some slack. */
 const EXCHANGE_MS = 6;
 
 /**
- * The requests of the first candidate are held back, and another wins in the same term with the third server's vote. Then
- * the voter and the winner are both alone. They would like an election, or step down. Now the held requests reach
- * them: both have voted in that term (Raft §5.2). Some programs first ask whether they could win, and stay in their term
- * while nobody answers. The schedule is steered.
+ * Holds the first candidate's requests while another candidate wins the same term with the third server's vote. Then isolates the
+ * voter and the winner, so they may time out or step down. When the held requests arrive, both must remember that they have voted
+ * in that term (Raft §5.2). This matters for programs that use pre-votes, which stay in their term while they get no replies.
  */
 export default scenario(
-  "a vote is kept while its server is alone",
+  "an isolated server remembers its vote",
   {
     points: 4,
     shows: ["re-election"],
@@ -40,7 +39,7 @@ export default scenario(
     const others = cluster.except(held);
     for (const other of others) cluster.cut(other, held);
     await cluster.reach(
-      "another server wins meanwhile",
+      "another server wins in the meantime",
       () => cluster.claimant(others) !== undefined,
       LEADER_WITHIN_MS,
     );

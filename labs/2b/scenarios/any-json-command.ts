@@ -1,11 +1,9 @@
 import { reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
-/**
- * A command is any JSON: null, false, 0 and the empty string too (docs/students/interface.md#data).
- */
+/** A command can be any JSON value, including null, false, 0 and the empty string (docs/students/interface.md#data). */
 export default scenario(
-  "commands of every kind of JSON",
+  "commands of every JSON type",
   { points: 2, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
   async (stage) => {
     const { demands } = stage;

@@ -1,9 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 
-/**
- * A leader brings followers in line that hold fifty entries it doesn't know, in a term of their own, twice over
- * (Raft §5.3, end).
- */
+/** Twice, a leader must repair followers that hold 50 conflicting entries from another term (Raft §5.3, last paragraphs). */
 export default scenario(
   "leader backs up over incorrect follower logs",
   {

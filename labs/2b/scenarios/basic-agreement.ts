@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
 /**
- * Commands are applied by everybody, in the order in which they were given, at indices 1, 2, 3 (Raft §5.3); and the next leader has them.
+ * Every server applies the commands in the order of submission, at indices 1, 2 and 3. The next leader has them too (Raft §5.3).
  */
 export default scenario(
   "basic agreement",

@@ -1,11 +1,9 @@
 import { reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
-/**
- * All messages between two servers pile up for a while and arrive at once, oldest or newest first.
- */
+/** All messages between two servers pile up for a while, and then arrive at once, oldest first or newest first. */
 export default scenario(
-  "a burst after a clog",
+  "delayed messages arrive in a burst",
   { points: 3, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
   async (stage) => {
     const { cluster, demands } = stage;

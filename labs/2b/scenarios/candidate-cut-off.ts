@@ -1,16 +1,16 @@
 import { elect, reliable, scenario, type ScenarioContext } from "raftlab/kit";
 import { nextCandidate } from "../../shared/held-vote";
 
-/** If a leader steps down when it hears nobody, it has done so by then, ms: two slow election timeouts, and slack. */
+/** Time for a leader to step down, if it does so when it gets no replies: two slow election timeouts, with some slack. */
 const ALONE_MS = 2_200;
 
 /**
- * A server raises its term to ask for votes, and is cut off at that instant. The others go on in their term, and get more
- * entries. Then it comes back, and in some runs their leader is gone. One server has the higher term now, and another the
- * longer log: all of them must get entries all the same, from this leader or the next (Raft §5.1, §5.4.1).
+ * A server raises its term to ask for votes, and is disconnected at that instant. The others stay in their term and commit more
+ * entries. Then the server returns, and in some runs the leader is disconnected. Now one server has the higher term and another
+ * has the longer log. All servers must still get the entries, from this leader or the next (Raft §5.1, §5.4.1).
  */
 export default scenario(
-  "a candidate is cut off at once",
+  "a new candidate is disconnected immediately",
   { points: 2, shows: ["succession"], servers: 3, network: reliable, quick: 2, promises: ["disconnect", "pause"] },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -33,7 +33,7 @@ export default scenario(
   },
 );
 
-/** The same the other way round: the server that was away has the longer log, and the one that stayed has the higher term. */
+/** The reverse case: the server that was disconnected has the longer log, and the one that stayed has the higher term. */
 async function longerLogInAnOlderTerm({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();
   cluster.disconnect(old);
@@ -44,7 +44,7 @@ async function longerLogInAnOlderTerm({ cluster, demands }: ScenarioContext): Pr
   await demands.agree("by the two");
 }
 
-/** A server misses several terms, and then its vote is needed. It must learn the present term from somebody (Raft §5.1). */
+/** A server misses several terms, and then its vote is needed. It must learn the current term from another server (Raft §5.1). */
 async function severalTermsBehind({ cluster, demands }: ScenarioContext): Promise<void> {
   cluster.heal();
   await demands.agree("by all");

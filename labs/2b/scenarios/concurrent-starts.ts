@@ -1,9 +1,7 @@
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
-/**
- * Several commands given to a leader at once are all committed (Raft §5.3).
- */
+/** A leader gets several commands at once, and must commit all of them (Raft §5.3). */
 export default scenario(
   "concurrent start()s",
   {

@@ -1,11 +1,12 @@
 import { elect, reliable, scenario } from "raftlab/kit";
 
 /**
- * A leader collects entries that nobody else has. Another leader replaces them by fewer entries, and more are committed
- * without it. Then it asks for votes: what counts is what its log holds now, not what it once held (Raft §5.3, §5.4.1).
+ * A leader appends entries that no other server has. A new leader replaces them with fewer entries, and then commits more while
+ * the old leader is disconnected. When the old leader asks for votes, it must describe its current log, not the longer one that
+ * it once had (Raft §5.3, §5.4.1).
  */
 export default scenario(
-  "a log that was cut asks for votes",
+  "a server with a truncated log asks for votes",
   {
     points: 2,
     shows: ["succession"],

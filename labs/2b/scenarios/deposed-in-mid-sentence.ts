@@ -10,19 +10,19 @@ import {
 } from "raftlab/kit";
 import { holdVote } from "../../shared/held-vote";
 
-/** By then the old leader has done what it was about to do, ms. */
+/** Time for the old leader to finish any work that it had already scheduled. */
 const CORRECTED_MS = 20;
 
-/** From start to commit over healthy links, ms: two slow heartbeats, and slack. */
+/** Time from `start` to commit on healthy links: two slow heartbeats, with some slack. */
 const COMMIT_WITHIN_MS = 2_000;
 
 /**
- * A deposed leader takes a command at the very instant at which it is reconnected, and learns of the new term a moment
- * later: nothing that it was about to do in its old term may be done in the new one (Raft §5.1, §5.3). The new leader
- * leads on, unless it learns of a higher term.
+ * A deposed leader accepts a command at the instant it is reconnected, and learns of the new term right afterward. Work that it
+ * scheduled in its old term must not happen in the new one (Raft §5.1, §5.3). The new leader must stay leader unless it sees a
+ * higher term.
  */
 export default scenario(
-  "a leader steps down while it takes commands",
+  "a leader steps down while it accepts commands",
   {
     points: 4,
     shows: ["succession"],
@@ -52,12 +52,12 @@ export default scenario(
   },
 );
 
-/** The old leader takes a command, and half a millisecond later it gets the refusal of its last heartbeat. */
+/** The old leader accepts a command. Half a millisecond later, it learns that its last heartbeat was rejected. */
 async function takenAsItIsRefused({ cluster, demands }: ScenarioContext, old: NodeId): Promise<void> {
   const news = cluster.hold({ to: old, where: isUnasked });
   const refusals = cluster.hold({ to: old });
   await cluster.reach(
-    "the old leader's heartbeat is refused, or it steps down",
+    "the old leader's heartbeat is rejected, or it steps down",
     () => refusals.caught.length > 0 || !cluster.server(old).isLeader,
     SETTLE_MS,
   );
@@ -67,8 +67,8 @@ async function takenAsItIsRefused({ cluster, demands }: ScenarioContext, old: No
 }
 
 /**
- * A new leader has what is committed, and doesn't know that yet. Nobody hears it, and so another server, which lacks it,
- * ends its term. It keeps what it has.
+ * A new leader has a committed entry, but doesn't know yet that it is committed. The leader's messages are lost, so a server that
+ * lacks the entry starts a new term. The deposed leader must keep the entry.
  */
 async function deposedAtOnce({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();
@@ -80,11 +80,11 @@ async function deposedAtOnce({ cluster, demands }: ScenarioContext): Promise<voi
   cluster.disconnect(old);
   cluster.reconnect(absent);
   const heir = cluster.except(old, absent)[0]!;
-  if (await cluster.reach("the heir leads", () => cluster.server(heir).isLeader, ELECTION_GRACE_MS)) {
+  if (await cluster.reach("the successor becomes leader", () => cluster.server(heir).isLeader, ELECTION_GRACE_MS)) {
     const { term } = cluster.server(heir);
     cluster.cut(heir, absent);
     await cluster.reach(
-      "the other server ends the heir's term",
+      "the other server ends the successor's term",
       () => cluster.server(heir).term > term,
       ELECTION_GRACE_MS,
     );
@@ -96,7 +96,7 @@ async function deposedAtOnce({ cluster, demands }: ScenarioContext): Promise<voi
   await demands.agree("by all");
 }
 
-/** A follower gets an entry, and right after it a request for its vote, twice: its term ends while it may still be saving. */
+/** A follower gets an entry, and then immediately two copies of a vote request. Its term ends while it may still be saving. */
 async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const { voter, requests, release } = await holdVote(cluster, leader);
@@ -112,7 +112,7 @@ async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise
   await demands.agree("in the next term");
 }
 
-/** A healthy leader ends its term only for a higher one. An old leader may bring that about, if it stands for election. */
+/** Checks that a healthy leader steps down only for a higher term. The old leader may cause one by starting an election. */
 async function leadsOn({ cluster, demands }: ScenarioContext, leader: NodeId): Promise<void> {
   const { isLeader, term } = cluster.server(leader);
   if (!isLeader) return;

@@ -2,8 +2,8 @@ import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
 /**
- * A majority goes on without its missing member (Raft §5.3), and takes it back when it returns.
- * Nothing is lost, nobody crashes: a failure here points at replication or catch-up.
+ * A majority keeps committing while a follower is disconnected, and the follower catches up when it returns (Raft §5.3). No
+ * server crashes and the network is otherwise reliable, so a failure here points to replication or catch-up.
  */
 export default scenario(
   "agreement despite a disconnected follower",
@@ -24,7 +24,7 @@ export default scenario(
     cluster.disconnect(absent);
     await demands.agree("while away");
     await demands.agree("while away");
-    await cluster.sleep(SETTLE_MS); // a needless election would show itself now
+    await cluster.sleep(SETTLE_MS); // an unnecessary election would happen now
     await demands.agree("still away");
     await demands.agree("still away");
 

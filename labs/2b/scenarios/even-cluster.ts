@@ -1,7 +1,7 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 
 /**
- * Two of four are no majority: nothing is committed there, and nothing is lost when the halves meet (Raft §5.3).
+ * Two of four servers aren't a majority. Neither half may commit, and no committed entry is lost when they rejoin (Raft §5.3).
  */
 export default scenario(
   "an even cluster split in half",

@@ -1,8 +1,8 @@
 import { reliable, scenario } from "raftlab/kit";
 
 /**
- * Followers with entries missing, with entries too many and with both, as in Figure 7: the leader makes all logs
- * equal to its own (Raft §5.3).
+ * Followers have missing entries, extra entries, or both, as in Figure 7. The leader must make their logs match its own (Raft
+ * §5.3).
  */
 export default scenario(
   "the logs of Figure 7",
@@ -18,7 +18,7 @@ export default scenario(
     await demands.agree("term one");
     for (let round = 0; round < 4; round++) {
       const leader = await demands.leader();
-      // Its next entries reach a drawn few, too few to commit them; then somebody else leads.
+      // The leader's next entries reach a few random servers, too few to commit. Then another server takes over.
       const few = cluster.dice.sample(cluster.except(leader), cluster.dice.int(0, 2));
       cluster.partition([leader, ...few], cluster.except(leader, ...few));
       for (let i = cluster.dice.int(1, 3); i > 0; i--) await demands.tryAt(leader, cluster.command("uncommitted"));

@@ -2,7 +2,7 @@ import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
 /**
- * With one follower gone the majority goes on; with both gone nothing may be committed (Raft §5.3).
+ * With one follower disconnected, the majority keeps committing. With both disconnected, nothing may be committed (Raft §5.3).
  */
 export default scenario(
   "progressive failure of followers",
@@ -24,13 +24,13 @@ export default scenario(
     await cluster.sleep(SETTLE_MS);
     await demands.agree("still one away");
 
-    // It may be another one by now.
+    // The leader may have changed in the meantime.
     const remaining = await demands.leader();
     cluster.disconnect(...cluster.except(one));
     cluster.reconnect(remaining);
     const started = await demands.tryAt(remaining, cluster.command("alone"));
     if (started !== undefined) await demands.notCommitted(started.index, ELECTION_GRACE_MS);
-    // By now somebody is a candidate: it must not say that it leads.
+    // Some server is a candidate now, and must not claim to be leader.
     for (const server of cluster.servers) await demands.tryAt(server, cluster.command("at a candidate"));
     cluster.heal();
     await anotherGoesOn(stage);

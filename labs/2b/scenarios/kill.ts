@@ -2,7 +2,7 @@ import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario } from "raftlab/ki
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
 /**
- * `kill()` ends a server: after a second it calls, saves and applies nothing more
+ * `kill()` stops a server. One second later, it must no longer send requests, save or apply
  * (docs/students/interface.md#crash-restart-pause-kill).
  */
 export default scenario(

@@ -1,33 +1,33 @@
 import { committed, reliable, scenario, SETTLE_MS, type NodeId, type ScenarioContext, type Started } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
-/** So long everything is lost that a leader sends, ms: less than an election timeout. */
+/** How long the leader's messages are lost. This is shorter than an election timeout. */
 const DEAF_MS = [5, 150] as const;
 
-/** So long the answers are lost, ms: longer than a slow heartbeat, and less than it takes a cautious leader to give up. */
+/** How long the replies are lost: longer than a slow heartbeat, but too short for a leader to step down for lack of replies. */
 const SILENT_MS = [300, 500] as const;
 
-/** Commands that get lost one after the other: more than a program has on their way at a time. */
+/** The number of commands that are lost in a row. It is more than a program is likely to have in flight. */
 const MANY = 20;
 
-/** Every so many of them is so large, bytes: a program that limits the size of a message has to split them somewhere. */
+/** Every seventh command is large, so a program that limits its message size has to split the batch. */
 const LARGE = { every: 7, bytes: 5_000 };
 
-/** So long one follower's answers are lost, ms: a pause between retries that grows without a limit is long by then. */
+/** How long one follower's replies are lost. A retry delay that grows without limit is very long by the end. */
 const LONG_SILENCE_MS = [45_000, 60_000] as const;
 
-/** Between two commands, ms: none shares a message with another. */
+/** The gap between two commands, so that no two share a message. */
 const APART_MS = 3;
 
-/** What gets lost, how many commands come meanwhile, and who leads. */
+/** One round of the test: which messages are lost, and how many commands are submitted in the meantime. */
 interface Round {
   loses: "answers" | "commands";
   commands: number;
-  /** It was elected this instant, and hasn't exchanged anything with its followers yet. */
+  /** The leader has just been elected, and hasn't exchanged any messages with its followers yet. */
   isNewLeader?: true;
 }
 
-/** Each run has all of them. */
+/** Every run plays all of these rounds. */
 const ROUNDS: readonly Round[] = [
   { loses: "answers", commands: 1 },
   { loses: "commands", commands: MANY },
@@ -35,12 +35,12 @@ const ROUNDS: readonly Round[] = [
 ];
 
 /**
- * Commands reach the followers and their answers are lost, or the commands themselves are. Then the network is fine, and
- * no other command follows. The leader must find out all the same what its followers have: what it sends next tells them,
- * or asks them, however long they were silent (Raft §5.3, §5.5).
+ * Either the followers' replies or the commands themselves are lost. Then the network recovers, but no further command is
+ * submitted. The leader's later messages must still bring the followers up to date, no matter how long they were silent (Raft
+ * §5.3, §5.5).
  */
 export default scenario(
-  "the last answers are lost",
+  "the last replies are lost",
   {
     points: 2,
     shows: ["succession"],
@@ -62,7 +62,7 @@ async function loseTheLast(stage: ScenarioContext, { loses, commands, isNewLeade
   await demands.agree("before");
   const leader = isNewLeader ? await newLeader(stage) : await demands.leader();
   const followers = cluster.except(leader);
-  // Without any answer nothing is committed. One follower that misses commands must catch up.
+  // If all replies are lost, nothing is committed. If one follower misses the commands, it must catch up.
   const links =
     loses === "answers"
       ? followers.map((id) => [id, leader] as const)
@@ -80,7 +80,7 @@ async function loseTheLast(stage: ScenarioContext, { loses, commands, isNewLeade
   await demands.appliedWhileLeading(leader, taken);
 }
 
-/** The followers have the last entry, and miss the first message which says that it is committed. */
+/** The followers have the last entry, but miss the first message that says it is committed. */
 async function loseTheCommit({ cluster, demands }: ScenarioContext): Promise<void> {
   await demands.agree("before");
   const leader = await demands.leader();
@@ -92,7 +92,7 @@ async function loseTheCommit({ cluster, demands }: ScenarioContext): Promise<voi
   await demands.appliedWhileLeading(leader, taken);
 }
 
-/** The follower hears its leader all the while, so no election gives the two a fresh start. */
+/** Loses one follower's replies for a long time. The follower still gets heartbeats, so no election resets the leader's state. */
 async function loseForLong({ cluster, demands }: ScenarioContext): Promise<void> {
   await demands.agree("before");
   const leader = await demands.leader();

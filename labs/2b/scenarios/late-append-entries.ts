@@ -1,17 +1,17 @@
 import { committed, reliable, scenario, type Cluster, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
 
-/** Two slow heartbeats, and slack. */
+/** Two slow heartbeats, with some slack. */
 const COMMIT_WITHIN_MS = 2_000;
 
-/** By then the leader has heard what its followers have, ms: one heartbeat. */
+/** Time for the leader to learn which entries its followers have: one heartbeat. */
 const QUIET_MS = 250;
 
-/** A batch of commands is on its way by then, and has come over a healthy link, ms. */
+/** Time to send a batch of commands and deliver it over a healthy link. */
 const ARRIVAL_MS = 5;
 
 /**
- * An AppendEntries that was overtaken arrives long after its successors: what it doesn't contradict stays in the log
- * (Raft §5.3, Figure 2: delete only what conflicts).
+ * An AppendEntries request arrives long after later ones. Entries that don't conflict with it must stay in the log (Raft §5.3;
+ * Figure 2 deletes only conflicting entries).
  */
 export default scenario(
   "a late AppendEntries",
@@ -29,7 +29,7 @@ export default scenario(
     await cluster.sleep(QUIET_MS);
     const leader = await demands.leader();
     const followers = cluster.except(leader);
-    // The first message to each follower that carries the entry is overtaken by all later ones.
+    // Hold the first message that carries the entry to each follower, so that all later messages overtake it.
     const command = cluster.command("overtaken");
     const isFirst = (caught: readonly { to: number }[], to: number): boolean =>
       caught.every((other) => other.to !== to);
@@ -45,7 +45,7 @@ export default scenario(
       COMMIT_WITHIN_MS,
     );
     const unheard = await commitUnheard(stage, leader);
-    // At once, or its next heartbeat tells them.
+    // Act now, before the leader's next heartbeat tells the followers about the commit.
     await arriveLast(cluster, hold, leader);
     await demands.agree("by the followers");
     if (unheard !== undefined) demands.holds(unheard.index, unheard.command);
@@ -56,7 +56,7 @@ export default scenario(
   },
 );
 
-/** A server with an empty log refuses a new leader twice, and both answers arrive together: they mean one mismatch. */
+/** A server with an empty log rejects a new leader twice, and both replies arrive together. They report the same mismatch. */
 async function toAnEmptyLog({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();
   const empty = cluster.dice.pick(cluster.except(old));
@@ -67,12 +67,16 @@ async function toAnEmptyLog({ cluster, demands }: ScenarioContext): Promise<void
   const leader = await demands.leader();
   cluster.reconnect(old);
   const refusals = cluster.hold({ from: empty, to: leader });
-  await cluster.reach("two refusals of the empty log are held", () => refusals.caught.length > 1, COMMIT_WITHIN_MS);
+  await cluster.reach(
+    "two rejections from the server with the empty log are held",
+    () => refusals.caught.length > 1,
+    COMMIT_WITHIN_MS,
+  );
   cluster.release(refusals);
   await cluster.sleep(ARRIVAL_MS);
 }
 
-/** What a leader has sent still arrives, then the late message, and then the leader is gone. */
+/** Delivers the leader's messages in flight, then the late message, and then disconnects the leader. */
 async function arriveLast(cluster: Cluster, late: Hold, leader: NodeId): Promise<void> {
   cluster.pause(leader);
   await cluster.sleep(ARRIVAL_MS);
@@ -83,8 +87,8 @@ async function arriveLast(cluster: Cluster, late: Hold, leader: NodeId): Promise
 }
 
 /**
- * A new leader brings another server an entry of the term before, and that message is overtaken by the commit of a new one.
- * Then it arrives, and the leader is gone.
+ * A new leader sends another server an entry from the previous term. That message is delayed until a new entry has been
+ * committed. Then it arrives, and the leader is disconnected.
  */
 async function ofTheTermBefore({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();
@@ -101,10 +105,10 @@ async function ofTheTermBefore({ cluster, demands }: ScenarioContext): Promise<v
   cluster.disconnect(old);
   cluster.reconnect(absent);
   const leader = await demands.leader();
-  await cluster.reach("an entry of the term before is held", () => hold.caught.length > 0, COMMIT_WITHIN_MS);
+  await cluster.reach("an entry from the previous term is held", () => hold.caught.length > 0, COMMIT_WITHIN_MS);
   const next = cluster.command("of the new term");
   const taken = await demands.tryAt(leader, next);
-  const agreed = await committed(cluster, leader, taken, COMMIT_WITHIN_MS, "an entry of the new term is committed");
+  const agreed = await committed(cluster, leader, taken, COMMIT_WITHIN_MS, "an entry from the new term is committed");
   await arriveLast(cluster, hold, leader);
   cluster.reconnect(old);
   await demands.agree("without the new leader");
@@ -114,8 +118,8 @@ async function ofTheTermBefore({ cluster, demands }: ScenarioContext): Promise<v
 }
 
 /**
- * More entries that the leader has just committed: its followers have them, and don't know yet that they are committed. They
- * arrive together, so that no message with the last tells that the first is committed.
+ * Commits more entries, which the followers store without learning that they are committed. The entries arrive together, so the
+ * message with the last one can't report that the first one is committed.
  */
 async function commitUnheard(
   { cluster, demands }: ScenarioContext,
@@ -134,8 +138,8 @@ async function commitUnheard(
 }
 
 /**
- * A follower has an entry that was just committed with its help. It misses the next message, and refuses the one after that. The
- * leader's second try arrives only when the others have gone on without it.
+ * A follower has just helped to commit an entry. It misses the next message, and rejects the one after that. The leader's retry
+ * arrives only after the others have moved on without that leader.
  */
 async function afterAGap({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
@@ -151,7 +155,7 @@ async function afterAGap({ cluster, demands }: ScenarioContext): Promise<void> {
   cluster.release(gap, (caught) => caught.slice(-1));
   const { nowUs } = cluster;
   const retries = cluster.hold({ from: leader, to: follower, where: ({ sentAtUs }) => sentAtUs >= nowUs });
-  await cluster.reach("the second try after the gap is held", () => retries.caught.length > 0, QUIET_MS);
+  await cluster.reach("the retry after the gap is held", () => retries.caught.length > 0, QUIET_MS);
   cluster.disconnect(leader);
   cluster.reconnect(absent);
   await demands.agree("in place of the gap");

@@ -1,7 +1,8 @@
 import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 
 /**
- * With the leader gone the others go on; with the next one gone too nothing may be committed (Raft §5.3).
+ * With the leader disconnected, the others keep committing. With the next leader disconnected too, nothing may be committed (Raft
+ * §5.3).
  */
 export default scenario(
   "failure of leaders",
@@ -25,7 +26,7 @@ export default scenario(
     cluster.disconnect(second);
     for (const server of cluster.servers) await demands.tryAt(server, cluster.command("no majority"));
     await demands.notCommitted(index + 1, ELECTION_GRACE_MS);
-    // By now somebody is a candidate: it must not say that it leads.
+    // Some server is a candidate now, and must not claim to be leader.
     for (const server of cluster.servers) await demands.tryAt(server, cluster.command("at a candidate"));
   },
 );

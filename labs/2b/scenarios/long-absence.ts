@@ -2,15 +2,15 @@ import { reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 import { heartbeatsIn } from "../../shared/message-rates";
 
-/** How long a server may be away without anybody spending more on it than on the others. */
+/** How long the follower is disconnected before the test counts the requests to it. */
 const ABSENCE_MS = 60_000;
 
 /**
- * A follower is away for a minute: the leader goes on trying, at the pace of its heartbeats, and no faster the longer it
- * takes (Raft §5.3: retries are indefinite, not unbounded).
+ * A follower is disconnected for a minute. The leader keeps retrying at about its heartbeat rate, and must not speed up over time
+ * (Raft §5.3 says to retry indefinitely, not at an unlimited rate).
  */
 export default scenario(
-  "a long absence",
+  "a follower is disconnected for a minute",
   {
     points: 4,
     shows: ["succession"],
@@ -31,12 +31,12 @@ export default scenario(
     const seconds = 3;
     const tried = cluster.capture({ from: now, to: absent, part: "request" });
     await cluster.sleep(seconds * 1_000);
-    const what = `calls in ${seconds} s to a server that is away`;
+    const what = `requests in ${seconds} s to a disconnected server`;
     demands.atMost(
       2 * heartbeatsIn(seconds),
       tried.seen.length,
       what,
-      "heartbeats, and as many retries: each after a pause",
+      "that allows for the heartbeats and as many retries, each after a delay",
     );
     cluster.reconnect(absent);
     await demands.agree("back");

@@ -1,11 +1,11 @@
 import { reliable, scenario } from "raftlab/kit";
 
-/** Committed first, in the term of the old entries: more than some programs put into one message. */
+/** The number of entries that are committed first, in the old term. It is more than some programs put into one message. */
 const MANY = 20;
 
 /**
- * A server with many entries of an old term comes back: a log is up to date by its last term first, by its length
- * second (Raft §5.4.1).
+ * A server returns with many entries from an old term. Voters must compare logs by their last term first, and by length only if
+ * the terms are equal (Raft §5.4.1).
  */
 export default scenario(
   "a longer but older log",

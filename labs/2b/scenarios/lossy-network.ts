@@ -1,10 +1,8 @@
 import { reliable, scenario, unreliable } from "raftlab/kit";
 
-/**
- * A tenth of all messages is lost, all are slow, and leaders come and go: everything is agreed on all the same.
- */
+/** The network loses 10% of all messages and delays the rest, and leaders change. The cluster must still reach agreement. */
 export default scenario(
-  "agreement under loss",
+  "agreement with lost messages",
   {
     points: 3,
     shows: ["succession"],

@@ -2,11 +2,11 @@ import { reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
 /**
- * Links that work in one direction only, with commands in flight: nothing may be committed twice or lost; healed, all
- * agree.
+ * Some links work in only one direction while commands are in flight. No committed entry may be duplicated or lost. After the
+ * network heals, all servers must agree.
  */
 export default scenario(
-  "one-way cuts",
+  "one-way link failures",
   {
     points: 3,
     shows: ["succession"],

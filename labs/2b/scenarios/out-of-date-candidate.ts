@@ -9,8 +9,8 @@ import {
 } from "raftlab/kit";
 
 /**
- * A server with an older log asks for votes again and again: it must get none, and must not keep the others from
- * electing a leader (Raft §5.4.1).
+ * A server with an outdated log keeps asking for votes. It must not get any, and must not keep the others from electing a leader
+ * (Raft §5.4.1).
  */
 export default scenario(
   "a candidate with an older log",
@@ -35,7 +35,7 @@ export default scenario(
     cluster.reconnect(behind);
     const capture = cluster.capture({ from: behind, to: current, part: "request" });
     const led = (): boolean => cluster.server(current).isLeader;
-    // The one with the older log asks first.
+    // Let the server with the outdated log ask first.
     cluster.pause(current);
     await untilItAsks(cluster, behind);
     await cluster.sleep(ARRIVAL_MS);
@@ -50,7 +50,9 @@ export default scenario(
   },
 );
 
-/** A leader takes an entry while it is cut off, and then meets one follower. Only the former leader can win that election. */
+/**
+ * A disconnected leader accepts an entry, and is then reconnected to one follower. Only the former leader can win that election.
+ */
 async function onlyTheFormerLeader({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   cluster.disconnect(leader, cluster.dice.pick(cluster.except(leader)));

@@ -1,11 +1,9 @@
 import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
 
-/** Within so long a leader has sent what it has, ms: a slow heartbeat, and slack. */
+/** Time for a leader to send its new entries: a slow heartbeat, with some slack. */
 const SENT_WITHIN_MS = 300;
 
-/**
- * A leader stops with entries in flight, another is elected meanwhile, and the first goes on where it was.
- */
+/** A leader is paused with entries in flight. It resumes after the others have elected a new leader. */
 export default scenario(
   "a paused leader comes back with entries",
   { points: 4, shows: ["succession"], servers: 5, network: reliable, promises: ["pause", "partition", "cut"] },
@@ -28,8 +26,8 @@ export default scenario(
 );
 
 /**
- * A paused follower goes on, and hears two leaders at the same instant. What it has from the first one is no copy of the second
- * one's entry, which only two of five servers get (Raft §5.3).
+ * A paused follower resumes, and gets messages from two leaders at once. An entry from the first leader must not count as a
+ * replica of the second leader's entry, which reaches only two of five servers (Raft §5.3).
  */
 async function twoLeadersAtOnce({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();

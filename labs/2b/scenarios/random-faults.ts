@@ -2,8 +2,8 @@ import { reliable, scenario, SWARM_FAULTS } from "raftlab/kit";
 import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
 
 /**
- * A random schedule with commands all the while: each run draws which kinds of fault it has, and how often; then a
- * majority is healed and must agree, and then everybody.
+ * Injects random faults while commands are submitted. Each run picks the kinds of fault and their rates. Then a majority is
+ * healed and must reach agreement, and finally the whole cluster must.
  */
 export default scenario(
   "random faults, then agreement",

@@ -1,7 +1,8 @@
 import { reliable, scenario } from "raftlab/kit";
 
 /**
- * A leader that took commands alone comes back, and gives them up for those of the majority (Raft §5.3).
+ * A leader accepts commands while it is disconnected. When it returns, it must replace them with the majority's entries (Raft
+ * §5.3).
  */
 export default scenario(
   "rejoin of a partitioned leader",

@@ -2,11 +2,9 @@ import { duplicating, reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 import { storm } from "../../shared/changing-leaders";
 
-/**
- * Requests arrive twice, and late ones after newer ones, while leaders change.
- */
+/** Requests arrive twice and out of order while leaders change. */
 export default scenario(
-  "agreement under duplication and reordering",
+  "agreement with duplicated and reordered messages",
   {
     points: 4,
     shows: ["succession"],

@@ -1,4 +1,4 @@
-/** Scenario: how often a command goes to each follower. */
+/** Tests how often a command is sent to each follower. */
 import { reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
@@ -6,20 +6,18 @@ const COMMANDS = 10;
 const COMMAND_BYTES = 5_000;
 
 /**
- * Figure 2's nextIndex moves with the answer: whatever is sent before it comes, such as word of the commit, carries the
- * command once more.
+ * In Figure 2, nextIndex advances only when the reply arrives. A message that is sent before then, for example to announce the
+ * commit, carries the command a second time.
  */
 const COPIES = 2;
 
-/** All else that is sent meanwhile: terms, indices, heartbeats. */
+/** The allowance for everything else: terms, indices and heartbeats. */
 const REST_BYTES = 50_000;
 
-/** Everybody's answer has arrived, ms: the next command doesn't take the last one along. */
+/** Time for all replies to arrive, so that the next command's message doesn't repeat the previous command. */
 const ACKNOWLEDGED_MS = 10;
 
-/**
- * A command isn't sent over and over, as long as nothing is lost (Raft §5.3).
- */
+/** A leader must not keep resending a command when no messages are lost (Raft §5.3). */
 export default scenario(
   "RPC byte count",
   {
@@ -39,7 +37,7 @@ export default scenario(
       await cluster.sleep(ACKNOWLEDGED_MS);
     }
     const limit = cluster.size * COPIES * COMMANDS * COMMAND_BYTES + REST_BYTES;
-    const why = "each command may go to each peer once, and once more while the reply is on its way";
+    const why = "each command may be sent to each peer once, and once more while the reply is in flight";
     demands.atMost(limit, cluster.bytes - before, `bytes for ${COMMANDS} large commands`, why);
     await anotherGoesOn(stage);
   },

@@ -1,4 +1,4 @@
-/** Scenario: how many messages agreement and a quiet second take. */
+/** Tests how many messages an election, a batch of commands and an idle second need. */
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 import { atMostOnEachLink, countLinks, heartbeatsIn, quietSeconds } from "../../shared/message-rates";
@@ -6,14 +6,12 @@ import { atMostOnEachLink, countLinks, heartbeatsIn, quietSeconds } from "../../
 const COMMANDS = 12;
 
 /**
- * A right Raft may send each command at once and by itself. One that overtakes another is refused, and goes again with
- * the others. An answer may be followed by what came in meanwhile, and each commit may be told at once.
+ * A correct Raft may send each command immediately, in its own message. A message that overtakes another is rejected and resent.
+ * A reply may trigger a message with the commands that arrived in the meantime, and each commit may be announced immediately.
  */
 const MESSAGES_A_COMMAND = 4;
 
-/**
- * Few messages: an election, twelve commands given at once and a quiet second take some dozens each (Raft §5.2, §5.3).
- */
+/** An election, twelve concurrent commands and an idle second should each need only a few dozen messages (Raft §5.2, §5.3). */
 export default scenario(
   "RPC counts aren't too high",
   {
@@ -29,7 +27,13 @@ export default scenario(
     const asked = countLinks(stage);
     const leader = await demands.leader();
     const untilLeader = heartbeatsIn(Math.ceil(cluster.nowMs / 1_000));
-    atMostOnEachLink(stage, asked, untilLeader, "up to the first leader", "a vote is asked for once an election");
+    atMostOnEachLink(
+      stage,
+      asked,
+      untilLeader,
+      "before the first leader is elected",
+      "a candidate needs to ask for each vote only once per election",
+    );
     await demands.calm(SETTLE_MS);
     const sent = countLinks(stage);
     const startedMs = cluster.nowMs;
@@ -39,7 +43,7 @@ export default scenario(
     const limit = COMMANDS * MESSAGES_A_COMMAND + heartbeatsIn((cluster.nowMs - startedMs) / 1_000);
     const why = `a command needs one message, or ${MESSAGES_A_COMMAND} if messages overtake each other`;
     atMostOnEachLink(stage, sent, limit, `for ${COMMANDS} commands`, why);
-    await cluster.sleep(SETTLE_MS); // the last answers
+    await cluster.sleep(SETTLE_MS); // wait for the last replies
     await quietSeconds(stage, 1);
     await anotherGoesOn(stage);
   },

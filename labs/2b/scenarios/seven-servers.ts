@@ -1,11 +1,9 @@
 import { reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
-/**
- * Seven servers, three of them gone at a time, entries in flight at every change.
- */
+/** Three of seven servers are disconnected at a time, with entries in flight at every change. */
 export default scenario(
-  "seven servers, three away",
+  "seven servers, three disconnected",
   {
     points: 3,
     shows: ["succession"],

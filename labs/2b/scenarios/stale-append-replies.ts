@@ -1,21 +1,21 @@
 import { elect, LEADER_WITHIN_MS, reliable, SAVED_MS, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
 
-/** Entries that the first time as leader leaves at one follower. */
+/** The number of entries that the leader sends to one follower in its first term. */
 const STORED = 7;
 
-/** Between two of them, ms: none overtakes another, and each is answered. */
+/** The gap between two of those entries, so that they arrive in order and each gets its own reply. */
 const APART_MS = 10;
 
-/** By then a leader has committed what it thinks it may, also if everybody saves in the background, ms. */
+/** Time for a leader to commit whatever it believes it can, even if all servers save in the background. */
 const COUNTED_MS = 60;
 
 /**
- * A leader that was deposed and elected again gets an answer to what it sent in its first term: that says nothing about
- * what its followers hold now, nor does what it knew of them then (Raft §5.3). The schedule is steered: each run comes
- * to both points.
+ * A leader is deposed and re-elected, and then gets a reply to a request from its first term. Neither that reply nor what it knew
+ * in that term says anything about its followers' current logs (Raft §5.3). The test controls message delivery, so every run
+ * checks both.
  */
 export default scenario(
-  "replies from an earlier time as leader",
+  "replies from a leader's earlier term",
   {
     points: 4,
     shows: ["succession"],
@@ -29,7 +29,7 @@ export default scenario(
     const leader = await demands.leader();
     const [mate, helper, ...others] = cluster.dice.shuffle(cluster.except(leader));
 
-    // Entries reach one follower. It answers, and only what it says of the last one is held back.
+    // The entries reach one follower. Only its reply to the last entry is held.
     cluster.partition([leader, mate], [helper, ...others]);
     for (let i = 1; i < STORED; i++) {
       await demands.tryAt(leader, cluster.command("replaced later"));
@@ -39,19 +39,19 @@ export default scenario(
     const hold = cluster.hold({ from: mate, to: leader, part: "answer" });
     const requests = cluster.hold({ from: leader, to: helper, part: "request" });
     const last = await demands.tryAt(leader, cluster.command("replaced later"));
-    await cluster.reach("the answer to the last entry is held", () => hold.caught.length > 0, SETTLE_MS);
+    await cluster.reach("the reply to the last entry is held", () => hold.caught.length > 0, SETTLE_MS);
     hold.close();
     requests.close();
 
-    // The others commit something else there, two entries less, and everybody takes it over.
+    // The others commit different entries at those indices, two fewer in total, and all servers adopt them.
     cluster.disconnect(leader, mate);
     let index = await demands.agree("in its place");
     cluster.heal();
     while (last !== undefined && index < last.index - 2) index = await demands.agree("by all");
 
-    // The same server leads again. It has two entries more, on two of five; then the old answer comes.
+    // The same server becomes leader again, and stores two more entries on two of five servers. Then the old reply arrives.
     const leadsAgain = await elect(cluster, leader);
-    // What it sent in its first term is refused now, and that says nothing about a log either.
+    // Its requests from the first term are rejected now. Those rejections say nothing about a follower's log either.
     cluster.release(requests);
     if (!leadsAgain) return;
     await cluster.sleep(APART_MS);
@@ -70,7 +70,10 @@ export default scenario(
   },
 );
 
-/** A leader inherits an entry and adds two. They are replaced, and it leads again: a laggard gets what its log has now. */
+/**
+ * A leader inherits one entry and adds two. All three are replaced, and it is re-elected. A lagging server must get its current
+ * log.
+ */
 async function cutBeforeItsOwnEntries({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();
   const heir = cluster.dice.pick(cluster.except(old));
@@ -78,14 +81,18 @@ async function cutBeforeItsOwnEntries({ cluster, demands }: ScenarioContext): Pr
   await demands.tryAt(old, cluster.command("inherited"));
   await cluster.sleep(COUNTED_MS);
   cluster.partition([old], cluster.except(old));
-  const leads = cluster.reach("the heir leads", () => cluster.server(heir).isLeader, LEADER_WITHIN_MS);
+  const leads = cluster.reach("the successor becomes leader", () => cluster.server(heir).isLeader, LEADER_WITHIN_MS);
   await Promise.all([elect(cluster, heir), leads.then(() => cluster.disconnect(heir))]);
   for (let i = 0; i < 2; i++) await demands.tryAt(heir, cluster.command("its own"));
   await demands.agree("in their place");
   const index = await demands.agree("in their place");
   cluster.heal();
   cluster.disconnect(old);
-  await cluster.reach("the heir's own entries are replaced", () => cluster.server(heir).applied >= index, SETTLE_MS);
+  await cluster.reach(
+    "the successor's own entries are replaced",
+    () => cluster.server(heir).applied >= index,
+    SETTLE_MS,
+  );
   await elect(cluster, heir);
   cluster.reconnect(old);
   await demands.agree("after the cut");

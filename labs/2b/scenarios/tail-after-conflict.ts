@@ -1,8 +1,8 @@
 import { reliable, scenario } from "raftlab/kit";
 
 /**
- * A follower has three entries of an old term where the leader has one: with the conflicting entry goes all that
- * follows it (Raft §5.3). Then that follower leads, together with the server that the three came from.
+ * A follower has three entries from an old term where the leader has one. It must delete the conflicting entry and all that
+ * follow (Raft §5.3). Then that follower forms a majority with the server that created the three entries, and a third server.
  */
 export default scenario(
   "entries after a conflicting entry are removed too",
@@ -22,7 +22,7 @@ export default scenario(
     for (let i = 0; i < 3; i++) await demands.tryAt(old, cluster.command("replaced"));
     await cluster.sleep(300);
 
-    // A leader of the others replaces them at the follower by one entry; one server hears of neither.
+    // The others elect a leader, which replaces the follower's three entries with one. One server gets none of these entries.
     cluster.disconnect(old, follower);
     const leader = await demands.leader();
     const [present, absent] = cluster.dice.shuffle(others.filter((server) => server !== leader));

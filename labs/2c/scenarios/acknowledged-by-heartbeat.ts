@@ -20,23 +20,23 @@ import {
   type Entries,
 } from "../../shared/saved-by-two";
 
-/** How long before the next heartbeat commands come, ms. */
+/** How long before the next heartbeat the commands are submitted. */
 const AHEAD_MS = [2, 4] as const;
 
-/** Entries of a follower that the leader replaces. */
+/** The range for the number of follower entries that the leader replaces. */
 const REPLACED = [3, 12] as const;
 
-/** How the one follower gets the entry, and which of the two comes back from its disk. */
+/** One round of the test: how the follower gets the entry, and whether the leader or the follower restarts. */
 interface Round extends Entries {
-  /** Old entries of the follower are replaced; else a heartbeat follows the entry at once. */
+  /** The entry replaces old entries at the follower. Otherwise, a heartbeat follows the entry immediately. */
   replaces?: true;
-  /** The last of them is being saved when it is replaced. */
+  /** The follower is still saving its last old entry when that entry is replaced. */
   isAtWork?: true;
-  /** The entry is delayed until the leader sends this, and both messages arrive together. */
+  /** The entry is delayed until the leader sends this message, and both arrive together. */
   arrivesWith?: "the entry again" | "the next message";
 }
 
-/** Each run has all of them. */
+/** Every run plays all of these rounds. */
 const ROUNDS: readonly Round[] = [
   { commands: 1, comesBack: "holder" },
   { commands: 1, arrivesWith: "the entry again", comesBack: "holder" },
@@ -47,13 +47,13 @@ const ROUNDS: readonly Round[] = [
 ];
 
 /**
- * As soon as an entry is committed by two of three, one of the two crashes and the other is gone. The one that comes back
- * must have the entry on disk: whatever it has acknowledged or counted, by whichever message, is saved (Raft §5.3,
- * Figure 2). Some programs save in the background, so a heartbeat follows at once, several entries come together, or
- * entries that were saved are replaced. The schedule is steered.
+ * As soon as two of three servers commit an entry, one of the two crashes and the other is disconnected. The server that restarts
+ * must have the entry on disk. A server must save an entry before any of its messages acknowledges it, and before it counts
+ * itself as a replica (Raft §5.3, Figure 2). Some programs save in the background, so the rounds vary: a heartbeat follows
+ * immediately, several entries arrive together, or saved entries are replaced.
  */
 export default scenario(
-  "an entry that a heartbeat acknowledges",
+  "a heartbeat reply acknowledges an entry",
   {
     points: 4,
     shows: ["recovery"],
@@ -79,7 +79,7 @@ export default scenario(
   },
 );
 
-/** The holder stands still right after both messages, so no save in the background ends. It has answered what it would. */
+/** Delivers both messages and then pauses the holder, so that its replies go out but no background save finishes. */
 async function arriveTogether(
   cluster: Cluster,
   { leader, holder }: Cast,
@@ -109,7 +109,7 @@ async function arriveTogether(
   await cluster.restart(holder);
 }
 
-/** The leader's next heartbeat is due at once. */
+/** Picks the servers' roles, and waits until just before the leader's next heartbeat. */
 async function beforeAHeartbeat({ cluster, demands }: ScenarioContext): Promise<Cast> {
   const leader = await demands.leader();
   const [holder, absent] = cluster.dice.shuffle(cluster.except(leader)) as [NodeId, NodeId];
@@ -118,13 +118,13 @@ async function beforeAHeartbeat({ cluster, demands }: ScenarioContext): Promise<
   return { leader, holder, absent };
 }
 
-/** The follower's old tail grows at that instant: its last entry is being saved when it is replaced. */
+/** Extends the follower's old tail just before a heartbeat, so that its last entry is replaced while it is being saved. */
 async function growOldTail({ cluster, demands }: ScenarioContext, { leader, holder }: Cast): Promise<void> {
   await untilNextHeartbeat(cluster, leader, holder);
   await demands.tryAt(holder, cluster.command("replaced at once"));
 }
 
-/** Measures the time between two messages of a quiet leader, and waits until shortly before the next one is due. */
+/** Measures an idle leader's heartbeat interval, and waits until just before the next heartbeat. */
 async function untilNextHeartbeat(cluster: Cluster, leader: NodeId, follower: NodeId): Promise<void> {
   const sent = cluster.capture({ from: leader, to: follower, part: "request" });
   await cluster.reach("the leader sends a heartbeat", () => sent.seen.length > 0, HEARTBEAT_WITHIN_MS);

@@ -1,12 +1,12 @@
 import { afterAnswer, committed, reliable, scenario } from "raftlab/kit";
 
-/** From start to the answer of a follower, ms: a slow heartbeat, and slack. */
+/** Time from `start` to a follower's reply: a slow heartbeat, with some slack. */
 const COMMIT_WITHIN_MS = 2_000;
 
 /**
- * An entry is committed by two of three, and one of the two crashes, or both: back again, and with only the server that
- * never had the entry, it must still have it (Raft §5.4.3; Figure 2: saved before it answers). The schedule is steered:
- * each run comes to the point.
+ * Two of three servers commit an entry, and then one or both of them crash. One of them restarts and can reach only the server
+ * that never had the entry, so it must have saved the entry (Raft §5.4.3; Figure 2 requires saving before replying). The test
+ * controls message delivery, so every run reaches this situation.
  */
 export default scenario(
   "a bare majority commits and crashes",
@@ -33,7 +33,7 @@ export default scenario(
       const taken = await demands.tryAt(leader, command);
       await cluster.reach("the entry is held", () => hold.caught.length > 0, COMMIT_WITHIN_MS);
 
-      // The follower crashes in the very event in which it answers, the leader once it has the answer.
+      // The follower crashes right after it sends its reply. The leader crashes after it receives the reply.
       const crashing = cluster.dice.pick([[holder], [leader], [holder, leader]]);
       if (crashing.includes(holder)) cluster.crashWithin(holder, afterAnswer);
       cluster.release(hold);

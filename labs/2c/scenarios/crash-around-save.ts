@@ -1,8 +1,8 @@
 import { drawCrash, everyoneRestarts, reliable, scenario } from "raftlab/kit";
 
 /**
- * Servers crash in the middle of what they do: before they save, between saving and speaking, between two messages;
- * with commands in flight. Nothing that was committed is lost (Raft §5.4.3).
+ * With commands in flight, servers crash in the middle of handling an event: before a save, between a save and a message, or
+ * between two messages. No committed entry may be lost (Raft §5.4.3).
  */
 export default scenario(
   "crashes around each save",
@@ -27,7 +27,7 @@ export default scenario(
         await cluster.sleep(dice.int(0, 5));
       }
       await cluster.sleep(dice.int(0, 500));
-      // Some are back before the others are hit.
+      // Some servers restart before the others have crashed.
       await cluster.restart(...victims.slice(0, dice.int(0, victims.length)));
       await cluster.sleep(dice.int(0, 200));
       cluster.callOffCrashes();

@@ -1,8 +1,8 @@
 import { drawCrash, everyoneRestarts, reliable, scenario } from "raftlab/kit";
 
 /**
- * The leader crashes, and while another is elected so do voters and candidates, in the middle of what they do
- * (Raft §5.2).
+ * The leader crashes. During the election that follows, voters and candidates crash in the middle of handling an event (Raft
+ * §5.2).
  */
 export default scenario(
   "crashes in the middle of elections",

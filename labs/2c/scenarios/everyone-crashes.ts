@@ -1,10 +1,8 @@
 import { reliable, scenario } from "raftlab/kit";
 
-/**
- * All servers crash at once, with commands in flight, again and again: what was committed is committed (Raft §5.4.3).
- */
+/** All servers repeatedly crash at once, with commands in flight. Committed entries must stay committed (Raft §5.4.3). */
 export default scenario(
-  "everyone crashes at once, repeatedly",
+  "all servers crash at once, repeatedly",
   { points: 5, shows: ["recovery"], servers: 3, network: reliable, quick: 2, promises: ["crash", "restart"] },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 6; round++) {

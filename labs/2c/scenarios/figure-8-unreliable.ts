@@ -1,10 +1,10 @@
 import { reliable, scenario, unreliable, type NetworkProfile } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
-/** The classic suite has 1,000 rounds and no seeds; here many seeds with fewer rounds come to the same. */
+/** MIT's test runs 1,000 rounds once. Here, many seeds with fewer rounds each have the same effect. */
 const ROUNDS = 120;
 
-/** Messages overtake each other by seconds. */
+/** A network on which a message can be delayed by seconds, so that later ones overtake it. */
 const longReordering: NetworkProfile = {
   ...unreliable,
   name: "unreliable, with long reordering",
@@ -12,9 +12,7 @@ const longReordering: NetworkProfile = {
   longUs: 2_200_000,
 };
 
-/**
- * Figure 8 without crashes: leaders lose their links, messages get lost and come seconds late (Raft §5.4.2).
- */
+/** Figure 8 without crashes: leaders are disconnected, and messages are lost or arrive seconds late (Raft §5.4.2). */
 export default scenario(
   "figure 8, on an unreliable network",
   {

@@ -1,11 +1,11 @@
 import { everyoneRestarts, reliable, scenario } from "raftlab/kit";
 
-/** The classic suite has 1,000 rounds and no seeds; here many seeds with fewer rounds come to the same. */
+/** MIT's test runs 1,000 rounds once. Here, many seeds with fewer rounds each have the same effect. */
 const ROUNDS = 120;
 
 /**
- * Leaders crash as soon as they have taken a command, mostly before it gets far: older terms' entries stay behind on
- * some servers, are copied on by later leaders, and aren't committed by that alone (Raft §5.4.2, Figure 8).
+ * Leaders crash right after they accept a command, usually before it is widely replicated. Entries from older terms remain on
+ * some servers, and later leaders replicate them. Replication alone must not commit them (Raft §5.4.2, Figure 8).
  */
 export default scenario(
   "figure 8, with crashes",

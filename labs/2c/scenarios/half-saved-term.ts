@@ -17,16 +17,15 @@ import {
 import { Duel } from "../../shared/duel";
 import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 
-/** A voter that hears nobody campaigns itself within this time, ms. */
+/** Time for a voter that gets no messages to start its own election. */
 const CAMPAIGN_WITHIN_MS = 1_500;
 
-/** A slow heartbeat, and slack, ms. */
+/** A slow heartbeat, with some slack. */
 const HEARTBEAT_WITHIN_MS = 1_200;
 
 /**
- * A server that has voted goes on to the next term and crashes in the middle of it, with some of what it saves saved:
- * back again it is asked by another candidate of the term in which it voted (Raft §5.2). Then a follower crashes in the
- * middle of an AppendEntries. The schedule is steered.
+ * A server votes, moves to the next term, and crashes when it has saved only part of its new state. After it restarts, another
+ * candidate from the earlier term asks for its vote (Raft §5.2). Then a follower crashes in the middle of an AppendEntries.
  */
 export default scenario(
   "a crash between two saves",
@@ -56,7 +55,7 @@ export default scenario(
   },
 );
 
-/** The voter hears nobody, and begins the next term itself. */
+/** The voter gets no messages, starts the next term itself, and crashes between two saves. */
 async function asACandidate(cluster: Cluster, { voter }: Duel): Promise<void> {
   cluster.crashWithin(voter, betweenSaves);
   await cluster.reach(
@@ -75,18 +74,22 @@ async function whenAsked(cluster: Cluster, { first, second, voter }: Duel): Prom
   cluster.cut(first, second);
   cluster.reconnect(first);
   cluster.crashWithin(voter, firstOf(betweenSaves, afterSave));
-  await cluster.reach("the voter crashes when it is asked", () => !cluster.server(voter).isUp, LEADER_WITHIN_MS);
+  await cluster.reach(
+    "the voter crashes when it is asked for its vote",
+    () => !cluster.server(voter).isUp,
+    LEADER_WITHIN_MS,
+  );
   cluster.disconnect(first);
   unheard.drop();
 }
 
-/** A message repeats an entry that is committed by now, and brings a new one. The first must be on the disk at any instant. */
+/** A message repeats a committed entry and adds a new one. The committed entry must be on disk at all times. */
 async function whileAppending({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const [holder, absent] = cluster.dice.shuffle(cluster.except(leader));
   const [first, second] = [cluster.command("sent twice"), cluster.command("sent with it")];
   cluster.disconnect(absent);
-  // The first entry is late, so the leader sends it again with the second.
+  // The first entry is delayed, so the leader resends it with the second.
   const withFirst = (hasSecond: boolean): Hold =>
     cluster.hold({ to: holder, where: ({ text }) => text.includes(first) && text.includes(second) === hasSecond });
   const [alone, both] = [withFirst(false), withFirst(true)];

@@ -1,8 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 
-/**
- * A cluster of one has nobody to learn its log from: what it committed, it must have saved (Raft §5, Figure 2).
- */
+/** A single server can't recover its log from a peer, so it must have saved everything that it committed (Raft §5, Figure 2). */
 export default scenario(
   "a cluster of one restarts",
   { points: 4, shows: ["recovery"], servers: 1, network: reliable, promises: ["crash", "restart"] },

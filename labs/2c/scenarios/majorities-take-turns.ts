@@ -1,8 +1,8 @@
 import { reliable, scenario } from "raftlab/kit";
 
 /**
- * Each time another majority carries the cluster on: two servers away, the three others crash, the two and one of the
- * three come back (Raft §5.4: a majority always has what was committed).
+ * A different majority continues in each round. Two servers crash, then the other three, and then the first two restart with one
+ * of the three. Some server of every majority has all committed entries (Raft §5.4).
  */
 export default scenario(
   "majorities take turns",

@@ -1,11 +1,11 @@
 import { elect, reliable, scenario } from "raftlab/kit";
 
-/** Long enough for a leader's messages to have left, ms: a slow heartbeat. */
+/** Time for a leader to send its messages: a slow heartbeat. */
 const SENT_MS = 260;
 
 /**
- * A leader crashes with calls in flight in both directions. What it had sent still arrives, long after others have gone
- * on; what answers it gets are none of its new incarnation's (Raft §5.3,
+ * A leader crashes with requests and replies in flight. Its requests arrive long after the others have moved on. Replies to
+ * requests from before the crash must not affect the restarted server (Raft §5.3,
  * docs/students/interface.md#crash-restart-pause-kill).
  */
 export default scenario(
@@ -25,7 +25,7 @@ export default scenario(
     for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("in flight"));
     await cluster.sleep(cluster.dice.int(0, SENT_MS));
     cluster.crash(leader);
-    // What its next incarnation says and hears is none of that: it may need it to come up to date.
+    // Don't hold the messages of the restarted server, which may need them to catch up.
     requests.close();
     replies.close();
     const index = await demands.agree("by the others");

@@ -1,12 +1,12 @@
 import { reliable, scenario } from "raftlab/kit";
 import { Duel } from "../../shared/duel";
 
-/** What it has just sent as leader is lost by then, ms: the other candidate would yield to it. */
+/** Time for the crashed leader's last messages to be dropped. If they arrived, the other candidate would follow that leader. */
 const LOST_MS = 3;
 
 /**
- * A candidate wins by its own vote and another, and crashes before it has done anything else: back again it is asked by
- * the other candidate of that term. It has voted, for itself (Raft §5.2). The schedule is steered.
+ * A candidate wins with its own vote and one other, and crashes immediately. After it restarts, the other candidate of that term
+ * asks for its vote. It must remember that it voted for itself (Raft §5.2).
  */
 export default scenario(
   "a candidate's own vote survives its crash",
@@ -22,7 +22,7 @@ export default scenario(
       await demands.agree("before");
       const leader = await demands.leader();
       if (!isLeader) {
-        // A candidate now: the other one voted for it in the term before.
+        // The restart lets the leader run as a candidate. The other candidate voted for it in the previous term.
         cluster.crash(leader);
         await cluster.restart(leader);
       }

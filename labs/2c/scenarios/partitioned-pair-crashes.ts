@@ -1,8 +1,8 @@
 import { reliable, scenario } from "raftlab/kit";
 
 /**
- * Leader and follower go on without the third and crash; one of the two comes back with only the third, which lags
- * behind (Raft §5.3).
+ * The leader and one follower commit without the third server, and then both crash. One of them restarts, and can reach only the
+ * third server, which is behind (Raft §5.3).
  */
 export default scenario(
   "a partitioned pair crashes",

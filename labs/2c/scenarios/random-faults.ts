@@ -2,8 +2,8 @@ import { everyoneRestarts, reliable, scenario, SWARM_CRASHES, SWARM_FAULTS } fro
 import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
 
 /**
- * A random schedule with crashes at drawn places, and commands all the while: each run draws which kinds of fault it
- * has; then a majority is healed and must agree, and then everybody.
+ * Injects random faults and crashes while commands are submitted. Each run picks the kinds of fault. Then a majority is healed
+ * and must reach agreement, and finally the whole cluster must.
  */
 export default scenario(
   "random faults and crashes, then agreement",

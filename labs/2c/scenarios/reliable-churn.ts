@@ -1,7 +1,10 @@
 import { reliable, scenario } from "raftlab/kit";
 import { churn } from "../../shared/churn";
 
-/** Clients start commands while servers crash, restart, leave and return; what they saw committed is there at the end. */
+/**
+ * Clients submit commands while servers crash, restart, disconnect and reconnect. Every command that a client saw committed must
+ * still be there at the end.
+ */
 export default scenario(
   "churn",
   {

@@ -1,8 +1,8 @@
 import { reliable, scenario } from "raftlab/kit";
 
 /**
- * Servers crash and come back with what they had saved (Raft §5, Figure 2: persistent state): all of them, the leader,
- * the leader while the others go on, a follower likewise. A failure points at what is saved, or at how it is read back.
+ * Servers crash and restart from their saved state (Raft §5, Figure 2): first all servers, then the leader, then the leader while
+ * the others continue, and then a follower while the others continue. A failure here points to how state is saved or restored.
  */
 export default scenario(
   "servers restart with their log",

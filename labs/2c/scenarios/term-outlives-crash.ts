@@ -1,16 +1,16 @@
 import { reliable, scenario } from "raftlab/kit";
 
-/** Long enough for everybody to have said something in the new term, ms: several slow heartbeats. */
+/** Time for every server to send a message in the new term: several slow heartbeats. */
 const SPOKEN_MS = 2_000;
 
-/** How long a candidate that has lost may take to ask again, and its request and the answer on their way, ms. */
+/** Time for a candidate that has lost to ask again, and time for its request and the reply to arrive. */
 const ASKED_WITHIN_MS = 2_000;
 const ANSWERED_MS = 4;
 
 /**
- * Servers that learn of a new term from its leader, and neither vote nor get an entry in it, crash: back again they know
- * that term (Raft §5.1; Figure 2: currentTerm is saved before they answer). So does one that learns of it from a candidate
- * which can't have its vote.
+ * Two servers learn of a new term from its leader, without voting or getting an entry in that term, and then crash. After they
+ * restart, they must know the term (Raft §5.1; Figure 2 requires saving currentTerm before replying). So must a server that
+ * learns of a term from a candidate that it rejects.
  */
 export default scenario(
   "a term survives a crash",
@@ -40,12 +40,12 @@ export default scenario(
     cluster.disconnect(behind);
     await demands.agree("not by the candidate");
     await cluster.sleep(SPOKEN_MS);
-    // It reaches the voter alone, and hears nobody else.
+    // The candidate can exchange messages only with the voter.
     const others = cluster.except(behind, voter);
     const unheard = [cluster.hold({ from: behind, to: others }), cluster.hold({ from: others, to: behind })];
     const answers = cluster.capture({ from: voter, to: behind });
     cluster.reconnect(behind);
-    await cluster.reach("the voter answers the candidate", () => answers.seen.length > 0, ASKED_WITHIN_MS);
+    await cluster.reach("the voter replies to the candidate", () => answers.seen.length > 0, ASKED_WITHIN_MS);
     await cluster.sleep(ANSWERED_MS);
     cluster.crash(voter);
     for (const held of unheard) cluster.release(held);

@@ -1,15 +1,14 @@
 import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
 
-/** From start to commit over healthy links, ms: two slow heartbeats, and slack. */
+/** Time from `start` to commit on healthy links: two slow heartbeats, with some slack. */
 const COMMIT_WITHIN_MS = 2_000;
 
 /** More entries than most programs put into one message, if they have a limit. */
 const MANY = 140;
 
 /**
- * A follower's old tail is replaced by entries that are committed with its help, and it crashes: the old tail must not
- * come back (Raft §5.3: if an existing entry conflicts, delete it and all that follow; Figure 2: persistent log). The
- * schedule is steered.
+ * A follower replaces its old tail with new entries, helps to commit them, and crashes. The old tail must not come back (Raft
+ * §5.3 deletes a conflicting entry and all that follow; Figure 2 makes the log persistent).
  */
 export default scenario(
   "a replaced tail stays replaced",
@@ -28,7 +27,7 @@ export default scenario(
     cluster.disconnect(former);
     for (let i = 0; i < 3; i++) await demands.tryAt(former, cluster.command("replaced later"));
 
-    // The former leader takes the place of one of the others, and its tail goes.
+    // The former leader rejoins in place of one of the others, and its tail is replaced.
     const leader = await demands.leader();
     const lagging = leader === one ? other : one;
     cluster.disconnect(lagging);
@@ -38,11 +37,11 @@ export default scenario(
       last = (await demands.tryAt(leader, cluster.command("in its place")))?.index ?? last;
     }
     await cluster.reach(
-      "the replacing entries are committed",
+      "the replacement entries are committed",
       () => cluster.server(leader).applied >= last,
       COMMIT_WITHIN_MS,
     );
-    // At once, or after the follower has learnt of the commit.
+    // Crash either immediately, or after the follower has learned of the commit.
     await cluster.sleep(cluster.dice.pick([0, 300]));
     cluster.crash(former);
 
@@ -57,8 +56,9 @@ export default scenario(
 );
 
 /**
- * The tail ends a long run of entries of one term, and its server has forgotten what is committed. A leader may send that
- * whole run again, in several messages: each vouches only for its own entries (Raft Figure 2, AppendEntries 5).
+ * The old tail follows many entries from the same term, and its server has restarted, so it doesn't know what is committed. A
+ * leader may resend all those entries in several messages. Each message confirms only the entries that it carries (Raft Figure 2,
+ * AppendEntries step 5).
  */
 async function afterALongTerm({ cluster, demands }: ScenarioContext): Promise<void> {
   const former = await demands.leader();
@@ -67,7 +67,7 @@ async function afterALongTerm({ cluster, demands }: ScenarioContext): Promise<vo
   cluster.disconnect(former);
   await demands.tryAt(former, cluster.command("replaced later"));
   await demands.agree("in its place");
-  // The next leader begins at the end of its log, where the terms differ.
+  // The next leader starts from the end of its log, where the terms differ.
   const leader = await demands.leader();
   for (const id of [former, leader]) cluster.crash(id);
   await cluster.restart(former, leader);

@@ -1,7 +1,7 @@
 import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
 
 /**
- * Of two servers both are needed: while one is down nothing is committed, and both have all that was (Raft §5.3).
+ * A cluster of two needs both servers. Nothing is committed while one is down, and both keep all committed entries (Raft §5.3).
  */
 export default scenario(
   "two servers crash in turn",
@@ -33,7 +33,9 @@ export default scenario(
   },
 );
 
-/** A follower restarts, and no command follows. Heartbeats alone tell it again what is committed (Figure 2: leaderCommit). */
+/**
+ * A follower restarts, and no command follows. It must learn what is committed from heartbeats alone (Figure 2: leaderCommit).
+ */
 async function restartWhileIdle({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const taken = await demands.tryAt(leader, cluster.command("the last one for a while"));

@@ -10,12 +10,12 @@ import {
 } from "raftlab/kit";
 import { shareTail } from "../../shared/shared-tail";
 
-/** A new entry reaches a follower and is saved, ms: two slow heartbeats, and slack. */
+/** Time for a new entry to reach a follower and be saved: two slow heartbeats, with some slack. */
 const SAVED_WITHIN_MS = 700;
 
 /**
- * A leader restarts with entries that nobody else has: they are in its log, and not committed (Raft §5.3). Others are
- * committed in their place.
+ * A leader restarts with entries that no other server has. They are in its log, but they aren't committed (Raft §5.3). The other
+ * servers commit different entries at those indices.
  */
 export default scenario(
   "a leader restarts with an uncommitted tail",
@@ -46,23 +46,23 @@ export default scenario(
 );
 
 /**
- * Two servers share such a tail. One of them crashes while it replaces the tail, and the new entry reaches nobody else. Then
- * the old tail is committed after all, and must be the same on both.
+ * Two servers share an uncommitted tail. One of them crashes while it replaces the tail with a new entry, which reaches no other
+ * server. Then the old tail is committed after all, and must be the same on both servers.
  */
 async function halfReplaced(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
   const { former, companion, leader, others } = await shareTail(stage, 3);
   cluster.partition([leader, companion], [former], others);
-  // The new term is saved, and what comes next is the tail's end.
+  // Wait until the companion has saved the new term, so that its next save is the one that truncates its log.
   await cluster.reach(
-    "the companion learns the new term",
+    "the follower with the old tail learns the new term",
     () => cluster.server(companion).term === cluster.server(leader).term,
     SAVED_WITHIN_MS,
   );
   cluster.crashWithin(companion, firstOf(betweenSaves, afterSave));
   await demands.tryAt(leader, cluster.command("in its place"));
   await cluster.reach(
-    "the companion crashes while it replaces its tail",
+    "the follower crashes while it replaces its old tail",
     () => !cluster.server(companion).isUp,
     SAVED_WITHIN_MS,
   );

@@ -1,9 +1,7 @@
 import { reliable, scenario, unreliable } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
-/**
- * A tenth of all messages is lost and all are slow: commands that are started at once are all agreed on (Raft §5.3).
- */
+/** The network loses 10% of all messages and delays the rest. The cluster must still agree on concurrent commands (Raft §5.3). */
 export default scenario(
   "agreement on an unreliable network",
   {

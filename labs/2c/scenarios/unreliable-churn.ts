@@ -1,7 +1,7 @@
 import { scenario, unreliable } from "raftlab/kit";
 import { churn } from "../../shared/churn";
 
-/** The same, with messages that are slow or get lost. */
+/** Like `reliable-churn`, but messages are also delayed or lost. */
 export default scenario(
   "churn on an unreliable network",
   {

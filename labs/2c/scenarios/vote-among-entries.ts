@@ -1,16 +1,16 @@
 import { everyoneRestarts, reliable, scenario } from "raftlab/kit";
 import { Duel } from "../../shared/duel";
 
-/** From start to commit by two servers, ms: a slow heartbeat, and slack. */
+/** Time from `start` to commit by two servers: a slow heartbeat, with some slack. */
 const COMMIT_WITHIN_MS = 1_000;
 
-/** Between the entries and the request for a vote, and between the vote and the crash, ms: what a slow disk takes. */
+/** The maximum gap between the entries and the vote request, and between the vote and the crash: one write to a slow disk. */
 const APART_MS = 8;
 
 /**
- * Entries that were long on their way reach a server, and a candidate's request right after them. It votes and crashes.
- * What it has saved last is what it knew last: back again it doesn't vote for another candidate of that term (Raft §5.2,
- * Figure 2). Some programs save entries in the background, or apart from the vote. The schedule is steered.
+ * Delayed entries reach a server just before a vote request. The server votes and crashes. Its last save must hold its latest
+ * state, so after the restart it must not vote for another candidate in that term (Raft §5.2, Figure 2). This matters for
+ * programs that save entries in the background, or separately from the vote.
  */
 export default scenario(
   "a vote right after entries",

@@ -2,9 +2,9 @@ import { afterAnswer, betweenWordAndSave, firstOf, reliable, scenario } from "ra
 import { Duel } from "../../shared/duel";
 
 /**
- * A server votes, its candidate wins, and it crashes: back again it is asked by another candidate of the same term. It
- * has voted (Raft §5.2; Figure 2: votedFor is saved before the answer). The schedule is steered: each run comes to the
- * point.
+ * A server votes, its candidate wins, and the server crashes. After it restarts, another candidate from the same term asks for
+ * its vote, and must not get it (Raft §5.2; Figure 2 requires saving votedFor before replying). The test controls message
+ * delivery, so every run reaches this situation.
  */
 export default scenario(
   "one vote per term, even after a crash",
@@ -16,12 +16,12 @@ export default scenario(
     promises: ["disconnect", "hold", "echo", "duplicate", "pause", "crash", "crash within", "restart", "lose"],
   },
   async ({ cluster, demands }) => {
-    // The new term comes with the request for the vote, or has been saved before.
+    // The voter either learns the new term from the vote request, or has saved that term earlier.
     for (const [round, begin] of [Duel.begin, Duel.begin, Duel.beginWithLeader].entries()) {
       await demands.agree("before");
       const duel = await begin(cluster, await demands.leader());
       const { first, voter } = duel;
-      // Either in the very event in which it answers, or once its candidate leads.
+      // The voter crashes either right after it replies, or after its candidate has become leader.
       const atOnce = cluster.dice.chance(500_000);
       if (atOnce) cluster.crashWithin(voter, firstOf(betweenWordAndSave, afterAnswer));
       await (round === 1 ? duel.askTwice(first, voter) : duel.ask(first, voter));

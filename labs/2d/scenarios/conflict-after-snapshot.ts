@@ -2,8 +2,9 @@ import { elect, reliable, scenario } from "raftlab/kit";
 import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
 
 /**
- * A former leader has a snapshot of its own, and right after it entries that nobody else has. The others have committed
- * theirs there: these replace its own, as in a log that was never cut (Raft §5.3, §7). The schedule is steered.
+ * A former leader has its own snapshot, followed directly by entries that no other server has. The others have committed
+ * different entries at those indices. These must replace the former leader's entries, just as they would without a snapshot (Raft
+ * §5.3, §7).
  */
 export default scenario(
   "conflicting entries right after a snapshot",
@@ -22,12 +23,12 @@ export default scenario(
     for (let round = 0; round < 2; round++) {
       const former = await demands.leader();
       cluster.disconnect(former);
-      // No snapshot of these is due yet: the former leader gets entries.
+      // These entries are too few to trigger a snapshot, so the former leader will be sent entries.
       const count = cluster.dice.int(1, 3);
       const own = count + cluster.dice.int(0, 2);
       for (let i = 0; i < own; i++) await demands.tryAt(former, cluster.command("replaced later"));
       for (let i = 0; i < count; i++) await demands.agree("without it");
-      // A leader that is new begins at its end, where the other's entry is of another term.
+      // A new leader starts from the end of its log, where the former leader has an entry from a different term.
       const next = cluster.dice.pick(cluster.except(former));
       if (cluster.dice.chance(500_000)) await elect(cluster, next);
       cluster.reconnect(former);

@@ -3,11 +3,11 @@ import { burst, fill, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapsho
 import { shareTail } from "../../shared/shared-tail";
 
 /**
- * A former leader holds entries of its own where others committed theirs and made a snapshot of them: it takes the
- * snapshot, and its own entries go, those after the snapshot too (Raft §7: discard the entire log).
+ * A former leader has uncommitted entries at indices that the others have committed and compacted. When it installs their
+ * snapshot, it must discard its own entries, including those after the snapshot (Raft §7: "discard the entire log").
  */
 export default scenario(
-  "a snapshot over conflicting entries",
+  "a snapshot replaces conflicting entries",
   {
     points: 5,
     shows: ["compaction"],
@@ -24,12 +24,12 @@ export default scenario(
     const former = await demands.leader();
     const laggard = cluster.dice.pick(cluster.except(former));
     cluster.disconnect(former);
-    // It comes back in its old term, and so deposes nobody.
+    // A crashed server restarts in its old term, so it won't depose the leader.
     cluster.crash(laggard);
-    // Up to the snapshot's last entry, or beyond it.
+    // The tail ends at the snapshot's last entry, or after it.
     const tail = cluster.dice.pick([SNAPSHOT_EVERY - 1, SNAPSHOT_EVERY + 5]);
     for (let i = 0; i < tail; i++) await demands.tryAt(former, cluster.command("replaced later"));
-    // In half of the runs the snapshot is all that the others have.
+    // In half of the runs, the others have no entries after the snapshot.
     const more = cluster.dice.chance(500_000) ? 0 : cluster.dice.int(1, 6);
     await burst(stage, SNAPSHOT_EVERY - before - 1 + more);
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
@@ -40,7 +40,7 @@ export default scenario(
       cluster.crash(former);
       await cluster.restart(former);
     }
-    // What it sends another server now comes after the snapshot, or is the snapshot.
+    // The former leader must now send the lagging server either the snapshot or entries that follow it.
     await elect(cluster, former);
     await cluster.restart(laggard);
     await demands.agree("with the one that was away");
@@ -54,7 +54,10 @@ export default scenario(
   },
 );
 
-/** Two servers miss the log from its beginning. One gets the snapshot, leads, and passes it on. Ends with the next snapshot. */
+/**
+ * Two servers miss the log from its start. One installs the snapshot, becomes leader, and sends the snapshot to the other.
+ * Returns after the next snapshot.
+ */
 async function passedOn(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
   const [first, second] = cluster.dice.sample(cluster.except(await demands.leader()), 2);
@@ -70,8 +73,8 @@ async function passedOn(stage: ScenarioContext): Promise<void> {
 }
 
 /**
- * Two servers share entries that nobody else has. One of them replaces the first of these with the others' help, up to a
- * snapshot, and restarts: the rest of the old entries is gone, too, and the other one can't win with them.
+ * Two servers share entries that no other server has. One of them replaces the first of those entries with the leader's, takes a
+ * snapshot, and restarts. The rest of its old entries must be gone too, so that they can't help the other server win.
  */
 async function replacedUpToSnapshot(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;

@@ -2,8 +2,8 @@ import { betweenSaves, drawCrash, reliable, scenario } from "raftlab/kit";
 import { smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 
 /**
- * Servers crash while they make a snapshot or take one over: the state that they come back with fits the snapshot that
- * they come back with (Raft §7; docs/students/interface.md#persister).
+ * Servers crash while they take or install a snapshot. After a restart, a server's saved state must match its saved snapshot
+ * (Raft §7; docs/students/interface.md#persister).
  */
 export default scenario(
   "crashes around snapshots",
@@ -29,7 +29,7 @@ export default scenario(
         await demands.tryAt(leader, cluster.command("in flight"));
       }
       await cluster.sleep(dice.int(5, 400));
-      // Whoever is back, or was away, has much to catch up with, and may crash over it.
+      // Servers that were down or disconnected have a lot to catch up on, and may crash while they do.
       await cluster.restart(...cluster.servers);
       cluster.heal();
       cluster.crashWithin(absent, plan(halves));

@@ -1,11 +1,9 @@
 import { reliable, scenario } from "raftlab/kit";
 import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 
-/**
- * All servers crash, repeatedly: each begins with its snapshot, and goes on with the entry after it (Raft §7).
- */
+/** All servers crash repeatedly. Each must restart from its snapshot, and continue with the next entry (Raft §7). */
 export default scenario(
-  "everyone crashes, and starts from a snapshot",
+  "all servers crash and restart from a snapshot",
   {
     points: 4,
     shows: ["compaction"],

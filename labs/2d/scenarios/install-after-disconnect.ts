@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { catchingUp } from "../../shared/catching-up";
 import { SNAPSHOT_EVERY } from "../../shared/compaction";
 
-/** A server that was cut off needs entries that the leader has dropped: it gets the snapshot (Raft §7). */
+/** A server that was disconnected needs entries that the leader has discarded, so it gets the snapshot (Raft §7). */
 export default scenario(
   "a snapshot for a server that was cut off",
   {

@@ -2,7 +2,7 @@ import { scenario, unreliable } from "raftlab/kit";
 import { catchingUp } from "../../shared/catching-up";
 import { SNAPSHOT_EVERY } from "../../shared/compaction";
 
-/** The same on a network that loses and delays (Raft §7). */
+/** Like `install-after-disconnect`, but the network loses and delays messages (Raft §7). */
 export default scenario(
   "snapshots on an unreliable network",
   {

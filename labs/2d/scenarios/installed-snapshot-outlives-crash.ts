@@ -20,13 +20,13 @@ import {
 } from "../../shared/compaction";
 import { replacedOnDisk, savedByTwo, withAnOldTail, type Cast } from "../../shared/saved-by-two";
 
-/** A leader commits, or turns to a server that is back, within this, ms: some slow heartbeats. */
+/** Time for a leader to commit, or to contact a server that has returned: a few slow heartbeats. */
 const HEARTBEATS_MS = 1_000;
 
 /**
- * A server takes a snapshot over and crashes: in the very event in which it answers, or in the middle of it. What the
- * leader believes of it after the answer is what it has after the restart (Raft §7; Figure 2: saved before it answers);
- * and it fits the log of the third server, which crashed before it made a snapshot. The schedule is steered.
+ * A server crashes while it installs a snapshot, or right after it replies. After the restart, it must have everything that it
+ * acknowledged (Raft §7; Figure 2 requires saving before replying). Its state must also be consistent with the log of the third
+ * server, which crashed before it took a snapshot.
  */
 export default scenario(
   "an installed snapshot survives a crash",
@@ -49,7 +49,7 @@ export default scenario(
       last = (await demands.tryAt(leader, cluster.command("while one is away")))?.index ?? last;
     }
     await cluster.reach(
-      "the entries are committed without the absent server",
+      "the entries are committed without the disconnected server",
       () => cluster.server(leader).applied >= last,
       HEARTBEATS_MS,
     );
@@ -62,16 +62,20 @@ export default scenario(
     const plan = firstOf(betweenSaves, answeredUnsaved, dice.pick([afterAnswer, betweenSaveAndWord]));
     cluster.crashWithin(absent, plan);
     cluster.release(hold);
-    await cluster.reach("the receiver crashes over the snapshot", () => !cluster.server(absent).isUp, SAVED_MS);
+    await cluster.reach(
+      "the receiver crashes while it handles the snapshot",
+      () => !cluster.server(absent).isUp,
+      SAVED_MS,
+    );
     cluster.callOffCrashes();
     await cluster.sleep(dice.int(2, 100));
-    // With the snapshot it goes on without the leader. Without it the leader must find out that it isn't there.
+    // If the server saved the snapshot, it continues without the leader. If it didn't, the leader must notice that.
     if (cluster.server(absent).disk.snapshot !== undefined) cluster.disconnect(leader);
     await cluster.restart(absent, keeper);
     await demands.agree("by those who are there");
     cluster.heal();
     await demands.agree("by all");
-    // The next entry stands where an old one was saved, and must be saved all the same.
+    // The next entry has the index of an old entry that was saved. The new entry must be saved too.
     await savedByTwo(stage, await overALongerLog(stage), { commands: 1, comesBack: "holder" });
     await replacedOnDisk(stage, (holder) => cluster.snapshot(holder));
     await shortenedLogLeads(stage);
@@ -80,7 +84,7 @@ export default scenario(
   },
 );
 
-/** A log that has become shorter leads. Its first entry as a leader stands where an old one was saved, too. */
+/** A server whose log has become shorter is elected. Its first entry as leader also has the index of an old, saved entry. */
 async function shortenedLogLeads(stage: ScenarioContext): Promise<void> {
   const { leader, holder, absent } = await overALongerLog(stage);
   const cast = { leader: holder, holder: leader, absent };
@@ -88,7 +92,7 @@ async function shortenedLogLeads(stage: ScenarioContext): Promise<void> {
   stage.cluster.heal();
 }
 
-/** The leader makes a snapshot while it may still be saving an entry. That save must not bring the old log back. */
+/** The leader takes a snapshot while it may still be saving an entry. That save must not bring the old log back. */
 async function snapshotWhileSaving({ cluster, demands }: ScenarioContext): Promise<void> {
   await demands.agree("before");
   const leader = await demands.leader();
@@ -100,12 +104,12 @@ async function snapshotWhileSaving({ cluster, demands }: ScenarioContext): Promi
   await demands.agree("by all");
 }
 
-/** A snapshot replaces a longer log, the holder's. */
+/** Replaces the holder's longer log with a snapshot. */
 async function overALongerLog(stage: ScenarioContext): Promise<Cast> {
   const { cluster } = stage;
   const cast = await withAnOldTail(stage, SNAPSHOT_EVERY / 2);
   await cluster.snapshot(cast.leader);
-  // Entries that are still on their way must not reach it.
+  // Wait, so that entries still in flight don't reach the holder.
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
   cluster.reconnect(cast.holder);
   await untilInstalled(cluster, cast.holder);

@@ -2,8 +2,8 @@ import { reliable, scenario } from "raftlab/kit";
 import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
 
 /**
- * AppendEntries arrive, late and twice, when a snapshot covers their entries, or some of them: what it covers is
- * committed and stays, what comes after it too (Raft §5.3, §7).
+ * AppendEntries requests arrive late and twice, after a snapshot covers some or all of their entries. The receiver must keep both
+ * the snapshot and the entries that follow it (Raft §5.3, §7).
  */
 export default scenario(
   "late AppendEntries around a snapshot",
@@ -29,7 +29,7 @@ export default scenario(
     await burst(stage, SNAPSHOT_EVERY / 2);
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
     await cluster.deliverAgain(cluster.dice.shuffle(sent.seen), { everyMs: 20, forMs: 40 });
-    // A log may keep entries before its snapshot: then they are gone only now.
+    // A program may keep some entries from before its snapshot. Two more snapshots remove those too.
     await twoSnapshots(stage);
     await cluster.deliverAgain(cluster.dice.shuffle(sent.seen), { everyMs: 20, forMs: 40 });
     await demands.agree("after them");

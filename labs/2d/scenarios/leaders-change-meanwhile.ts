@@ -2,11 +2,11 @@ import { reliable, scenario } from "raftlab/kit";
 import { burst, smallAtRest, SNAPSHOT_EVERY, snapshotsTo, twoSnapshots } from "../../shared/compaction";
 
 /**
- * While a snapshot is on its way the leader changes, or its receiver restarts; then it arrives, beside the one that the
- * new leader sends (Raft §5.1, §7).
+ * While a snapshot is in flight, the leader changes and the receiver may restart. Then the snapshot arrives, along with the one
+ * from the new leader (Raft §5.1, §7).
  */
 export default scenario(
-  "the leader changes while a snapshot is on its way",
+  "the leader changes while a snapshot is in flight",
   {
     points: 4,
     shows: ["compaction"],

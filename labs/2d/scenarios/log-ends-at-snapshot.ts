@@ -1,15 +1,15 @@
 import { committed, elect, reliable, scenario, type ScenarioContext } from "raftlab/kit";
 import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
 
-/** How long a server may take to show that it leads, ms: several elections. */
+/** Time for several elections. */
 const CAMPAIGNS_MS = 1_500;
 
-/** By then most leaders have repeated a request that got no answer, ms. */
+/** Time for most leaders to resend a request that got no reply. */
 const RETRY_MS = 500;
 
 /**
- * A snapshot covers the whole log: with no entry left, a server still knows index and term of its last one, for
- * elections as for what comes next, and after a restart too (Raft §5.4.1, §7). The schedule is steered.
+ * A snapshot covers the whole log. Even with no entries left, a server must know the index and term of its last entry. It needs
+ * them for elections and for replication, and also after a restart (Raft §5.4.1, §7).
  */
 export default scenario(
   "a log that ends with its snapshot",
@@ -25,7 +25,8 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
 
-    // One lacks the last entry that the snapshot covers, the others have nothing but the snapshot: they don't elect it.
+    // One server lacks the last entry that the snapshot covers. The others have only the snapshot, and must not elect that
+    // server.
     await burst(stage, SNAPSHOT_EVERY - 2);
     const first = await demands.leader();
     const lacking = cluster.dice.pick(cluster.except(first));
@@ -38,14 +39,14 @@ export default scenario(
     const last = await demands.agree("with the one that lacked it");
     cluster.heal();
 
-    // All have nothing but the next one, from a later term, and start over from there.
+    // All servers have only the next snapshot, which is from a later term, and restart from it.
     await burst(stage, 2 * SNAPSHOT_EVERY - last - 1);
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
     for (const id of cluster.servers) cluster.crash(id);
     await cluster.restart(...cluster.servers);
     await elect(cluster, cluster.dice.pick(cluster.servers));
 
-    // One still has nothing else, the others commit more: it must not win against them.
+    // One server still has only the snapshot, while the others commit more. It must not win an election against them.
     const leader = await demands.leader();
     const behind = cluster.dice.pick(cluster.except(leader));
     cluster.disconnect(behind);
@@ -65,8 +66,8 @@ export default scenario(
 );
 
 /**
- * A new leader doesn't hear a laggard, so it keeps offering the same entries. It takes a snapshot after each command, so its
- * log begins right at these entries at some point, even if it keeps a tail of up to one interval.
+ * A new leader gets no replies from a lagging server, so it keeps sending the same entries. It takes a snapshot after each
+ * command. At some point its log therefore starts exactly at those entries, even if it keeps up to one interval of old entries.
  */
 async function snapshotsPassALaggard({ cluster, demands }: ScenarioContext): Promise<void> {
   await demands.agree("by all");

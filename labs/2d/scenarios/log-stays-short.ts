@@ -1,12 +1,12 @@
 import { reliable, scenario } from "raftlab/kit";
 import { burst, smallAtRest, SNAPSHOT_EVERY } from "../../shared/compaction";
 
-/** Large enough that a log which keeps everything shows, bytes. */
+/** Large enough to expose a log that is never compacted. */
 const COMMAND_BYTES = 400;
 
 /**
- * Many large commands, in bursts longer than a snapshot's interval: at every quiet moment the saved log is short, at the
- * leader as at those who follow or lag (Raft §7).
+ * Submits many large commands, in bursts that are longer than the snapshot interval. Whenever the cluster is idle, the saved log
+ * must be short on the leader, on the followers and on servers that fell behind (Raft §7).
  */
 export default scenario(
   "the log stays short in the long run",

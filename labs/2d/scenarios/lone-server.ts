@@ -1,7 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 
-/** A cluster of one has its snapshot and its log, and nobody else to ask (Raft §7). */
+/** A single server must recover from its own snapshot and log, because it has no peers (Raft §7). */
 export default scenario(
   "a cluster of one with snapshots",
   {

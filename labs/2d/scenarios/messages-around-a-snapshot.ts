@@ -13,23 +13,23 @@ import {
 } from "../../shared/compaction";
 import { lateAnswer } from "../../shared/late-snapshot";
 
-/** Several pieces, however large a program makes them: the usual sizes are 1 to 4 KB. */
+/** Large enough to need several pieces. Programs that split snapshots usually use pieces of 1 to 4 KB. */
 const SNAPSHOT_BYTES = 12_000;
 
-/** Between two repetitions, and how long they go on, ms. */
+/** The interval at which messages are redelivered, and for how long. */
 const EVERY_MS = 4;
 const FOR_MS = 200;
 
-/** So long answers are lost, ms: a heartbeat or several. */
+/** How long replies are lost: one or several heartbeats. */
 const SILENT_MS = [120, 400] as const;
 
-/** What happens while a snapshot is on its way. */
+/** A fault that happens while a snapshot is in flight. */
 type Trouble = (stage: ScenarioContext, leader: NodeId, receiver: NodeId) => Promise<void>;
 
 /**
- * While a server catches up by a snapshot, what it was sent arrives again and in another order, or the server is cut off
- * or crashes. A snapshot may come in several messages: each piece counts once, in its place, and with the others of the
- * same snapshot (Raft §7, Figure 13).
+ * While a server catches up from a snapshot, its messages are duplicated and reordered, or the server is disconnected or crashes.
+ * A program may split a snapshot into several messages. Each piece must then be used once, at the right offset, and only with
+ * pieces of the same snapshot (Raft §7, Figure 13).
  */
 export default scenario(
   "old messages while a snapshot arrives",
@@ -55,8 +55,8 @@ export default scenario(
       restart,
       withoutSender,
       lostAnswers,
-      lost("three first pieces are lost", pieces, 3),
-      lost("a last piece is lost", snapshots, 1),
+      lost("the first piece is lost three times", pieces, 3),
+      lost("the last piece is lost", snapshots, 1),
       lateAnswer,
       restartAfter,
     ])) {
@@ -75,7 +75,7 @@ export default scenario(
   },
 );
 
-/** The very first entry arrives again when the logs end with a snapshot: index 0 is no longer where they begin. */
+/** Redelivers the very first entry when all logs end with a snapshot, and so no longer start at index 0. */
 async function firstEntryAgain(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
   const first = cluster.capture({ part: "request" });
@@ -101,7 +101,7 @@ const repetitions: Trouble = async (stage, leader, absent) => {
   cluster.become(reliable);
 };
 
-/** The receiver is cut off in the middle, and when it is back there is a newer snapshot. */
+/** The receiver is disconnected during the transfer. When it returns, there is a newer snapshot. */
 const anotherSnapshot: Trouble = async (stage, leader, absent) => {
   const { cluster } = stage;
   await secondPiece(stage, leader, absent);
@@ -109,7 +109,7 @@ const anotherSnapshot: Trouble = async (stage, leader, absent) => {
   cluster.reconnect(absent);
 };
 
-/** The same, and another leader sends the newer one: some leaders go on with the snapshot that they began with. */
+/** Like `anotherSnapshot`, but a new leader sends the newer one, because some leaders finish the snapshot that they started. */
 const ofAnotherLeader: Trouble = async (stage, leader, absent) => {
   await anotherSnapshot(stage, leader, absent);
   stage.cluster.disconnect(leader);
@@ -140,7 +140,7 @@ const beginningOfAnOlder: Trouble = async (stage, leader, absent) => {
   await cluster.deliverAgain(older, { thenWaitMs: EVERY_MS });
 };
 
-/** The receiver has nothing of the snapshot any more, and nobody starts a command that would bring a newer one. */
+/** The receiver restarts and loses the pieces that it had. No new command follows that could trigger a newer snapshot. */
 const restart: Trouble = async (stage, leader, absent) => {
   const { cluster, demands } = stage;
   await secondPiece(stage, leader, absent);
@@ -149,7 +149,7 @@ const restart: Trouble = async (stage, leader, absent) => {
   await demands.applied(cluster.server(leader).applied);
 };
 
-/** The sender is gone in the middle: the others must elect, with the one that has a part of the snapshot. */
+/** The sender is disconnected during the transfer. The next election needs the server that has only part of the snapshot. */
 const withoutSender: Trouble = async (stage, leader, absent) => {
   const { cluster, demands } = stage;
   await secondPiece(stage, leader, absent);
@@ -159,8 +159,8 @@ const withoutSender: Trouble = async (stage, leader, absent) => {
 };
 
 /**
- * The answers of the one that catches up are lost for a moment, and again while it takes a snapshot of its own. What it is sent
- * after that begins with what it has; it must go on from there, as the others need it now.
+ * The receiver's replies are lost briefly, and again while it takes its own snapshot. The leader then resends data that the
+ * receiver already has. The receiver must continue from there, because the leader now needs it for a majority.
  */
 const lostAnswers: Trouble = async ({ cluster, demands }, leader, absent) => {
   const third = cluster.except(leader, absent);
@@ -178,7 +178,7 @@ const lostAnswers: Trouble = async ({ cluster, demands }, leader, absent) => {
   }
 };
 
-/** So many tries to send the first piece, or the last one, are lost. Other messages get through. */
+/** Loses `tries` attempts to send the first or the last piece. Other messages get through. */
 function lost(mark: string, which: typeof pieces, tries: number): Trouble {
   return async (stage, leader, absent) => {
     const { cluster } = stage;
@@ -189,7 +189,7 @@ function lost(mark: string, which: typeof pieces, tries: number): Trouble {
   };
 }
 
-/** The receiver restarts from what it has put together, before it makes a snapshot of its own. */
+/** The receiver restarts from the snapshot that it has assembled, before it takes one of its own. */
 const restartAfter: Trouble = async ({ cluster }, _, absent) => {
   cluster.reconnect(absent);
   await untilInstalled(cluster, absent);
@@ -197,7 +197,7 @@ const restartAfter: Trouble = async ({ cluster }, _, absent) => {
   await cluster.restart(absent);
 };
 
-/** Only the sender has made the snapshot, and it is gone in the middle. The next leader sends entries instead. */
+/** Only the sender has taken the snapshot, and it is disconnected during the transfer. The next leader sends entries instead. */
 async function entriesInstead(stage: ScenarioContext): Promise<void> {
   const { leader, absent } = await afterASnapshot(stage);
   await misses(stage, absent, SNAPSHOT_EVERY - 3);
@@ -205,13 +205,13 @@ async function entriesInstead(stage: ScenarioContext): Promise<void> {
   await withoutSender(stage, leader, absent);
 }
 
-/** Delayed entries arrive between two pieces. The receiver applies more than the snapshot covers, and needs it no longer. */
+/** Delayed entries arrive between two pieces. The receiver applies more than the snapshot covers, and no longer needs it. */
 async function entriesBetweenPieces(stage: ScenarioContext): Promise<void> {
   const { missed } = await snapshotAheadOfEntries(stage);
   await stage.cluster.deliverAgain(missed, { thenWaitMs: EVERY_MS });
 }
 
-/** The delayed entry that follows the snapshot arrives right after the last piece, while that may still be saved. */
+/** The delayed entry that follows the snapshot arrives right after the last piece, while the snapshot may still be saving. */
 async function entryAfterTheLastPiece(stage: ScenarioContext): Promise<void> {
   const { cluster } = stage;
   const { absent, missed, covered } = await snapshotAheadOfEntries(stage);
@@ -223,7 +223,9 @@ async function entryAfterTheLastPiece(stage: ScenarioContext): Promise<void> {
   });
 }
 
-/** A server misses a few entries. A snapshot covers all but the last of them, and its second piece is on its way now. */
+/**
+ * A server misses a few entries, and a snapshot covers all but the last. Returns when the snapshot's second piece is in flight.
+ */
 async function snapshotAheadOfEntries(
   stage: ScenarioContext,
 ): Promise<{ absent: NodeId; missed: readonly Message[]; covered: number }> {
@@ -238,8 +240,8 @@ async function snapshotAheadOfEntries(
 }
 
 /**
- * Cuts a server off, and commits so many commands and one more. Calls to it fail at the end of that: a leader with one call at
- * a time would else wait for seconds, and send its snapshot when the trouble is over.
+ * Disconnects a server, and commits `count` + 1 commands. Then fails all pending requests to that server. Otherwise a leader that
+ * sends one request at a time would wait for seconds, and send its snapshot only after the fault is over.
  * @returns the index of the last command
  */
 async function misses(stage: ScenarioContext, absent: NodeId, count: number): Promise<number> {
@@ -252,7 +254,7 @@ async function misses(stage: ScenarioContext, absent: NodeId, count: number): Pr
   return last;
 }
 
-/** Picks a follower right after a snapshot that all have made: then the next one is furthest away. */
+/** Picks a follower right after all servers have taken a snapshot, when the next snapshot is furthest away. */
 async function afterASnapshot(stage: ScenarioContext): Promise<{ leader: NodeId; absent: NodeId }> {
   const { cluster, demands } = stage;
   await fill(stage, SNAPSHOT_EVERY * Math.ceil((await demands.agree("before")) / SNAPSHOT_EVERY));
@@ -261,7 +263,7 @@ async function afterASnapshot(stage: ScenarioContext): Promise<{ leader: NodeId;
   return { leader, absent: cluster.dice.pick(cluster.except(leader)) };
 }
 
-/** Reconnects a server, and waits for the instant at which it is sent a second piece; `undefined` if there is none. */
+/** Reconnects a server, and waits until it is sent a second piece. Returns that piece, or `undefined` if none is sent. */
 async function secondPiece(stage: ScenarioContext, leader: NodeId, absent: NodeId): Promise<Message | undefined> {
   const { cluster } = stage;
   const sent = cluster.capture(pieces(stage, leader, absent));

@@ -3,8 +3,8 @@ import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
 
 /**
- * A random schedule with crashes and commands all the while, and a snapshot every ten entries; then a majority is
- * healed and must agree, and then everybody.
+ * Injects random faults and crashes while commands are submitted, with a snapshot every ten entries. Then a majority is healed
+ * and must reach agreement, and finally the whole cluster must.
  */
 export default scenario(
   "random faults, crashes and snapshots",

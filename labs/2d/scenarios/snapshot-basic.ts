@@ -2,11 +2,11 @@ import { reliable, scenario } from "raftlab/kit";
 import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 
 /**
- * Each server makes a snapshot every ten entries, and its log stays short (Raft §7). Nobody lags behind: no snapshot has
+ * Each server takes a snapshot every ten entries, and its log stays short (Raft §7). No server falls behind, so no snapshot has
  * to be sent.
  */
 export default scenario(
-  "snapshots, and a short log",
+  "snapshots keep the log short",
   {
     points: 3,
     shows: ["compaction"],

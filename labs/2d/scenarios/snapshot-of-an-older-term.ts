@@ -1,13 +1,12 @@
 import { elect, reliable, scenario } from "raftlab/kit";
 import { fill, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
 
-/** From start to the last server's commit over healthy links, ms: some slow heartbeats. */
+/** Time from `start` until the last server commits, on healthy links: a few slow heartbeats. */
 const COMMIT_WITHIN_MS = 1_500;
 
 /**
- * The last entry that a snapshot covers is of an older term than those that are in the log by then: the snapshot's term
- * is its own entry's (Raft §7, lastIncludedTerm). A server whose log ends with that entry goes on from it. The schedule
- * is steered.
+ * A snapshot's last entry is from an older term than the entries that follow it in the log. The snapshot must record that older
+ * term (Raft §7, lastIncludedTerm). A server whose log ends with that entry must be able to continue from it.
  */
 export default scenario(
   "a snapshot that ends in an older term",
@@ -25,7 +24,7 @@ export default scenario(
     const former = await demands.leader();
     const [next, ending] = cluster.dice.shuffle(cluster.except(former));
 
-    // The entry that is due for a snapshot is with all; one of them doesn't learn that it is committed.
+    // All servers get the entry that triggers a snapshot, but `next` doesn't learn that it is committed.
     const index = (await demands.tryAt(former, cluster.command("in the older term")))?.index ?? 0;
     await cluster.reach(
       "the leader commits the entry",
@@ -40,7 +39,8 @@ export default scenario(
     );
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
 
-    // It is elected, and commits it with an entry of a later term; the other's log ends with it.
+    // `next` is elected, and commits the entry together with one from a later term. The log of `ending` ends with the older
+    // entry.
     cluster.disconnect(ending);
     cluster.reconnect(next);
     await elect(cluster, next);

@@ -3,8 +3,8 @@ import { SNAPSHOT_EVERY } from "../../shared/compaction";
 import { lateSnapshot, overtakenSnapshot } from "../../shared/late-snapshot";
 
 /**
- * A snapshot arrives when its receiver has just applied all that it covers, and has acknowledged entries beyond: there
- * is nothing to take from it, and nothing to drop (Raft §7: retain the entries that follow). The schedule is steered.
+ * A snapshot arrives when its receiver has just applied everything that it covers, and has acknowledged later entries. The
+ * receiver needs nothing from the snapshot, and must not drop any entries (Raft §7: "retain log entries following it").
  */
 export default scenario(
   "a snapshot of entries that are already applied",

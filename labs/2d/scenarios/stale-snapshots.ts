@@ -3,16 +3,16 @@ import { burst, pieces, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnaps
 import { lateAnswer } from "../../shared/late-snapshot";
 import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 
-/** How often and how long old snapshots come again, ms. */
+/** The interval at which old snapshots are redelivered, and for how long. */
 const EVERY_MS = 30;
 const FOR_MS = 1_500;
 
 /**
- * A snapshot arrives again and again: right away, when newer ones have been made, and when its sender leads no longer.
- * The service doesn't go back, and nobody is moved by a leader of an older term (Raft §5.1, §7).
+ * A snapshot is redelivered many times: immediately, after newer snapshots exist, and after its sender has been deposed. The
+ * service must not roll back, and servers must ignore a leader from an older term (Raft §5.1, §7).
  */
 export default scenario(
-  "a stale snapshot, late and often",
+  "a stale snapshot arrives late and repeatedly",
   {
     points: 5,
     shows: ["compaction"],
@@ -42,10 +42,10 @@ export default scenario(
     await demands.leader();
     cluster.reconnect(leader);
     await demands.agree("in a later term");
-    // A leader that has been deposed may stand for election at once.
+    // A deposed leader may start an election immediately.
     const now = await demands.leader();
     await Promise.all([again(), now === absent ? demands.keeps(absent, FOR_MS) : demands.agree("undisturbed")]);
-    // Those who follow aren't held up by it when they have to elect.
+    // The old snapshot must not keep the followers from starting an election.
     cluster.disconnect(await demands.leader());
     cluster.reconnect(absent);
     await Promise.all([again(), demands.agree("elected all the same")]);

@@ -2,13 +2,12 @@ import { reliable, SAVED_MS, scenario } from "raftlab/kit";
 import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 import { Duel } from "../../shared/duel";
 
-/** How long the new leader may take to bring its voter up to date, ms: a few heartbeats. */
+/** Time for the new leader to bring its voter up to date: a few heartbeats. */
 const TOLD_WITHIN_MS = 500;
 
 /**
- * A server votes, and then has a new snapshot: its own, after which it crashes, or its leader's. After that it is asked by
- * another candidate of the same term. What is saved with the snapshot holds its vote, too (Raft §5.2, §7). The schedule is
- * steered.
+ * A server votes, and then either takes a snapshot and crashes, or installs its leader's snapshot. Then another candidate from
+ * the same term asks for its vote. The state that is saved with a snapshot must include the vote (Raft §5.2, §7).
  */
 export default scenario(
   "one vote per term, with a snapshot in between",
@@ -29,7 +28,7 @@ export default scenario(
       if (voter !== leader) {
         cluster.disconnect(voter);
         await twoSnapshots(stage);
-        // Both others are to be candidates.
+        // Restart the leader, so that both other servers can become candidates.
         cluster.crash(leader);
         await cluster.restart(leader);
       }

@@ -2,9 +2,9 @@ import { reliable, scenario } from "raftlab/kit";
 import { readAnyText, writeAnyText } from "../../shared/any-text";
 import { anotherServes } from "../../shared/change-of-leader";
 
-/** A key that was never written reads as the empty text, and an append to it is a put. */
+/** Any string works as a key or a value. A missing key reads as the empty string, and appending to it acts like a put. */
 export default scenario(
-  "any text is a key, and a value",
+  "any string works as a key or a value",
   {
     points: 4,
     shows: ["failover"],

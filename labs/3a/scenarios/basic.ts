@@ -1,9 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
-/**
- * One client, five servers, and nothing goes wrong: what it writes, it reads.
- */
+/** One client, five servers and no faults. The client must read what it wrote. */
 export default scenario(
   "one client",
   {

@@ -2,8 +2,8 @@ import { reliable, scenario } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
 /**
- * Five clients at once, some on a key of their own, some on the same: operations that stand next to each other in the
- * log, and answers that must each go to the right one.
+ * Five clients run concurrently, on separate or shared keys. Their operations are adjacent in the log, and each reply must go to
+ * the right client.
  */
 export default scenario(
   "many clients",

@@ -1,15 +1,15 @@
 import { beforeAnswer, elect, reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
 
-/** Longer than the time limits that services usually put on a request, ms. */
+/** Longer than the timeouts that services usually put on a request. */
 const AGE_MS = 12_000;
 
 /**
- * The leader crashes when an append is committed and nobody has been told: the client asks again, and another leader,
- * or the same after its restart, must know that it is done.
+ * The leader crashes after an append is committed, but before it replies. When the client retries, the next leader must know that
+ * the append is done, even if that is the same server after a restart.
  */
 export default scenario(
-  "a crash between commit and answer",
+  "a crash between commit and reply",
   {
     points: 4,
     shows: ["failover"],
@@ -26,9 +26,9 @@ export default scenario(
       const leader = await demands.leader();
       cluster.crashWithin(leader, beforeAnswer());
       void clerk.append("shared", `(${round})`);
-      await cluster.reach("the leader crashes between commit and answer", () => !cluster.server(leader).isUp, 1_500);
+      await cluster.reach("the leader crashes between commit and reply", () => !cluster.server(leader).isUp, 1_500);
       cluster.callOffCrashes();
-      // Either the two others choose a leader that has it in its log, or all are there again before they could.
+      // Either the other two elect a leader that has the entry, or the old leader restarts before they can.
       if (cluster.dice.chance(600_000)) await demands.leader();
       if (cluster.dice.chance(500_000)) void other.append("shared", `(other ${round})`);
       await cluster.restart(leader);
@@ -41,8 +41,8 @@ export default scenario(
 );
 
 /**
- * A leader restarts and leads again, twice. It applies its old entries while a new request waits: they mean what they meant
- * long ago, and none of them answers the new one.
+ * A leader restarts and is re-elected, twice. It applies its old entries again while a new request is waiting. They must have the
+ * same effect as the first time, and none of them may be mistaken for the new request.
  */
 async function leadsAgain({ cluster, demands, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
   await cluster.sleep(AGE_MS);

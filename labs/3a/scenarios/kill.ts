@@ -1,8 +1,8 @@
 import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 
 /**
- * `kill()` ends a k/v server and the Raft beneath it, whoever waits there: after a second it calls, saves and applies
- * nothing more (docs/students/interface.md#crash-restart-pause-kill).
+ * `kill()` stops a key/value server and its Raft, even if requests are waiting. One second later, it must no longer send
+ * requests, save or apply (docs/students/interface.md#crash-restart-pause-kill).
  */
 export default scenario(
   "killed servers are silent",
@@ -17,7 +17,7 @@ export default scenario(
   async ({ cluster, demands, clients }) => {
     const clerk = await clients.clerk();
     await clients.put(clerk, "x", "before");
-    // The followers hear of the commit with the next heartbeat.
+    // The followers learn of the commit from the next heartbeat.
     await cluster.sleep(SETTLE_MS);
     const leader = await demands.leader();
     cluster.partition([leader, clerk.id], cluster.except(leader));

@@ -11,39 +11,39 @@ import {
 import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 import { answeredAt, readAt } from "../../shared/reads";
 
-/** A slow heartbeat, and slack, ms. */
+/** A slow heartbeat, with some slack. */
 const HEARTBEAT_WITHIN_MS = 1_200;
 
-/** The longest lease that is waited out, ms. */
+/** The longest read lease that the test waits out. */
 const LEASE_MS = 1_000;
 
-/** From a client's call to the servers' next messages, ms. */
+/** Time from a client's request until the servers send their next messages. */
 const ASKING_MS = 5;
 
-/** Within so long a client that reaches only the leader has found it, ms. */
+/** Time for a client that can reach only the leader to find it. */
 const FOUND_WITHIN_MS = 2_000;
 
-/** Within so long a client has asked each of three servers, ms. */
+/** Time for a client to try each of three servers. */
 const ASKED_WITHIN_MS = 600;
 
-/** A client that writes, and two that read: one before that write is acknowledged, and one after it. */
+/** One writer and two readers. `early` reads before the write is acknowledged, and `late` reads after. */
 interface Clerks {
   writer: Clerk;
   early: Clerk;
   late: Clerk;
 }
 
-/** Makes both reads and the write at a follower that gets no entries. */
+/** Performs the write, and both reads at a follower that gets no entries. */
 type Lag = (cluster: Cluster, leader: NodeId, laggard: NodeId, clerks: Clerks) => Promise<void>;
 
 /**
- * A follower's answers to its leader are held back, from a read on. The leader is cut off, another one takes a write, and
- * then the old one is asked to read and gets those answers: they were sent before the write, so they don't show that it
- * still leads (Raft §8). The earlier read arrives once more, too. This concerns services that read without a log entry.
- * Then clients read at a follower that lacks a write. The schedule is steered.
+ * Holds a follower's replies to the leader, starting with a read. The leader is partitioned, and a new leader accepts a write.
+ * Then the old leader gets a new read, a duplicate of the earlier one, and the held replies. Those replies were sent before the
+ * write, so they don't prove that it is still leader (Raft §8). This matters for services that serve reads without a log entry.
+ * Finally, clients read from a follower that is missing a write.
  */
 export default scenario(
-  "a read and late acknowledgements",
+  "a read and late acknowledgments",
   {
     points: 5,
     shows: ["failover"],
@@ -59,7 +59,10 @@ export default scenario(
   },
 );
 
-/** @param followers how many of them are late: with both, the earlier read is still open when the next one comes */
+/**
+ * @param followers the number of followers whose replies are held. With two, the earlier read is still pending when the next
+ * arrives.
+ */
 async function atAnOldLeader(
   stage: ScenarioContext,
   writer: Clerk,
@@ -78,7 +81,7 @@ async function atAnOldLeader(
   await demands.leader();
   await clients.put(writer, "x", `new ${followers}`);
 
-  // The old leader hears the old answers, and nothing else. One read comes before them, and one after.
+  // The old leader receives the old replies and nothing else. One read arrives before them, and one after.
   cluster.heal();
   for (const other of others) for (const id of [old, ...readers.map(({ id }) => id)]) cluster.cut(id, other);
   const news = cluster.hold({ from: others, to: old, where: ({ sentAtUs }) => sentAtUs > cutAtUs });
@@ -86,8 +89,12 @@ async function atAnOldLeader(
   read();
   const asked = cluster.capture({ from: old, to: others, part: "request" });
   await cluster.sleep(ASKING_MS);
-  // Some leaders let a read wait for their next heartbeat.
-  await cluster.reach("the old leader asks its followers", () => asked.seen.length > 0, USUAL_HEARTBEAT_MS);
+  // Some leaders delay a read until their next heartbeat.
+  await cluster.reach(
+    "the old leader sends requests to its followers",
+    () => asked.seen.length > 0,
+    USUAL_HEARTBEAT_MS,
+  );
   if (reads.length > 0) await cluster.deliverAgain(reads, { thenWaitMs: ASKING_MS });
   cluster.release(answers);
   read();
@@ -100,8 +107,8 @@ async function atAnOldLeader(
 }
 
 /**
- * Clients that reach only the leader read. Then the first one reads again, and the answers of `late` are held. If all answers
- * are held and the read ends all the same, the leader has a lease: the client reads on until that is over.
+ * Each client reads from the leader. Then the first one reads again, while the replies of the `late` followers are held. If the
+ * read completes although all replies are held, the leader has a lease, and the client keeps reading until the lease expires.
  */
 async function duringARead(
   { cluster }: ScenarioContext,
@@ -115,9 +122,9 @@ async function duringARead(
   for (const endMs = cluster.nowMs + LEASE_MS; ;) {
     const answers = cluster.hold({ from: late, to: leader, part: "answer" });
     const reads = cluster.capture({ from: first.id, to: leader, part: "request" });
-    // Without any answers the read can't end, and a leader that waits for long may step down.
+    // With all replies held, the read can't complete. Don't wait long in that case, or the leader may step down.
     await readAt(cluster, leader, first, late.length === 1 ? FOUND_WITHIN_MS : 4 * ASKING_MS);
-    await cluster.reach("an answer to the leader is held", () => answers.caught.length > 0, HEARTBEAT_WITHIN_MS);
+    await cluster.reach("a reply to the leader is held", () => answers.caught.length > 0, HEARTBEAT_WITHIN_MS);
     answers.close();
     reads.close();
     if (late.length === 1 || first.open !== undefined || cluster.nowMs > endMs) {
@@ -130,8 +137,8 @@ async function duringARead(
 }
 
 /**
- * A follower gets no entries, but it can still ask its leader. One client reads there before a write is acknowledged, and
- * one after it. A follower may answer reads, but the second one only with that write (Ongaro's thesis §6.4).
+ * A follower gets no entries, but can still send requests to its leader. One client reads from it before a write is acknowledged,
+ * and another after. A follower may serve reads, but the second read must see that write (Ongaro's thesis §6.4).
  */
 async function atALaggard({ cluster, demands, clients }: ScenarioContext, clerks: Clerks, lag: Lag): Promise<void> {
   const { writer, early, late } = clerks;
@@ -149,7 +156,7 @@ async function atALaggard({ cluster, demands, clients }: ScenarioContext, clerks
   await clients.answered();
 }
 
-/** The first read waits at the leader, which hasn't heard from a majority yet. */
+/** The first read waits at the leader, which hasn't confirmed its leadership with a majority yet. */
 const slowToConfirm: Lag = async (cluster, leader, laggard, { writer, early, late }) => {
   const other = cluster.except(leader, laggard);
   const ofTheWrite = cluster.hold({ from: other, to: leader });
@@ -161,7 +168,7 @@ const slowToConfirm: Lag = async (cluster, leader, laggard, { writer, early, lat
   await readAt(cluster, laggard, early, ASKING_MS);
   cluster.release(ofTheWrite);
   await cluster.reach(
-    "the write is answered while a read waits at the leader",
+    "the write completes while a read waits at the leader",
     () => writer.open === undefined,
     2 * ASKING_MS,
   );
@@ -170,13 +177,13 @@ const slowToConfirm: Lag = async (cluster, leader, laggard, { writer, early, lat
   cluster.release(ofTheReads);
 };
 
-/** The leader's answer to the first read is on its way. */
+/** The leader's reply to the follower for the first read is still in flight. */
 const slowToAnswer: Lag = async (cluster, leader, laggard, { writer, early, late }) => {
   const answers = cluster.hold({ from: leader, to: laggard, part: "reply" });
   await readAt(cluster, laggard, early, 2 * ASKING_MS);
   void writer.put("x", cluster.command("during the lag"));
   await cluster.reach(
-    "the write is answered while a read's answer is held",
+    "the write completes while the reply to a read is held",
     () => writer.open === undefined,
     ASKED_WITHIN_MS,
   );

@@ -1,15 +1,15 @@
 import { duplicating, elect, reliable, reordering, scenario, type Message, type NodeId } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
-/** Within so long a server that was away has what it missed, ms: some slow heartbeats. */
+/** Time for a server to catch up after it was disconnected: a few slow heartbeats. */
 const CAUGHT_UP_WITHIN_MS = 1_000;
 
-/** Old requests arrive, and what becomes of them is committed, within this, ms. */
+/** Time for the old requests to arrive, and for any resulting entries to be committed. */
 const LATE_MS = 100;
 
 /**
- * The network repeats what clients asked, and overtakes it, while they work. Then one server leads, and all that they ever
- * asked that server arrives once more, long after it was done. None of it is done again.
+ * The network duplicates and reorders client requests. Later, one server becomes leader and gets a copy of every request that was
+ * ever sent to it. None of them may be executed again.
  */
 export default scenario(
   "requests that arrive twice or late",
@@ -31,7 +31,7 @@ export default scenario(
     const reader = await clients.clerk();
     cluster.become(reliable);
     await clients.get(reader, "key 0");
-    // They arrive at whom they were sent to, and only a leader takes them.
+    // A duplicate goes to its original recipient, which must be leader to accept it.
     const receiver = mostAsked(asked.seen);
     const applied = Math.max(...cluster.servers.map((id) => cluster.server(id).applied));
     await cluster.reach(
@@ -47,7 +47,7 @@ export default scenario(
   },
 );
 
-/** The server that got the most of these requests; the lowest of several. */
+/** Returns the server that received the most requests. The lowest id wins a tie. */
 function mostAsked(requests: readonly Message[]): NodeId {
   const counts = [0, 1, 2].map((id) => requests.filter(({ to }) => to === id).length);
   return counts.indexOf(Math.max(...counts));

@@ -2,11 +2,11 @@ import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
 
 /**
- * One-way cuts: a leader that hears nobody, or that nobody hears. It learns of no majority for anything, so it must
- * answer neither reads nor writes, whether the others have a new leader or not. Healed, all is answered.
+ * A leader's links to its peers work in only one direction. It gets no acknowledgments from a majority, so it must not answer
+ * reads or writes, whether or not the others elect a new leader. After the network heals, all operations must complete.
  */
 export default scenario(
-  "a leader that hears nobody, or that nobody hears",
+  "a leader that can only send, or only receive",
   {
     points: 4,
     shows: ["failover"],

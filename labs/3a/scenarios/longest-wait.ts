@@ -1,15 +1,15 @@
 import { AGREE_WITHIN_MS, LEADER_WITHIN_MS, reliable, scenario } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
-/** How long a minority is away, ms. */
+/** How long a minority is partitioned. */
 const AWAY_MS = 1_500;
 
-/** An operation that began when a minority went away is owed an answer a leader and an agreement after its return. */
+/** The longest allowed wait: the partition, and then one election and one agreement. */
 const LIMIT_MS = AWAY_MS + LEADER_WITHIN_MS + AGREE_WITHIN_MS;
 
 /**
- * One minority after another is cut off, the leader among it more often than not, and comes back until everybody that
- * waits has been served: no client waits longer than this takes.
+ * Repeatedly partitions a minority, which usually includes the leader. After each round, the network stays healed until all
+ * waiting clients have been served. No client may wait longer than one round takes.
  */
 export default scenario(
   "the longest wait of any client",
@@ -33,8 +33,11 @@ export default scenario(
         cluster.heal();
         await clients.answered(...clerks.filter(({ open }) => open !== undefined));
       }
-      // Not later: a workload ends with a leader that stays away, and the usual limits hold for that.
-      clients.neverWaitedLongerThan(LIMIT_MS, `a minority was away for ${AWAY_MS} ms, and then all links were open`);
+      // Check now, because the workload ends by disconnecting a leader, and the usual time limits apply to that.
+      clients.neverWaitedLongerThan(
+        LIMIT_MS,
+        `a minority was partitioned for ${AWAY_MS} ms, and then the network healed`,
+      );
     });
   },
 );

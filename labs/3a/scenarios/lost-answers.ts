@@ -1,21 +1,21 @@
 import { reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
 
-/** In the last of them the clients are away for long. */
+/** In the last round, the clients are disconnected for a long time. */
 const ROUNDS = 3;
 
-/** Answers get lost for so long: time for several tries, and each of them is committed. */
+/** How long replies are lost: enough for several retries, each of which is committed. */
 const SILENT_MS = 400;
 
-/** A client that is cut off for so long, ms, is still the same when it asks again. Caches often expire after a minute. */
+/** Servers must still recognize a client's retry after this long. Caches often expire after a minute. */
 const AWAY_MS = 65_000;
 
 /**
- * Every word of the servers to two clients is lost for a while: what these ask for is done, and they can't know. They
- * ask again, perhaps another leader, while a third client goes on in between. Each append happens once.
+ * All replies to two clients are lost for a while, so their operations succeed without their knowing. They retry, possibly at a
+ * new leader, while a third client keeps working. Each append must happen exactly once.
  */
 export default scenario(
-  "lost answers",
+  "lost replies",
   {
     points: 3,
     shows: ["failover"],
@@ -37,7 +37,7 @@ export default scenario(
       await cluster.sleep(cluster.dice.int(0, SILENT_MS));
       if (round === ROUNDS - 1) {
         cluster.disconnect(first.id, second.id);
-        // Time passes for the servers too, and nothing else happens.
+        // Pause the servers, so that their clocks advance but nothing else happens.
         for (const id of cluster.servers) cluster.pause(id);
         await cluster.sleep(AWAY_MS);
         for (const id of cluster.servers) cluster.resume(id);

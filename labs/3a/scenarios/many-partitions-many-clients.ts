@@ -1,9 +1,7 @@
 import { reliable, repartition, scenario } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
-/**
- * Every second or so the servers are split anew, while five clients share two keys.
- */
+/** The servers are repartitioned about once a second, while five clients share two keys. */
 export default scenario(
   "many partitions, many clients",
   {

@@ -1,9 +1,7 @@
 import { reliable, repartition, scenario } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
-/**
- * Every second or so the servers are split anew, into halves of any size; one client reaches them all.
- */
+/** The servers are split into two random groups about once a second. One client can reach all of them. */
 export default scenario(
   "many partitions, one client",
   {

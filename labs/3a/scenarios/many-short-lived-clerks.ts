@@ -1,13 +1,13 @@
 import { reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
 
-/** A request is at its server by then, ms. */
+/** Time for a request to reach its server. */
 const ARRIVAL_MS = 5;
 
 /**
- * Clients that come, append once or twice to the same key, and are never seen again: each is somebody else, and none of
- * their words is lost. (Servers may remember each of them for ever: nobody tells them that a client has gone.) One client
- * misses its answer, and asks again after all the others.
+ * Many clients each append once or twice to the same key, and never return. The servers must tell them apart, and lose none of
+ * their appends. Servers may remember every client forever, because they never learn that one has left. One client misses its
+ * reply, and retries after all the others.
  */
 export default scenario(
   "many short-lived clients",

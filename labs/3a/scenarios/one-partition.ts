@@ -2,8 +2,8 @@ import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
 
 /**
- * The majority's side goes on whether it has the leader or not; on the other side neither a write nor a read may be
- * answered, and both are once the cluster is whole again.
+ * The majority makes progress whether or not it contains the old leader. The minority must not answer a write or a read. Both
+ * operations must complete after the partition heals.
  */
 export default scenario(
   "progress in the majority, none in the minority",
@@ -26,7 +26,7 @@ export default scenario(
     const hasLeader = cluster.dice.chance(650_000);
     const minority = hasLeader ? [leader, others[0]] : others.slice(0, 2);
     cluster.partition([...minority, writer.id, reader.id], [...cluster.except(...minority), free.id]);
-    // A leader that answers reads for a while after it last heard from a majority has ceased to by then.
+    // Wait until any read lease of the old leader has expired.
     await cluster.sleep(ELECTION_GRACE_MS);
 
     void writer.put("shared", "by the minority");

@@ -1,9 +1,7 @@
 import { blackouts, reliable, scenario } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
-/**
- * Every server crashes at once, and again, while five clients have operations in flight.
- */
+/** All servers crash at once, twice, while five clients have operations in flight. */
 export default scenario(
   "restarts, many clients",
   {

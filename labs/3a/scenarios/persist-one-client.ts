@@ -1,9 +1,7 @@
 import { blackouts, reliable, scenario } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
-/**
- * Every server crashes at once, and again: what was answered is still there, and only once.
- */
+/** All servers crash at once, twice. Every acknowledged write must survive, and must take effect only once. */
 export default scenario(
   "restarts, one client",
   {

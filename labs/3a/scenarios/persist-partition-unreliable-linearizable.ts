@@ -2,8 +2,8 @@ import { scenario, unreliable } from "raftlab/kit";
 import { dividedClientsDespiteAll } from "../../shared/partitions-and-blackouts";
 
 /**
- * Fifteen clients, seven servers and random keys, and all that can go wrong does: partitions that split the clients
- * too, crashes of all servers at once, lost messages. There is one order of all operations that explains every answer.
+ * Fifteen clients use random keys on seven servers. Partitions also separate the clients, all servers crash at once, and messages
+ * are lost. The operations must be linearizable.
  */
 export default scenario(
   "unreliable net, restarts, partitions, random keys, many clients",

@@ -1,9 +1,7 @@
 import { scenario, unreliable } from "raftlab/kit";
 import { clientsDespiteAll } from "../../shared/partitions-and-blackouts";
 
-/**
- * Partitions, crashes of all servers at once, and lost messages.
- */
+/** Combines partitions, crashes of all servers at once, and lost messages. */
 export default scenario(
   "unreliable net, restarts, partitions, many clients",
   {

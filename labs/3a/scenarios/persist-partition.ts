@@ -1,9 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { clientsDespiteAll } from "../../shared/partitions-and-blackouts";
 
-/**
- * Partitions come and go, and in between every server crashes at once.
- */
+/** Partitions come and go, and in between all servers crash at once. */
 export default scenario(
   "restarts, partitions, many clients",
   {

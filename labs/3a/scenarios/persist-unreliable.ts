@@ -1,9 +1,7 @@
 import { blackouts, scenario, unreliable } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
-/**
- * Every server crashes at once, and again, while a tenth of all messages is lost.
- */
+/** All servers crash at once, twice, while 10% of all messages are lost. */
 export default scenario(
   "unreliable net, restarts, many clients",
   {

@@ -13,22 +13,22 @@ import {
 import { holdVote } from "../../shared/held-vote";
 import { readAt } from "../../shared/reads";
 
-/** How long a leader is read from, ms. A client may ask the other servers first. */
+/** How long clients try to read from a leader. A client may try the other servers first. */
 const READING_MS = 300;
 
-/** A request that is so much longer than the shortest one carries an entry. */
+/** A request that is this much longer than the shortest one is assumed to carry an entry. */
 const ENTRY_CHARS = 15;
 
-/** One leader answers more reads than the next one will: a counter from its term must confirm nothing in the next. */
+/** One leader serves more reads than the next one will. A read counter from its term must not confirm a read in the next term. */
 const MANY_READS = 40;
 
 /**
- * A leader is cut off with a few clients, and as soon as another leader has taken a write, they read. A leader may answer
- * reads by itself for a while, but only while nobody else can lead: no later than that write (Raft §8). The votes for
- * the other leader arrive just after the voter has heard the old one, or has restarted. The schedule is steered.
+ * A leader is partitioned with two clients, which read as soon as a new leader has accepted a write. A leader may serve reads
+ * locally for a while, but only as long as no other server can be leader, so it must stop before that write (Raft §8). The new
+ * leader's vote request arrives just after the voter has heard from the old leader, or has restarted.
  */
 export default scenario(
-  "a read as soon as another leads",
+  "a read right after a new leader is elected",
   {
     points: 6,
     shows: ["failover"],
@@ -63,8 +63,8 @@ export default scenario(
 );
 
 /**
- * A new leader has a write that was answered, and doesn't know yet that it is committed. Its heartbeats get through, and its
- * entries don't. Clients read there (Raft §8: it must first commit an entry of its own).
+ * A new leader has an acknowledged write, but doesn't know yet that it is committed. Its heartbeats get through, but its entries
+ * don't. Clients read from it (Raft §8: it must first commit an entry from its own term).
  */
 async function beforeItsFirstCommit(
   { cluster, demands, clients }: ScenarioContext,
@@ -90,23 +90,23 @@ async function beforeItsFirstCommit(
   await clients.answered();
 }
 
-/** Lets votes arrive that were on their way. */
+/** Delivers the vote requests that were held. */
 type Release = () => void;
 
-/** Another server's requests for votes are on their way when the voter hears the leader once more. */
+/** Holds another server's vote requests while the voter gets one more message from the leader. */
 async function afterHearing(cluster: Cluster, old: NodeId): Promise<Release> {
   const { release } = await holdVote(cluster, old);
   await cluster.sleep(3);
   return release;
 }
 
-/** The voter hears the leader all the while, and restarts when another server, which doesn't, asks for its vote. */
+/** The candidate is cut off from the leader, but the voter isn't. The voter restarts while the candidate's request is held. */
 async function afterRestart(cluster: Cluster, old: NodeId): Promise<Release> {
   const [candidate, voter] = cluster.dice.shuffle(cluster.except(old));
   const requests = cluster.hold({ from: candidate, to: voter });
   cluster.cut(old, candidate);
   cluster.cut(candidate, old);
-  await cluster.reach("a request for the vote is held", () => requests.caught.length > 0, LEADER_WITHIN_MS);
+  await cluster.reach("a vote request is held", () => requests.caught.length > 0, LEADER_WITHIN_MS);
   cluster.crash(voter);
   await cluster.restart(voter);
   return () => cluster.release(requests);

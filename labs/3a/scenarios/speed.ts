@@ -1,10 +1,8 @@
-/** Operations one after the other come back quickly. */
+/** Tests the latency of sequential operations. */
 import { reliable, scenario } from "raftlab/kit";
 import { oneAfterTheOther } from "../../shared/operation-speed";
 
-/**
- * One client appends as fast as it is answered.
- */
+/** One client sends each append as soon as the previous one returns. */
 export default scenario(
   "operations are fast",
   {

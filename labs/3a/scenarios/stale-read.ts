@@ -1,9 +1,9 @@
 import { ELECTION_GRACE_MS, reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
 
-/** How long a client may take until it has asked each server, ms. */
+/** Time for a client to try every server. */
 const ASKED_WITHIN_MS = 1_500;
 
-/** A client that had no answer for so long gets none, ms. */
+/** How long the test checks that a client gets no reply. */
 const UNANSWERED_MS = 1_500;
 
 const DATA = {
@@ -16,15 +16,14 @@ const DATA = {
 } as const;
 
 /**
- * A leader was deposed and doesn't know it: it is cut off, and then once more, standing still meanwhile. A client that
- * reaches nobody else reads: it must not be told what was true before (Raft §8). A client that reaches all servers
- * finds the new leader.
+ * A leader is deposed without knowing it: first by a partition, and then by a partition and a pause. A client that can reach only
+ * that side reads, and must not get the old value (Raft §8). A client that can reach all servers must find the new leader.
  */
 export default scenario("a read from a leader that was deposed", DATA, (stage) =>
   readAtTheDeposed(stage, pastTheMinority),
 );
 
-/** The same for a course that lets a client wait at a deposed leader until the partition heals. */
+/** The variant for courses that let a client wait at a deposed leader until the partition heals. */
 export const readInAMinority = scenario("a read from a leader in a minority", { ...DATA, grade: 2 }, (stage) =>
   readAtTheDeposed(stage),
 );
@@ -37,7 +36,7 @@ async function readAtTheDeposed(stage: ScenarioContext, then?: typeof pastTheMin
     await clients.get(reader, "x");
     const deposed = await demands.leader();
 
-    // One server that follows it is no majority.
+    // The deposed leader and one follower aren't a majority.
     const mates = cluster.dice.sample(cluster.except(deposed), cluster.dice.int(0, 1));
     cluster.partition([deposed, ...mates, reader.id], [...cluster.except(deposed, ...mates), writer.id]);
     if (standsStill) cluster.pause(deposed);
@@ -51,7 +50,7 @@ async function readAtTheDeposed(stage: ScenarioContext, then?: typeof pastTheMin
       await cluster.sleep(cluster.dice.int(2, 100));
       cluster.resume(deposed);
     } else {
-      // A leader that answers reads for a while after it last heard from a majority has ceased to by then.
+      // Wait until any read lease of the old leader has expired.
       await cluster.sleep(ELECTION_GRACE_MS);
       void reader.get("x");
     }
@@ -64,7 +63,7 @@ async function readAtTheDeposed(stage: ScenarioContext, then?: typeof pastTheMin
   await then?.(stage, reader, writer);
 }
 
-/** The deposed leader's neighbor still takes it for the leader. Clients that reach all servers must not stay with these two. */
+/** The server next to the deposed leader still follows it. Clients that can reach all servers must not get stuck on these two. */
 async function pastTheMinority(
   { cluster, demands, clients }: ScenarioContext,
   reader: Clerk,
@@ -79,7 +78,7 @@ async function pastTheMinority(
   await demands.leader();
   await clients.put(await clients.clerk(), "y", "in their place");
   await clients.answered(reader, writer);
-  // The two have entries that must never be applied, and the first that they hear of the new leader is a read.
+  // Those two servers have entries that must never be applied, and the first thing they get from the new leader is a read.
   cluster.heal();
   await clients.get(writer, "x");
   await clients.put(writer, "x", "together");

@@ -1,9 +1,7 @@
 import { scenario, unreliable } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
-/**
- * Five clients append to one key while messages are lost: each word is there once, and every client's in its order.
- */
+/** Five clients append to one key while messages are lost. Each value must appear exactly once, in its client's order. */
 export default scenario(
   "unreliable net, concurrent appends to the same key",
   {

@@ -1,9 +1,7 @@
 import { scenario, unreliable } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
-/**
- * A tenth of all requests and of all replies is lost: clients ask again, and what they ask for happens once.
- */
+/** The network loses 10% of all requests and replies. Clients retry, and each operation must take effect exactly once. */
 export default scenario(
   "unreliable net, many clients",
   {

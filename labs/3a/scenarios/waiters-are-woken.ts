@@ -2,19 +2,19 @@ import { ARRIVAL_MS, elect, reliable, scenario, SETTLE_MS, type Clerk, type Scen
 import { answeredAt } from "../../shared/reads";
 
 /**
- * From the instant at which a deposed leader is reachable again: it hears of the new term within a heartbeat, at most a
- * second; whoever waits there is told within another, asks elsewhere within a third, and is served within a fourth. A
- * handler that nobody wakes keeps its client until the call's own end, 7 s after it began.
+ * The time limit, counted from when a deposed leader is reachable again. It allows one second each for the leader to learn of the
+ * new term, to reject its waiting clients, for them to retry elsewhere, and for them to be served. If a handler is never woken,
+ * its client waits until the request times out after 7 s.
  */
 const WITHIN_MS = 4_000;
 
-/** Share of the runs in which another entry is committed where the first of those operations stood. */
+/** The share of runs in which another entry is committed at the index of the first pending operation. */
 const MEANWHILE_PPM = 100_000;
 
-/** Clients that grow impatient have asked again by then, and the deposed leader has heard them twice. */
+/** Time for impatient clients to retry, so that the deposed leader has their requests twice. */
 const IMPATIENCE_MS = 1_500;
 
-/** Within so long a client that reaches only the leader has found it, ms. */
+/** Time for a client that can reach only the leader to find it. */
 const FOUND_WITHIN_MS = 2_000;
 
 const DATA = {
@@ -27,12 +27,14 @@ const DATA = {
 } as const;
 
 /**
- * A leader is deposed with operations in flight that can't be committed any more; where they stand in its log, others
- * may be committed. Once it learns of the new term, it must send its clients away: somebody else can serve them.
+ * A leader is deposed with pending operations that can no longer be committed. Other entries may be committed at their indices.
+ * As soon as it learns of the new term, it must reject those operations, so that the clients can retry elsewhere.
  */
-export default scenario("a deposed leader sends its clients away", DATA, (stage) => depose(stage, { isTimed: true }));
+export default scenario("a deposed leader rejects its waiting clients", DATA, (stage) =>
+  depose(stage, { isTimed: true }),
+);
 
-/** The same for a course that lets a handler wait until another entry takes its index. Only the usual time limits hold. */
+/** The variant for courses that let a handler wait until another entry replaces its own. Only the usual time limits apply. */
 export const deposedWithWaiters = scenario("a leader is deposed while clients wait", { ...DATA, grade: 4 }, (stage) =>
   depose(stage, { isTimed: false }),
 );
@@ -54,10 +56,10 @@ async function depose(stage: ScenarioContext, { isTimed }: { isTimed: boolean })
   cluster.heal();
   const sinceMs = cluster.nowMs - beganAtMs;
   await clients.answered(writer, reader);
-  const why = `after ${sinceMs.toFixed(0)} ms the old leader could learn that it no longer leads`;
+  const why = `after ${sinceMs.toFixed(0)} ms, the old leader could learn that it had been deposed`;
   if (isTimed) clients.neverWaitedLongerThan(sinceMs + WITHIN_MS, why);
 
-  // It has done what the others have done: a client that reaches no other server sees that.
+  // Check that the old leader has the same state as the others, with a client that can reach no other server.
   await elect(cluster, deposed);
   await answeredAt(cluster, deposed, reader, FOUND_WITHIN_MS);
   cluster.heal();
@@ -68,7 +70,7 @@ async function depose(stage: ScenarioContext, { isTimed }: { isTimed: boolean })
   await clients.get(other, "x");
 }
 
-/** Nobody else can serve the client meanwhile, and the same server leads again: it gets the same request in a later term. */
+/** No other server can serve the client, and the same server is re-elected. It gets the same request again in a later term. */
 async function leadsAgain({ cluster, demands, clients }: ScenarioContext, writer: Clerk): Promise<void> {
   await clients.append(writer, "x", "(before)");
   const leader = await demands.leader();
@@ -81,7 +83,7 @@ async function leadsAgain({ cluster, demands, clients }: ScenarioContext, writer
   await clients.answered(writer);
 }
 
-/** The same, but another leader has replaced the entry meanwhile. Only the retry can bring it back. */
+/** Like `leadsAgain`, but another leader has replaced the entry in the meantime. Only the client's retry can bring it back. */
 async function replacedAndLeadsAgain(
   { cluster, demands, clients }: ScenarioContext,
   writer: Clerk,
@@ -100,7 +102,7 @@ async function replacedAndLeadsAgain(
   await clients.answered(writer);
 }
 
-/** An old leader takes a write. A moment later it hears, all at once, of the new term and of what was committed in its place. */
+/** An old leader accepts a write. Right afterward, it learns both of the new term and of the entries that replaced the write. */
 async function replacedAtOnce(
   { cluster, demands, clients }: ScenarioContext,
   writer: Clerk,

@@ -2,9 +2,9 @@ import { reliable, scenario } from "raftlab/kit";
 import { readAnyText, writeAnyText } from "../../shared/any-text";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
-/** All keys and values come back from a snapshot as they were, whatever texts they are. */
+/** Keys and values must come back from a snapshot unchanged, whatever characters they contain. */
 export default scenario(
-  "any text outlives a restart from a snapshot",
+  "any string survives a restart from a snapshot",
   {
     points: 9,
     shows: ["compaction"],

@@ -3,15 +3,15 @@ import { untilInstalled } from "../../shared/compaction";
 import { getAt, readAt } from "../../shared/reads";
 import { appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
-/** Within so long a client has asked each of five servers, ms. */
+/** Time for a client to try each of five servers. */
 const ASKED_WITHIN_MS = 600;
 
-/** Between two writes, so that a leader which waits for answers sends them again before it drops them, ms. */
+/** The gap between two writes. It lets a leader that waits for replies resend the entries before it discards them. */
 const APART_MS = 40;
 
 /**
- * A server was away while others put, appended and snapshotted. It is handed a snapshot in place of what it had, then it
- * leads: its state is theirs.
+ * A server is disconnected while the others handle puts and appends and take snapshots. It installs a snapshot in place of its
+ * old state, and then becomes leader. Its state must match the others'.
  */
 export default scenario(
   "a server that got a snapshot becomes leader",
@@ -35,7 +35,7 @@ export default scenario(
     await cluster.sleep(cluster.dice.int(0, 400));
     cluster.heal();
 
-    // Entries follow the snapshot at once, however short the leader's log is.
+    // Make entries follow the snapshot immediately, however short the leader's log is.
     await untilInstalled(cluster, laggard);
     await clients.append(writer, "z", "(again together)");
     await cluster.sleep(600);
@@ -49,7 +49,7 @@ export default scenario(
   },
 );
 
-/** If followers answer reads, one is asked at the instant at which it gets a snapshot of all that is committed. */
+/** If followers serve reads, sends one a read at the instant it installs a snapshot that covers all committed entries. */
 async function readAtOnce(stage: ScenarioContext, reader: Clerk, writer: Clerk): Promise<void> {
   const { cluster, demands, clients } = stage;
   const leader = await demands.leader();
@@ -68,8 +68,8 @@ async function readAtOnce(stage: ScenarioContext, reader: Clerk, writer: Clerk):
 }
 
 /**
- * A paused server goes on. At one instant it gets enough entries for a snapshot of its own, and a newer one from its leader. It
- * restarts from the newer one, and leads.
+ * A paused server resumes, and gets enough entries for its own snapshot together with a newer snapshot from its leader. It
+ * restarts from the newer one, and becomes leader.
  */
 async function twoSnapshotsAtOnce(stage: ScenarioContext, clerk: Clerk): Promise<void> {
   const { cluster, demands } = stage;

@@ -3,15 +3,15 @@ import { pieces } from "../../shared/compaction";
 import { answeredAt, getAt } from "../../shared/reads";
 import { APPENDS_AT_MOST, appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
-/** A value that makes a snapshot several pieces long, for programs that send it in pieces. */
+/** A value this large makes a snapshot span several pieces, in programs that split snapshots. */
 const LARGE_BYTES = 3_000;
 
-/** A link on which these pieces take as long as many operations. */
+/** A link so slow that many operations complete while those pieces are sent. */
 const SLOW = { ...reliable, minUs: 20_000, maxUs: 25_000 };
 
 /**
- * One server restarts from its snapshot, leads, and answers: with everything that was written before, what the snapshot
- * covers and what came after it. Then the next one.
+ * Each server in turn restarts from its snapshot, becomes leader, and serves reads. The results must include all earlier writes,
+ * both in the snapshot and after it.
  */
 export default scenario(
   "a server that restarted from a snapshot becomes leader",
@@ -43,7 +43,7 @@ export default scenario(
   },
 );
 
-/** The leader crashes right after it has saved a snapshot: that one save holds all of the state, of one instant. */
+/** The leader crashes right after it saves a snapshot. That one save must hold a complete and consistent state. */
 async function crashWhileSaving({ cluster, demands, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
   const leader = await demands.leader();
   const server = cluster.server(leader);
@@ -64,7 +64,10 @@ async function crashWhileSaving({ cluster, demands, clients }: ScenarioContext, 
   await clients.answered(clerk);
 }
 
-/** The leader saves new snapshots while an older one is on its way to a laggard. Keys that are written only then must stay. */
+/**
+ * The leader saves new snapshots while it is sending an older one to a lagging server. Keys that are written during that time
+ * must survive.
+ */
 async function saveWhileSending(stage: ScenarioContext, clerk: Clerk): Promise<void> {
   const { cluster, demands, clients } = stage;
   const leader = await demands.leader();
@@ -75,7 +78,7 @@ async function saveWhileSending(stage: ScenarioContext, clerk: Clerk): Promise<v
   cluster.become({ ...reliable, name: "slow for one server", links: { [`${leader}>${laggard}`]: SLOW } });
   const sent = cluster.capture(pieces(stage, leader, laggard));
   cluster.reconnect(laggard);
-  await cluster.reach("a second piece is sent to the laggard", () => sent.seen.length > 1, SETTLE_MS);
+  await cluster.reach("a second piece is sent to the lagging server", () => sent.seen.length > 1, SETTLE_MS);
   await clients.put(clerk, "meanwhile", "written once");
   await appendUntilSnapshot(stage, clerk, [leader]);
   cluster.become(reliable);

@@ -2,13 +2,13 @@ import { elect, reliable, scenario, SETTLE_MS, type Clerk } from "raftlab/kit";
 import { getAt } from "../../shared/reads";
 import { appendUntilSnapshot, MAX_RAFT_STATE } from "../../shared/small-state";
 
-/** Within so long a server that is back has its leader's snapshot, ms: two slow heartbeats. */
+/** Time for a reconnected server to get its leader's snapshot: two slow heartbeats. */
 const TOGETHER_MS = 400;
 
 /**
- * Appends and a read are done, their answers are lost, and then a snapshot covers them. When the clients ask again, a
- * server leads that has that snapshot from another server, and later the same one has it from its disk. It must still know
- * that the appends are done, and answer the read.
+ * Two appends and a read succeed, their replies are lost, and then a snapshot covers them. The clients retry at a leader that got
+ * that snapshot from another server, and later at the same leader after it has restarted from disk. The leader must still know
+ * that the appends are done, and must answer the read.
  */
 export default scenario(
   "a retry after a snapshot",
@@ -35,7 +35,7 @@ export default scenario(
     void second.append("x", "(also once)");
     void reader.get("x");
     await cluster.sleep(cluster.dice.int(20, 60));
-    // Some ask all the while, others aren't heard again until all is in a snapshot.
+    // Some clients keep retrying. Others are disconnected until everything is in a snapshot.
     for (const { id } of asking) if (cluster.dice.chance(500_000)) cluster.disconnect(id);
     await appendUntilSnapshot(stage, other, cluster.except(laggard));
 
@@ -53,10 +53,10 @@ export default scenario(
     await getAt(stage, laggard, second, ["x", "y"]);
 
     async function answeredNow(clerk: Clerk): Promise<void> {
-      // Any server may answer a retry from what it remembers. So the client hears the laggard first.
+      // Any server may answer a retry from its saved results, so let the client hear from the lagging server first.
       cluster.mend(laggard, clerk.id);
       cluster.reconnect(clerk.id);
-      await cluster.reach("the laggard answers the retry", () => clerk.open === undefined, SETTLE_MS);
+      await cluster.reach("the lagging server answers the retry", () => clerk.open === undefined, SETTLE_MS);
       for (const server of cluster.except(laggard)) cluster.mend(server, clerk.id);
       await clients.answered(clerk);
     }

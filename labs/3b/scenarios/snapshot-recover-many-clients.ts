@@ -2,9 +2,7 @@ import { blackouts, reliable, scenario } from "raftlab/kit";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 import { workload } from "../../shared/workload";
 
-/**
- * Every server crashes at once, and again, while twenty clients have operations in flight.
- */
+/** All servers crash at once, twice, while twenty clients have operations in flight. */
 export default scenario(
   "restarts, snapshots, many clients",
   {

@@ -2,11 +2,11 @@ import { reliable, scenario } from "raftlab/kit";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
 /**
- * A server misses so much that the others have dropped what it lacks: it gets a snapshot, and is then needed for a
- * majority (Raft §7).
+ * A server falls so far behind that the others have discarded the entries that it needs. It gets a snapshot, and is then needed
+ * for a majority (Raft §7).
  */
 export default scenario(
-  "a snapshot for a server that missed too much",
+  "a snapshot for a server that fell far behind",
   {
     points: 4,
     shows: ["compaction"],

@@ -2,12 +2,12 @@ import { reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
-/** Twice what the classic suite allows, as JSON takes more; two hundred operations would never fit in. */
+/** Twice MIT's limit, because JSON needs more space. Two hundred operations would never fit. */
 const SNAPSHOT_MAX_BYTES = 1_000;
 
 /**
- * Two hundred operations on one small value: the log is cut again and again, at every server, and the snapshot
- * holds that value and not how it came about.
+ * Runs two hundred operations on one small value. Every server must keep compacting its log, and the snapshot must hold the
+ * value, not its history.
  */
 export default scenario(
   "the log stays short",
@@ -31,7 +31,7 @@ export default scenario(
       }
     }
     await smallStateAtRest(stage);
-    demands.smallSnapshot(SNAPSHOT_MAX_BYTES, "the service holds one value of one letter, for one client");
+    demands.smallSnapshot(SNAPSHOT_MAX_BYTES, "the service holds only a single one-character value, for one client");
     await anotherServes(stage, clerk);
   },
 );

@@ -1,11 +1,9 @@
-/** Operations one after the other come back quickly, with snapshots too. */
+/** Tests the latency of sequential operations, with snapshots. */
 import { reliable, scenario } from "raftlab/kit";
 import { oneAfterTheOther } from "../../shared/operation-speed";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
-/**
- * One client appends as fast as it is answered, and snapshots don't slow it down.
- */
+/** One client sends each append as soon as the previous one returns. Snapshots must not slow it down. */
 export default scenario(
   "operations are fast, with snapshots",
   {

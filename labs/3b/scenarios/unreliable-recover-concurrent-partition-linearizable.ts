@@ -3,8 +3,8 @@ import { dividedClientsDespiteAll } from "../../shared/partitions-and-blackouts"
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
 /**
- * Fifteen clients, seven servers and random keys, with snapshots, partitions that split the clients too, crashes of all
- * servers at once, and lost messages. There is one order of all operations that explains every answer.
+ * Fifteen clients use random keys on seven servers that take snapshots. Partitions also separate the clients, all servers crash
+ * at once, and messages are lost. The operations must be linearizable.
  */
 export default scenario(
   "unreliable net, restarts, partitions, snapshots, random keys, many clients",

@@ -2,9 +2,7 @@ import { scenario, unreliable } from "raftlab/kit";
 import { clientsDespiteAll } from "../../shared/partitions-and-blackouts";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
-/**
- * Lost messages, snapshots, partitions, and crashes of all servers at once.
- */
+/** Combines lost messages, snapshots, partitions, and crashes of all servers at once. */
 export default scenario(
   "unreliable net, restarts, partitions, snapshots, many clients",
   {

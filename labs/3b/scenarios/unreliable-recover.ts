@@ -2,9 +2,7 @@ import { blackouts, scenario, unreliable } from "raftlab/kit";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 import { workload } from "../../shared/workload";
 
-/**
- * Lost messages, snapshots, and crashes of all servers at once.
- */
+/** Combines lost messages, snapshots, and crashes of all servers at once. */
 export default scenario(
   "unreliable net, restarts, snapshots, many clients",
   {

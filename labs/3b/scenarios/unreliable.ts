@@ -2,9 +2,7 @@ import { scenario, unreliable } from "raftlab/kit";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 import { workload } from "../../shared/workload";
 
-/**
- * A tenth of all messages is lost, snapshots among them.
- */
+/** The network loses 10% of all messages, including snapshots. */
 export default scenario(
   "unreliable net, snapshots, many clients",
   {

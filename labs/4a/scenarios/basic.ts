@@ -1,7 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { allCountAlike, increment } from "../../shared/counter/stories";
 
-/** Each increment returns the next count, and all servers follow. It answers MIT's TestBasic4A. */
+/** Each increment returns the next count, and all servers execute it. Corresponds to MIT's TestBasic4A. */
 export default scenario(
   "increments in a row",
   { points: 8, shows: ["service"], servers: 3, network: reliable, classic: true, quick: 2, grade: 8 },

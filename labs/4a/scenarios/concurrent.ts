@@ -1,7 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { allCountAlike, increment, submitAt } from "../../shared/counter/stories";
 
-/** Each of fifty submits at the leader gets its own result. It answers MIT's TestConcurrent4A. */
+/** The leader gets fifty concurrent submits, and each must return its own result. Corresponds to MIT's TestConcurrent4A. */
 export default scenario(
   "fifty submits at once",
   { points: 8, shows: ["service"], servers: 3, network: reliable, classic: true, quick: 2, grade: 8 },
@@ -16,11 +16,7 @@ export default scenario(
     await clients.answered(clerk);
     const results = replies.seen.filter(({ text }) => text.includes('"OK"')).length;
     if (cluster.server(leader).isLeader && cluster.server(leader).term === term)
-      demands.that(
-        results === 50,
-        `50 results, because ${cluster.name(leader)} has kept the lead`,
-        `${results} results`,
-      );
+      demands.that(results === 50, `50 results, because ${cluster.name(leader)} stayed leader`, `${results} results`);
     await allCountAlike(stage, clerk);
   },
 );

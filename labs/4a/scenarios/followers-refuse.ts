@@ -1,9 +1,9 @@
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { allCountAlike, increment, submitAt } from "../../shared/counter/stories";
 
-/** A follower gets submits, and so does a server that is cut off and campaigns. */
+/** Sends submits to a follower, and to a partitioned server that has become a candidate. */
 export default scenario(
-  "followers and candidates refuse",
+  "followers and candidates reject submits",
   { points: 6, shows: ["service"], servers: 3, network: reliable, quick: 2, grade: 8, promises: ["partition"] },
   async (stage) => {
     const { cluster, demands, clients } = stage;

@@ -1,7 +1,9 @@
 import { reliable, scenario } from "raftlab/kit";
 import { allCountAlike, increment } from "../../shared/counter/stories";
 
-/** The others go on, and the old leader catches up. It answers MIT's TestLeaderFailure4A. */
+/**
+ * The leader is disconnected, the others continue, and the old leader later catches up. Corresponds to MIT's TestLeaderFailure4A.
+ */
 export default scenario(
   "the leader is cut off",
   {

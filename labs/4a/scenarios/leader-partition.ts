@@ -1,15 +1,18 @@
 import { reliable, scenario } from "raftlab/kit";
 import { allCountAlike, increment, strand, submitAt } from "../../shared/counter/stories";
 
-/** So many submits wait at the leader that is cut off. */
+/** The number of submits that wait at the partitioned leader. */
 const SUBMITS = 20;
 
-/** No law limits the wait of a program with messages of its own. Its course allows 1 s here, and a timeout may add to that. */
+/**
+ * The time limit for programs with their own message formats, whose waits no law checks. MIT's course allows 1 s here, and a
+ * timeout may add to that.
+ */
 const RETURN_MS = 5_000;
 
 /**
- * A leader that is cut off takes twenty submits. The new leader fills only one of their indices, and all of them must
- * return. It answers MIT's TestLeaderPartition4A.
+ * A partitioned leader accepts twenty submits. The new leader fills only one of their indices, but all twenty must return.
+ * Corresponds to MIT's TestLeaderPartition4A.
  */
 export default scenario(
   "submits wait at a deposed leader",
@@ -34,7 +37,7 @@ export default scenario(
     cluster.heal();
     if (cluster.hasOwnMessages) {
       await cluster.waitUpTo(RETURN_MS, () => replies.seen.length >= SUBMITS);
-      const expected = `all ${SUBMITS} submits at ${cluster.name(leader)} return within ${RETURN_MS} ms after the heal`;
+      const expected = `all ${SUBMITS} submits at ${cluster.name(leader)} return within ${RETURN_MS} ms after the network heals`;
       stage.demands.that(replies.seen.length >= SUBMITS, expected, `${replies.seen.length} returned`);
     }
     await clients.answered(stranded);

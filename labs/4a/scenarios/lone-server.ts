@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { allCountAlike, increment, submitAt } from "../../shared/counter/stories";
 import { restartAll } from "../../shared/versioned/restart";
 
-/** A single Raft may commit an entry before its start has returned. */
+/** In a cluster of one, Raft may commit an entry before `start` has returned. */
 export default scenario(
   "a single server",
   { points: 4, shows: ["service"], servers: 1, network: reliable, quick: 2, grade: 8, promises: ["crash", "restart"] },

@@ -1,7 +1,7 @@
 import { reliable, scenario, swarm } from "raftlab/kit";
 import { allCountAlike, submitAt } from "../../shared/counter/stories";
 
-/** Each run draws its own faults. Meanwhile clients increment, and submit at any server that says that it leads. */
+/** Injects random faults while clients increment the counter and send submits to any server that claims to be leader. */
 export default scenario(
   "random faults while clients increment",
   {

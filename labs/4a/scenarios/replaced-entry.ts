@@ -1,9 +1,9 @@
 import { ARRIVAL_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { allCountAlike, increment, strand, submitAt } from "../../shared/counter/stories";
 
-/** A deposed leader hears, all at once, of the new term and of the entries that were committed in place of its own. */
+/** A deposed leader learns, at the same instant, of the new term and of the entries that replaced its own. */
 export default scenario(
-  "another entry takes a submit's index",
+  "another entry is committed at a submit's index",
   {
     points: 12,
     shows: ["failover"],
@@ -24,7 +24,7 @@ export default scenario(
       await cluster.sleep(300);
       const news = cluster.hold({ from: cluster.except(leader), to: leader });
       cluster.heal();
-      await cluster.reach("news for the old leader is held", () => news.caught.length > 0, SETTLE_MS);
+      await cluster.reach("messages to the old leader are held", () => news.caught.length > 0, SETTLE_MS);
       submitAt(stage, stranded, leader, 2);
       await cluster.sleep(ARRIVAL_MS);
       cluster.release(news);

@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { allCountAlike, increment } from "../../shared/counter/stories";
 import { restartAll } from "../../shared/versioned/restart";
 
-/** The servers carry out their logs again, and the count goes on. It answers MIT's TestRestartReplay4A. */
+/** After a restart, the servers replay their logs and the count continues. Corresponds to MIT's TestRestartReplay4A. */
 export default scenario(
   "all servers restart",
   {

@@ -3,11 +3,11 @@ import { allCountAlike, increment, submitAt } from "../../shared/counter/stories
 import { restartAll } from "../../shared/versioned/restart";
 
 /**
- * All servers crash with submits under way. New submits wait while the old entries are applied again, and must not take
- * their results. It answers MIT's TestRestartSubmit4A.
+ * All servers crash with submits in flight. New submits wait while the old entries are replayed, and must not return the old
+ * entries' results. Corresponds to MIT's TestRestartSubmit4A.
  */
 export default scenario(
-  "new submits meet old entries",
+  "new submits wait while old entries are replayed",
   {
     points: 10,
     shows: ["recovery"],

@@ -2,11 +2,11 @@ import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario } from "raftlab/ki
 import { allCountAlike, strand, submitAt } from "../../shared/counter/stories";
 
 /**
- * Submits wait at a leader that can't commit them, and all servers are killed. The submits return, and the servers fall
- * silent. It answers MIT's TestShutdown4A.
+ * Submits wait at a leader that can't commit them, and all servers are killed. The submits must return, and the servers must
+ * stop. Corresponds to MIT's TestShutdown4A.
  */
 export default scenario(
-  "kill ends the waiting submits",
+  "waiting submits return after kill",
   {
     points: 6,
     shows: ["service"],

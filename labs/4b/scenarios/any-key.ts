@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/replicated/stories";
 import { ODD_TEXTS, writeOddTexts } from "../../shared/versioned/traffic";
 
-/** Odd texts are keys and values, and the next leader knows them. */
+/** Writes unusual strings as keys and values. The next leader must return them unchanged. */
 export default scenario(
   "any key and any value",
   { points: 3, shows: ["failover"], servers: 3, network: reliable, quick: 1, grade: 4, promises: ["disconnect"] },

@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
-/** One clerk reads and writes. It answers MIT's TestBasic4B. */
+/** One clerk reads and writes. Corresponds to MIT's TestBasic4B. */
 export default scenario(
   "one clerk",
   {

@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
-/** Clerks race for the same versions. It answers MIT's TestConcurrent4B. */
+/** Clerks race for the same versions. Corresponds to MIT's TestConcurrent4B. */
 export default scenario(
   "many clerks",
   {

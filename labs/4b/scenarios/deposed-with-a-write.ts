@@ -4,11 +4,11 @@ import { STEER_MS } from "../../shared/versioned/held-put";
 import { beginPut, put } from "../../shared/versioned/traffic";
 
 /**
- * The followers have stored a put, but the leader hears that only after its term has ended. It may say ErrWrongLeader
- * for a write that happens.
+ * The followers store a put, but the leader learns that only after its term has ended. It may return ErrWrongLeader for a write
+ * that takes effect.
  */
 export default scenario(
-  "a leader loses the lead with a write in its log",
+  "a leader is deposed with a write in its log",
   {
     points: 7,
     shows: ["failover"],
@@ -28,7 +28,7 @@ export default scenario(
     void beginPut(stage, clerk, "k", 1);
     await cluster.sleep(30);
     cluster.partition([leader], followers);
-    await cluster.reach("a follower leads", () => cluster.claimant(followers) !== undefined, STEER_MS);
+    await cluster.reach("a follower becomes leader", () => cluster.claimant(followers) !== undefined, STEER_MS);
     cluster.heal();
     await clients.answered(clerk);
     await anotherServes(stage, clerk, ["k"]);

@@ -2,7 +2,7 @@ import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario } from "raftlab/ki
 import { anotherServes } from "../../shared/replicated/stories";
 import { beginPut, read } from "../../shared/versioned/traffic";
 
-/** The servers are killed while a put waits at the leader. It returns, and they fall silent. */
+/** The servers are killed while a put is waiting at the leader. The put must return, and the servers must stop. */
 export default scenario(
   "killed servers are silent",
   {

@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { takeTurns } from "../../shared/lock/stories";
 import { anotherServes } from "../../shared/replicated/stories";
 
-/** Clients take the lock of Lab 1B in turns while one leader after another is cut off. */
+/** Clients take turns holding the lock from Lab 1B, while one leader after another is partitioned. */
 export default scenario(
   "the lock on the replicated store",
   {

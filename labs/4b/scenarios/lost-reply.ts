@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { holdReply } from "../../shared/versioned/held-put";
 import { beginPut, read, readBack } from "../../shared/versioned/traffic";
 
-/** The write is done, and its reply is lost. The retry is refused, the second time by another leader. */
+/** A put succeeds, but its reply is lost, so the retry is rejected. In the second round, a new leader gets the retry. */
 export default scenario(
   "the reply to a put is lost",
   {

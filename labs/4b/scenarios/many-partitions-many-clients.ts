@@ -3,7 +3,7 @@ import { anotherServes, partitions } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
 /**
- * Clerks race for the same versions while partitions come and go. It answers MIT's TestManyPartitionsManyClients4B.
+ * Clerks race for the same versions while partitions come and go. Corresponds to MIT's TestManyPartitionsManyClients4B.
  */
 export default scenario(
   "partitions, many clerks",

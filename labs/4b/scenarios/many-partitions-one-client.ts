@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { anotherServes, partitions } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
-/** One clerk reads and writes while partitions come and go. It answers MIT's TestManyPartitionsOneClient4B. */
+/** One clerk reads and writes while partitions come and go. Corresponds to MIT's TestManyPartitionsOneClient4B. */
 export default scenario(
   "partitions, one clerk",
   {

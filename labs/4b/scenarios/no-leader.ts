@@ -3,10 +3,10 @@ import { anotherServes } from "../../shared/replicated/stories";
 import { restartAll } from "../../shared/versioned/restart";
 import { put } from "../../shared/versioned/traffic";
 
-/** A pause of 10 ms after each round of three servers keeps below this. A clerk without a pause sends twice as many. */
+/** A clerk that sleeps 10 ms after trying all three servers stays below this rate. One that never sleeps sends twice as many. */
 const REQUESTS_A_SECOND = 200;
 
-/** No server can be elected, and all of them refuse at once. The clerk neither gives up nor floods them. */
+/** No leader can be elected, and every server rejects requests immediately. The clerk must neither give up nor flood them. */
 export default scenario(
   "a clerk waits for an election",
   {
@@ -30,8 +30,8 @@ export default scenario(
     demands.atMost(
       2 * REQUESTS_A_SECOND,
       requests.seen.length,
-      "requests of one clerk in 2 s",
-      "it must pause while nobody leads",
+      "requests from one clerk in 2 s",
+      "the clerk must sleep between retries while there is no leader",
     );
     cluster.heal();
     await clients.answered(clerk);

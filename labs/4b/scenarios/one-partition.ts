@@ -3,8 +3,8 @@ import { anotherServes } from "../../shared/replicated/stories";
 import { beginPut, put, read, write } from "../../shared/versioned/traffic";
 
 /**
- * The leader is in the minority. The majority goes on. In the minority neither a put nor a get is answered, and both
- * are after the heal. It answers MIT's TestOnePartition4B.
+ * The leader is partitioned into the minority, and the majority continues. The minority must not answer a put or a get. Both must
+ * complete after the partition heals. Corresponds to MIT's TestOnePartition4B.
  */
 export default scenario(
   "progress in the majority, none in the minority",
@@ -26,7 +26,7 @@ export default scenario(
     const leader = await demands.leader();
     const minority = [leader, cluster.dice.pick(cluster.except(leader))];
     cluster.partition([...minority, writer.id, reader.id], [...cluster.except(...minority), free.id]);
-    // A leader's lease for reads has run out by then.
+    // Wait until any read lease of the old leader has expired.
     await cluster.sleep(ELECTION_GRACE_MS);
     await write(stage, free, "k");
     void beginPut(stage, writer, "k", 1);

@@ -3,7 +3,7 @@ import { anotherServes } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
 /**
- * Clerks race for the same versions while all servers crash in the middle of operations. It answers MIT's
+ * Clerks race for the same versions while all servers crash in the middle of operations. Corresponds to MIT's
  * TestPersistConcurrent4B.
  */
 export default scenario(

@@ -3,7 +3,7 @@ import { anotherServes } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
 /**
- * One clerk reads and writes while all servers crash in the middle of operations. It answers MIT's
+ * One clerk reads and writes while all servers crash in the middle of operations. Corresponds to MIT's
  * TestPersistOneClient4B.
  */
 export default scenario(

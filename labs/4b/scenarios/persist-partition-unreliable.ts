@@ -4,7 +4,7 @@ import { withTraffic } from "../../shared/versioned/traffic";
 
 /**
  * Clerks race for the same versions while messages are lost, partitions come and go and all servers crash in the middle
- * of operations. It answers MIT's TestPersistPartitionUnreliable4B.
+ * of operations. Corresponds to MIT's TestPersistPartitionUnreliable4B.
  */
 export default scenario(
   "restarts and partitions on an unreliable network",

@@ -1,7 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { anotherServes, putsInARow } from "../../shared/replicated/stories";
 
-/** One clerk puts as fast as it is answered. It answers MIT's TestSpeed4B. */
+/** One clerk sends each put as soon as the previous one returns. Corresponds to MIT's TestSpeed4B. */
 export default scenario(
   "puts are fast",
   {

@@ -2,7 +2,7 @@ import { scenario, unreliable } from "raftlab/kit";
 import { anotherServes } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
-/** Clerks race for the same versions while messages are lost. It answers MIT's TestUnreliable4B. */
+/** Clerks race for the same versions while messages are lost. Corresponds to MIT's TestUnreliable4B. */
 export default scenario(
   "many clerks on an unreliable network",
   {

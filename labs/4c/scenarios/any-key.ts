@@ -3,7 +3,7 @@ import { snapshotsServe } from "../../shared/replicated/stories";
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { ODD_TEXTS, writeOddTexts } from "../../shared/versioned/traffic";
 
-/** Odd keys and values, at different versions, come back from a snapshot. */
+/** Unusual keys and values, at different versions, must come back from a snapshot unchanged. */
 export default scenario(
   "any key survives in a snapshot",
   {

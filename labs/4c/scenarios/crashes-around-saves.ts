@@ -3,7 +3,7 @@ import { snapshotsServe } from "../../shared/replicated/stories";
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { withTraffic } from "../../shared/versioned/traffic";
 
-/** Servers crash right before or after they save, or in the middle of what follows. */
+/** Servers crash right before a save, right after it, or during the work that follows. */
 export default scenario(
   "crashes around every save",
   {

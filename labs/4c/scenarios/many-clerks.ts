@@ -3,12 +3,12 @@ import { snapshotsServe, untilSnapshots } from "../../shared/replicated/stories"
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { put } from "../../shared/versioned/traffic";
 
-/** Versions and indices get more digits. */
+/** The allowance for versions and indices that gain digits. */
 const SLACK_BYTES = 60;
 
-/** Twenty clerks write one key, one after another. The snapshot stays as large as it was. */
+/** Twenty clerks write the same key, one after another. The snapshot must not grow. */
 export default scenario(
-  "a snapshot doesn't grow with the clerks",
+  "a snapshot doesn't grow with the number of clerks",
   {
     points: 6,
     shows: ["compaction"],
@@ -27,7 +27,7 @@ export default scenario(
     const beforeBytes = Math.max(...cluster.servers.map((id) => cluster.server(id).disk.snapshot?.length ?? 0));
     for (let version = 1; version <= 20; version++) await put(stage, await clients.clerk(), "k", version);
     await snapshotsServe(stage, first, ["k"]);
-    const why = `it had ${beforeBytes} bytes with the same keys before 20 more clerks came`;
+    const why = `it had ${beforeBytes} bytes with the same keys before 20 more clerks wrote`;
     if (beforeBytes > 0) demands.smallSnapshot(beforeBytes + SLACK_BYTES, why);
   },
 );

@@ -4,7 +4,7 @@ import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { withTraffic } from "../../shared/versioned/traffic";
 
 /**
- * Clerks race for the same versions while all servers crash in the middle of operations. It answers MIT's
+ * Clerks race for the same versions while all servers crash in the middle of operations. Corresponds to MIT's
  * TestSnapshotRecoverManyClients4C.
  */
 export default scenario(

@@ -4,7 +4,7 @@ import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { withTraffic } from "../../shared/versioned/traffic";
 
 /**
- * One clerk reads and writes while all servers crash in the middle of operations. It answers MIT's
+ * One clerk reads and writes while all servers crash in the middle of operations. Corresponds to MIT's
  * TestSnapshotRecover4C.
  */
 export default scenario(

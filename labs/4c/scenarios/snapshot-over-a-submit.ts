@@ -3,9 +3,7 @@ import { snapshotsServe, untilSnapshots } from "../../shared/replicated/stories"
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { beginPut, put, write } from "../../shared/versioned/traffic";
 
-/**
- * A put waits at a deposed leader. That server never applies the put's index, because it gets a snapshot in its place.
- */
+/** A put waits at a deposed leader. That server never applies the put's index, because it installs a snapshot that covers it. */
 export default scenario(
   "a snapshot covers a waiting submit",
   {

@@ -4,11 +4,11 @@ import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { put, readBack, write } from "../../shared/versioned/traffic";
 
 /**
- * A server misses so much that the others have dropped what it lacks. It is then needed for a majority, and leads. It
- * answers MIT's TestSnapshotRPC4C.
+ * A server falls so far behind that the others have discarded the entries that it needs. It is then needed for a majority, and
+ * becomes leader. Corresponds to MIT's TestSnapshotRPC4C.
  */
 export default scenario(
-  "a server catches up by a snapshot, and leads",
+  "a server catches up from a snapshot and becomes leader",
   {
     points: 10,
     shows: ["compaction"],

@@ -4,7 +4,8 @@ import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { write } from "../../shared/versioned/traffic";
 
 /**
- * After many puts and gets, the log is short, and the snapshot holds no history. It answers MIT's TestSnapshotSize4C.
+ * After many puts and gets, the log must be short, and the snapshot must hold no history. Corresponds to MIT's
+ * TestSnapshotSize4C.
  */
 export default scenario(
   "the log and the snapshot stay small",

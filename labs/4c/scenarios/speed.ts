@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { putsInARow, snapshotsServe } from "../../shared/replicated/stories";
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 
-/** One clerk puts as fast as it is answered. It answers MIT's TestSpeed4C. */
+/** One clerk sends each put as soon as the previous one returns. Corresponds to MIT's TestSpeed4C. */
 export default scenario(
   "puts are fast with snapshots",
   {

@@ -5,7 +5,7 @@ import { withTraffic } from "../../shared/versioned/traffic";
 
 /**
  * Clerks race for the same versions while messages are lost, partitions come and go and all servers crash in the middle
- * of operations. It answers MIT's TestSnapshotUnreliableRecoverConcurrentPartition4C.
+ * of operations. Corresponds to MIT's TestSnapshotUnreliableRecoverConcurrentPartition4C.
  */
 export default scenario(
   "snapshots, restarts and partitions",

@@ -3,7 +3,7 @@ import { snapshotsServe } from "../../shared/replicated/stories";
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { withTraffic } from "../../shared/versioned/traffic";
 
-/** Clerks race for the same versions while messages are lost. It answers MIT's TestSnapshotUnreliable4C. */
+/** Clerks race for the same versions while messages are lost. Corresponds to MIT's TestSnapshotUnreliable4C. */
 export default scenario(
   "snapshots on an unreliable network",
   {

@@ -4,11 +4,9 @@ import { bodyOf, Deployment, withGroups } from "../../shared/sharded/deployment"
 import { METHODS } from "../../shared/sharded/moves";
 import { STEER_MS } from "../../shared/sharded/stories";
 
-/**
- * G1 refuses a clerk. Before that clerk has read the new configuration, the shard is back at G1 with a newer value.
- */
+/** G1 rejects a clerk's request. Before the clerk reads the new configuration, the shard is back at G1 with a newer value. */
 export default scenario(
-  "a shard goes away and comes back",
+  "a shard moves away and back",
   { points: 4, shows: ["service"], quick: 2, grade: 6, ...withGroups(2), network: reliable, promises: ["hold", "cut"] },
   async (stage) => {
     const { cluster } = stage;
@@ -21,7 +19,7 @@ export default scenario(
     await cluster.reach("the install is held", () => installs.caught.length > 0, STEER_MS);
     const replies = cluster.capture({ to: clerk.id, where: (reply) => bodyOf(reply).status === "ErrWrongGroup" });
     void store.begin(clerk, "get", key);
-    await cluster.reach("G1 refuses the clerk", () => replies.seen.length > 0, STEER_MS);
+    await cluster.reach("G1 rejects the clerk's request", () => replies.seen.length > 0, STEER_MS);
     cluster.cut(clerk.id, store.storeServer);
     cluster.release(installs);
     await store.answered(store.controller);

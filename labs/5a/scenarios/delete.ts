@@ -3,12 +3,12 @@ import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { untilSnapshots } from "../../shared/sharded/stories";
 
-/** One value is larger than everything else that a group has to remember. */
+/** A single value of this size is larger than all of a group's other state. */
 const VALUE_BYTES = 5_000;
 
-/** After a join, each group's snapshot has only the values of its own shards. It answers MIT's TestDeleteBasic5A. */
+/** After a join, each group's snapshot must hold only its own shards. Corresponds to MIT's TestDeleteBasic5A. */
 export default scenario(
-  "the old owner deletes",
+  "the old owner deletes the shards that moved",
   {
     points: 4,
     shows: ["service", "compaction"],
@@ -27,7 +27,7 @@ export default scenario(
     await store.change(store.moving(Object.fromEntries(moved.map((shard) => [shard, "G2"]))));
     await untilSnapshots(store, keyIn(0));
     await cluster.sleep(SETTLE_MS);
-    // No law has checked the deletes of a program with messages of its own.
+    // If the program has its own message formats, no law has seen its deletes, so the message can't cite them.
     const why = cluster.hasOwnMessages
       ? "G1 has one small key left, because configuration 2 gives shards 1 to 6 to G2"
       : "G1 has one small key left, and it has deleted shards 1 to 6 for configuration 2";

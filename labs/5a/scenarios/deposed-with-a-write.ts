@@ -4,11 +4,11 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { IN_FLIGHT_MS, STEER_MS } from "../../shared/sharded/stories";
 
 /**
- * The followers have stored a write, but the leader hears that only after its term has ended. It may say "wrong
- * leader" for a write that happens.
+ * The followers store a write, but the leader learns that only after its term has ended. It may return ErrWrongLeader for a write
+ * that takes effect.
  */
 export default scenario(
-  "a leader loses the lead with a write in its log",
+  "a leader is deposed with a write in its log",
   {
     points: 4,
     shows: ["service"],
@@ -29,7 +29,7 @@ export default scenario(
     void store.beginPut(store.clerk, key, 1);
     await cluster.sleep(IN_FLIGHT_MS);
     cluster.partition([leader], followers);
-    await cluster.reach("a follower leads", () => cluster.claimant(followers) !== undefined, STEER_MS);
+    await cluster.reach("a follower becomes leader", () => cluster.claimant(followers) !== undefined, STEER_MS);
     cluster.heal();
     await store.answered(store.clerk);
     await store.change(store.moving({ [shard]: "G2" }));

@@ -2,8 +2,8 @@ import { reliable, scenario } from "raftlab/kit";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 
 /**
- * One controller publishes the first configuration while no group runs, and another one reads it. It answers MIT's
- * TestInitQuery5A.
+ * One controller publishes the first configuration while no group is running, and another controller reads it. Corresponds to
+ * MIT's TestInitQuery5A.
  */
 export default scenario(
   "the first configuration",
@@ -23,7 +23,7 @@ export default scenario(
     await store.switchOn("G1");
     await store.write("k");
     await store.readAll();
-    // A get needs no entry, so the followers may hear of the put's commit only from a heartbeat.
+    // A get needs no log entry, so the followers may learn of the put's commit only from a heartbeat.
     await stage.cluster.sleep(1_000);
   },
 );

@@ -5,8 +5,8 @@ import { METHODS } from "../../shared/sharded/moves";
 import { STEER_MS, toAllServers, untilSnapshots } from "../../shared/sharded/stories";
 
 /**
- * The install waits. The old owner refuses gets and puts, also after a restart from a snapshot. The new owner refuses
- * them, too.
+ * While the install request is held, both the old and the new owner must reject gets and puts. The old owner must keep doing so
+ * after it restarts from a snapshot.
  */
 export default scenario(
   "a shard between two owners",

@@ -1,7 +1,7 @@
 import { KILL_GRACE_MS, reliable, scenario } from "raftlab/kit";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 
-/** A group leaves, and its servers are killed. They fall silent. */
+/** A group leaves, and its servers are killed. They must stop. */
 export default scenario(
   "a killed group is silent",
   { points: 2, shows: ["service"], quick: 2, grade: 6, ...withGroups(2), network: reliable, promises: ["kill"] },

@@ -2,9 +2,9 @@ import { reliable, scenario } from "raftlab/kit";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { lateSteps, restartFromSnapshots } from "../../shared/sharded/stories";
 
-/** Old steps arrive at groups that have restarted from a snapshot, so only that snapshot knows the numbers. */
+/** Old move requests reach groups that have restarted from a snapshot, so the snapshot must hold the configuration numbers. */
 export default scenario(
-  "late steps after a restart from snapshots",
+  "late move requests after a restart from snapshots",
   {
     points: 5,
     shows: ["service", "compaction"],

@@ -3,11 +3,11 @@ import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 
 /**
- * A leader is cut off from its group, but not from the clients. Its shard moves away and is written. Then clerks that
- * know this leader read and write.
+ * A leader is partitioned from its group, but not from the clients. Its shard moves to another group and is written there. Then
+ * clerks that still use the old leader read and write.
  */
 export default scenario(
-  "a leader that only the clerks reach",
+  "a leader that only the clerks can reach",
   { points: 5, shows: ["service"], quick: 2, grade: 6, ...withGroups(2), network: reliable, promises: ["partition"] },
   async (stage) => {
     const { cluster } = stage;

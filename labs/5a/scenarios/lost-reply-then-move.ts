@@ -5,9 +5,9 @@ import { METHODS } from "../../shared/sharded/moves";
 import { STEER_MS } from "../../shared/sharded/stories";
 import { versionIn } from "../../shared/versioned/operations";
 
-/** A write is done, its reply is lost, and its shard moves before the clerk has an answer. */
+/** A write succeeds, its reply is lost, and its shard moves before the clerk's retry gets through. */
 export default scenario(
-  "a lost reply, and the shard moves",
+  "a reply is lost, and then the shard moves",
   {
     points: 5,
     shows: ["service"],
@@ -25,7 +25,7 @@ export default scenario(
     await store.change(store.moving({ [atSecond]: "G2" }));
     const clerk = await stage.clients.clerk();
     for (const hearsWrongGroup of [true, true, false]) {
-      // A clerk that knows both leaders meets no follower, whose refusal would leave a doubt of its own.
+      // Let the clerk find both leaders first. A rejection from a follower would be another reason for it to return ErrMaybe.
       for (const each of [atFirst, atSecond]) await store.read(keyIn(each), clerk);
       const version = versionIn(await store.read(key, clerk));
       const isDone = (reply: Message): boolean => bodyOf(reply).status === "OK";
@@ -39,14 +39,15 @@ export default scenario(
       if (!hearsWrongGroup) cluster.disconnect(clerk.id);
       replies.drop();
       const refusals = cluster.capture({ to: clerk.id, where: (reply) => bodyOf(reply).status === "ErrWrongGroup" });
-      if (hearsWrongGroup) await cluster.reach("the old owner refuses", () => refusals.seen.length > 0, STEER_MS);
+      if (hearsWrongGroup)
+        await cluster.reach("the old owner rejects the retry", () => refusals.seen.length > 0, STEER_MS);
       refusals.close();
       cluster.release(installs);
       await store.answered(store.controller);
       cluster.reconnect(clerk.id);
       await store.answered(clerk);
 
-      cluster.step("the same clerk's next refusal is a sure one");
+      cluster.step("the same clerk sends a put that fails for certain");
       await store.read(key, clerk);
       await store.ask(clerk, "put", key, cluster.command("too late"), version);
     }

@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { withGroups } from "../../shared/sharded/deployment";
 import { clerksDuringMoves } from "../../shared/sharded/stories";
 
-/** Five clerks race on three keys whose shards keep moving. It answers MIT's TestManyConcurrentClerkReliable5A. */
+/** Five clerks race on three keys whose shards keep moving. Corresponds to MIT's TestManyConcurrentClerkReliable5A. */
 export default scenario(
   "many clerks during moves",
   { points: 3, shows: ["service"], classic: true, quick: 2, grade: 12, ...withGroups(3), network: reliable },

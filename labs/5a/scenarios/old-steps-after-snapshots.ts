@@ -2,9 +2,9 @@ import { reliable, scenario } from "raftlab/kit";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { lateSteps, restartFromSnapshots } from "../../shared/sharded/stories";
 
-/** The steps of a shard's earlier moves arrive at groups that have restarted from a snapshot. */
+/** Requests from a shard's earlier moves reach groups that have restarted from a snapshot. */
 export default scenario(
-  "steps of older configurations after a restart from snapshots",
+  "move requests from older configurations after a restart from snapshots",
   {
     points: 5,
     shows: ["service", "compaction"],

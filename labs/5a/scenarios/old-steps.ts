@@ -2,9 +2,9 @@ import { reliable, scenario } from "raftlab/kit";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { lateSteps } from "../../shared/sharded/stories";
 
-/** After each move of a shard, the freezes, installs and deletes of its earlier moves arrive again. */
+/** After each move of a shard, the freeze, install and delete requests of its earlier moves are redelivered. */
 export default scenario(
-  "steps of older configurations",
+  "move requests from older configurations",
   {
     points: 10,
     shows: ["service"],

@@ -2,7 +2,7 @@ import { scenario, unreliable } from "raftlab/kit";
 import { withGroups } from "../../shared/sharded/deployment";
 import { clerksDuringMoves } from "../../shared/sharded/stories";
 
-/** One clerk works on three keys whose shards keep moving. It answers MIT's TestOneConcurrentClerkUnreliable5A. */
+/** One clerk works on three keys whose shards keep moving. Corresponds to MIT's TestOneConcurrentClerkUnreliable5A. */
 export default scenario(
   "one clerk during moves, unreliable",
   {

@@ -2,7 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { withGroups } from "../../shared/sharded/deployment";
 import { clerksDuringMoves } from "../../shared/sharded/stories";
 
-/** One clerk works on three keys whose shards keep moving. It answers MIT's TestOneConcurrentClerkReliable5A. */
+/** One clerk works on three keys whose shards keep moving. Corresponds to MIT's TestOneConcurrentClerkReliable5A. */
 export default scenario(
   "one clerk during moves",
   { points: 2, shows: ["service"], classic: true, quick: 2, grade: 12, ...withGroups(3), network: reliable },

@@ -4,11 +4,11 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { hangingChange } from "../../shared/sharded/stories";
 
 /**
- * A change hangs halfway, because one new owner is down. The groups that give and take shards go on serving their
- * others, also to a new clerk. It answers MIT's TestProgressJoin5A.
+ * A change is stuck halfway, because one of the new owners is down. The other groups in the change must keep serving the shards
+ * that don't move, also to a new clerk. Corresponds to MIT's TestProgressJoin5A.
  */
 export default scenario(
-  "shards that stay are served during a change",
+  "shards that don't move are served during a change",
   {
     points: 4,
     shows: ["service"],

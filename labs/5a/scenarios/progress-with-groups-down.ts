@@ -3,11 +3,11 @@ import { ALL_SHARDS, keyIn, shardsOf } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 
 /**
- * Two of four groups are down. The keys of the other two are read and written. It answers MIT's
+ * Two of four groups are down. Clerks must still be able to read and write the keys of the other two. Corresponds to MIT's
  * TestProgressShutdown5A.
  */
 export default scenario(
-  "groups that are down hold up no others",
+  "groups that are down don't block the others",
   {
     points: 2,
     shows: ["service"],

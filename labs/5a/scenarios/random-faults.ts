@@ -4,7 +4,7 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { withTraffic } from "../../shared/sharded/traffic";
 
 /**
- * Clerks work and shards move while groups are cut in two, and servers crash in the middle of events and restart from
+ * Clerks work and shards move while groups are partitioned, and while servers crash in the middle of events and restart from
  * snapshots.
  */
 export default scenario(

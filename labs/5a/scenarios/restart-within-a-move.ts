@@ -5,11 +5,11 @@ import { METHODS } from "../../shared/sharded/moves";
 import { STEER_MS } from "../../shared/sharded/stories";
 
 /**
- * A whole group crashes when a majority has just saved a freeze, an install or a delete. No clerk comes, and the move
- * must still end.
+ * A whole group crashes right after a majority has saved a freeze, an install or a delete. The move must finish even though no
+ * clerk sends a request.
  */
 export default scenario(
-  "a group restarts within a move",
+  "a group restarts during a move",
   {
     points: 3,
     shows: ["service", "recovery"],
@@ -29,10 +29,10 @@ export default scenario(
       const leader = await store.leader(group);
       const steps = cluster.capture({ to: leader, method });
       void store.begin(store.controller, "changeConfigTo", config);
-      await cluster.reach("the step is sent to the leader", () => steps.seen.length > 0, STEER_MS);
+      await cluster.reach("the move request is sent to the leader", () => steps.seen.length > 0, STEER_MS);
       const followers = store.servers(group).filter((id) => id !== leader);
       for (const id of followers) cluster.crashWithin(id, afterSave);
-      await cluster.reach("a follower has saved it", () => followers.some((id) => !cluster.isUp(id)), 1_000);
+      await cluster.reach("a follower saves the move request", () => followers.some((id) => !cluster.isUp(id)), 1_000);
       cluster.callOffCrashes();
       await store.restart(group);
       await store.answered(store.controller);

@@ -1,6 +1,6 @@
 /**
- * A freeze and a put reach the leader before either is committed, in both orders. The write moves with the shard, or
- * it is refused.
+ * A freeze and a put reach the leader before either is committed, once in each order. The write must either move with the shard
+ * or be rejected.
  */
 import { reliable, scenario } from "raftlab/kit";
 import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
@@ -12,7 +12,7 @@ import { versionIn } from "../../shared/versioned/operations";
 const PUT = "ShardServer.put";
 
 export default scenario(
-  "a write right behind the freeze",
+  "a write races with a freeze",
   { points: 4, shows: ["service"], quick: 2, grade: 6, ...withGroups(2), network: reliable, promises: ["hold"] },
   async (stage) => {
     const { cluster } = stage;

@@ -4,7 +4,7 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { crashAfterMessage, MESSAGES_MAX } from "../../shared/sharded/stories";
 
 /**
- * The controller crashes after its first message, the next one after its second, and so on through a whole change.
+ * The first controller crashes after its first message, the next one after its second message, and so on through a whole change.
  */
 export default scenario(
   "the controller crashes after each message",

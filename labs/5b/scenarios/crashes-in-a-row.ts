@@ -4,8 +4,8 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { crashAfterMessage, MESSAGES_MAX } from "../../shared/sharded/stories";
 
 /**
- * Each controller that tries to finish the change crashes a little later than the one before. Then the groups restart
- * from snapshots.
+ * Each controller that tries to finish the change crashes a little later than the previous one. Then the groups restart from
+ * snapshots.
  */
 export default scenario(
   "the new controller crashes, too",

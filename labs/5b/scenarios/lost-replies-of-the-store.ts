@@ -3,9 +3,7 @@ import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { losingWrites } from "../../shared/sharded/stories";
 
-/**
- * Every write of the controller to the store is done, but its reply is lost. So each of its puts ends with ErrMaybe.
- */
+/** Each of the controller's writes to the store succeeds, but its reply is lost, so every put returns ErrMaybe. */
 export default scenario(
   "the store's replies to the controller are lost",
   {

@@ -2,9 +2,7 @@ import { reliable, scenario } from "raftlab/kit";
 import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 
-/**
- * New controllers start when no change is under way. They leave everything as it is, and make changes of their own.
- */
+/** New controllers start when no change is in progress. They must leave everything as it is, and then make their own changes. */
 export default scenario(
   "a new controller with nothing to finish",
   { points: 8, shows: ["service"], quick: 2, grade: 6, ...withGroups(2), network: reliable, promises: ["crash"] },

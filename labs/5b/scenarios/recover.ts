@@ -3,7 +3,7 @@ import { withGroups } from "../../shared/sharded/deployment";
 import { interruptedChanges } from "../../shared/sharded/stories";
 
 /**
- * A change hangs, and its controller is cut off for good. A new one finishes it. It answers MIT's
+ * A change gets stuck, and its controller is disconnected permanently. A new controller must finish it. Corresponds to MIT's
  * TestRecoverCtrler5B.
  */
 export default scenario(

@@ -3,7 +3,7 @@ import { withGroups } from "../../shared/sharded/deployment";
 import { interruptedChanges } from "../../shared/sharded/stories";
 
 /**
- * A controller that was cut off goes on after another one has finished its change and made the next. It answers MIT's
+ * A disconnected controller returns after another one has finished its change and made the next. Corresponds to MIT's
  * TestPartitionRecoveryReliableClerks5C.
  */
 export default scenario(

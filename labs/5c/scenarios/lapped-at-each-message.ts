@@ -3,9 +3,9 @@ import { keyIn } from "../../shared/sharded/config";
 import { withGroups } from "../../shared/sharded/deployment";
 import { pausedAtEachMessage } from "../../shared/sharded/stories";
 
-/** A controller's messages wait until the shard has moved on and come back. */
+/** Holds a controller's messages until the shard has moved away and back. */
 export default scenario(
-  "a controller is lapped at each message",
+  "a controller stalls at each message while more changes happen",
   { points: 14, shows: ["service"], quick: 2, grade: 12, ...withGroups(2), network: reliable, promises: ["hold"] },
   (stage) =>
     pausedAtEachMessage(stage, async (store, shard) => {

@@ -2,7 +2,9 @@ import { reliable, scenario } from "raftlab/kit";
 import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 
-/** A controller proposes a number that a rival has published, and then one that lies further back. */
+/**
+ * A controller proposes a configuration number that a rival has already published, first the current one and then an older one.
+ */
 export default scenario(
   "a proposal that comes too late",
   { points: 6, shows: ["service"], quick: 2, grade: 6, ...withGroups(3), network: reliable },

@@ -3,8 +3,8 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { overtakenJoin, SOME_SHARDS } from "../../shared/sharded/stories";
 
 /**
- * A new controller finishes a join, and lets the new group leave again. That group is switched off. Then the old
- * controller is let back, and its call must return. It answers MIT's TestPartitionControllerJoin5C.
+ * A new controller finishes a join, and then removes the new group, which is shut down. Then the old controller is reconnected,
+ * and its call must return. Corresponds to MIT's TestPartitionControllerJoin5C.
  */
 export default scenario(
   "the old controller comes back",

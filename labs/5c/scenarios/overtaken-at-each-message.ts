@@ -3,9 +3,9 @@ import { keyIn } from "../../shared/sharded/config";
 import { withGroups } from "../../shared/sharded/deployment";
 import { pausedAtEachMessage } from "../../shared/sharded/stories";
 
-/** A controller's messages wait until a rival has finished the same change, and a clerk has written. */
+/** Holds a controller's messages until a rival has finished the same change and a clerk has written. */
 export default scenario(
-  "a controller is overtaken at each message",
+  "a controller stalls at each message while a rival finishes its change",
   { points: 14, shows: ["service"], quick: 2, grade: 6, ...withGroups(2), network: reliable, promises: ["hold"] },
   (stage) => pausedAtEachMessage(stage, (store, shard) => store.write(keyIn(shard))),
 );

@@ -3,7 +3,7 @@ import { withGroups } from "../../shared/sharded/deployment";
 import { rivals } from "../../shared/sharded/stories";
 
 /**
- * Three controllers propose different changes at once, while clerks write and messages are lost. It answers MIT's
+ * Three controllers propose different changes at once, while clerks write and messages are lost. Corresponds to MIT's
  * TestAcquireLockConcurrentUnreliable5C.
  */
 export default scenario(

@@ -3,12 +3,9 @@ import { ALL_SHARDS } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { changeOnceMore, IN_FLIGHT_MS, STEER_MS } from "../../shared/sharded/stories";
 
-/**
- * Two controllers write to the store at the same moment, each for its own change. Neither gets a reply to its first
- * attempt.
- */
+/** Two controllers write different changes to the store at the same time. Neither gets a reply to its first attempt. */
 export default scenario(
-  "two claims of one number",
+  "two controllers claim the same configuration number",
   {
     points: 14,
     shows: ["service"],
@@ -28,7 +25,7 @@ export default scenario(
       for (const [i, controller] of both.entries())
         void store.begin(controller, "changeConfigTo", store.shuffling([shards[i]]));
       const hasClaimed = ({ id }: { id: number }): boolean => claims.caught.some(({ from }) => from === id);
-      await cluster.reach("both claims are held", () => both.every(hasClaimed), STEER_MS);
+      await cluster.reach("both controllers' puts are held", () => both.every(hasClaimed), STEER_MS);
       const replies = losesReplies ? cluster.hold({ method: "Store.put", part: "reply" }) : undefined;
       cluster.release(claims, (caught) => cluster.dice.shuffle(caught));
       await cluster.sleep(IN_FLIGHT_MS);

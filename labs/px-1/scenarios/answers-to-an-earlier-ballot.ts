@@ -1,19 +1,18 @@
 import { elect, reliable, scenario } from "raftlab/kit";
 
-/** By then everybody who hears a proposal has answered it, ms. */
+/** Time for every server that receives a proposal to reply to it. */
 const ANSWERED_MS = 10;
 
-/** Within so long a leader that is reachable again hears of a higher ballot, ms: a heartbeat of 200 ms, and slack. */
+/** Time for a reconnected leader to learn of a higher ballot: a heartbeat of 200 ms, with some slack. */
 const PRE_EMPTED_WITHIN_MS = 250;
 
 /**
- * Two of five have accepted a command, and the answer is on its way when its leader is replaced. That leader wins again with
- * a higher ballot and proposes the command once more, to one other server. Now the old answer arrives. It counts for the old
- * ballot alone: a command with a ballot between the two may still win the slot (Paxos Made Simple §2.2). The schedule is
- * steered.
+ * Two of five servers accept a command, and the reply is still in flight when the leader is replaced. That leader wins again with
+ * a higher ballot, and proposes the command to one other server. Then the old reply arrives. It counts only for the old ballot,
+ * because a command with a ballot between the two may still win the slot (Paxos Made Simple §2.2).
  */
 export default scenario(
-  "answers to proposals of an earlier ballot",
+  "replies to proposals from an earlier ballot",
   {
     points: 4,
     shows: ["succession"],
@@ -31,18 +30,18 @@ export default scenario(
     await cluster.sleep(cluster.dice.int(5, 150));
     answers.close();
 
-    // Another leader has a command for the same slot, and nobody hears of it yet.
+    // Another leader has a command for the same slot, which no other server has seen yet.
     cluster.disconnect(leader, mate);
     const rival = await demands.leader();
     cluster.disconnect(rival);
     await demands.tryAt(rival, cluster.command("of the ballot between"));
 
-    // The first one is pre-empted, and leads again. From then on, its proposals reach a single server.
+    // The first leader is preempted and wins again. From then on, its proposals reach only one server.
     const [helper, witness] = others.filter((id) => id !== rival);
     cluster.heal();
     cluster.disconnect(rival);
     const leads = (): boolean => cluster.server(leader).isLeader;
-    await cluster.reach("the first leader is pre-empted", () => !leads(), PRE_EMPTED_WITHIN_MS);
+    await cluster.reach("the first leader is preempted", () => !leads(), PRE_EMPTED_WITHIN_MS);
     const unheard = cluster.hold({ from: leader, to: [mate, witness], part: "request", where: leads });
     await elect(cluster, leader);
     await cluster.sleep(ANSWERED_MS);

@@ -1,14 +1,14 @@
 import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 
-/** Rounds in which the servers that run for leader get in each other's way. */
+/** The number of rounds in which candidates preempt each other. */
 const ROUNDS = 4;
 
 /**
- * Several servers run for leader at once, and what they ask arrives in turns, so that each takes the others' promises away.
- * Once the network is quiet, one of them must win and stay leader (Paxos Made Simple §2.4).
+ * Several servers run for leader at once, and their requests are interleaved so that they preempt each other. Once the network is
+ * stable, one of them must win and stay leader (Paxos Made Simple §2.4).
  */
 export default scenario(
-  "a duel for the lead",
+  "dueling proposers",
   { points: 4, shows: ["re-election", "agreement"], servers: 5, network: reliable, promises: ["hold", "disconnect"] },
   async ({ cluster, demands }) => {
     await demands.agree("before");

@@ -1,12 +1,12 @@
 import { committed, reliable, scenario } from "raftlab/kit";
 
-/** How long a command may take to be decided and applied by its leader, ms: two heartbeats of a slow program. */
+/** Time for a leader to decide and apply a command: two heartbeats of a slow program. */
 const DECIDED_WITHIN_MS = 2_000;
 
 /**
- * Two servers have a command for a slot from an old leader, and one has another from a later leader, which was decided. The
- * next leader hears of both, and must keep the one with the highest ballot: not the own one, not the more frequent one and
- * not the last to arrive (Paxos Made Simple §2.2, P2c).
+ * For the same slot, two servers have a command from an old leader, and one has a decided command from a later leader. The next
+ * leader learns of both, and must choose the one with the highest ballot. It must not prefer its own, the more frequent one, or
+ * the last to arrive (Paxos Made Simple §2.2, P2c).
  */
 export default scenario(
   "the command with the highest ballot wins",
@@ -24,7 +24,7 @@ export default scenario(
     const taken = await demands.tryAt(leader, cluster.command("of the new leader"));
     await committed(cluster, leader, taken, DECIDED_WITHIN_MS);
 
-    // The leader that knows of the decision goes, and one of its acceptors: a single one is left beside the old two.
+    // Cut off the leader that knows the decision and one of its acceptors. That leaves one acceptor with the two old servers.
     const [witness, ...gone] = cluster.dice.shuffle(others.filter((id) => id !== leader));
     cluster.heal();
     cluster.partition([old, mate, witness], [leader, ...gone]);

@@ -1,9 +1,9 @@
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
 
 /**
- * A leader's later command is accepted by others, and an earlier one by nobody. Then the leader is gone. The next one finds
- * a slot with nothing in it below one that is in use, and must fill it, or nothing is ever applied again (Paxos Made Simple
- * §3). Where all open commands travel together, no hole appears.
+ * Other servers accept a leader's later command, but none accepts its earlier one. Then the leader is disconnected. The next
+ * leader finds an empty slot below a used one, and must fill it, or nothing more can be applied (Paxos Made Simple §3). A program
+ * that sends all pending commands together has no such hole.
  */
 export default scenario(
   "a hole after a change of leader",

@@ -1,11 +1,11 @@
 import { reliable, scenario } from "raftlab/kit";
 
 /**
- * A leader's proposals are on their way when another takes over and decides the same slots. They arrive afterwards: every
- * acceptor has promised a higher ballot by then, and must refuse them (Paxos Made Simple §2.2, P1a).
+ * A leader's proposals are in flight when another leader takes over and decides the same slots. When they arrive, every acceptor
+ * has promised a higher ballot, and must reject them (Paxos Made Simple §2.2, P1a).
  */
 export default scenario(
-  "late proposals of a former leader",
+  "late proposals from a former leader",
   { points: 4, shows: ["succession"], servers: 3, network: reliable, promises: ["hold", "disconnect"] },
   async ({ cluster, demands }) => {
     await demands.agree("before");

@@ -1,15 +1,15 @@
 import { committed, reliable, scenario } from "raftlab/kit";
 
-/** How long a new leader and its command may take to show, ms: all that the handout allows. */
+/** Time to elect a new leader, or to decide its command: the handout's full limit. */
 const DECIDED_WITHIN_MS = 5_000;
 
 /**
- * An acceptor gets a new leader's proposal before it has heard of that ballot at all. To accept is to promise as well. So
- * when the former leader's proposal for the same slot arrives at last, it must not replace what was accepted (Paxos Made
- * Simple §2.2, P1a).
+ * An acceptor gets a new leader's proposal before it has seen that ballot's prepare request. Accepting a proposal implies a
+ * promise. So when the former leader's proposal for the same slot finally arrives, it must not replace the accepted one (Paxos
+ * Made Simple §2.2, P1a).
  */
 export default scenario(
-  "a proposal that overtakes its ballot",
+  "a proposal overtakes its prepare request",
   { points: 4, shows: ["succession"], servers: 5, network: reliable, promises: ["hold", "partition", "disconnect"] },
   async ({ cluster, demands }) => {
     await demands.agree("before");
@@ -20,7 +20,7 @@ export default scenario(
     await cluster.sleep(cluster.dice.int(2, 150));
     late.close();
 
-    // Others elect a leader, and the acceptor doesn't hear of it until that leader proposes something.
+    // The others elect a leader. The acceptor doesn't learn of it until that leader proposes a command.
     cluster.disconnect(former);
     const before = cluster.server(former).term;
     const unheard = cluster.hold({ to: acceptor, part: "request" });

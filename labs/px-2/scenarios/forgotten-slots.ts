@@ -1,9 +1,9 @@
 import { elect, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 
 /**
- * A server is away while the others decide many slots and forget them. When it comes back, it is made to run for leader
- * before anybody has told it what it missed: it must learn that first, and must not propose anything for slots that are
- * decided (Paxos Made Moderately Complex §4.2).
+ * A server is disconnected while the others decide many slots and compact them. When it returns, it runs for leader before it has
+ * caught up. It must catch up first, and must not propose anything for slots that are already decided (Paxos Made Moderately
+ * Complex §4.2).
  */
 export default scenario(
   "a candidate that has missed forgotten slots",

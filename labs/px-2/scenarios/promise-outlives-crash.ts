@@ -1,12 +1,11 @@
 import { committed, reliable, scenario } from "raftlab/kit";
 
-/** From a command to its decision over healthy links, ms: well below an acceptor's patience. */
+/** Time to decide a command on healthy links. It is well below an acceptor's election timeout. */
 const DECIDED_WITHIN_MS = 50;
 
 /**
- * An acceptor promises a new leader's ballot, crashes, and comes back. Then it gets a proposal of the former leader, which was
- * on its way all the time. The promise still binds it: the new leader is about to decide the same slot (Paxos Made Simple
- * §2.5). The schedule is steered.
+ * An acceptor promises a new leader's ballot, crashes, and restarts. Then it gets a delayed proposal from the former leader. It
+ * must keep its promise, because the new leader is about to decide the same slot (Paxos Made Simple §2.5).
  */
 export default scenario(
   "a promise survives a crash",
@@ -26,7 +25,7 @@ export default scenario(
     late.close();
     cluster.disconnect(former);
 
-    // At the instant at which another leads, its acceptor has promised that ballot, and accepted nothing with it.
+    // At the instant the new leader is elected, its acceptor has promised that ballot but accepted nothing in it.
     const leader = await demands.leader();
     const [acceptor] = cluster.except(former, leader);
     cluster.disconnect(leader);

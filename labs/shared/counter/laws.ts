@@ -1,4 +1,4 @@
-/** The laws of the state machine layer. They read the replies of the given counter, and nothing of the layer's entries. */
+/** The laws of the state machine layer. They read only the provided counter's replies, never the layer's log entries. */
 import type { LawFinding } from "raftlab/kit";
 import { fieldsOf, lawOnHistory, show, type Answer, type Call, type History, type Line } from "../versioned/history";
 import { isCount } from "../versioned/laws";
@@ -13,31 +13,31 @@ export const ownResults = lawOnHistory("A submit returns the result of its own r
     const { id, count } = fieldsOf(reply.result);
     if (reply.status !== "OK" || id === undefined || !isCount(count))
       return {
-        what: `${submit} returns neither a result nor ErrWrongLeader.`,
-        expected: `{ status: "OK", result } with what execute returned, or { status: "ErrWrongLeader" }`,
+        what: `${submit} returned neither a result nor ErrWrongLeader.`,
+        expected: '{ status: "OK", result } with the return value of execute, or { status: "ErrWrongLeader" }',
         got: show({ ...reply, countHere: undefined }, 120),
       };
     if (id !== args.id)
       return {
-        what: `${submit} returns the result of ${show(id)}.`,
+        what: `${submit} returned the result of ${show(id)}.`,
         expected: "its own result, or ErrWrongLeader",
         got: show(reply.result, 120),
       };
     if ((reply.countHere as number) >= (count as number)) return undefined;
     return {
-      what: `${submit} returns count ${show(count)}, but that server has carried out only ${show(reply.countHere)} requests.`,
+      what: `${submit} returned count ${show(count)}, but that server has executed only ${show(reply.countHere)} requests.`,
     };
   },
 }));
 
-/** Where a request stands in the order, and the reply that showed it. */
+/** A request's position in the execution order, and the reply that revealed it. */
 interface Place {
   id: unknown;
   count: number;
   line: Line;
 }
 
-/** The one order of all requests, as far as replies have shown it. */
+/** The global order of all requests, as far as replies have revealed it. */
 class Order {
   readonly submitted = new Set<unknown>();
   private readonly byCount = new Map<number, Place>();
@@ -48,11 +48,11 @@ class Order {
   note(id: unknown, count: number, answer: Answer): LawFinding | undefined {
     const [there, elsewhere] = [this.byCount.get(count), this.byId.get(id)];
     if (there !== undefined && there === elsewhere) return undefined;
-    const says = `${this.history.run.nameOf(answer.server)} has carried out ${show(id)} as request ${count}`;
+    const says = `${this.history.run.nameOf(answer.server)} executed ${show(id)} as request ${count}`;
     const place = { id, count, line: { ...answer, text: says } };
     if (!this.submitted.has(id))
       return {
-        what: `${says}, but nobody has submitted that.`,
+        what: `${says}, but no client submitted it.`,
       };
     const other = there ?? elsewhere;
     if (other === undefined) {
@@ -61,7 +61,7 @@ class Order {
     }
     return {
       what: `${says}, but ${show(other.id)} was request ${other.count}.`,
-      expected: "each request at most once, and at the same place on every server",
+      expected: "each request at most once, and in the same position on every server",
       ...this.history.evidence([other.line, place.line]),
     };
   }

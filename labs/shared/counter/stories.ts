@@ -1,23 +1,23 @@
 /** Steps for the tests of the state machine layer. */
 import { reliable, SETTLE_MS, type Clerk, type NodeId, type ScenarioContext } from "raftlab/kit";
 
-/** A new leader applies old entries only with one of its own, so the last step tries so many increments. */
+/** A new leader applies old entries only after it commits one of its own, so the final step tries up to this many increments. */
 const ATTEMPTS = 3;
 
-/** Demands so many increments in a row. Returns the last count, or 0 if shrinking has left that increment out. */
+/** Runs `times` increments in a row. Returns the last count, or 0 if a shortened run skipped that increment. */
 export async function increment({ cluster, clients }: ScenarioContext, clerk: Clerk, times = 1): Promise<number> {
   let count = 0;
   for (let i = 0; i < times; i++) count = Number(await clients.ask(clerk, "increment", cluster.command("add")));
   return count;
 }
 
-/** Begins so many submits at one server at once, and demands nothing. */
+/** Starts `count` concurrent submits at one server, without waiting for them. */
 export function submitAt({ cluster }: ScenarioContext, clerk: Clerk, server: NodeId, count: number): void {
   const ids = Array.from({ length: count }, () => cluster.command("add"));
   void clerk.ask("submitAt", server, ids);
 }
 
-/** The last step of a story: each server whose Raft has passed up the last increment must have carried out all requests. */
+/** The final step of a test: every server whose Raft has delivered the last increment must have executed all requests. */
 export async function allCountAlike(stage: ScenarioContext, clerk: Clerk): Promise<void> {
   const { cluster, demands, clients } = stage;
   if (cluster.isLossy) cluster.become(reliable);
@@ -29,12 +29,12 @@ export async function allCountAlike(stage: ScenarioContext, clerk: Clerk): Promi
     index = Math.max(...members.map((id) => cluster.server(id).applied));
     await cluster.waitUpTo(SETTLE_MS, () => members.every(hasIt));
   }
-  cluster.mark("every Raft has passed up the last increment", members.every(hasIt));
+  cluster.mark("every Raft has delivered the last increment", members.every(hasIt));
   for (const id of members) await clients.ask(clerk, "awaitCount", id, hasIt(id) ? count : 0);
   demands.noSnapshot();
 }
 
-/** Cuts the leader and `stranded` off from the other servers and from `free`. Returns the leader. */
+/** Partitions the leader and `stranded` from the other servers and `free`. Returns the leader. */
 export async function strand({ cluster, demands }: ScenarioContext, stranded: Clerk, free: Clerk): Promise<NodeId> {
   const leader = await demands.leader();
   cluster.partition([leader, stranded.id], [...cluster.except(leader), free.id]);

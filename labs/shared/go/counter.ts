@@ -1,4 +1,4 @@
-/** The counter of starter/versioned/counter.ts in Go, on the package rsm of MIT's labs of 2025 and 2026. */
+/** The Go version of the counter in starter/versioned/counter.ts. It builds on the rsm package of MIT's 2025 and 2026 labs. */
 import type { GoTable } from "./store";
 
 const SERVER = `
@@ -35,7 +35,7 @@ type CounterServer struct {
 }
 
 func newCounterServer(peers []*labrpc.ClientEnd, me int, persister *tester.Persister, maxraftstate int) []any {
-	// The course's counter registers the same, and a layer may count on that.
+	// MIT's counter registers the same types, and a student's layer may rely on that.
 	realm.Expect([]any{rsm.Op{}, rsm.Inc{}, rsm.IncRep{}, rsm.Null{}, rsm.NullRep{}, rsm.Dec{}, Increment{}, Counted{}})
 	s := new(CounterServer)
 	s.layer = service.Call(rsm.MakeRSM, peers, me, persister, maxraftstate, s).(*rsm.RSM)
@@ -59,7 +59,7 @@ func (s *CounterServer) Snapshot() []byte {
 
 func (s *CounterServer) Restore(snapshot []byte) { json.Unmarshal(snapshot, &s.ids) }
 
-// The course's tester takes every error for a refusal.
+// MIT's tester treats every error as a rejection.
 func (s *CounterServer) Submit(request *Increment, reply *SubmitReply) {
 	err, result := s.layer.Submit(*request)
 	reply.Status, reply.CountHere = "ErrWrongLeader", len(s.ids)

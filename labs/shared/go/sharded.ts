@@ -1,7 +1,7 @@
-/** The names of the sharded store in MIT's Go labs of 2025 and 2026, and the client that drives a student's controller. */
+/** The names that the sharded store has in MIT's 2025 and 2026 Go labs, and the client that drives a student's controller. */
 import { clerkClass, STORE_CLASS, STORE_MESSAGES, type GoTable } from "./store";
 
-/** A group's number in Go is its position in the run. So the store's group is 0 and G1 is 1, as in the course. */
+/** In Go, a group's number is its position in the run. So the store's group is 0 and G1 is 1, as in MIT's course. */
 const CONTROLLER = `
 import (
 	"fmt"
@@ -82,7 +82,7 @@ export const SHARDED_STORE_IN_GO: GoTable = {
   fields: { ...STORE_MESSAGES.fields, Shard: "shard", Num: "num" },
   classes: {
     Store: STORE_CLASS,
-    // The tester of 2026 calls NewServer.
+    // MIT's 2026 tester calls NewServer.
     ShardServer: { package: "shardkv1/shardgrp", constructors: ["NewServer", "StartServerShardGrp"] },
     ShardClerk: clerkClass(
       "ShardClerk",

@@ -1,22 +1,24 @@
-/** The names of the versioned stores in MIT's Go labs of 2025 and 2026, and the clients that drive a student's clerk and lock. */
+/**
+ * The names that the versioned stores have in MIT's 2025 and 2026 Go labs, and the clients that drive a student's clerk and lock.
+ */
 import type { ServiceTables } from "raftlab/kit";
 
 export type GoTable = NonNullable<ServiceTables["go"]>;
 
-/** The messages that all three stores have. */
+/** The messages that the single, replicated and sharded stores share. */
 export const STORE_MESSAGES = {
   receiver: "KVServer",
   methods: { Get: "get", Put: "put" },
   fields: { Key: "key", Value: "value", Version: "version", Err: "status" },
 };
 
-/** A clerk's results, by the constants of the student's package rpc. */
+/** A clerk's possible results, named after the constants in the student's rpc package. */
 const RESULTS = ["OK", "ErrNoKey", "ErrVersion", "ErrMaybe"];
 
 /**
- * Returns the class of a clerk.
- * @param imports the packages that `made` names, beside `service` and `tester`
- * @param made an expression that makes the student's clerk on the client `clnt`
+ * Returns the Go source of a clerk class.
+ * @param imports the packages that `made` uses, apart from `service` and `tester`
+ * @param made an expression that creates the student's clerk on the client `clnt`
  */
 export function clerkClass(name: string, imports: string, made: string): { source: string } {
   const source = `
@@ -67,7 +69,7 @@ func (c *clerk) Put(key, value string, version rpc.Tversion) string {
   return { source };
 }
 
-/** Returns the class of a client that has one lock for each name. The table must also have a {@link clerkClass}. */
+/** Returns the Go source of a client that has one lock per name. The table must also contain a {@link clerkClass}. */
 function lockUserClass(name: string): { source: string } {
   const source = `
 import (
@@ -117,7 +119,7 @@ export const STORE_WITH_LOCKS_IN_GO: GoTable = {
 export const REPLICATED_STORE_IN_GO: GoTable = {
   ...STORE_MESSAGES,
   classes: {
-    // The tester of 2026 calls NewServer.
+    // MIT's 2026 tester calls NewServer.
     ReplicatedStore: { package: "kvraft1", constructors: ["NewServer", "StartKVServer"] },
     ReplicatedClerk: clerkClass(
       "ReplicatedClerk",

@@ -1,4 +1,4 @@
-/** What a lock can be asked, and its laws. */
+/** The operations and laws of a lock. */
 import { lawOnHistory, lawOnMessages, show, type Operation } from "../versioned/history";
 
 const NAMED = { takes: { name: "string" }, isWrite: true };
@@ -7,7 +7,7 @@ export const LOCK_OPERATIONS = { acquire: NAMED, release: NAMED };
 
 const isOnLock = ({ op }: Operation): boolean => Object.hasOwn(LOCK_OPERATIONS, op);
 
-/** A client holds a lock from the return of its acquire to the call of its release. */
+/** A client holds a lock from the time its acquire returns until it calls release. */
 export const oneHolder = lawOnHistory("A lock has one holder", (history) => {
   const holders = new Map<unknown, Operation>();
   return {
@@ -28,9 +28,9 @@ export const oneHolder = lawOnHistory("A lock has one holder", (history) => {
         .filter(({ answers }) => answers[0].n > claims[0].n)
         .map((call) => history.lineOfCall(call));
       return {
-        what: `${history.tell(operation)} returns while ${nameOf(holder.client)} holds that lock.`,
+        what: `${history.tell(operation)} returned while ${nameOf(holder.client)} held that lock.`,
         servers: [holder.client, operation.client],
-        expected: `it waits until ${nameOf(holder.client)} calls release`,
+        expected: `acquire waits until ${nameOf(holder.client)} calls release`,
         got: "two holders",
         ...history.evidence(between, claims),
       };
@@ -38,13 +38,13 @@ export const oneHolder = lawOnHistory("A lock has one holder", (history) => {
   };
 });
 
-/** The store knows nothing of locks. */
+/** Checks that a lock calls only get and put, because the store knows nothing about locks. */
 export function onlyGetAndPut(server: string): ReturnType<typeof lawOnHistory> {
   return lawOnMessages("A lock uses only get and put", (history) => ({
     sent({ operation, method }) {
       if (operation === undefined || !isOnLock(operation) || [`${server}.get`, `${server}.put`].includes(method))
         return undefined;
-      const what = `${history.tell(operation)} calls another method than get and put.`;
+      const what = `${history.tell(operation)} called a method other than get and put.`;
       return { what, expected: `${server}.get or ${server}.put`, got: show(method, 60) };
     },
   }));

@@ -1,35 +1,35 @@
-/** Clients that compete for locks. A story is right whichever waiting client gets a lock next. */
+/** Steps in which clients compete for locks. They work no matter which waiting client gets a lock next. */
 import { AGREE_WITHIN_MS, LEADER_WITHIN_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
 
-/** A free lock finds a holder in the time of one operation: a call that runs out, a leader and agreement. */
+/** Time for some client to acquire a free lock. It allows for one request timeout, one election and one agreement. */
 const HANDOVER_MS = 7_000 + LEADER_WITHIN_MS + AGREE_WITHIN_MS;
 
-/** Within so long a waiting client has looked at the lock again, even one that pauses for a second. */
+/** Time for a waiting client to check the lock again, even if it sleeps for a second between checks. */
 export const LOOKED_MS = 1_200;
 
 export const LOCK = "the lock";
 
-/** Starts so many clients that use locks. */
+/** Starts `count` clients that use locks. */
 export async function lockUsers({ clients }: ScenarioContext, count: number): Promise<Clerk[]> {
   const users: Clerk[] = [];
   while (users.length < count) users.push(await clients.other("user"));
   return users;
 }
 
-/** Clients that acquire and release by themselves, and the demand that they all come to an end. */
+/** A set of clients that acquire and release the lock on their own, and must all finish. */
 export class Contest {
   private readonly busy = new Set<Clerk>();
   private steps = 0;
 
   constructor(private readonly stage: ScenarioContext) {}
 
-  /** The client takes the lock so many times, and holds it for a moment each time. */
+  /** Makes the client acquire the lock `rounds` times, and hold it for `holdMs` each time. */
   enter(user: Clerk, rounds = 1, holdMs = 10): void {
     this.busy.add(user);
     void this.takeTurns(user, rounds, holdMs).then(() => this.busy.delete(user));
   }
 
-  /** Demands that the lock keeps changing hands until every client has had its turns. */
+  /** Checks that the lock keeps changing hands until every client has had its turns. */
   async finish(): Promise<void> {
     const { cluster, clients } = this.stage;
     while (this.busy.size > 0) {
@@ -51,7 +51,7 @@ export class Contest {
   }
 }
 
-/** The holder keeps the lock for `forMs` while the others wait. Then each of them gets it. */
+/** Lets the holder keep the lock for `forMs` while the others wait. Then each of them must get it. */
 export async function keepsOthersOut(stage: ScenarioContext, [holder, ...others]: Clerk[], forMs = 300): Promise<void> {
   const contest = new Contest(stage);
   await stage.clients.ask(holder, "acquire", LOCK);
@@ -61,7 +61,7 @@ export async function keepsOthersOut(stage: ScenarioContext, [holder, ...others]
   await contest.finish();
 }
 
-/** So many clients take the lock in turns while `meanwhile` causes faults. It must leave all servers healthy. */
+/** Lets `count` clients take turns with the lock while `meanwhile` injects faults. `meanwhile` must leave all servers healthy. */
 export async function takeTurns(
   stage: ScenarioContext,
   count: number,

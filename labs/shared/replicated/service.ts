@@ -9,9 +9,9 @@ import { inOwnWords, nobodyWaitsInVain, operationsEnd } from "../versioned/progr
 
 const SERVER = "ReplicatedStore";
 
-const clerksPause = inOwnWords("requests of one clerk in", {
+const clerksPause = inOwnWords("requests from one clerk in", {
   title: "A clerk doesn't flood the servers",
-  what: "A clerk sends too many requests while no server leads.",
+  what: "A clerk sent too many requests while there was no leader.",
 });
 
 const replicated = service({
@@ -25,12 +25,12 @@ const replicated = service({
   neverTwice: [`${SERVER}.put`],
   tellsLayers: true,
   model: versionsAreLinearizable(),
-  // A walk knows no versions, so each of its writes creates a key.
+  // A random workload doesn't track versions, so each of its writes creates a new key.
   walk: { read: ["get", "k0"], write: (unique) => ["put", unique, unique, 0] },
   languages: { go: REPLICATED_STORE_IN_GO },
 });
 
-/** What the two lab parts have in common. */
+/** The settings that Labs 4B and 4C share. */
 export const REPLICATED = {
   service: replicated,
   isElective: true,

@@ -4,16 +4,16 @@ import { smallStateAtRest } from "../small-state";
 import { restartAll } from "../versioned/restart";
 import { put, read, readBack, write } from "../versioned/traffic";
 
-/** An operation needs a round trip to a majority, and no heartbeat. */
+/** The limit for the average operation, which should wait for a round trip to a majority and not for a heartbeat. */
 const EACH_MS = 33.3;
 
-/** So many puts of this size are more than twice `maxRaftState`. */
+/** Together, these puts are more than twice as large as `maxRaftState`. */
 const FILLER = { key: "filler", puts: 24, sizeBytes: 100 };
 
-/** The last step of a story without snapshots: the leader goes away, and the next one must know all keys. */
+/** The final step of a test without snapshots: the leader is disconnected, and the next one must have all keys. */
 export async function anotherServes(stage: ScenarioContext, clerk: Clerk, keys: readonly string[]): Promise<void> {
   const { cluster, demands } = stage;
-  // A new leader may back up over a long log one entry at a time. Under loss it would be deposed before it is done.
+  // A new leader may back up over a long log one entry at a time. With lost messages, it would be deposed before it finishes.
   if (cluster.isLossy) cluster.become(reliable);
   await write(stage, clerk, keys[0]);
   const leader = await demands.leader();
@@ -23,7 +23,7 @@ export async function anotherServes(stage: ScenarioContext, clerk: Clerk, keys: 
   demands.noSnapshot();
 }
 
-/** The last step of a story with snapshots: all servers restart from one, and must know all keys. */
+/** The final step of a test with snapshots: all servers restart from a snapshot, and must have all keys. */
 export async function snapshotsServe(stage: ScenarioContext, clerk: Clerk, keys: readonly string[]): Promise<void> {
   const { cluster } = stage;
   if (cluster.isLossy) cluster.become(reliable);
@@ -42,10 +42,10 @@ export async function untilSnapshots(stage: ScenarioContext, clerk: Clerk): Prom
   const isCovered = (): boolean => members.every((id, i) => cluster.server(id).disk.snapshot !== before[i]);
   for (let i = 0; i < FILLER.puts && !isCovered(); i++)
     await clients.ask(clerk, "put", FILLER.key, cluster.command("v", FILLER.sizeBytes), version + i);
-  await cluster.reach("the puts bring new snapshots", isCovered, 1_000);
+  await cluster.reach("the puts trigger new snapshots", isCovered, 1_000);
 }
 
-/** Demands that one clerk's puts to a new key come back quickly, one after another. */
+/** Checks the latency of one clerk's sequential puts to a new key. */
 export async function putsInARow(stage: ScenarioContext, clerk: Clerk, key: string, count: number): Promise<void> {
   const { cluster, clients } = stage;
   await put(stage, clerk, key, 0);
@@ -55,12 +55,12 @@ export async function putsInARow(stage: ScenarioContext, clerk: Clerk, key: stri
   clients.inSpeed(count, cluster.nowMs - beganAtMs, EACH_MS, why);
 }
 
-/** Partitions come and go. They divide these clerks too, and the others reach both sides. */
+/** Partitions come and go. They also separate the given clerks, while other clerks can reach both sides. */
 export function partitions(cluster: Cluster, clerks: readonly Clerk[] = []): Promise<void> {
   return repartition(cluster, { rounds: 3, lastMs: [400, 1_000], clerks: clerks.map(({ id }) => id) });
 }
 
-/** The same, and meanwhile all servers crash at once. */
+/** Like `partitions`, but all servers also crash at once. */
 export function partitionsAndRestarts(cluster: Cluster, clerks: readonly Clerk[] = []): Promise<unknown> {
   return Promise.all([partitions(cluster, clerks), blackouts(cluster, 2)]);
 }

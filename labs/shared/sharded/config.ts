@@ -1,22 +1,22 @@
-/** Configurations, as starter/versioned/shards.ts defines them, and how the tests balance them. */
+/** Configurations as starter/versioned/shards.ts defines them, and helpers to balance and compare them. */
 
 export const SHARDS = 12;
 export const FIRST_GROUP = "G1";
 export const CONFIG_KEY = "config";
 
-/** A type and not an interface, so that it counts as JSON. */
+/** This is a type rather than an interface, so that it is assignable to `Json`. */
 export type Config = { num: number; shards: string[]; groups: Record<string, string[]> };
 
 export const ALL_SHARDS: readonly number[] = Array.from({ length: SHARDS }, (_, shard) => shard);
 
-/** FNV-1a. */
+/** Returns the shard of a key, using the FNV-1a hash. */
 export function shardOf(key: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), 0x01000193);
   return (hash >>> 0) % SHARDS;
 }
 
-/** Returns a key of this shard. Different prefixes give different keys. */
+/** Returns a key that belongs to `shard`. Different prefixes give different keys. */
 export function keyIn(shard: number, prefix = "k"): string {
   for (let i = 0; ; i++) if (shardOf(`${prefix}${i}`) === shard) return `${prefix}${i}`;
 }
@@ -25,7 +25,7 @@ export function shardsOf(group: string, { shards }: Pick<Config, "shards">): num
   return ALL_SHARDS.filter((shard) => shards[shard] === group);
 }
 
-/** Returns owners whose shares differ by at most one, with as few moves as possible. Ties go to the earlier group. */
+/** Assigns the shards to `groups` as evenly as possible, with the fewest moves. Ties go to the earlier group. */
 export function balanced(shards: readonly string[], groups: readonly string[]): string[] {
   const count = (group: string): number => shards.filter((owner) => owner === group).length;
   const largestFirst = [...groups].sort((a, b) => count(b) - count(a));
@@ -38,13 +38,13 @@ export function balanced(shards: readonly string[], groups: readonly string[]): 
   return shards.map((owner) => (take(owner) ? owner : undefined)).map((kept) => kept ?? groups.find(take)!);
 }
 
-/** Returns a text that is equal for two configurations if and only if they are. Other fields don't count. */
+/** Returns a canonical string for comparing configurations. It ignores any extra fields. */
 export function textOf(config: unknown): string {
   const { num, shards, groups } = (config ?? {}) as Partial<Config>;
   return JSON.stringify([num, shards, Object.entries(groups ?? {}).sort(([a], [b]) => (a < b ? -1 : 1))]);
 }
 
-/** Returns what is stored under {@link CONFIG_KEY}, or undefined if it isn't JSON. */
+/** Parses the value that is stored under {@link CONFIG_KEY}. Returns undefined if it isn't JSON. */
 export function parsed(value: unknown): Partial<Config> | undefined {
   try {
     return (JSON.parse(value as string) as Partial<Config> | null) ?? undefined;
@@ -53,7 +53,7 @@ export function parsed(value: unknown): Partial<Config> | undefined {
   }
 }
 
-/** `G1 has 0-5; G2 has 6, 8-11` */
+/** Describes which group owns which shards, for example `G1 has 0-5; G2 has 6, 8-11`. */
 export function tellOwners(config: Config): string {
   const ranges = (shards: readonly number[]): string[] =>
     shards

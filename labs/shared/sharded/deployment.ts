@@ -1,4 +1,4 @@
-/** A sharded store as a scenario drives it: a store for the configuration, groups of three, a controller and a clerk. */
+/** A test's handle on a sharded store: the configuration store, groups of three servers, a controller and a clerk. */
 import type { Clerk, GroupSetting, Json, Message, NodeId, ScenarioContext } from "raftlab/kit";
 import { fieldsOf } from "../versioned/history";
 import { versionIn, type GetResult, type PutResult } from "../versioned/operations";
@@ -19,13 +19,16 @@ import { isChange } from "./laws-of-queries";
 const STORE_GROUP = "store";
 const GROUP_SIZE = 3;
 
-/** A controller may number its attempts. After so many different requests, a further one no longer counts as progress. */
+/**
+ * The number of distinct requests that count as progress. Without a limit, a controller that numbers its retries would always
+ * seem to make progress.
+ */
 const OWN_STEPS_MAX = 500;
 
 /** Longer than any run. */
 const FOREVER_MS = 4_000_000;
 
-/** The settings of a scenario with the store on S0, and the groups G1, G2 and so on. */
+/** Returns the settings for a test with the configuration store on S0, and `count` groups named G1, G2 and so on. */
 export function withGroups(count: number): { servers: number; groups: GroupSetting[] } {
   const groups = Array.from({ length: count }, (_, i) => ({ name: `G${i + 1}`, size: GROUP_SIZE }));
   return { servers: 1 + count * GROUP_SIZE, groups: [{ name: STORE_GROUP, size: 1, runs: "store" }, ...groups] };
@@ -37,27 +40,27 @@ export function bodyOf({ text }: Message): ReturnType<typeof fieldsOf> {
 }
 
 export class Deployment {
-  /** The published configuration. Before the first one it has number 0. */
+  /** The published configuration. Its number is 0 until the first one is published. */
   config: Config;
-  /** The clerk that reads and writes unless a scenario names another. */
+  /** The default clerk for reads and writes. */
   clerk!: Clerk;
-  /** The keys that have been written, or that somebody has tried to write. */
+  /** The keys of all puts so far, whether they succeeded or not. */
   readonly keys = new Set<string>();
-  /** Groups of which no progress is demanded, because they are down. */
+  /** The groups that are down, and so don't have to make progress. */
   private readonly off = new Set<string>();
-  /** The steps of moves that were answered with OK. */
+  /** The freeze, install and delete requests that got OK. */
   private readonly steps = new Set<string>();
-  /** The clients that were asked for a change. */
+  /** The clients that have been asked to change the configuration. */
   private readonly changers = new Set<NodeId>();
   private operations = 0;
-  /** Queries the configuration if the program has messages of its own, because the tester can't read it from these. */
+  /** The client that queries the configuration when the program has its own message formats, which the tester can't parse. */
   private observer: Clerk | undefined;
-  /** A controller's operation has ended since the observer's last query. */
+  /** Whether a controller's operation has finished since the observer's last query. */
   private isOutdated = false;
 
   private constructor(
     readonly stage: ScenarioContext,
-    /** The controller that changes go to. A scenario may replace it. */
+    /** The controller that makes the changes. A test may replace it. */
     public controller: Clerk,
   ) {
     this.config = { num: 0, shards: ALL_SHARDS.map(() => FIRST_GROUP), groups: this.members([FIRST_GROUP]) };
@@ -65,15 +68,15 @@ export class Deployment {
   }
 
   /**
-   * Publishes the first configuration, and writes a key into each of these shards.
-   * @param off groups that are switched off first
+   * Publishes the first configuration, and writes one key to each of `shards`.
+   * @param off the groups to shut down first
    */
   static async start(stage: ScenarioContext, shards = ALL_SHARDS, off: readonly string[] = []): Promise<Deployment> {
     const store = new Deployment(stage, await stage.clients.other("controller"));
     if (stage.cluster.hasOwnMessages) store.observer = await stage.clients.other("controller");
     store.switchOff(...off);
     await store.ask(store.controller, "initConfig", store.moving({}));
-    // A clerk may read the configuration as soon as it is made.
+    // Create the clerk only now, because its constructor may read the configuration.
     store.clerk = await stage.clients.clerk();
     for (const shard of shards) await store.write(keyIn(shard));
     return store;
@@ -81,7 +84,7 @@ export class Deployment {
 
   // ---- configurations ----
 
-  /** The names of all groups of the run. */
+  /** The names of all shard groups in the run. */
   get names(): string[] {
     return this.stage.groups.all.map(({ name }) => name).filter((name) => name !== STORE_GROUP);
   }
@@ -90,18 +93,18 @@ export class Deployment {
     return this.config.shards[shardOf(key)];
   }
 
-  /** Returns the next configuration, in which these shards have these owners. */
+  /** Returns the next configuration, with the given shards assigned to the given owners. */
   moving(owners: Readonly<Record<number, string>>, { num, shards, groups } = this.config): Config {
     const members = this.members([...Object.keys(groups), ...Object.values(owners)]);
     return { num: num + 1, shards: shards.map((owner, shard) => owners[shard] ?? owner), groups: members };
   }
 
-  /** Returns the next configuration, in which exactly these groups have equal shares. */
+  /** Returns the next configuration, with the shards divided evenly among exactly the given groups. */
   among(...names: string[]): Config {
     return { num: this.config.num + 1, shards: balanced(this.config.shards, names), groups: this.members(names) };
   }
 
-  /** Returns the next configuration, in which each of these shards goes to another group. */
+  /** Returns the next configuration, with each of the given shards moved to a random other group. */
   shuffling(shards: readonly number[], config = this.config): Config {
     const other = (shard: number): string =>
       this.stage.cluster.dice.pick(this.names.filter((name) => name !== config.shards[shard]));
@@ -115,7 +118,7 @@ export class Deployment {
 
   // ---- operations ----
 
-  /** Begins an operation, and demands nothing. */
+  /** Starts an operation, with no time limit. */
   async begin<Result = Json>(client: Clerk, op: string, ...args: Json[]): Promise<Result> {
     if (isChange({ op })) this.changers.add(client.id);
     const result = await client.ask<Result>(op, ...args);
@@ -124,14 +127,16 @@ export class Deployment {
     return result;
   }
 
-  /** Demands that these clients get their answers. The time begins anew after each step of a move and each operation. */
+  /**
+   * Checks that the clients' operations complete in time. Each step of a move and each completed operation resets the time limit.
+   */
   answered(...clients: Clerk[]): Promise<void> {
     const answered = this.demandAnswers(clients);
     return this.observer === undefined ? answered : answered.then(() => this.observe(this.observer!));
   }
 
   private async observe(observer: Clerk): Promise<void> {
-    // The operations that have just ended note that only now.
+    // Let `begin` finish its bookkeeping for the operations that have just completed.
     await this.stage.cluster.waitUpTo(1, () => false);
     if (!this.isOutdated || observer.open !== undefined) return;
     this.isOutdated = false;
@@ -146,14 +151,14 @@ export class Deployment {
     return this.stage.groups.answer(clients, { by, steps: () => this.steps.size + this.operations });
   }
 
-  /** Begins an operation, and demands its answer. */
+  /** Starts an operation, and checks that it completes in time. */
   async ask<Result = Json>(client: Clerk, op: string, ...args: Json[]): Promise<Result> {
     const result = this.begin<Result>(client, op, ...args);
     await this.answered(client);
     return result;
   }
 
-  /** Demands that a task ends, which consists of these clients' operations and of short pauses. */
+  /** Checks that a task completes. The task must consist of the given clients' operations and short sleeps. */
   async finish(task: Promise<unknown>, clients: readonly Clerk[]): Promise<void> {
     let isDone = false;
     const end = (): boolean => (isDone = true);
@@ -169,7 +174,7 @@ export class Deployment {
     await this.ask(this.controller, "changeConfigTo", config);
   }
 
-  /** Starts a controller, and lets it finish what others have begun. Changes go to it from now on. */
+  /** Starts a controller, and lets it finish any incomplete change. It makes all changes from now on. */
   async newController(): Promise<Clerk> {
     this.controller = await this.stage.clients.other("controller");
     await this.ask(this.controller, "initController");
@@ -188,18 +193,18 @@ export class Deployment {
     await put;
   }
 
-  /** Begins a put with a value that no other put has. */
+  /** Starts a put with a unique value. */
   beginPut(clerk: Clerk, key: string, version: number, sizeBytes = 0): Promise<PutResult> {
     this.keys.add(key);
     return this.begin<PutResult>(clerk, "put", key, this.stage.cluster.command("v", sizeBytes), version);
   }
 
-  /** Reads every key. The laws judge the results. */
+  /** Reads every key. The laws check the results. */
   async readAll(clerk = this.clerk): Promise<void> {
     for (const key of this.keys) await this.read(key, clerk);
   }
 
-  /** Returns a new clerk that has read a key, so that it may remember the configuration and a leader. */
+  /** Returns a new clerk that has read `key`, so it may have cached the configuration and a leader. */
   async acquainted(key: string): Promise<Clerk> {
     const clerk = await this.stage.clients.clerk();
     await this.read(key, clerk);
@@ -221,7 +226,7 @@ export class Deployment {
     return this.stage.groups.demands(name).leader();
   }
 
-  /** Crashes all servers of these groups. */
+  /** Crashes all servers of the given groups. */
   switchOff(...names: string[]): void {
     for (const name of names) this.off.add(name);
     for (const id of this.servers(...names)) this.stage.cluster.crash(id);
@@ -237,7 +242,7 @@ export class Deployment {
     await this.switchOn(...names);
   }
 
-  /** Reads the clients' messages as they are sent, and writes each new configuration into the trace. */
+  /** Watches the clients' messages, and records each new configuration in the trace. */
   private async follow(): Promise<void> {
     const { cluster } = this.stage;
     const { seen } = cluster.capture({ where: ({ from, to }) => from >= cluster.size || to >= cluster.size });
@@ -261,13 +266,16 @@ export class Deployment {
     }
   }
 
-  /** The tester may not be able to read a step of such a program. So each new request of a controller to a group counts as one. */
+  /**
+   * Counts each distinct request from a controller to a group as a step. This is for programs whose messages the tester can't
+   * parse.
+   */
   private noteOwn({ from, to, method, text }: Message): void {
     if (!this.changers.has(from) || to === this.storeServer || this.steps.size >= OWN_STEPS_MAX) return;
     this.steps.add(`${method} ${text}`);
   }
 
-  /** Notes a request that was answered. The laws have seen it before. */
+  /** Records a request that got a reply. The laws have already checked both. */
   private note(request: Message, reply: Message): void {
     if (this.stage.cluster.hasOwnMessages) return this.noteOwn(request);
     if (bodyOf(reply).status !== "OK") return;

@@ -1,4 +1,4 @@
-/** What every controller owes, judged by its messages and by when it returns. */
+/** The laws of controllers. They check a controller's messages, and when its operations return. */
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { fieldsOf, lawOnMessages, show, type History, type Line, type Operation } from "../versioned/history";
 import { ALL_SHARDS, textOf, type Config } from "./config";
@@ -8,17 +8,17 @@ import { answerTo, movesIn, type Moves, type Publication, type Step } from "./mo
 
 const configOf = ({ args }: Operation): Config => args[0] as Config;
 
-/** Returns the shards that a configuration takes from the published one before it. */
+/** Returns the shards whose owner differs between `config` and the previous published configuration. */
 function movedBy(moves: Moves, config: Config): number[] {
   const old = moves.published(config.num - 1);
   return old === undefined ? [] : ALL_SHARDS.filter((shard) => old.shards[shard] !== config.shards[shard]);
 }
 
 function tell(history: History, { verb, shard, num, group, call }: Step): string {
-  return `${history.run.nameOf(call.client)} sends ${group} the ${verb} of shard ${shard} for configuration ${num}`;
+  return `${history.run.nameOf(call.client)} asked ${group} to ${verb} shard ${shard} for configuration ${num}`;
 }
 
-/** The latest calls of controllers to the store, and their operations. */
+/** Returns evidence lines for the controllers' latest operations and their puts to the store. */
 function storeLines(history: History): Line[] {
   const changes = history.operations.filter(
     ({ op }) => op === "changeConfigTo" || op === "initController" || op === "initConfig",
@@ -26,7 +26,7 @@ function storeLines(history: History): Line[] {
   return changes.slice(-4).flatMap(({ began, client, op, args, calls }) => [
     {
       ...began,
-      text: `${history.run.nameOf(client)} begins ${op}${args.length > 0 ? ` with number ${(args[0] as Config).num}` : ""}`,
+      text: `${history.run.nameOf(client)} starts ${op}${args.length > 0 ? ` with configuration ${(args[0] as Config).num}` : ""}`,
     },
     ...history.linesOfCalls(calls.filter(({ method }) => method === "Store.put")).slice(-4),
   ]);
@@ -38,12 +38,12 @@ export const oneConfigANumber = lawOnMessages("Shards move for only one configur
     const [from, to] = [moves.published(num - 1)?.shards[shard], config.shards[shard]];
     return from !== undefined && from !== to && group === (verb === "install" ? to : from);
   };
-  /** The different steps so far, by number. */
+  /** The distinct steps so far, by configuration number. */
   const acted = new Map<number, Step[]>();
   const clash = (what: string, earlier: Step): LawFinding => {
     const evidence = history.evidence(storeLines(history), [moves.lineOf(earlier)]);
     return {
-      what: `${what}, but before that ${tell(history, earlier)}, which belongs to another proposal.`,
+      what: `${what}, but earlier ${tell(history, earlier)}, as part of a different proposal.`,
       ...evidence,
     };
   };
@@ -64,7 +64,7 @@ export const oneConfigANumber = lawOnMessages("Shards move for only one configur
       if (published !== undefined && !fits(published, step))
         return moves.about(
           step.shard,
-          { what: `${tell(history, step)}, but another proposal of that number is published.` },
+          { what: `${tell(history, step)}, but a different proposal with that number has been published.` },
           storeLines(history),
         );
       if (fitting.some((config) => before.every((each) => fits(config, each)))) return undefined;
@@ -76,7 +76,7 @@ export const oneConfigANumber = lawOnMessages("Shards move for only one configur
     answered(call) {
       const { config } = moves.publications.find((each) => each.call === call) ?? {};
       const other = config && acted.get(config.num!)?.find((step) => !fits(config as Config, step));
-      return other && clash(`${history.run.nameOf(call.client)} publishes configuration ${config!.num}`, other);
+      return other && clash(`${history.run.nameOf(call.client)} published configuration ${config!.num}`, other);
     },
   };
 });
@@ -89,8 +89,8 @@ function needless(history: History, step: Step): LawFinding {
       ? `configuration ${step.num - 1} isn't published`
       : `configuration ${step.num - 1} gives it to ${owner}`;
   const finding = {
-    what: `${tell(history, step)}, but no change calls for that.`,
-    expected: "a step of a shard whose owner changes",
+    what: `${tell(history, step)}, but no proposed change requires that.`,
+    expected: "requests only for shards whose owner changes",
     got,
   };
   return moves.about(step.shard, finding, [moves.lineOf(step)]);
@@ -108,13 +108,13 @@ export const stepsComeInOrder = lawOnMessages(
         if (step === undefined || step.verb === "freeze" || isInstalled(step.shard, step.num)) return undefined;
         const found = (why: string, more?: Partial<LawFinding>): LawFinding =>
           moves.about(step.shard, { what: `${tell(history, step)}, but ${why}.`, ...more }, [moves.lineOf(step)]);
-        if (step.verb === "delete") return found("the new owner hasn't answered an install with OK");
+        if (step.verb === "delete") return found("the new owner hadn't replied OK to an install");
         const frozen = moves.firstOk(step.shard, { verb: "freeze", num: step.num });
-        if (frozen === undefined) return found("the old owner hasn't answered a freeze with OK");
+        if (frozen === undefined) return found("the old owner hadn't replied OK to a freeze");
         const difference = differenceOf(frozen.reply.data, call.args.data);
         return (
           difference &&
-          found("its data isn't what the freeze returned", {
+          found("the data differs from what the freeze returned", {
             ...difference,
           })
         );
@@ -126,7 +126,9 @@ export const stepsComeInOrder = lawOnMessages(
         const config = publication.config as Config;
         const shard = movedBy(moves, config).find((each) => !isInstalled(each, config.num));
         if (shard === undefined) return undefined;
-        const what = `${history.run.nameOf(call.client)} publishes configuration ${config.num}, but ${config.shards[shard]} hasn't installed shard ${shard}.`;
+        const what =
+          `${history.run.nameOf(call.client)} published configuration ${config.num} before ${config.shards[shard]} had ` +
+          `installed shard ${shard}.`;
         return moves.about(shard, {
           what,
         });
@@ -144,14 +146,14 @@ function onPublication(
   const evidence = history.evidence(storeLines(history));
   if (!movesIn(history).isProposed(config)) {
     return {
-      what: `${who} publishes something that no controller was given.`,
+      what: `${who} published a configuration that no controller was given.`,
       got: show(call.args.value, 200),
       ...evidence,
     };
   }
   const last = before?.config?.num ?? 0;
   if (config!.num === last + 1 || textOf(config) === textOf(before?.config)) return undefined;
-  const what = `${who} publishes ${config!.num === last ? "a second " : ""}configuration ${config!.num} after configuration ${last}.`;
+  const what = `${who} published ${config!.num === last ? "a second " : ""}configuration ${config!.num} after configuration ${last}.`;
   return { what, expected: `number ${last + 1}`, got: `number ${config!.num}`, ...evidence };
 }
 
@@ -169,7 +171,7 @@ export const numbersCountUp = lawOnMessages(
       const current = all.filter((_, i) => (all[i + 1]?.call.answers[0].n ?? Infinity) > began.n);
       if (current.some(({ config }) => textOf(config) === textOf(result))) return undefined;
       return {
-        what: `${history.run.nameOf(client)}'s query returns something that wasn't published while it ran.`,
+        what: `${history.run.nameOf(client)}'s query returned a configuration that wasn't current at any time during the query.`,
         expected: `configuration ${String(current.at(-1)?.config?.num)}`,
         got: show(fieldsOf(result), 200),
         ...history.evidence(all.map((each) => moves.lineOfPublication(each))),
@@ -179,9 +181,9 @@ export const numbersCountUp = lawOnMessages(
   queriesCountUp,
 );
 
-/** Judges the moments at which controllers return. */
+/** Checks that a controller doesn't return too early. */
 class Returns {
-  /** The event at which each client crashed. */
+  /** The number of the event at which each client crashed. */
   readonly crashes = new Map<NodeId, number>();
   private readonly moves: Moves;
 
@@ -192,14 +194,14 @@ class Returns {
   judge(operation: Operation): LawFinding | undefined {
     const owed = operation.op === "initController" ? this.begunBefore(operation) : configOf(operation).num;
     const latest = this.moves.published();
-    const returns = `${this.history.run.nameOf(operation.client)}'s ${operation.op} returns`;
+    const returns = `${this.history.run.nameOf(operation.client)}'s ${operation.op} returned`;
     if ((latest?.num ?? 0) < owed && !this.hasRival(operation))
       return this.unpublished(`${returns}, but configuration ${owed} isn't published.`, operation);
     if (latest === undefined || !this.isAlone(operation)) return undefined;
     const shard = movedBy(this.moves, latest).find((each) => !this.isDeleted(each, latest.num));
     if (shard === undefined) return undefined;
     const owner = this.moves.published(latest.num - 1)!.shards[shard];
-    const what = `${returns}, but ${owner} hasn't deleted shard ${shard}, which configuration ${latest.num} took from it.`;
+    const what = `${returns}, but ${owner} hasn't deleted shard ${shard}, which it lost in configuration ${latest.num}.`;
     return this.moves.about(shard, {
       what,
     });
@@ -211,13 +213,15 @@ class Returns {
     return { what, ...evidence };
   }
 
-  /** Returns the highest number for which a step was sent before an operation began. */
+  /** Returns the highest configuration number in any step that was sent before the operation started. */
   private begunBefore({ began }: Operation): number {
     const steps = ALL_SHARDS.flatMap((shard) => this.moves.stepsOf(shard));
     return steps.reduce((highest, { num, call }) => (call.sent.n < began.n ? Math.max(highest, num) : highest), 0);
   }
 
-  /** Whether another proposal may hold the number: its controller is still at work, or has crashed and had no successor. */
+  /**
+   * Whether another proposal may have claimed the number. Its controller is still running, or crashed and hasn't been replaced.
+   */
   private hasRival(operation: Operation): boolean {
     if (operation.op !== "changeConfigTo") return false;
     const recoveries = this.history.operations.filter(
@@ -230,7 +234,7 @@ class Returns {
       .some((other) => other.ended === undefined && !isRecovered(other));
   }
 
-  /** Whether no other controller was at work while this one was. */
+  /** Whether no other change was in progress during this operation. */
   private isAlone(operation: Operation): boolean {
     const endOf = ({ ended, client }: Operation): number => ended?.n ?? this.crashes.get(client) ?? Infinity;
     return this.history.operations.every(
@@ -238,7 +242,9 @@ class Returns {
     );
   }
 
-  /** A delete may be applied although its own answer was "wrong leader". Then a repeated freeze shows it. */
+  /**
+   * Whether the old owner has deleted the shard. A delete may take effect despite ErrWrongLeader, which a later ErrStale reveals.
+   */
   private isDeleted(shard: number, num: number): boolean {
     return this.moves
       .stepsOf(shard, { num })

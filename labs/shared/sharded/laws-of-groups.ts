@@ -1,6 +1,7 @@
-/** What every group owes, judged by its answers. */
+/** The laws of shard groups. They check a group's replies. */
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { lawOnMessages, show, showResult, type Answer, type Call, type History } from "../versioned/history";
+import { withId } from "../versioned/law-id";
 import { FIRST_GROUP, shardOf } from "./config";
 import { answerTo, movesIn, whereabouts, type Moves, type Step } from "./moves";
 
@@ -12,7 +13,7 @@ function isOnKey({ method }: Call): boolean {
   return method === "ShardServer.get" || method === "ShardServer.put";
 }
 
-/** Returns the first OK to a freeze at this group since the last install was sent there. */
+/** Returns the first freeze that the group accepted since the last install was sent to it, with the reply. */
 function frozenBy(moves: Moves, shard: number, group: string): { step: Step; answer: Answer } | undefined {
   const installed = moves.highest(shard, { verb: "install", group });
   const step = moves
@@ -32,15 +33,15 @@ export const onlyOwnersAnswer = lawOnMessages("A group answers only for the shar
     const isNew =
       group !== FIRST_GROUP && installs.every(({ call }) => call.delivered.length + call.answers.length === 0);
     if (!isNew && (frozen === undefined || frozen.answer.n > answer.delivered.n)) return undefined;
-    const why = isNew ? "has never got" : `had frozen for configuration ${frozen!.step.num}`;
-    const asked = `${history.run.nameOf(answer.server)} answers a ${call.method.slice(-3)} of ${show(key)}`;
+    const why = isNew ? "has never owned" : `had frozen for configuration ${frozen!.step.num}`;
+    const asked = `${history.run.nameOf(answer.server)} served a ${call.method.slice(-3)} of ${show(key)}`;
     const what = `${asked} from shard ${shard}, which ${group} ${why}.${isNew ? whereabouts(history, key).sentence : ""}`;
     const line = history.lineOfCall(call);
     return moves.about(shard, { what, expected: "ErrWrongGroup", got: showResult(answer.reply) }, [line]);
   },
 }));
 
-/** Returns how data differs from a write that got OK, or undefined if it has that write or a later one. */
+/** Returns how `data` differs from a successful put, or undefined if it contains that write or a later one. */
 function lacks(data: readonly Row[], put: Call): Pick<LawFinding, "expected" | "got"> | undefined {
   const { key, value, version } = put.args as Row;
   const row = data.find((each) => each.key === key);
@@ -50,7 +51,7 @@ function lacks(data: readonly Row[], put: Call): Pick<LawFinding, "expected" | "
   return { expected, got: row === undefined ? "no such key" : `${show(row.value)} at version ${row.version}` };
 }
 
-/** Returns the first key in which two copies of a shard differ. */
+/** Describes the first key on which two copies of a shard differ. Returns undefined if they are equal. */
 export function differenceOf(first: unknown, second: unknown): Pick<LawFinding, "expected" | "got"> | undefined {
   const [a, b] = [first, second].map((data) => new Map((data as Row[]).map((row) => [row.key, row])));
   const key = [...a.keys(), ...b.keys()].find(
@@ -67,14 +68,14 @@ function onFreeze(history: History, step: Step, answer: Answer): LawFinding | un
   if (moves.highest(shard, { verb: "delete", group }) >= num || moves.highest(shard, { group }) > num) return undefined;
   const first = moves.firstOk(shard, { verb: "freeze", num, group })!;
   const data = answer.reply.data as Row[];
-  const freeze = `${group}'s answer to the freeze of shard ${shard} for configuration ${num}`;
+  const freeze = `${group}'s reply to the freeze of shard ${shard} for configuration ${num}`;
   if (first !== answer) {
     const difference = differenceOf(first.reply.data, data);
-    return difference && moves.about(shard, { what: `${freeze} differs from its first one.`, ...difference });
+    return difference && moves.about(shard, { what: `${freeze} differs from its first reply.`, ...difference });
   }
   const stray = data.find(({ key }) => shardOf(key) !== shard);
   if (stray !== undefined) {
-    const what = `${freeze} has the key ${show(stray.key)}, which is in shard ${shardOf(stray.key)}.`;
+    const what = `${freeze} contains the key ${show(stray.key)}, which is in shard ${shardOf(stray.key)}.`;
     return moves.about(shard, { what });
   }
   const written = moves.putsOn(shard).filter(({ answers }) => answers[0]?.reply.status === "OK");
@@ -82,7 +83,7 @@ function onFreeze(history: History, step: Step, answer: Answer): LawFinding | un
   if (put === undefined) return undefined;
   const arrival = { ...answer.delivered, text: `the freeze reaches ${history.run.nameOf(answer.server)}` };
   const write = history.lineOfCall(put);
-  const what = `${freeze} lacks a write that got OK.`;
+  const what = `${freeze} is missing a write that got OK.`;
   const kept = [write, arrival, moves.lineOf(step, answer)];
   return {
     what,
@@ -100,7 +101,9 @@ function onWrite(history: History, put: Call, { server }: Answer): LawFinding | 
   const frozen = frozenBy(moves, shard, group);
   const difference = frozen && lacks(frozen.answer.reply.data as Row[], put);
   if (difference === undefined) return undefined;
-  const what = `${group} accepts a write that its freeze of shard ${shard} for configuration ${frozen!.step.num} didn't return.`;
+  const what =
+    `${group} accepted a write that is missing from its reply to the freeze of shard ${shard} for configuration ` +
+    `${frozen!.step.num}.`;
   return moves.about(shard, { what, ...difference }, [history.lineOfCall(put)]);
 }
 
@@ -113,54 +116,60 @@ export const freezesReturnEverything = lawOnMessages("A freeze returns every wri
   },
 }));
 
-export const oldNumbersAreStale = lawOnMessages("A group refuses old numbers, and only those", (history) => ({
-  answered(call, answer) {
-    const moves = movesIn(history);
-    const step = moves.stepOf(call);
-    if (step === undefined) return undefined;
-    const { verb, shard, num, group } = step;
-    const request = `the ${verb} of shard ${shard} for configuration ${num}`;
-    const kept = [moves.lineOf(step, answer)];
-    const later = moves.stepsOf(shard, { group }).filter((each) => each.num > num);
-    const seen = later.find((each) => (answerTo(each, "OK")?.n ?? Infinity) < answer.delivered.n);
-    if (answer.reply.status === "OK" && seen !== undefined) {
-      const what = `${group} accepts ${request}, but it has seen number ${seen.num} for that shard.`;
-      return moves.about(shard, { what, expected: "ErrStale", got: "OK" }, kept);
-    }
-    const deleted = verb === "freeze" ? moves.firstOk(shard, { verb: "delete", group, num }) : undefined;
-    if (answer.reply.status === "OK" && (deleted?.n ?? Infinity) < answer.delivered.n) {
-      const what = `${group} accepts ${request}, but it has deleted that shard with the same number.`;
-      return moves.about(shard, { what, expected: "ErrStale", got: "OK" }, kept);
-    }
-    const mayBeDeleted = verb === "freeze" && moves.highest(shard, { verb: "delete", group }) >= num;
-    if (answer.reply.status !== "ErrStale" || later.length > 0 || mayBeDeleted) return undefined;
-    const what = `${group} refuses ${request}, but it has seen no higher number for that shard.`;
-    return moves.about(shard, { what, expected: "OK", got: "ErrStale" }, kept);
-  },
-}));
-
-export const changesGoThroughTheLog = lawOnMessages("A group answers a change after it has applied it", (history) => {
-  /** The last event at which each server got something from its log or its disk. */
-  const appliedAt = new Map<NodeId, number>();
-  const note = ({ server, n }: { server: NodeId; n: number }): undefined => void appliedAt.set(server, n);
-  return {
-    apply: note,
-    applySnapshot: note,
-    boot: note,
+export const oldNumbersAreStale = withId(
+  "a-group-refuses-old-numbers-and-only-those",
+  lawOnMessages("A group rejects old configuration numbers, and only those", (history) => ({
     answered(call, answer) {
       const moves = movesIn(history);
       const step = moves.stepOf(call);
-      if (answer.reply.status !== "OK" || (step === undefined && call.method !== "ShardServer.put")) return undefined;
-      // A repeated step may be answered from what an earlier one did.
-      const first = step === undefined ? call : moves.stepsOf(step.shard, step)[0].call;
-      if (appliedAt.get(answer.server)! > first.sent.n) return undefined;
-      const shard = step?.shard ?? shardOf(call.args.key as string);
-      const request =
-        step === undefined
-          ? `a put of ${show(call.args.key)} in shard ${shard}`
-          : `the ${step.verb} of shard ${shard} for configuration ${step.num}`;
-      const what = `${history.run.nameOf(answer.server)} answers ${request} with OK, but it has applied no entry since the request.`;
-      return moves.about(shard, { what }, [history.lineOfCall(call)]);
+      if (step === undefined) return undefined;
+      const { verb, shard, num, group } = step;
+      const request = `the ${verb} of shard ${shard} for configuration ${num}`;
+      const kept = [moves.lineOf(step, answer)];
+      const later = moves.stepsOf(shard, { group }).filter((each) => each.num > num);
+      const seen = later.find((each) => (answerTo(each, "OK")?.n ?? Infinity) < answer.delivered.n);
+      if (answer.reply.status === "OK" && seen !== undefined) {
+        const what = `${group} accepted ${request}, but it had already seen configuration ${seen.num} for that shard.`;
+        return moves.about(shard, { what, expected: "ErrStale", got: "OK" }, kept);
+      }
+      const deleted = verb === "freeze" ? moves.firstOk(shard, { verb: "delete", group, num }) : undefined;
+      if (answer.reply.status === "OK" && (deleted?.n ?? Infinity) < answer.delivered.n) {
+        const what = `${group} accepted ${request}, but it had already deleted the shard for that configuration.`;
+        return moves.about(shard, { what, expected: "ErrStale", got: "OK" }, kept);
+      }
+      const mayBeDeleted = verb === "freeze" && moves.highest(shard, { verb: "delete", group }) >= num;
+      if (answer.reply.status !== "ErrStale" || later.length > 0 || mayBeDeleted) return undefined;
+      const what = `${group} rejected ${request}, but it had seen no later configuration for that shard.`;
+      return moves.about(shard, { what, expected: "OK", got: "ErrStale" }, kept);
     },
-  };
-});
+  })),
+);
+
+export const changesGoThroughTheLog = withId(
+  "a-group-answers-a-change-after-it-has-applied-it",
+  lawOnMessages("A group applies a change before it replies OK", (history) => {
+    /** The number of the last event in which each server applied an entry, installed a snapshot or booted. */
+    const appliedAt = new Map<NodeId, number>();
+    const note = ({ server, n }: { server: NodeId; n: number }): undefined => void appliedAt.set(server, n);
+    return {
+      apply: note,
+      applySnapshot: note,
+      boot: note,
+      answered(call, answer) {
+        const moves = movesIn(history);
+        const step = moves.stepOf(call);
+        if (answer.reply.status !== "OK" || (step === undefined && call.method !== "ShardServer.put")) return undefined;
+        // A server may answer a repeated step from the result of the first one.
+        const first = step === undefined ? call : moves.stepsOf(step.shard, step)[0].call;
+        if (appliedAt.get(answer.server)! > first.sent.n) return undefined;
+        const shard = step?.shard ?? shardOf(call.args.key as string);
+        const request =
+          step === undefined
+            ? `a put of ${show(call.args.key)} in shard ${shard}`
+            : `the ${step.verb} of shard ${shard} for configuration ${step.num}`;
+        const what = `${history.run.nameOf(answer.server)} replied OK to ${request}, but it had applied no entry since the request was sent.`;
+        return moves.about(shard, { what }, [history.lineOfCall(call)]);
+      },
+    };
+  }),
+);

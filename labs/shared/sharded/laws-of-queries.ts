@@ -1,13 +1,13 @@
 /**
- * The laws of controllers whose messages are their own design. The tester can't see how they store a configuration, so these
- * laws go by the results of queries. Each is a form of a law in laws-of-controllers.ts.
+ * The laws of controllers that have their own message formats. The tester can't see how they store a configuration, so these laws
+ * rely on the results of queries. Each one is the counterpart of a law in laws-of-controllers.ts.
  */
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { fieldsOf, show, type History, type Line, type Operation, type Watcher } from "../versioned/history";
 import { ALL_SHARDS, textOf, type Config } from "./config";
 import { movesIn } from "./moves";
 
-/** Whether an operation of a controller may publish a configuration. */
+/** Whether a controller's operation can publish a configuration. */
 export function isChange({ op }: Pick<Operation, "op">): boolean {
   return op === "initConfig" || op === "changeConfigTo" || op === "initController";
 }
@@ -15,16 +15,19 @@ export function isChange({ op }: Pick<Operation, "op">): boolean {
 const numberOf = ({ args }: Operation): number => (args[0] as Config).num;
 const resultOf = ({ result }: Operation): Config => result as Config;
 
-/** `C0's changeConfigTo with number 2 returns` */
+/** Returns an evidence line such as `C0's changeConfigTo with configuration 2 returns`. */
 function lineOf({ run }: History, operation: Operation): Line {
   const { client, op, args, began, ended } = operation;
-  const given = args.length > 0 ? ` with number ${numberOf(operation)}` : "";
+  const given = args.length > 0 ? ` with configuration ${numberOf(operation)}` : "";
   const { num } = fieldsOf(operation.result);
   const found = op === "query" && ended ? (num === undefined ? " nothing" : ` configuration ${show(num)}`) : "";
-  return { ...(ended ?? began), text: `${run.nameOf(client)}'s ${op}${given} ${ended ? "returns" : "begins"}${found}` };
+  return { ...(ended ?? began), text: `${run.nameOf(client)}'s ${op}${given} ${ended ? "returns" : "starts"}${found}` };
 }
 
-/** Shows these operations, and the latest that controllers did. A write may come from an operation that began long ago. */
+/**
+ * Returns evidence with the `kept` operations and the controllers' latest activity. That includes writes from operations that
+ * started long ago.
+ */
 function evidenceOf(history: History, ...kept: Operation[]): Pick<LawFinding, "evidence" | "evidenceAt"> {
   const changes = history.operations.filter(isChange);
   const writes = changes.flatMap(({ calls }) => calls.filter(({ method }) => method === "Store.put"));
@@ -35,23 +38,26 @@ function evidenceOf(history: History, ...kept: Operation[]): Pick<LawFinding, "e
   );
 }
 
-/** A query returns a proposed configuration, never an older one than an earlier query did, and one for each number. */
+/** Checks that queries return only proposed configurations, never go backward, and agree on the configuration for each number. */
 export function queriesCountUp(history: History): Watcher {
   const earlier: Operation[] = [];
   return {
     ended(query) {
       if (query.op !== "query") return undefined;
-      const returns = `${history.run.nameOf(query.client)}'s query returns`;
+      const returns = `${history.run.nameOf(query.client)}'s query returned`;
       const config = fieldsOf(query.result) as Config;
       if (!movesIn(history).isProposed(config)) {
-        const what = `${returns} something that no controller was given.`;
+        const what = `${returns} a configuration that no controller was given.`;
         return { what, got: show(query.result, 200), ...evidenceOf(history, query) };
       }
       const newer = earlier.find((each) => resultOf(each).num > config.num && each.ended!.n < query.began.n);
       const rival = earlier.find((each) => resultOf(each).num === config.num && textOf(each.result) !== textOf(config));
       earlier.push(query);
       if (rival !== undefined)
-        return { what: `${returns} a second configuration ${config.num}.`, ...evidenceOf(history, rival, query) };
+        return {
+          what: `${returns} a configuration ${config.num} that differs from an earlier query's.`,
+          ...evidenceOf(history, rival, query),
+        };
       if (newer === undefined) return undefined;
       const what = `${returns} configuration ${config.num}, but an earlier query returned ${resultOf(newer).num}.`;
       return { what, ...evidenceOf(history, newer, query) };
@@ -59,14 +65,14 @@ export function queriesCountUp(history: History): Watcher {
   };
 }
 
-/** Decides which configuration a controller owes when it returns. */
+/** Determines which configuration must be published when a controller returns. */
 class Duties {
-  /** The event at which each client booted. */
+  /** The number of the event at which each client booted. */
   readonly boots = new Map<NodeId, number>();
 
   constructor(private readonly history: History) {}
 
-  /** Returns the number that must be published once this operation has ended, or 0. */
+  /** Returns the configuration number that must be published when the operation returns, or 0 if there is none. */
   owedBy(operation: Operation): number {
     const others = this.history.operations.filter((each) => each !== operation && isChange(each));
     if (others.some((other) => this.mayInterfere(other, operation, others))) return 0;
@@ -74,7 +80,7 @@ class Duties {
     return this.isSuperseded(operation, others) ? 0 : numberOf(operation);
   }
 
-  /** Another controller may be at work, or may have left a claim that no recovery has seen since. */
+  /** Whether another controller may still be running, or may have left a claim that no initController has seen since. */
   private mayInterfere(other: Operation, operation: Operation, all: readonly Operation[]): boolean {
     if ((other.ended?.n ?? Infinity) < operation.began.n) return false;
     const arrivals = other.calls.flatMap(({ answers, delivered }) => [...answers, ...delivered]);
@@ -84,14 +90,14 @@ class Duties {
     return operation.op === "initController" ? lastSeen > operation.began.n : !all.some(isRecovery);
   }
 
-  /** A controller may stand down for good once a newer one has started. */
+  /** Whether a newer controller has started, in which case the older one may give up permanently. */
   private isSuperseded({ client }: Operation, others: readonly Operation[]): boolean {
     const starts = others.filter(({ op }) => op === "initController");
     const ownStart = starts.filter((each) => each.client === client).at(-1)?.began.n ?? this.boots.get(client)!;
     return starts.some((each) => each.client !== client && (each.ended?.n ?? Infinity) > ownStart);
   }
 
-  /** Returns the highest proposed number for which a step was sent before an operation began. */
+  /** Returns the highest proposed configuration number in any step that was sent before the operation started. */
   private begunBefore({ began }: Operation): number {
     const moves = movesIn(this.history);
     const steps = ALL_SHARDS.flatMap((shard) => moves.stepsOf(shard)).filter(({ call }) => call.sent.n < began.n);
@@ -101,7 +107,7 @@ class Duties {
   }
 }
 
-/** When a controller has returned and had no rival, queries show its change. */
+/** Checks that queries show a controller's change once it has returned, unless it had a rival. */
 export function queriesShowChanges(history: History): Watcher {
   const duties = new Duties(history);
   const owed: { operation: Operation; num: number }[] = [];
@@ -115,7 +121,7 @@ export function queriesShowChanges(history: History): Watcher {
       if (unmet === undefined) return undefined;
       const { client, op } = unmet.operation;
       return {
-        what: `${history.run.nameOf(client)}'s ${op} has returned, but configuration ${unmet.num} isn't published.`,
+        what: `${history.run.nameOf(client)}'s ${op} returned, but configuration ${unmet.num} isn't published.`,
         servers: [client],
         expected: `a later query returns configuration ${unmet.num}`,
         got: `configuration ${num}`,

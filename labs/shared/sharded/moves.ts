@@ -1,4 +1,4 @@
-/** What the controllers of a run have proposed, sent and published, read from its history. */
+/** An index of the proposals, shard moves and published configurations in a run's history. */
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { showResult, type Answer, type Call, type History, type Line, type Operation } from "../versioned/history";
 import type { Whereabouts } from "../versioned/laws";
@@ -14,7 +14,7 @@ export const METHODS: Readonly<Record<Verb, string>> = {
 
 const VERBS = new Map(Object.entries(METHODS).map(([verb, method]) => [method, verb as Verb]));
 
-/** A call that is one step of a move. */
+/** One step of a shard move: a freeze, install or delete request. */
 export interface Step {
   verb: Verb;
   shard: number;
@@ -23,13 +23,13 @@ export interface Step {
   call: Call;
 }
 
-/** A write of the published configuration that the store has accepted. */
+/** A successful put of the published configuration. */
 export interface Publication {
   config: Partial<Config> | undefined;
   call: Call;
 }
 
-/** Returns the first answer to a step that has one of these statuses. */
+/** Returns the first reply to a step that has one of the given statuses. */
 export function answerTo({ call }: Step, ...statuses: string[]): Answer | undefined {
   return call.answers.find(({ reply }) => statuses.includes(reply.status as string));
 }
@@ -54,7 +54,7 @@ export class Moves {
     return this.current().steps.get(call);
   }
 
-  /** Returns the steps for a shard that have these fields, in the order in which they were sent. */
+  /** Returns the steps for a shard that match the given fields, in the order in which they were sent. */
   stepsOf(shard: number, { verb, num, group }: Partial<Step> = {}): Step[] {
     const all = this.current().ofShard.get(shard) ?? [];
     return all.filter(
@@ -63,35 +63,35 @@ export class Moves {
     );
   }
 
-  /** Returns the highest number that a step has named. */
+  /** Returns the highest configuration number among the matching steps, or 0. */
   highest(shard: number, fields: Partial<Step>): number {
     return this.stepsOf(shard, fields).reduce((highest, { num }) => Math.max(highest, num), 0);
   }
 
-  /** Returns the first OK to any of the steps that have these fields. */
+  /** Returns the first OK reply to any matching step. */
   firstOk(shard: number, fields: Partial<Step>): Answer | undefined {
     const answers = this.stepsOf(shard, fields).flatMap((step) => answerTo(step, "OK") ?? []);
     return answers.sort((a, b) => a.n - b.n).at(0);
   }
 
-  /** Returns the puts of clerks on the keys of a shard. */
+  /** Returns the clerks' puts to the keys of a shard. */
   putsOn(shard: number): readonly Call[] {
     return this.current().puts.get(shard) ?? [];
   }
 
-  /** All that was published, in order. */
+  /** All published configurations, in order. */
   get publications(): Publication[] {
     const accepted = this.current().configPuts.filter(({ call }) => call.answers[0]?.reply.status === "OK");
     return accepted.sort((a, b) => a.call.answers[0].n - b.call.answers[0].n);
   }
 
-  /** Returns the published configuration of this number, or the latest one. A law has checked them. */
+  /** Returns the published configuration with number `num`, or the latest one. A law has already validated them. */
   published(num?: number): Config | undefined {
     const all = this.publications.map(({ config }) => config as Config | undefined);
     return num === undefined ? all.at(-1) : all.find((config) => config?.num === num);
   }
 
-  /** Returns the operations that were given a configuration of this number. */
+  /** Returns the operations that were given a configuration with number `num`. */
   proposals(num: unknown): Operation[] {
     return this.history.operations.filter(
       ({ op, args }) => (op === "changeConfigTo" || op === "initConfig") && (args[0] as Config).num === num,
@@ -102,7 +102,7 @@ export class Moves {
     return this.proposals(config?.num).some(({ args }) => textOf(args[0]) === textOf(config));
   }
 
-  /** Tells how a shard has moved: each step that was answered, and each publication that gave it to another group. */
+  /** Returns evidence lines for a shard's moves: each step that got a reply, and each publication that changed its owner. */
   story(shard: number): Line[] {
     const lines = this.stepsOf(shard).flatMap((step) =>
       step.call.answers
@@ -115,7 +115,7 @@ export class Moves {
     return [...lines, ...moved.map((each) => this.lineOfPublication(each, shard))];
   }
 
-  /** `C0: freeze shard 3 at G1 for configuration 2 → OK` */
+  /** Returns an evidence line such as `C0: freeze shard 3 at G1 for configuration 2 → OK`. */
   lineOf({ verb, shard, num, group, call }: Step, answer?: Answer): Line {
     const end = answer === undefined ? "is sent" : `→ ${showResult(answer.reply)}`;
     const client = this.history.run.nameOf(call.client);
@@ -131,12 +131,14 @@ export class Moves {
     };
   }
 
-  /** Adds the story of a shard to a finding. */
+  /** Adds a shard's moves to a finding as evidence. */
   about(shard: number, finding: LawFinding, kept: readonly Line[] = []): LawFinding {
     return { ...finding, ...this.history.evidence(this.story(shard), kept) };
   }
 
-  /** Reads the calls that are new. If a program has messages of its own, it reads only the steps that have our fields. */
+  /**
+   * Indexes any new requests. If the program has its own message formats, only steps that have the handout's fields are indexed.
+   */
   private current(): this {
     for (; this.read < this.history.sent.length; this.read++) {
       const call = this.history.sent[this.read];
@@ -162,7 +164,7 @@ function listAt<Item>(lists: Map<number, Item[]>, shard: number): Item[] {
 
 const known = new WeakMap<History, Moves>();
 
-/** The laws of a run share one. */
+/** Returns the index for a history. All laws of a run share it. */
 export function movesIn(history: History): Moves {
   if (!known.has(history)) known.set(history, new Moves(history));
   return known.get(history)!;

@@ -1,11 +1,11 @@
-/** Says what a late operation was waiting for. The scenario's demand decides that it is late. */
+/** Describes what an operation that timed out was waiting for. The test itself enforces the time limit. */
 import type { EventOf, LawFinding, NodeId } from "raftlab/kit";
 import { lawOnHistory, type History, type Operation } from "../versioned/history";
 import { stuckLines } from "../versioned/progress";
 import { shardOf } from "./config";
 import { movesIn, whereabouts } from "./moves";
 
-/** So many calls tell where a client is stuck. */
+/** The number of recent requests that show where a client is stuck. */
 const LAST_CALLS = 6;
 
 function about(history: History, operation: Operation): LawFinding {
@@ -13,17 +13,17 @@ function about(history: History, operation: Operation): LawFinding {
   const kept = stuckLines(history, operation);
   const [key] = operation.args;
   if (typeof key === "string") {
-    const what = `${history.tell(operation)} gets no answer.${whereabouts(history, key).sentence}`;
+    const what = `${history.tell(operation)} didn't return.${whereabouts(history, key).sentence}`;
     return moves.about(shardOf(key), { what }, kept);
   }
-  const what = `${history.run.nameOf(operation.client)}'s ${operation.op} doesn't return.`;
+  const what = `${history.run.nameOf(operation.client)}'s ${operation.op} didn't return.`;
   const step = operation.calls.flatMap((call) => moves.stepOf(call) ?? []).at(-1);
   if (step === undefined) return { what, ...history.evidence(kept) };
-  const last = `Its last step is the ${step.verb} of shard ${step.shard} at ${step.group} for configuration ${step.num}.`;
+  const last = `Its last request was the ${step.verb} of shard ${step.shard} at ${step.group} for configuration ${step.num}.`;
   return moves.about(step.shard, { what: `${what} ${last}` }, kept);
 }
 
-/** Returns the groups that an operation has called last, and whose servers are all down. */
+/** Returns the groups that an operation contacted last and whose servers are all down. */
 function awaitedInVain(history: History, { calls }: Operation, down: ReadonlySet<NodeId>): string[] {
   const called = calls.slice(-LAST_CALLS).map(({ to }) => to);
   return history.run.groups
@@ -41,11 +41,11 @@ export const operationsEnd = lawOnHistory(
       unmet({ demand, servers, expected, got }: EventOf<"unmet">) {
         const operation = demand === "operation" ? history.open.get(servers[0]) : undefined;
         if (operation === undefined) return undefined;
-        const off = awaitedInVain(history, operation, down).map((name) => `${name}, which it called, is switched off`);
+        const off = awaitedInVain(history, operation, down).map((name) => `it sent requests to ${name}, which is down`);
         return {
           ...about(history, operation),
           servers: [operation.client],
-          expected: `an answer ${expected.slice(expected.lastIndexOf("within"))}`,
+          expected: `a result ${expected.slice(expected.lastIndexOf("within"))}`,
           got: [got, ...off].join("; "),
         };
       },

@@ -70,7 +70,7 @@ const FORMS: Record<string, Form> = {
   [METHODS.delete]: { args: MOVE, replies: { OK: {}, ...REFUSALS } },
 };
 
-/** What the three lab parts have in common. A law relies on what those before it have checked. */
+/** The settings that Labs 5A to 5C share. The order of the laws matters, because each relies on the checks before it. */
 export const SHARDED = {
   service: sharded,
   isElective: true,

@@ -1,28 +1,31 @@
-/** Stories that several tests of the sharded store tell, on different networks and with different numbers of clerks. */
+/** Sequences that several tests of the sharded store share, on different networks and with different numbers of clerks. */
 import type { Clerk, Message, ScenarioContext } from "raftlab/kit";
 import { ALL_SHARDS, FIRST_GROUP, keyIn, type Config } from "./config";
 import { bodyOf, Deployment } from "./deployment";
 import { METHODS, type Verb } from "./moves";
 import { withTraffic } from "./traffic";
 
-/** A message that has left its sender arrives within this time, on every network of these tests. */
+/** The maximum latency of a message, on every network that these tests use. */
 export const IN_FLIGHT_MS = 50;
 
-/** A step that steers waits this long. It covers an election and a clerk's round through a group. */
+/** The time limit for a setup step. It allows for an election, and for a clerk to try every server of a group. */
 export const STEER_MS = 10_000;
 
-/** Four shards, of which a new group gets some at each join. */
+/** Four shards, chosen so that every group that joins gets some of them. */
 export const SOME_SHARDS: readonly number[] = [2, 5, 7, 11];
 
-/** A new controller that overtook an old one's last message couldn't know of it. So shrinking must not shorten this wait. */
+/**
+ * Waits for an old controller's last message to arrive, since a new controller can't know about a message in flight. It avoids
+ * `sleep`, which a shortened run may cut short.
+ */
 function untilArrived({ stage }: Deployment): Promise<void> {
   return stage.cluster.waitUpTo(IN_FLIGHT_MS, () => false);
 }
 
-/** Stops a group. The keys of the others stay readable, and a key of its own is read only when it is back. */
+/** Shuts a group down. The other groups' keys must stay readable, and a read of its own key must wait until it restarts. */
 export async function outage(store: Deployment, group: string): Promise<void> {
   const { cluster, clients } = store.stage;
-  cluster.step(`${group} is switched off`);
+  cluster.step(`${group} is shut down`);
   store.switchOff(group);
   const isTheirs = (key: string): boolean => store.ownerOf(key) === group;
   const waiting = await clients.clerk();
@@ -33,7 +36,7 @@ export async function outage(store: Deployment, group: string): Promise<void> {
   await store.answered(waiting);
 }
 
-/** All groups join one by one. Then they leave one by one, and each is switched off as soon as it has left. */
+/** All groups join one by one. Then they leave one by one, and each is shut down as soon as it has left. */
 export async function joinsAndLeaves(stage: ScenarioContext, shards = ALL_SHARDS): Promise<void> {
   const store = await Deployment.start(stage, shards);
   const { names } = store;
@@ -46,7 +49,7 @@ export async function joinsAndLeaves(stage: ScenarioContext, shards = ALL_SHARDS
   await store.readAll();
 }
 
-/** Clerks work on several keys while the shards of these keys move again and again. */
+/** Clerks work on several keys while those keys' shards keep moving. */
 export async function clerksDuringMoves(stage: ScenarioContext, clerks: number, changes: number): Promise<void> {
   const { cluster } = stage;
   const shards = cluster.dice.sample(ALL_SHARDS, 3);
@@ -59,7 +62,7 @@ export async function clerksDuringMoves(stage: ScenarioContext, clerks: number, 
   });
 }
 
-/** Reads a key until every server of its group has saved a new snapshot, which holds all that came before. */
+/** Writes a key until every server of its group has saved a new snapshot, which covers all earlier operations. */
 export async function untilSnapshots(store: Deployment, key: string): Promise<void> {
   const { cluster, groups } = store.stage;
   const group = store.ownerOf(key);
@@ -75,10 +78,10 @@ export async function untilSnapshots(store: Deployment, key: string): Promise<vo
 }
 
 /**
- * A shard goes to G2, comes back, and goes there again, with a write at each stop. After each move, all earlier steps of
- * these kinds arrive once more at every server of their group.
- * @param before is called with a key of a group before old steps arrive there
- * @param isOnlyOlder the steps of the latest move don't arrive again
+ * Moves a shard to G2, back to G1 and to G2 again, with a write after each move. After each move, all earlier requests of the
+ * kinds in `verbs` are redelivered to every server of their group.
+ * @param before called with one key of each group before the old requests arrive
+ * @param isOnlyOlder whether to leave out the requests of the latest move
  */
 export async function lateSteps(
   store: Deployment,
@@ -90,7 +93,7 @@ export async function lateSteps(
   const [shard, atFirst, atSecond] = cluster.dice.sample(ALL_SHARDS, 3);
   await store.change(store.moving({ [atSecond]: "G2" }));
   await store.write(keyIn(shard));
-  // A program with messages of its own may have other names for the steps.
+  // A program with its own message formats may use other names for these requests.
   const isUnknownStep = ({ from, to, method }: Message): boolean =>
     cluster.hasOwnMessages &&
     from === store.controller.id &&
@@ -112,30 +115,37 @@ export async function lateSteps(
   await store.readAll();
 }
 
-/** Restarts the group of a key from snapshots, so that only these know the numbers. */
+/** Restarts the group that owns `key` from fresh snapshots, so the configuration numbers can come only from those snapshots. */
 export async function restartFromSnapshots(store: Deployment, key: string): Promise<void> {
   await untilSnapshots(store, key);
   await store.restart(store.ownerOf(key));
 }
 
-/** Returns each different request once for each server of its group, because any of them may lead by now. */
+/** Returns a copy of each distinct request for every server of its group, because any of them may be the leader now. */
 export function toAllServers(store: Deployment, requests: readonly Message[]): Message[] {
   const groupOf = ({ to }: Message) => store.stage.groups.all.find(({ servers }) => servers.includes(to))!;
   const different = new Map(requests.map((each) => [`${each.method} ${each.text} ${groupOf(each).name}`, each]));
   return [...different.values()].flatMap((request) => groupOf(request).servers.map((to) => ({ ...request, to })));
 }
 
-/** Lets a controller begin a change that hangs, because a group that it needs is down. */
+/** Starts a change that gets stuck, because it needs a group that is down. */
 export async function hangingChange(store: Deployment, config: Config, down: string): Promise<void> {
   const { cluster } = store.stage;
   store.switchOff(down);
   const calls = cluster.capture({ from: store.controller.id, to: store.servers(down) });
   void store.begin(store.controller, "changeConfigTo", config);
-  await cluster.reach("the controller calls the group that is down", () => calls.seen.length > 0, STEER_MS);
+  await cluster.reach(
+    "the controller sends a request to the group that is down",
+    () => calls.seen.length > 0,
+    STEER_MS,
+  );
   calls.close();
 }
 
-/** A join of G2 hangs, and its controller is cut off. A new one finishes it, and a clerk writes. Returns the old controller. */
+/**
+ * G2's join gets stuck, and its controller is disconnected. A new controller finishes the join, and a clerk writes. Returns the
+ * old controller.
+ */
 export async function overtakenJoin(store: Deployment): Promise<Clerk> {
   const old = store.controller;
   await hangingChange(store, store.among("G1", "G2"), "G2");
@@ -146,15 +156,17 @@ export async function overtakenJoin(store: Deployment): Promise<Clerk> {
   return old;
 }
 
-/** What differs between the tests of {@link interruptedChanges}. */
+/** The options of {@link interruptedChanges}. */
 interface Interruptions {
   rounds: number;
   clerks: number;
-  /** The old controller is let back after the next change. Otherwise it stays cut off. */
+  /** Whether the old controller is reconnected after the next change. */
   comesBack: boolean;
 }
 
-/** In each round a change hangs, its controller is cut off, and a new controller finishes it and makes another one. */
+/**
+ * In each round, a change gets stuck and its controller is disconnected. A new controller finishes the change and makes another.
+ */
 export async function interruptedChanges(
   stage: ScenarioContext,
   { rounds, clerks, comesBack }: Interruptions,
@@ -179,7 +191,7 @@ export async function interruptedChanges(
   });
 }
 
-/** Begins an operation, and crashes its client right after its message of that number. Returns whether it came to that. */
+/** Starts an operation, and crashes its client right after it has sent `count` messages. Returns whether the client crashed. */
 export async function crashAfterMessage(
   store: Deployment,
   client: Clerk,
@@ -199,12 +211,12 @@ export async function crashAfterMessage(
   return !cluster.isUp(client.id);
 }
 
-/** No round goes further into a change than this many messages. A change of two shards needs about 16. */
+/** The maximum number of messages that a test follows into a change. A change that moves two shards needs about 16. */
 export const MESSAGES_MAX = 40;
 
 /**
- * A controller is stopped before each of its messages in turn: that message and all later ones wait. A new controller
- * finishes the change, `meanwhile` goes on from there, and then the old messages arrive.
+ * Stalls a controller at each of its messages in turn, by holding that message and all later ones. A new controller finishes the
+ * change, `meanwhile` runs, and then the held messages arrive.
  */
 export async function pausedAtEachMessage(
   stage: ScenarioContext,
@@ -234,7 +246,7 @@ export async function pausedAtEachMessage(
   await store.readAll();
 }
 
-/** Several controllers start, read the configuration and propose a change of their own, all at once and again and again. */
+/** Several controllers repeatedly and concurrently start, read the configuration, and propose their own changes. */
 export async function rivals(stage: ScenarioContext, count: number, rounds: number): Promise<void> {
   const { cluster, clients } = stage;
   const shards = cluster.dice.sample(ALL_SHARDS, 3);
@@ -256,13 +268,16 @@ export async function rivals(stage: ScenarioContext, count: number, rounds: numb
   await store.readAll();
 }
 
-/** After rivals, a change must still work. In a program with messages of its own, only the newest controller owes that. */
+/**
+ * Checks that a change still works after rivals have competed. If the program has its own message formats, only the newest
+ * controller has to succeed.
+ */
 export async function changeOnceMore(store: Deployment, shards: readonly number[]): Promise<void> {
   if (store.stage.cluster.hasOwnMessages) await store.newController();
   await store.change(store.shuffling(shards));
 }
 
-/** Demands that these controllers return, and meanwhile loses the reply to every write that the store accepts. */
+/** Checks that the controllers return, even though the reply to every successful write to the store is lost. */
 export async function losingWrites(store: Deployment, controllers: readonly Clerk[]): Promise<void> {
   const { cluster } = store.stage;
   const isOver = (): boolean => controllers.every(({ open }) => open === undefined);

@@ -1,4 +1,4 @@
-/** Clerks that read and write while a story goes on. */
+/** Clerks that read and write in the background of a test. */
 import type { Clerk } from "raftlab/kit";
 import { versionIn, type GetResult } from "../versioned/operations";
 import { keyIn } from "./config";
@@ -6,22 +6,24 @@ import type { Deployment } from "./deployment";
 
 export interface Traffic {
   clerks: number;
-  /** The clerks share one key in each of these shards. */
+  /** The shards to use. The clerks share one key in each. */
   shards: readonly number[];
-  /** The longest pause between two rounds of a clerk. */
+  /** A clerk's longest pause between two rounds. */
   thinkMs: number;
 }
 
-/** A slow program takes longer for the story, but it doesn't get more rounds than this for each clerk. */
+/** The maximum number of rounds per clerk, so that a slow program doesn't get more work. */
 const ROUNDS_MAX = 40;
 
-/** Each clerk reads a key, and mostly writes it with the version that it saw. At the end every key is read once more. */
+/**
+ * Runs `story` while each clerk reads keys, and usually writes them with the version that it read. Then reads every key again.
+ */
 export async function withTraffic(store: Deployment, traffic: Traffic, story: () => Promise<void>): Promise<void> {
   const { clients, cluster } = store.stage;
   const clerks = await clients.several(traffic.clerks);
   let isOver = false;
   const work = async (clerk: Clerk): Promise<void> => {
-    // Drawn in advance, so that one clerk's fate changes no other clerk's draws.
+    // Make the random choices up front, so that one clerk's timing doesn't affect another's choices.
     const rounds = Array.from({ length: ROUNDS_MAX }, () => ({
       key: keyIn(cluster.dice.pick(traffic.shards)),
       pauseMs: cluster.dice.int(0, traffic.thinkMs),

@@ -1,14 +1,14 @@
-/** What the clients of a run did: their operations, and the calls that these made. The laws of a run share one history. */
+/** The history of a run: the clients' operations, and the requests that they sent. All laws of a run share one history. */
 import { argumentsOf, law, resultOf } from "raftlab/kit";
 import type { EventOf, Json, LawContext, LawData, LawFinding, LawHandlers, NodeId, TraceEvent } from "raftlab/kit";
 
-/** The fields of a message. A wrong program may have put anything there. */
+/** The fields of a message. A buggy program may have put anything in them. */
 export type Fields = Readonly<Record<string, Json | undefined>>;
 
-/** An event's number and its instant. */
+/** An event's number and time. */
 type Moment = Pick<TraceEvent, "n" | "atUs">;
 
-/** One line of what a failure shows. */
+/** One line of evidence in a failure report. */
 export interface Line extends Moment {
   text: string;
 }
@@ -23,34 +23,34 @@ export interface Operation {
   result?: Json;
 }
 
-/** A client's call to a server. */
+/** A client's request to a server. */
 export interface Call {
   sent: Moment;
   client: NodeId;
   to: NodeId;
   method: string;
   args: Fields;
-  /** The operation that was open when it was sent. */
+  /** The client's operation at the time of sending. */
   operation: Operation | undefined;
-  /** When it reached a server without having been answered since. A copy of it may come long after the first. */
+  /** The deliveries that the server hasn't replied to yet. A duplicate may arrive long after the original. */
   delivered: (Moment & { isCopy: boolean })[];
   answers: Answer[];
-  /** A reply has reached the client. */
+  /** Whether a reply has reached the client. */
   isReturned: boolean;
-  /** What the network last did to a reply that hasn't arrived. */
+  /** The last thing that the network did to a reply that hasn't arrived. */
   replyFate?: "lost" | "held";
 }
 
 export interface Answer extends Moment {
   server: NodeId;
   reply: Fields;
-  /** The request was delivered at this moment, or later. */
+  /** The earliest time at which the request can have been delivered. */
   delivered: Moment;
-  /** It surely answers a copy that the network has made, and not the request that the client sent. */
+  /** Whether this is certainly the reply to a duplicate that the network made, not to the client's original request. */
   isToCopy: boolean;
 }
 
-/** What a law may look at. The history already has the event. */
+/** A law's callbacks. The history already includes the event when a callback runs. */
 export interface Watcher extends Pick<LawHandlers, "unmet" | "apply" | "applySnapshot" | "boot" | "crash" | "save"> {
   began?(operation: Operation): LawFinding | undefined;
   ended?(operation: Operation): LawFinding | undefined;
@@ -58,7 +58,7 @@ export interface Watcher extends Pick<LawHandlers, "unmet" | "apply" | "applySna
   answered?(call: Call, answer: Answer): LawFinding | undefined;
 }
 
-/** A failure must fit on one screen, so it shows no more lines than this. */
+/** The maximum number of evidence lines, so that a failure fits on one screen. */
 const LINES_MAX = 7;
 const TEXT_MAX = 24;
 
@@ -66,9 +66,9 @@ export function fieldsOf(value: unknown): Fields {
   return typeof value === "object" && value !== null ? (value as Fields) : {};
 }
 
-/** Returns a value as JSON, cut to fit into a line. Ids often differ only at one end, so it cuts the middle. */
+/** Returns a value as JSON, shortened to `max` characters. It cuts from the middle, because ids often differ only at one end. */
 export function show(value: unknown, max = TEXT_MAX): string {
-  // A text that holds JSON is easier to read without its escapes.
+  // A string that contains JSON is easier to read without its escapes.
   const text = typeof value === "string" && /^\{"[ -~]*\}$/.test(value) ? value : (JSON.stringify(value) ?? "nothing");
   const half = Math.floor((max - 1) / 2);
   return text.length <= max ? text : `${text.slice(0, half)}…${text.slice(-half)}`;
@@ -81,20 +81,20 @@ export function showResult(result: unknown): string {
   return typeof status === "string" && /^\w{1,20}$/.test(status) ? status : show(result, 60);
 }
 
-/** `put("x", "a", 1)`, or only the name of a method that takes no key. */
+/** Describes a request as `put("x", "a", 1)`, or by its method name alone if it has no key. */
 function showRequest({ method, args: { key, value, version } }: Call): string {
   const name = method.slice(method.indexOf(".") + 1);
   const args = [key, value, version].filter((each) => each !== undefined);
   return key === undefined ? name : `${name}(${args.map((each) => show(each, 18)).join(", ")})`;
 }
 
-/** Says how a call ended, as far as its server is concerned. */
+/** Describes the outcome of a request, as the server saw it. */
 function showOutcome({ answers, delivered }: Call): string {
   if (answers.length > 0) return showResult(answers.at(-1)!.reply);
-  return delivered.length > 0 ? "no answer" : "never arrived";
+  return delivered.length > 0 ? "no reply" : "never arrived";
 }
 
-/** Returns lists of the items that have the same key, in the order of their last items. */
+/** Groups items by key. The groups are ordered by their last items. */
 function grouped<Item>(items: readonly Item[], keyOf: (item: Item) => string): Item[][] {
   const groups = new Map<string, Item[]>();
   for (const item of items) {
@@ -113,29 +113,29 @@ function repeated(line: Line, times: number): Line {
 
 export class History {
   readonly operations: Operation[] = [];
-  /** All calls of clients, in the order in which they were sent. */
+  /** All client requests, in the order in which they were sent. */
   readonly sent: Call[] = [];
-  /** Each client's operation that hasn't returned. */
+  /** Each client's pending operation. */
   readonly open = new Map<NodeId, Operation>();
   private readonly numbered = new Map<number, Operation>();
   private readonly calls = new Map<number, Call>();
 
   constructor(readonly run: LawContext) {}
 
-  /** `C0's put("x", "a", 1)` */
+  /** Describes an operation, for example `C0's put("x", "a", 1)`. */
   tell({ client, op, args }: Operation): string {
     return `${this.run.nameOf(client)}'s ${op}(${args.map((each) => show(each)).join(", ")})`;
   }
 
-  /** Returns a line for an operation: when it ended, or else when it began. */
+  /** Returns the evidence line for an operation's return, or for its start if it is still pending. */
   lineOf(operation: Operation): Line {
     const { began, ended, result } = operation;
     const returns = (result ?? null) === null ? "returns" : `→ ${showResult(result)}`;
-    const end = ended === undefined ? "begins" : returns;
+    const end = ended === undefined ? "starts" : returns;
     return { ...(ended ?? began), text: `${this.tell(operation)} ${end}` };
   }
 
-  /** Returns a line for a call, with its last answer. */
+  /** Returns the evidence line for a request and its last reply. */
   lineOfCall(call: Call, servers: readonly NodeId[] = [call.to]): Line {
     const { nameOf } = this.run;
     const { sent, client, method, operation, answers, isReturned, replyFate } = call;
@@ -152,7 +152,7 @@ export class History {
     return { ...(answer ?? sent), text };
   }
 
-  /** Returns one line for all calls that have the same client, request and outcome. */
+  /** Returns evidence lines for requests. Those with the same client, arguments and outcome share a line. */
   linesOfCalls(calls: readonly Call[]): Line[] {
     const keyOf = (call: Call): string =>
       JSON.stringify([call.client, showRequest(call), call.args.value, showOutcome(call)]);
@@ -163,13 +163,13 @@ export class History {
     });
   }
 
-  /** Returns a finding's evidence: the lines of `kept`, and as many of the last other lines as fit. Equal lines are folded. */
+  /** Returns a finding's evidence: all of `kept`, and as many of the latest other lines as fit. Identical lines are merged. */
   evidence(lines: readonly Line[], kept: readonly Line[] = []): Pick<LawFinding, "evidence" | "evidenceAt"> {
     const inOrder = (some: readonly Line[]): Line[] =>
       [...new Map(some.map((line) => [line.n, line])).values()].sort((a, b) => a.n - b.n);
     const sure = inOrder(kept).slice(-LINES_MAX);
     const others = inOrder(lines.filter(({ n }) => !sure.some((each) => each.n === n)));
-    // The same line before and after a kept one tells two different things.
+    // Don't merge lines across a kept line, because they mean different things before and after it.
     const groups = grouped(others, ({ n, text }) => `${sure.findIndex((each) => each.n > n)} ${text}`);
     const folded = groups.map((same) => repeated(same.at(-1)!, same.length));
     const shown = inOrder([...sure, ...folded.slice(Math.max(0, folded.length + sure.length - LINES_MAX))]);
@@ -177,7 +177,8 @@ export class History {
     return { evidence, evidenceAt: shown.map(({ n }) => n) };
   }
 
-  // Several laws hand in the same event. Each method takes note of it once, and returns what it is about.
+  // Several laws pass in the same event. Each method below records it once, and returns the operation or request that it belongs
+  // to.
 
   invoke(event: EventOf<"invoke">): Operation {
     const { n, atUs, server: client, operation: number, op } = event;
@@ -226,7 +227,7 @@ export class History {
   answer({ n, atUs, server, call: number, reply }: EventOf<"answer">): Call | undefined {
     const call = this.calls.get(number);
     if (call === undefined || call.answers.at(-1)?.n === n) return call;
-    // Copies may be answered in any order, so the earliest delivery stays until all are answered.
+    // Duplicates may get replies in any order, so keep the earliest delivery until all have one.
     const isToCopy = call.delivered.every(({ isCopy }) => isCopy);
     call.answers.push({ n, atUs, server, reply: fieldsOf(JSON.parse(reply)), delivered: call.delivered[0], isToCopy });
     call.delivered.pop();
@@ -247,7 +248,7 @@ export class History {
 const histories = new WeakMap<LawContext, History>();
 
 /**
- * Defines a law that relies on the messages of our handout. A program with messages of its own gets `otherwise`, or no law.
+ * Defines a law that relies on the handout's message formats. A program with its own formats is checked by `otherwise`, if given.
  */
 export function lawOnMessages(
   title: string,
@@ -257,7 +258,7 @@ export function lawOnMessages(
   return lawOnHistory(title, (history) => (history.run.hasOwnMessages ? otherwise : watch)(history));
 }
 
-/** Defines a law about the history. */
+/** Defines a law that checks the history. */
 export function lawOnHistory(
   title: string,
   watch: (history: History) => Watcher,

@@ -2,25 +2,29 @@
 import type { LawFinding } from "raftlab/kit";
 import { fieldsOf, lawOnHistory, lawOnMessages, show, showResult } from "./history";
 import type { Call, Fields, History, Line, Operation } from "./history";
+import { withId } from "./law-id";
 import { Register, type Objection } from "./register";
 import { Restores } from "./restores";
 
-/** Where a key lives: a sentence for a failure, and the lines that tell how it got there. */
+/** Returns the location of a key: a sentence for the failure report, and evidence lines that show how the key got there. */
 export type Whereabouts = (history: History, key: string) => { sentence: string; lines: readonly Line[] };
 
 const NOWHERE: Whereabouts = () => ({ sentence: "", lines: [] });
 
-/** The fields of the requests to one method, each with its type, and the statuses of its replies. */
+/** The message format of one method: a type check for each argument, and the possible replies. */
 export interface Form {
   args: Readonly<Record<string, (value: unknown) => boolean>>;
-  /** For each status, the other fields. */
+  /** The reply's other fields, by status. */
   replies: Readonly<Record<string, Form["args"]>>;
 }
 
 export const isText = (value: unknown): boolean => typeof value === "string";
 export const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
 
-/** Returns the forms of a server's get and put. @param refusals its further statuses, such as `ErrWrongLeader` */
+/**
+ * Returns the message formats of a server's get and put.
+ * @param refusals any additional statuses, such as `ErrWrongLeader`
+ */
 export function formsOf(server: string, ...refusals: string[]): Record<string, Form> {
   const errors = Object.fromEntries(["ErrNoKey", ...refusals].map((status) => [status, {}]));
   return {
@@ -32,47 +36,50 @@ export function formsOf(server: string, ...refusals: string[]): Record<string, F
   };
 }
 
-/** The other laws read these messages, so this one must come before them. */
+/** Checks the message formats. The other laws parse these messages, so this law must come first. */
 export function messagesKeepTheirForm(forms: Readonly<Record<string, Form>>): ReturnType<typeof lawOnHistory> {
   const wrongIn = (fields: Fields, form: Form["args"]): string | undefined =>
     Object.keys(form).find((name) => !form[name](fields[name]));
-  return lawOnMessages("Messages have the form of the handout", ({ run }) => ({
-    sent({ client, method, args }) {
-      const wrong = Object.hasOwn(forms, method) ? wrongIn(args, forms[method].args) : undefined;
-      if (wrong === undefined) return undefined;
-      return { what: `${run.nameOf(client)} calls ${method} without a valid ${wrong}.`, got: show(args, 200) };
-    },
-    answered({ method }, { server, reply }) {
-      if (!Object.hasOwn(forms, method)) return undefined;
-      const { replies } = forms[method];
-      const status = Object.keys(replies).find((each) => each === reply.status);
-      const wrong = status === undefined ? "status" : wrongIn(reply, replies[status]);
-      if (wrong === undefined) return undefined;
-      const expected = status === undefined ? `one of ${Object.keys(replies).join(", ")}` : "";
-      return {
-        what: `${run.nameOf(server)} answers ${method} without a valid ${wrong}.`,
-        expected,
-        got: show(reply, 200),
-      };
-    },
-  }));
+  return withId(
+    "messages-have-the-form-of-the-handout",
+    lawOnMessages("Messages have the format that the handout specifies", ({ run }) => ({
+      sent({ client, method, args }) {
+        const wrong = Object.hasOwn(forms, method) ? wrongIn(args, forms[method].args) : undefined;
+        if (wrong === undefined) return undefined;
+        return { what: `${run.nameOf(client)} called ${method} without a valid ${wrong}.`, got: show(args, 200) };
+      },
+      answered({ method }, { server, reply }) {
+        if (!Object.hasOwn(forms, method)) return undefined;
+        const { replies } = forms[method];
+        const status = Object.keys(replies).find((each) => each === reply.status);
+        const wrong = status === undefined ? "status" : wrongIn(reply, replies[status]);
+        if (wrong === undefined) return undefined;
+        const expected = status === undefined ? `one of ${Object.keys(replies).join(", ")}` : "";
+        return {
+          what: `${run.nameOf(server)} replied to ${method} without a valid ${wrong}.`,
+          expected,
+          got: show(reply, 200),
+        };
+      },
+    })),
+  );
 }
 
 function isOnKey({ op }: Operation): boolean {
   return op === "get" || op === "put";
 }
 
-/** Whether a result has the form of its operation. Another law reports those that don't. */
+/** Whether an operation's result has the right shape. Another law reports results that don't. */
 function isWellFormed({ op, result }: Operation): boolean {
   const { status, version } = fieldsOf(result);
   return op === "put" || status === "ErrNoKey" || (status === "OK" && isCount(version));
 }
 
-/** Linearizability with versions, with ErrVersion and ErrNoKey as promises, and with ErrMaybe. */
+/** Checks linearizability with versions. ErrVersion and ErrNoKey guarantee that a put had no effect, and ErrMaybe doesn't. */
 export function versionsAreLinearizable(whereabouts = NOWHERE): ReturnType<typeof lawOnHistory> {
   return lawOnHistory("Each key has one history of versions", (history) => {
     const registers = new Map<unknown, Register>();
-    // Another kind of operation, such as an acquire, may write its argument with puts that this law doesn't see.
+    // Keys to skip, because another kind of operation, such as an acquire, may write them with puts that this law doesn't see.
     const foreign = new Set<unknown>();
     const restores = new Restores(history.run);
     return {
@@ -104,12 +111,15 @@ export function versionsAreLinearizable(whereabouts = NOWHERE): ReturnType<typeo
   });
 }
 
-/** Returns the restore of the server that answered, if it came after the write that is lost. */
+/** Returns the line for the replying server's last snapshot restore, if that came after the lost write. */
 function restoreBehind({ isLost, witnesses }: Objection, { calls }: Operation, restores: Restores): Line | undefined {
   return isLost && restores.since(witnesses[0].began.n, calls.at(-1)?.answers.at(-1)?.server);
 }
 
-/** Tells an operation by the attempts that worked or ended like the last one. Its own result follows if that says something else. */
+/**
+ * Returns evidence lines for an operation's attempts that succeeded or ended like the last one. Adds the operation's own result
+ * if it differs.
+ */
 function linesOf(operation: Operation, history: History): Line[] {
   const attempts = attemptsOf(operation);
   const last = attempts.at(-1);
@@ -120,14 +130,17 @@ function linesOf(operation: Operation, history: History): Line[] {
   return [...history.linesOfCalls(told), ...(isPassedOn ? [] : [history.lineOf(operation)])];
 }
 
-/** Returns the calls in which a clerk has passed an operation on. */
+/** Returns the requests that a clerk sent to perform an operation. */
 function attemptsOf({ op, args: [key], calls }: Operation, server?: string): Call[] {
   const isNamed = (method: string): boolean =>
     server === undefined ? method.endsWith(`.${op}`) : method === `${server}.${op}`;
   return calls.filter(({ method, args }) => isNamed(method) && args.key === key);
 }
 
-/** A clerk reports what a server told it. It says ErrMaybe only with a reason, and never hides a write. */
+/**
+ * Checks that a clerk returns what a server replied. It may return ErrMaybe only with a reason, and must never deny a write that
+ * happened.
+ */
 export function clerksReportTheReply(server: string, whereabouts = NOWHERE): ReturnType<typeof lawOnHistory> {
   return lawOnHistory("A clerk reports what a server has answered", (history) => ({
     ended(operation) {
@@ -150,39 +163,39 @@ function objectionToReport({ op, args, result }: Operation, attempts: readonly C
   const heard = (status: unknown): boolean => replies.some((reply) => reply.status === status);
   const { status: returned = result } = fieldsOf(result);
   if (returned === "ErrWrongLeader" || returned === "ErrWrongGroup")
-    return { what: "that is a refusal, and no result.", expected: "another attempt" };
+    return { what: "a clerk must not pass that error on to its caller.", expected: "a retry" };
   if (op === "get") {
     const { status, value, version } = fieldsOf(result);
     const isSame = (reply: Fields): boolean =>
       reply.status === "OK" && reply.value === value && reply.version === version;
     if (status === "OK" ? replies.some(isSame) : status === "ErrNoKey" && heard(status)) return undefined;
-    return { what: "no server had given that result.", expected: "a server's OK or ErrNoKey" };
+    return { what: "no server had returned that result.", expected: "a server's OK or ErrNoKey" };
   }
   if (attempts.some(({ args: { value, version } }) => value !== args[1] || version !== args[2]))
-    return { what: "it had sent another value or another version." };
+    return { what: "the clerk had sent a different value or version." };
   if (result === "ErrMaybe") return objectionToMaybe(attempts, heard("ErrVersion") || heard("ErrNoKey"));
   if (!["OK", "ErrVersion", "ErrNoKey"].includes(result as string) || !heard(result))
-    return { what: "no server had given that result.", expected: "a server's OK, ErrNoKey or ErrVersion" };
+    return { what: "no server had returned that result.", expected: "a server's OK, ErrNoKey or ErrVersion" };
   if (result === "OK" || !attempts.some(({ answers }) => answers.some(({ reply }) => reply.status === "OK")))
     return undefined;
-  return { what: "one of its attempts had done the write.", expected: "ErrMaybe" };
+  return { what: "one of its attempts had succeeded.", expected: "ErrMaybe" };
 }
 
-/** The results that an application may get, by operation. */
+/** The results that a clerk may return, by operation. */
 const RESULTS: Readonly<Record<string, readonly unknown[]>> = {
   get: ["OK", "ErrNoKey"],
   put: ["OK", "ErrNoKey", "ErrVersion", "ErrMaybe"],
 };
 
 /**
- * A clerk with messages of its own may rewrite values, and may ask in ways that no law can read. So this objects only to a result
- * that doesn't exist, and to an ErrMaybe for which the put's readable attempts leave no reason.
+ * Checks a clerk that has its own message formats. Such a clerk may rewrite values, and may send requests that no law can parse.
+ * So this rejects only an invalid result, and an ErrMaybe that the put's parsable attempts don't justify.
  */
 function objectionToOwnReport(operation: Operation, attempts: readonly Call[]): LawFinding | undefined {
   const { op, result, calls } = operation;
   const { status = result } = fieldsOf(result);
   if (!RESULTS[op].includes(status))
-    return { what: "that is no result for an application.", expected: `one of ${RESULTS[op].join(", ")}` };
+    return { what: "that isn't a result that a clerk may return.", expected: `one of ${RESULTS[op].join(", ")}` };
   const isQuery = ({ method }: Call): boolean => method.endsWith(".get");
   const [only] = attempts;
   const isAlone = attempts.length === 1 && calls.every((call) => call === only || isQuery(call));
@@ -194,12 +207,12 @@ function objectionToOwnReport(operation: Operation, attempts: readonly Call[]): 
 function objectionToMaybe(attempts: readonly Call[], wasRefused: boolean): LawFinding | undefined {
   if (!wasRefused)
     return {
-      what: "no server had refused it.",
-      expected: "more attempts, or a server's result",
+      what: "no server had rejected the put.",
+      expected: "more retries, or a server's result",
     };
   if (attempts.length > 1) return undefined;
   return {
-    what: "its only attempt was refused, so it surely did nothing.",
+    what: "its only attempt was rejected, so the put certainly had no effect.",
     expected: showResult(attempts[0].answers[0].reply),
   };
 }

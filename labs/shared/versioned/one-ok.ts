@@ -1,10 +1,10 @@
-/** The law that forbids a table of clerks. The tester can't see a server's memory, but it sees what that memory is for. */
+/** The law that forbids a duplicate table. The tester can't see a server's memory, but it can see the effect of such a table. */
 import { lawOnHistory, show, type Line } from "./history";
 import { STORE } from "./store";
 
 /**
- * A server that says OK to a repeated put has recognized it, or has written it twice. A program with messages of its own may be
- * of a course that forbids only the single store to recognize one.
+ * A server that replies OK to a repeated put has either recognized it or written it twice. For programs with their own message
+ * formats, this law checks only the single store, because their course may allow duplicate tables in the others.
  */
 export function oneOkAVersion(server: string): ReturnType<typeof lawOnHistory> {
   return lawOnHistory("A version is accepted only once", (history) => {
@@ -19,7 +19,7 @@ export function oneOkAVersion(server: string): ReturnType<typeof lawOnHistory> {
         const earlier = accepted.get(JSON.stringify([key, version]));
         if (earlier === undefined) return void accepted.set(JSON.stringify([key, version]), line);
         return {
-          what: `${history.run.nameOf(answer.server)} accepts a second put of ${show(key)} with version ${show(version)}.`,
+          what: `${history.run.nameOf(answer.server)} accepted a second put of ${show(key)} with version ${show(version)}.`,
           expected: "ErrVersion",
           got: "OK",
           ...history.evidence([], [earlier, { ...line, text: `${line.text} again` }]),

@@ -1,4 +1,4 @@
-/** The operations of a versioned store, as a service declares them and as a scenario gets their results. */
+/** The operations of a versioned store: their declarations for a service, and their result types. */
 
 export type GetResult = { status: "OK"; value: string; version: number } | { status: "ErrNoKey" };
 
@@ -16,7 +16,7 @@ export const OPERATIONS = {
   },
 };
 
-/** Returns the version that a get has shown: 0 for a missing key, and for a get that shrinking has left out. */
+/** Returns the version from a get's result. That is 0 if the key is missing, or if a shortened run skipped the get. */
 export function versionIn(result: GetResult | null): number {
   return result?.status === "OK" ? result.version : 0;
 }

@@ -1,16 +1,19 @@
-/** Laws about waiting: what a late operation was waiting for, and how long a handler may wait without the lead. */
+/** Laws about waiting: why an operation timed out, and how long a handler may wait on a server that isn't the leader. */
 import { law, SETTLE_MS, type EventOf, type LawFinding, type NodeId } from "raftlab/kit";
 import { lawOnHistory, show, type Answer, type History, type Line, type Operation } from "./history";
+import { withId } from "./law-id";
 
-/** A stuck client repeats a few calls. A failure shows the last so many different ones. */
+/** The number of distinct recent requests that a failure shows. A stuck client keeps repeating a few. */
 const LAST_CALLS = 3;
 
-/** Returns the lines that tell where an operation is stuck: its beginning, and the calls that it made last. */
+/** Returns evidence lines that show where an operation is stuck: its start, and its last requests. */
 export function stuckLines(history: History, operation: Operation): Line[] {
   return [history.lineOf(operation), ...history.linesOfCalls(operation.calls).slice(-LAST_CALLS)];
 }
 
-/** Returns the put that wrote what an operation read last, and the last puts of that key after it. */
+/**
+ * Returns evidence lines for the put that wrote the value an operation last read, and for that client's latest puts to the key.
+ */
 function putsBehind(history: History, { calls }: Operation): Line[] {
   const read = calls.filter(({ method, answers }) => method.endsWith(".get") && answers.length > 0).at(-1);
   const version = read?.answers[0].reply.version;
@@ -26,7 +29,7 @@ function isRead(answer: Answer | undefined): boolean {
   return answer?.reply.status === "OK" && answer.reply.version !== undefined;
 }
 
-/** Describes an operation that is late. The scenario's demand decides that it is. */
+/** Describes an operation that timed out. The test itself enforces the time limit. */
 export const operationsEnd = lawOnHistory(
   "Every operation ends in time",
   (history) => ({
@@ -34,15 +37,15 @@ export const operationsEnd = lawOnHistory(
       const operation = demand === "operation" ? history.open.get(servers[0]) : undefined;
       if (operation === undefined) return undefined;
       const { client, calls } = operation;
-      // A client that polls gets many answers, and only the last one says what it is waiting for.
+      // A client that polls gets many replies, and only the last one shows what it is waiting for.
       const isPolling = calls.filter(({ answers }) => isRead(answers[0])).length > 1;
       const polls = history.linesOfCalls(calls.filter(({ isReturned }) => isReturned)).slice(-1);
       const lines = isPolling ? [...putsBehind(history, operation), ...polls] : stuckLines(history, operation);
       return {
-        what: `${history.tell(operation)} doesn't return.`,
+        what: `${history.tell(operation)} didn't return.`,
         servers: [client],
-        expected: `an answer ${expected.slice(expected.lastIndexOf("within"))}`,
-        got: `none, after ${calls.length} ${calls.length === 1 ? "call" : "calls"}`,
+        expected: `a result ${expected.slice(expected.lastIndexOf("within"))}`,
+        got: `none, after ${calls.length} ${calls.length === 1 ? "request" : "requests"}`,
         ...history.evidence([history.lineOf(operation)], lines),
       };
     },
@@ -50,27 +53,27 @@ export const operationsEnd = lawOnHistory(
   { isSafety: false },
 );
 
-/** Gives better words to the one general demand whose `expected` holds this phrase. */
+/** Returns a law that gives its own title and message to a test's failed check, if the check's `expected` contains `phrase`. */
 export function inOwnWords(phrase: string, { title, what }: { title: string; what: string }): ReturnType<typeof law> {
   return law(title, { isSafety: false }, () => ({
     unmet: ({ expected, got }) => (expected.includes(phrase) ? { what, expected, got } : undefined),
   }));
 }
 
-/** The handouts allow 1 s. The rest is for a timer of exactly that length, which fires a little late. */
+/** The handouts allow 1 s. The extra 100 ms are for a 1 s timer that fires a little late. */
 const RETURN_US = (SETTLE_MS + 100) * 1_000;
 
-/** A request that a server has got and not answered. */
+/** A request that a server has received but not replied to. */
 interface Pending {
   request: EventOf<"send">;
-  /** Why and since when the server can no longer expect to carry it out. */
+  /** Why, and since when, the server can no longer expect to execute the request. */
   hopeless?: { why: string; sinceUs: number };
 }
 
-/** What a law knows of one server since its boot. */
+/** The pending requests and the role of one server since it booted. */
 class Handlers {
   readonly pending = new Map<number, Pending>();
-  /** Undefined while it doesn't lead. */
+  /** The term in which the server is leader, or undefined if it isn't. */
   leadsTerm: number | undefined;
   isPaused = false;
 
@@ -78,7 +81,7 @@ class Handlers {
     for (const each of this.pending.values()) each.hopeless ??= { why, sinceUs };
   }
 
-  /** The time begins anew, because a paused server can't answer. */
+  /** Restarts the time limits, because a paused server can't reply. */
   resume(atUs: number): undefined {
     this.isPaused = false;
     for (const { hopeless } of this.pending.values()) if (hopeless !== undefined) hopeless.sinceUs = atUs;
@@ -91,51 +94,59 @@ class Handlers {
   }
 }
 
-/** A handler of these methods returns soon if its server doesn't lead, has lost the lead, or is killed. Only our handouts set this limit. */
+/**
+ * Checks that the handlers of `methods` return promptly if their server isn't the leader, is deposed, or is killed. Only this
+ * kit's handouts set that limit.
+ */
 export function nobodyWaitsInVain(...methods: string[]): ReturnType<typeof law> {
-  return law(
-    "A server without the lead lets nobody wait",
-    { isSafety: false },
-    ({ servers, nameOf, hasOwnMessages }) => {
-      if (hasOwnMessages) return {};
-      const all = Array.from({ length: servers }, () => new Handlers());
-      const requests = new Map<number, EventOf<"send">>();
-      const forget = ({ server }: { server: NodeId }): undefined =>
-        void (server < servers && (all[server] = new Handlers()));
-      const look = (server: NodeId, atUs: number): LawFinding | undefined => {
-        const { request, hopeless } = all[server]?.overdue(atUs) ?? {};
-        if (request === undefined || hopeless === undefined) return undefined;
-        const asked = `${nameOf(request.server)}'s ${request.method}(${show(JSON.parse(request.args), 60)})`;
-        return {
-          what: `${nameOf(server)} ${hopeless.why} at ${(hopeless.sinceUs / 1e6).toFixed(3)} s, but ${asked} still waits there.`,
-          servers: [server],
-          expected: `ErrWrongLeader or a result within ${SETTLE_MS} ms`,
-          got: `nothing after ${Math.round((atUs - hopeless.sinceUs) / 1_000)} ms`,
+  return withId(
+    "a-server-without-the-lead-lets-nobody-wait",
+    law(
+      "A server that isn't the leader doesn't keep requests waiting",
+      { isSafety: false },
+      ({ servers, nameOf, hasOwnMessages }) => {
+        if (hasOwnMessages) return {};
+        const all = Array.from({ length: servers }, () => new Handlers());
+        const requests = new Map<number, EventOf<"send">>();
+        const forget = ({ server }: { server: NodeId }): undefined =>
+          void (server < servers && (all[server] = new Handlers()));
+        const look = (server: NodeId, atUs: number): LawFinding | undefined => {
+          const { request, hopeless } = all[server]?.overdue(atUs) ?? {};
+          if (request === undefined || hopeless === undefined) return undefined;
+          const asked = `${nameOf(request.server)}'s ${request.method}(${show(JSON.parse(request.args), 60)})`;
+          return {
+            what: `${nameOf(server)} ${hopeless.why} at ${(hopeless.sinceUs / 1e6).toFixed(3)} s, but ${asked} is still waiting there.`,
+            servers: [server],
+            expected: `ErrWrongLeader or a result within ${SETTLE_MS} ms`,
+            got: `nothing after ${Math.round((atUs - hopeless.sinceUs) / 1_000)} ms`,
+          };
         };
-      };
-      return {
-        send: (event) => void (methods.includes(event.method) && requests.set(event.call, event)),
-        deliver({ server, call, copy, atUs }) {
-          const request = copy === 0 ? requests.get(call) : undefined;
-          if (request !== undefined) all[server].pending.set(call, { request });
-          if (request !== undefined && all[server].leadsTerm === undefined)
-            all[server].giveUp("got a request without being the leader", atUs);
-          return look(server, atUs);
-        },
-        answer: ({ server, call }) => void all[server].pending.delete(call),
-        state({ server, term, isLeader, atUs }) {
-          const { leadsTerm } = all[server];
-          all[server].leadsTerm = isLeader ? term : undefined;
-          return leadsTerm === undefined ? undefined : all[server].giveUp(`lost the lead of term ${leadsTerm}`, atUs);
-        },
-        kill: ({ server, atUs }) => all[server].giveUp("was killed", atUs),
-        pause: ({ server }) => void (all[server].isPaused = true),
-        resume: ({ server, atUs }) => all[server].resume(atUs),
-        boot: forget,
-        crash: forget,
-        fire: ({ server, atUs }) => look(server, atUs),
-        end: ({ atUs }) => all.map((_, server) => look(server, atUs)).find((found) => found !== undefined),
-      };
-    },
+        return {
+          send: (event) => void (methods.includes(event.method) && requests.set(event.call, event)),
+          deliver({ server, call, copy, atUs }) {
+            const request = copy === 0 ? requests.get(call) : undefined;
+            if (request !== undefined) all[server].pending.set(call, { request });
+            if (request !== undefined && all[server].leadsTerm === undefined)
+              all[server].giveUp("got a request as a non-leader", atUs);
+            return look(server, atUs);
+          },
+          answer: ({ server, call }) => void all[server].pending.delete(call),
+          state({ server, term, isLeader, atUs }) {
+            const { leadsTerm } = all[server];
+            all[server].leadsTerm = isLeader ? term : undefined;
+            return leadsTerm === undefined
+              ? undefined
+              : all[server].giveUp(`stopped being leader of term ${leadsTerm}`, atUs);
+          },
+          kill: ({ server, atUs }) => all[server].giveUp("was killed", atUs),
+          pause: ({ server }) => void (all[server].isPaused = true),
+          resume: ({ server, atUs }) => all[server].resume(atUs),
+          boot: forget,
+          crash: forget,
+          fire: ({ server, atUs }) => look(server, atUs),
+          end: ({ atUs }) => all.map((_, server) => look(server, atUs)).find((found) => found !== undefined),
+        };
+      },
+    ),
   );
 }

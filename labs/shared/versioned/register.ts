@@ -1,19 +1,19 @@
 /**
- * Judges the operations on one key as they return. Versions put the writes in order, so linearizability needs no search.
+ * Checks the operations on one key as they return. Versions order the writes, so checking linearizability needs no search.
  *
- * It never objects to a linearizable history. It finds every other one if each put has a value of its own, and a version
- * that some clerk has seen or that the key never reaches.
+ * It never rejects a linearizable history. It rejects every other history, provided that each put has a unique value, and a
+ * version that either some clerk has seen or the key never reaches.
  */
 import { fieldsOf, show, showResult, type Operation } from "./history";
 
-/** What is wrong with a result. */
+/** The reason why a result isn't linearizable. */
 export interface Objection {
-  /** The end of a sentence that begins with the operation. */
+  /** The rest of a sentence whose subject is the operation. */
   what: string;
   expected: string;
-  /** The earlier operations that contradict it. */
+  /** The earlier operations that contradict the result. */
   witnesses: readonly Operation[];
-  /** The key has gone back to an older version. */
+  /** Set if the key went back to an older version. */
   isLost?: true;
 }
 
@@ -22,15 +22,15 @@ const versionOf = (put: Operation): number => put.args[2] as number;
 const isRefused = ({ result }: Operation): boolean => result === "ErrVersion" || result === "ErrNoKey";
 
 export class Register {
-  /** All operations on the key, in the order in which they began. */
+  /** All operations on the key, in the order in which they started. */
   readonly operations: Operation[] = [];
   /** For each version from 1 on, the first operation whose result proves that the key has reached it. */
   private readonly proofs: Operation[] = [];
-  /** The put that made each version, where it is known, and the operation that showed it. */
+  /** The put that created each version, where known, and the operation that revealed it. */
   private readonly writers = new Map<number, { put: Operation; shownBy: Operation }>();
-  /** By the version that they name. */
+  /** The puts, by their version argument. */
   private readonly puts = new Map<number, Operation[]>();
-  /** The highest proven version when each operation began. */
+  /** The highest proven version at the start of each operation. */
   private readonly floors = new Map<Operation, number>();
 
   begin(operation: Operation): void {
@@ -57,7 +57,7 @@ export class Register {
     if (same.length === 0) {
       const expected = `the value of a put with version ${seen - 1}`;
       return {
-        what: `${shows}, which no put has written.`,
+        what: `${shows}, but no put wrote that.`,
         expected,
         witnesses: this.putsAt(seen - 1),
       };
@@ -65,7 +65,7 @@ export class Register {
     const put = same.find((each) => !isRefused(each));
     if (put !== undefined) return this.made(seen, put, get, shows);
     const what = `${shows}, but the put of that value had returned ${showResult(same[0].result)}.`;
-    return { what, expected: "no trace of a refused put", witnesses: same };
+    return { what, expected: "a rejected put has no effect", witnesses: same };
   }
 
   private written(put: Operation): Objection | undefined {
@@ -74,19 +74,19 @@ export class Register {
     return this.made(version + 1, put, put, "returned OK");
   }
 
-  /** Notes that `put` has made a version, as `shownBy` says. */
+  /** Records that `put` created `version`, as `shownBy` proves. Returns an objection if that is impossible. */
   private made(version: number, put: Operation, shownBy: Operation, shows: string): Objection | undefined {
     const known = this.writers.get(version);
     if (known !== undefined && valueOf(known.put) === valueOf(put) && known.put.result !== "OK")
       return void this.writers.set(version, { put, shownBy });
     const proof = known?.shownBy ?? this.proofs[version - 1];
     if (known === undefined ? this.floors.get(put)! >= version : known.put !== put) {
-      const what = `${shows}, but another put had made version ${version}.`;
-      return { what, expected: "one write for each version", witnesses: [proof, put] };
+      const what = `${shows}, but another put had created version ${version}.`;
+      return { what, expected: "one write per version", witnesses: [proof, put] };
     }
     if (!this.canReach(version - 1)) {
-      const what = `${shows}, but no put can have made version ${version - 1}.`;
-      return { what, expected: "versions without a gap", witnesses: [put] };
+      const what = `${shows}, but no put can have created version ${version - 1}.`;
+      return { what, expected: "consecutive versions", witnesses: [put] };
     }
     this.writers.set(version, { put, shownBy });
     this.prove(version, shownBy);
@@ -101,17 +101,17 @@ export class Register {
       known?.put === put &&
       !this.putsAt(version).some((each) => !isRefused(each) && valueOf(each) === valueOf(put))
     ) {
-      const what = `${returned}, but a get has shown its value.`;
+      const what = `${returned}, but a get had already returned its value.`;
       return { what, expected: "OK or ErrMaybe", witnesses: [known.shownBy] };
     }
     if (put.result === "ErrNoKey" && floor > 0) return this.behind(put, returned);
     if (put.result === "ErrNoKey" && version === 0)
-      return { what: `${returned}, but version 0 creates a key.`, expected: "OK", witnesses: [] };
-    // A key that had this version or a higher one has a higher one now. Any other key at least exists.
+      return { what: `${returned}, but a put with version 0 creates the key.`, expected: "OK", witnesses: [] };
+    // ErrVersion proves that the key exists. If the key had already reached this version, it now has a higher one.
     const reached = put.result === "ErrNoKey" ? 0 : version <= floor ? version + 1 : 1;
     const needed = version < this.proofs.length ? version + 1 : reached;
     if (this.canReach(needed)) return void this.prove(reached, put);
-    const what = `${returned}, but no other put can have made version ${needed}.`;
+    const what = `${returned}, but no other put can have created version ${needed}.`;
     const expected = needed === version + 1 ? "OK or ErrMaybe" : "ErrNoKey";
     return { what, expected, witnesses: this.putsAt(needed - 1) };
   }
@@ -122,12 +122,12 @@ export class Register {
     const value = known === undefined ? "" : `${show(valueOf(known.put))} at `;
     const expected =
       operation.op === "get" ? `${value}version ${floor}, or a later one` : `the key at version ${floor} or later`;
-    const what = `${shows}, but the key had reached version ${floor} before it began.`;
+    const what = `${shows}, but the key had reached version ${floor} before the operation started.`;
     const writes = known === undefined ? this.putsAt(floor - 1).filter((put) => !isRefused(put)) : [known.put];
     return { what, expected, witnesses: [this.proofs[floor - 1], ...writes.slice(-2)], isLost: true };
   }
 
-  /** Whether a put that hasn't been refused can have made this version in time. */
+  /** Whether some put that wasn't rejected can have created `version` in time. */
   private canReach(version: number): boolean {
     return version === 0 || this.putsAt(version - 1).some((put) => !isRefused(put) && this.floors.get(put)! < version);
   }

@@ -1,7 +1,7 @@
-/** The step with which stories find out what the servers have saved. */
+/** A step that reveals what the servers have saved. */
 import type { Cluster } from "raftlab/kit";
 
-/** Crashes all servers at once, and boots them again. */
+/** Crashes all servers at once, and restarts them. */
 export async function restartAll(cluster: Cluster): Promise<void> {
   for (const id of cluster.servers) cluster.crash(id);
   await cluster.restart(...cluster.servers);

@@ -1,10 +1,12 @@
-/** When each server last took its state from a snapshot. A write that is lost after that points to the snapshot. */
+/**
+ * Tracks when each server last restored its state from a snapshot. If a write is missing after that, the snapshot is the suspect.
+ */
 import type { LawContext, NodeId } from "raftlab/kit";
 import type { Line, Watcher } from "./history";
 
 const SHOWN_MAX = 40;
 
-/** A snapshot in Go names its first value twice: once for its type, and then for its data. */
+/** A Go snapshot names its first value twice: once for its type, and once for its data. */
 const TYPE_BEFORE_DATA = /^\{("[^"]*":)"(?:[^"\\]|\\.)*",(?=\1)/;
 
 export class Restores {
@@ -20,7 +22,7 @@ export class Restores {
       this.note({ n, atUs }, server, `gets a snapshot up to index ${index}:`, snapshot),
   };
 
-  /** Returns the line that tells of a server's last restore, if that came after the event `n`. */
+  /** Returns the evidence line for a server's last restore, if that came after event `n`. */
   since(n: number, server: NodeId | undefined): Line | undefined {
     const line = server === undefined ? undefined : this.last.get(server);
     return line !== undefined && line.n > n ? line : undefined;

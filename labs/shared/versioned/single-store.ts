@@ -1,4 +1,4 @@
-/** What the services of Labs 1A and 1B have in common: one server and its clerk. */
+/** The settings that the services of Labs 1A and 1B share: one server and its clerk. */
 import { OPERATIONS } from "./operations";
 import { STORE } from "./store";
 

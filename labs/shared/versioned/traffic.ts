@@ -1,21 +1,21 @@
-/** What the clerks of a single or a replicated store do in a story. The laws judge every result. */
+/** Reads and writes for the tests of the single and the replicated store. The laws check every result. */
 import type { Clerk, ScenarioContext } from "raftlab/kit";
 import { versionIn, type GetResult, type PutResult } from "./operations";
 
-/** Texts that are easily taken for something else. */
+/** Strings that a careless store might mishandle. */
 export const ODD_TEXTS = ["__proto__", "constructor", "", " ", "0", "null", "x", "X", 'a "quoted"\nline', "größe 😀"];
 
-/** Demands the answer to a get, and returns the version. */
+/** Reads a key, checks that the get completes in time, and returns the version. */
 export async function read({ clients }: ScenarioContext, clerk: Clerk, key: string): Promise<number> {
   return versionIn(await clients.ask<GetResult>(clerk, "get", key));
 }
 
-/** Begins a put with a value that no other put has. */
+/** Starts a put with a unique value. */
 export function beginPut({ cluster }: ScenarioContext, clerk: Clerk, key: string, version: number): Promise<PutResult> {
   return clerk.ask<PutResult>("put", key, cluster.command("v"), version);
 }
 
-/** Demands the answer to such a put. */
+/** Puts a unique value, and checks that the put completes in time. */
 export async function put(stage: ScenarioContext, clerk: Clerk, key: string, version: number): Promise<void> {
   void beginPut(stage, clerk, key, version);
   await stage.clients.answered(clerk);
@@ -26,7 +26,10 @@ export async function write(stage: ScenarioContext, clerk: Clerk, key: string): 
   await put(stage, clerk, key, await read(stage, clerk, key));
 }
 
-/** Reads each key. Then it tries the first one with a version that is past, and with one that is never reached. */
+/**
+ * Reads each key. Then tries two puts on the first key, one with an outdated version and one with a version that it never
+ * reaches.
+ */
 export async function readBack(stage: ScenarioContext, clerk: Clerk, keys: readonly string[]): Promise<void> {
   for (const key of keys.slice(1)) await read(stage, clerk, key);
   const version = await read(stage, clerk, keys[0]);
@@ -35,7 +38,7 @@ export async function readBack(stage: ScenarioContext, clerk: Clerk, keys: reado
   await read(stage, clerk, keys[0]);
 }
 
-/** Writes odd texts as keys and as values, some of them twice. */
+/** Writes unusual strings as keys and as values. Some keys are written twice. */
 export async function writeOddTexts(stage: ScenarioContext, clerk: Clerk): Promise<void> {
   const values = stage.cluster.dice.shuffle(ODD_TEXTS);
   for (const [i, key] of ODD_TEXTS.entries()) {
@@ -45,20 +48,20 @@ export async function writeOddTexts(stage: ScenarioContext, clerk: Clerk): Promi
   }
 }
 
-/** A fixed number of rounds, so that a run's cost is known. */
+/** A workload. It has a fixed number of rounds, so that a run's cost is predictable. */
 export interface Traffic {
   clerks: number;
-  /** In each round a clerk reads a key, and mostly writes it with the version that it saw. */
+  /** The number of rounds per clerk. In each, the clerk reads a key, and usually writes it with the version that it read. */
   rounds: number;
-  /** The clerks share so many keys. */
+  /** The number of keys that the clerks share. */
   keys: number;
   /** The longest pause before a round. */
   thinkMs: number;
 }
 
 /**
- * Clerks work while `meanwhile` causes faults. It must leave all servers healthy, because every remaining operation must
- * then be answered. Returns a clerk and the keys, for the end of the story.
+ * Runs a workload while `meanwhile` injects faults. `meanwhile` must leave all servers healthy, because all remaining operations
+ * must then complete. Returns a clerk and the keys, for the test's final step.
  */
 export async function withTraffic(
   stage: ScenarioContext,
@@ -82,7 +85,7 @@ export async function withTraffic(
 
 async function work(stage: ScenarioContext, traffic: Traffic, clerk: Clerk, keys: readonly string[]): Promise<void> {
   const { cluster } = stage;
-  // Drawn in advance, so that one clerk's fate changes no other clerk's draws.
+  // Make the random choices up front, so that one clerk's timing doesn't affect another's choices.
   const rounds = Array.from({ length: traffic.rounds }, (_, round) => ({
     key: cluster.dice.pick(keys),
     pauseMs: cluster.dice.int(1, traffic.thinkMs),

@@ -1,15 +1,15 @@
 import { reliable, scenario } from "raftlab/kit";
 
-/** How many operations the next primary misses, at most. */
+/** The maximum number of operations that the next primary misses. */
 const MISSED_MAX = 12;
 
 /**
- * The next primary was away while the others went on, and its turn comes (VR §4.2 step 3): the log of the new view is the
- * best of all that are sent to it, not its own. Afterwards the primary before it comes back with more operations, which
- * nobody else has: the longest log isn't the best one.
+ * The next primary is disconnected while the others commit, and then its turn comes. It must adopt the best log that it receives,
+ * not keep its own (VR §4.2 step 3). Then the previous primary returns with extra operations that no other replica has. The
+ * longest log isn't the best one.
  */
 export default scenario(
-  "a laggard becomes primary",
+  "a lagging replica becomes primary",
   { points: 6, shows: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 3; round++) {

@@ -1,15 +1,15 @@
 import { reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
-/** Long enough for a backup to ask for a view by itself, ms. */
+/** Time for a backup to start a view change on its own. */
 const ASKED_WITHIN_MS = 5_000;
 
 /**
- * What a backup says while it asks for a view is caught on its way. The others go on in the old view and in later ones;
- * then all of it arrives, a replica's old log among it (VR §4.2, §8.1): it is no part of a view change of today.
+ * Holds the view change messages of two backups, while the cluster continues in the old view and in later ones. Then delivers
+ * them all, including a replica's old log. They must not count toward a current view change (VR §4.2, §8.1).
  */
 export default scenario(
-  "messages of an old view change",
+  "messages from an old view change",
   {
     points: 5,
     shows: ["succession"],
@@ -28,7 +28,7 @@ export default scenario(
       cluster.cut(primary, some[1]);
       const said = cluster.hold({ from: some, part: "request" });
       await cluster.reach(
-        "two backups' view changes are held",
+        "two backups' view change messages are held",
         () => new Set(said.caught.map(({ from }) => from)).size === some.length,
         ASKED_WITHIN_MS,
       );

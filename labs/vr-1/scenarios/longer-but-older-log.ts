@@ -1,15 +1,15 @@
 import { committed, LEADER_WITHIN_MS, reliable, scenario, type NodeId, type ScenarioContext } from "raftlab/kit";
 
-/** The old primary takes so many operations that nobody else gets: more than the later views add. */
+/** The number of operations that only the old primary gets. It is more than the later views add. */
 const NEVER_COMMITTED = 6;
 
-/** A primary commits an operation within this time, even if it sends only with its signs of life. */
+/** Time for a primary to commit an operation, even if it sends operations only with its heartbeats. */
 const COMMIT_WITHIN_MS = 1_500;
 
 /**
- * A replica with many operations of an old view comes back, and meets one with a shorter log of a later view (VR §4.2 step 3).
- * The last operation of that log is committed, and neither of the two knows it: only the choice of the log keeps it. Each of
- * them is the next primary once.
+ * A replica returns with many operations from an old view, and meets one with a shorter log from a later view (VR §4.2 step 3).
+ * The last operation in the shorter log is committed, but neither replica knows that, so only choosing the right log preserves
+ * it. Each of the two is the next primary in one round.
  */
 export default scenario(
   "a longer but older log",
@@ -37,13 +37,13 @@ export default scenario(
   },
 );
 
-/** Of the two replicas that are left, the backup becomes primary. */
+/** Forces a view change between the two remaining replicas, so that the backup becomes primary. */
 async function endView({ cluster, demands }: ScenarioContext, absent: NodeId): Promise<void> {
   const primary = await demands.leader();
   const [backup] = cluster.except(primary, absent);
   const { term } = cluster.server(primary);
   cluster.disconnect(primary);
-  await cluster.reach("the backup asks for a view", () => cluster.server(backup).term > term, LEADER_WITHIN_MS);
+  await cluster.reach("the backup starts a view change", () => cluster.server(backup).term > term, LEADER_WITHIN_MS);
   cluster.reconnect(primary);
   await demands.agree("in the next view");
 }

@@ -2,8 +2,8 @@ import { reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
 /**
- * The primary of view v is replica v mod n (VR §4). It goes away together with the next one, or the next two: the others
- * get past them by one view change after another.
+ * The primary of view v is replica v mod n (VR §4). Disconnects the primary together with the next one or two. The others must
+ * skip them with successive view changes.
  */
 export default scenario(
   "the next primaries are down, too",

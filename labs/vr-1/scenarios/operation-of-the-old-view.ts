@@ -1,21 +1,21 @@
 import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
-/** Long enough for a backup that hears nothing to ask for a view, ms. */
+/** Time for a backup that gets no messages to start a view change. */
 const ASKED_WITHIN_MS = 5_000;
 
-/** An answer has come back after this, ms. */
+/** Time for a reply to arrive. */
 const ANSWERED_MS = 5;
 
-/** A primary that gathers operations has sent them by then, ms. */
+/** Time for a primary that batches operations to send them. */
 const LOST_FOR_MS = 20;
 
-/** A view change over healthy links takes about so long, ms. */
+/** The approximate duration of a view change on healthy links. */
 const CHANGE_MS = 6;
 
 /**
- * The primary's operations reach the backups only when these are changing the view (VR §8.1). Who has sent its log for the new
- * view must not answer for them any more: the old primary would take them for committed.
+ * The primary's operations reach the backups during a view change (VR §8.1). A backup that has sent its log for the new view must
+ * not acknowledge them, or the old primary would consider them committed.
  */
 export default scenario(
   "an operation arrives in the middle of a view change",
@@ -28,10 +28,10 @@ export default scenario(
       const backups = cluster.except(primary);
       const late = cluster.hold({ from: primary, to: backups, part: "request" });
       await demands.tryAt(primary, cluster.command("late"));
-      // It doesn't hear that its view is over.
+      // The old primary doesn't learn that its view has ended.
       const unheard = cluster.hold({ from: backups, to: primary, part: "request" });
       const asked = cluster.capture({ from: backups, part: "request" });
-      await cluster.reach("a backup asks for a view", () => asked.seen.length > 0, ASKED_WITHIN_MS);
+      await cluster.reach("a backup starts a view change", () => asked.seen.length > 0, ASKED_WITHIN_MS);
       await cluster.sleep(cluster.dice.int(0, CHANGE_MS));
       cluster.release(late);
       await cluster.sleep(ANSWERED_MS);
@@ -43,7 +43,7 @@ export default scenario(
   },
 );
 
-/** An operation doesn't arrive at all, and no other follows it. The primary sends it again, or its view ends. */
+/** An operation is lost, and no other follows it. The primary must resend it, unless its view ends. */
 async function operationIsLost({ cluster, demands }: ScenarioContext): Promise<void> {
   const primary = await demands.leader();
   const lost = cluster.hold({ from: primary, part: "request" });

@@ -1,16 +1,18 @@
 import { reliable, scenario } from "raftlab/kit";
 import { burst, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 
-/** Size of each operation, bytes, and how many there are before the crash. */
+/** The size of each operation, and the number of bursts before the crash. */
 const OPERATION_BYTES = 1_000;
 const BURSTS = 8;
 
-/** A primary may keep the operations of two checkpoints for laggards, and may be asked by all ways that there are. */
+/**
+ * A primary may keep two checkpoint intervals of operations for lagging replicas, and may send them in several kinds of reply.
+ */
 const OPERATIONS_SENT_MAX = 4 * 2 * SNAPSHOT_EVERY;
 
 /**
- * A replica comes back without its log, long after the first checkpoints (VR §5.1). It is sent a checkpoint, or has one
- * itself, and what comes after it: not every operation since the beginning.
+ * A replica restarts without its log, long after the first checkpoints (VR §5.1). It must recover from a checkpoint, either its
+ * own or the primary's, and the operations after it. It must not be sent every operation since the start.
  */
 export default scenario(
   "a checkpoint in place of the log",
@@ -33,7 +35,8 @@ export default scenario(
     const before = cluster.bytes;
     await cluster.restart(victim);
     await demands.agree("back again");
-    const why = "the log is cut at each checkpoint, and who needs more gets the checkpoint";
+    const why =
+      "the log is truncated at each checkpoint, and a replica that needs older operations gets the checkpoint";
     const limit = OPERATIONS_SENT_MAX * OPERATION_BYTES;
     demands.atMost(limit, cluster.bytes - before, "bytes for a recovery", why);
     await twoSnapshots(stage);

@@ -1,25 +1,25 @@
 import { ARRIVAL_MS, committed, reliable, scenario, type Cluster, type NodeId } from "raftlab/kit";
 
-/** A primary commits an operation within this time, even if it sends only with its signs of life. */
+/** Time for a primary to commit an operation, even if it sends operations only with its heartbeats. */
 const COMMIT_WITHIN_MS = 1_000;
 
-/** Three replicas begin a view within this time, even if they have to get past two primaries that are away. */
+/** Time for three replicas to start a view, even if they have to skip two unreachable primaries. */
 const PRIMARY_WITHIN_MS = 15_000;
 
-/** A primary gives a sign of life within this time. */
+/** Time for a primary to send a heartbeat. */
 const HEARD_WITHIN_MS = 500;
 
-/** A replica that has heard of a later view has acted on that after this time. */
+/** Time for a replica to react after it learns of a later view. */
 const ACTED_MS = 50;
 
 /**
- * A hole of the paper (VR §5.2; found by Vanlightly's TLA+ specification). An operation is committed on three of five
- * replicas, and only its primary knows that. One holder misses the next view change, hears of the new view, and asks for the
- * state in vain. Then it forms a view with the two replicas that never had the operation. If it has cut its log meanwhile,
- * the operation is lost. Steering only: in a right program the operation stays.
+ * Tests a flaw in the paper (VR §5.2; found by Vanlightly's TLA+ specification). An operation is committed on three of five
+ * replicas, and only the primary knows that. One of the three misses the next view change, learns of the new view, and requests a
+ * state transfer that never arrives. Then it forms a view with the two replicas that never had the operation. If it has truncated
+ * its log in the meantime, the operation is lost. A correct program keeps it.
  */
 export default scenario(
-  "a log is needed until the new one is there",
+  "a replica needs its log until the new one arrives",
   {
     points: 8,
     shows: ["succession"],
@@ -37,12 +37,12 @@ export default scenario(
     const command = cluster.command("committed by three");
     const agreed = await committed(cluster, first, await demands.tryAt(first, command), COMMIT_WITHIN_MS);
 
-    // The late one sleeps through the view change. The two without the operation don't hear that the view has begun.
+    // `late` is paused during the view change. The two replicas without the operation don't learn that the view has started.
     cluster.pause(late);
     cluster.partition([next, ...without], [first], [late]);
     const claimant = (): NodeId | undefined => cluster.claimant([next, ...without]);
-    await cluster.reach("the next view begins", () => claimant() !== undefined, PRIMARY_WITHIN_MS);
-    cluster.mark("a holder is the next primary", claimant() === next);
+    await cluster.reach("the next view starts", () => claimant() !== undefined, PRIMARY_WITHIN_MS);
+    cluster.mark("the next primary has the operation", claimant() === next);
     cluster.partition([next], without, [first], [late]);
     await cluster.sleep(ACTED_MS);
 
@@ -60,12 +60,12 @@ export default scenario(
   },
 );
 
-/** The paused replica wakes up to a message of the new primary: one without the command, unless every message has it. */
+/** Resumes the paused replica with a message from the new primary. The message lacks the command, unless every message has it. */
 async function hearsOfTheView(cluster: Cluster, primary: NodeId, late: NodeId, command: string): Promise<void> {
   const sent = cluster.hold({ from: primary, to: late, part: "request" });
   const isWithout = ({ text }: { text: string }): boolean => !text.includes(command);
   await cluster.waitUpTo(HEARD_WITHIN_MS, () => sent.caught.some(isWithout));
-  cluster.mark("the late replica hears of the view", sent.caught.length > 0);
+  cluster.mark("the paused replica learns of the new view", sent.caught.length > 0);
   cluster.release(sent, (caught) => (caught.some(isWithout) ? caught.filter(isWithout) : caught));
   await cluster.sleep(ARRIVAL_MS);
   cluster.cut(primary, late);

@@ -1,19 +1,19 @@
 import { ARRIVAL_MS, reliable, scenario, type Cluster, type Hold, type ScenarioContext } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
-/** So many events are drawn, one after another. */
+/** The number of random events. */
 const STEPS = 24;
 
-/** Longer than a backup's patience, ms. */
+/** Longer than a backup's view change timeout. */
 const PATIENCE_MS = 5_000;
 
-/** Some messages' way over healthy links, ms: what is drawn next may fall between any two of them. */
+/** Time for a few messages on healthy links. The next random event may happen between any two of them. */
 const MOMENT_MS = 6;
 
 /**
- * Of three replicas any two are a majority, and each majority has one replica in common with the last one. Which two it is
- * changes at random, often in the middle of a view change; and who has asked for a view may crash, while what it said is still
- * on its way. Whatever was committed has to stay (VR §8).
+ * Any two of three replicas are a majority, so each majority overlaps with the previous one. The connected pair changes at
+ * random, often during a view change. A replica that has started a view change may crash while its messages are in flight. No
+ * committed operation may be lost (VR §8).
  */
 export default scenario(
   "majorities take turns at random",
@@ -40,10 +40,10 @@ export default scenario(
   },
 );
 
-/** What may happen; what stands here twice happens twice as often. */
+/** The possible events. An event's probability is proportional to the number of times it is listed. */
 const EVENTS = [oneIsAway, oneIsAway, oneIsAway, oneMissesACommand, oneAsksAndCrashes, oneAsksAndCrashes] as const;
 
-/** The others go on, for a moment at least after one of them leads. */
+/** Disconnects one replica. The other two continue until shortly after one of them is primary. */
 async function oneIsAway(stage: ScenarioContext, late: Hold[]): Promise<void> {
   const { cluster } = stage;
   const { dice } = cluster;
@@ -52,7 +52,7 @@ async function oneIsAway(stage: ScenarioContext, late: Hold[]): Promise<void> {
   cluster.disconnect(away);
   arriveLate(cluster, late);
   const leads = (): boolean => cluster.except(away).some((id) => cluster.server(id).isLeader);
-  await cluster.reach("one of the two others leads", leads, PATIENCE_MS);
+  await cluster.reach("one of the other two becomes primary", leads, PATIENCE_MS);
   await command(stage);
   await cluster.sleep(dice.int(0, MOMENT_MS));
 }
@@ -67,7 +67,9 @@ async function oneMissesACommand(stage: ScenarioContext): Promise<void> {
   missed.drop();
 }
 
-/** A backup doesn't hear the primary any more. What it says then reaches the third replica late, if at all. */
+/**
+ * A backup stops hearing from the primary, starts a view change, and crashes. Its messages reach the third replica late or never.
+ */
 async function oneAsksAndCrashes({ cluster }: ScenarioContext, late: Hold[]): Promise<void> {
   const primary = cluster.claimant();
   if (primary === undefined) return;
@@ -78,7 +80,7 @@ async function oneAsksAndCrashes({ cluster }: ScenarioContext, late: Hold[]): Pr
   const said = cluster.hold({ from: asking, to: cluster.except(primary, asking), part: "request" });
   arriveLate(cluster, late);
   const term = cluster.server(asking).term;
-  await cluster.reach("a backup asks for a view", () => cluster.server(asking).term > term, PATIENCE_MS);
+  await cluster.reach("a backup starts a view change", () => cluster.server(asking).term > term, PATIENCE_MS);
   cluster.crash(asking);
   await cluster.sleep(ARRIVAL_MS);
   for (const hold of [cut, lost]) hold.drop();
@@ -87,12 +89,12 @@ async function oneAsksAndCrashes({ cluster }: ScenarioContext, late: Hold[]): Pr
   await cluster.restart(asking);
 }
 
-/** What somebody said before it crashed arrives now, more often than not. */
+/** Usually delivers the oldest held messages of a replica that has crashed. */
 function arriveLate(cluster: Cluster, late: Hold[]): void {
   if (late.length > 0 && cluster.dice.chance(700_000)) cluster.release(late.shift()!);
 }
 
-/** Whoever says that it leads is given a command. */
+/** Submits a command to every replica that claims to be primary. */
 async function command({ cluster, demands }: ScenarioContext): Promise<void> {
   for (const id of cluster.servers) {
     if (cluster.server(id).isLeader) await demands.tryAt(id, cluster.command("random"));

@@ -1,15 +1,15 @@
 import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, reliable, scenario } from "raftlab/kit";
 
-/** A replica that boots has asked the others for what it forgot, and has heard them, ms. */
+/** Time for a restarted replica to send its recovery requests and get the replies. */
 const ASKED_MS = 10;
 
 /**
- * Two of three have an operation, and one of them crashes. It comes back without its log, and meets the third, which never
- * had it (VR §4.3): the two are a majority, and must not act as one. Whoever recovers takes no part. In one round it
- * hears the one that remembers, too, for a moment, while the third is in the middle of a view change.
+ * Two of three replicas have an operation, and one of them crashes. It restarts without its log, and can reach only the third
+ * replica, which never had the operation (VR §4.3). The two are a majority, but must not act as one, because a recovering replica
+ * can't take part. In one round it also briefly reaches the replica that has the operation, while the third is in a view change.
  */
 export default scenario(
-  "a majority that has forgotten",
+  "a majority has lost a committed operation",
   {
     points: 8,
     shows: ["recovery"],
@@ -21,7 +21,7 @@ export default scenario(
     for (const hearsBoth of cluster.dice.shuffle([true, false])) {
       await demands.agree("before");
       const before = await demands.leader();
-      // The primary goes on believing that it is one. The next one asks for a view of its own.
+      // Disconnect either the primary, which still believes that it is primary, or the next primary, which starts a view change.
       const absent = hearsBoth ? (before + 1) % cluster.size : before;
       cluster.disconnect(absent);
       const command = cluster.command("by two of three");
@@ -29,7 +29,7 @@ export default scenario(
       const primary = await demands.leader();
       const [holder] = cluster.except(primary, absent);
       const isAsking = (): boolean => cluster.server(absent).term > cluster.server(primary).term;
-      if (hearsBoth) await cluster.reach("the absent replica asks for a later view", isAsking, LEADER_WITHIN_MS);
+      if (hearsBoth) await cluster.reach("the disconnected replica starts a view change", isAsking, LEADER_WITHIN_MS);
 
       if (hearsBoth) {
         cluster.cut(primary, absent);
@@ -44,7 +44,7 @@ export default scenario(
       if (hearsBoth) cluster.disconnect(primary);
       await back;
       await demands.tryAt(absent, cluster.command("without the one that remembers"));
-      // It may have learned all that it forgot.
+      // The restarted replica may have completed its recovery.
       if (cluster.remembers(holder)) await cluster.sleep(ELECTION_GRACE_MS);
       else await demands.noLeader([holder, absent], ELECTION_GRACE_MS);
 

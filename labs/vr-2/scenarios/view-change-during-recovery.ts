@@ -1,12 +1,12 @@
 import { reliable, scenario } from "raftlab/kit";
 import { anotherGoesOn } from "../../shared/change-of-leader";
 
-/** The view changes at some instant of a recovery, or after it, ms. */
+/** The view change starts within this time, during or after the recovery. */
 const WITHIN_MS = 20;
 
 /**
- * A replica recovers while the others change the view, with operations in flight (VR §4.3 step 3): it goes by the answer
- * of the latest view's primary. What was committed before the crash, and since, is there afterwards.
+ * A replica recovers during a view change, with operations in flight. It must use the reply from the primary of the latest view
+ * (VR §4.3 step 3). Operations that were committed before or after the crash must all survive.
  */
 export default scenario(
   "a view change during a recovery",

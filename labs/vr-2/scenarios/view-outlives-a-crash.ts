@@ -1,18 +1,19 @@
 import { ARRIVAL_MS, committed, reliable, scenario, type Cluster, type Hold, type NodeId } from "raftlab/kit";
 
-/** A backup that hears nothing asks for the next view within this, ms. */
+/** Time for a backup that gets no messages to start a view change. */
 const ASKS_WITHIN_MS = 5_000;
 
-/** From a command to its commit over healthy links, ms: well below a backup's patience. */
+/** Time to commit a command on healthy links. It is well below a backup's view change timeout. */
 const COMMIT_WITHIN_MS = 20;
 
 /**
- * A hole of the paper (VR §4.3; Michael and others, DISC 2017). Both backups ask for a view, one after the other, and crash.
- * Who forgets that goes on in the old view, and commits there with the old primary; then what it had said arrives, and it
- * counts for the new view, with the log of its former life. Steering only: in a right program the new view has that command.
+ * Tests a flaw in the paper (VR §4.3; Michael et al., DISC 2017). Both backups start a view change, one after the other, and
+ * crash. A backup that forgets this continues in the old view, and helps the old primary to commit a command. Then its message
+ * from before the crash arrives, and its outdated log counts toward the new view. In a correct program, the new view has that
+ * command.
  */
 export default scenario(
-  "a view asked for before a crash",
+  "a crash after starting a view change",
   {
     points: 8,
     shows: ["recovery", "succession"],
@@ -26,18 +27,18 @@ export default scenario(
     const next = (primary + 1) % cluster.size;
     const [other] = cluster.except(primary, next);
 
-    // The next primary asks for its view, and forgets it.
+    // The next primary starts a view change, and crashes.
     const unheard = cluster.hold({ from: primary, to: next, part: "request" });
     const asked = await askAndCrash(cluster, next, { [other]: "late", [primary]: "never" });
     unheard.drop();
     await cluster.restart(next);
 
-    // The other backup hears of that, sends its log to the next primary, and forgets it, too.
+    // The other backup learns of the view change, sends its log to the next primary, and also crashes.
     cluster.release(asked);
     const log = await askAndCrash(cluster, other, { [next]: "late", [primary]: "never" });
     await cluster.restart(other);
 
-    // The old view goes on with it.
+    // The old primary tries to commit with that backup.
     const kept = cluster.hold({ from: primary, to: next });
     const command = cluster.command("in the old view");
     const taken = await demands.tryAt(primary, command);
@@ -52,7 +53,9 @@ export default scenario(
   },
 );
 
-/** A server says something by itself, and crashes; what it said to one waits in the hold, and to the other it is lost. */
+/**
+ * Waits for a server to send a request, and crashes it. Returns the hold with its "late" messages, and drops the "never" ones.
+ */
 async function askAndCrash(
   cluster: Cluster,
   server: NodeId,
@@ -62,7 +65,7 @@ async function askAndCrash(
   const said = cluster.capture({ from: server, part: "request" });
   const late = cluster.hold({ from: server, to: to("late"), part: "request" });
   const never = cluster.hold({ from: server, to: to("never"), part: "request" });
-  await cluster.reach("a backup asks for a view", () => said.seen.length > 0, ASKS_WITHIN_MS);
+  await cluster.reach("a backup starts a view change", () => said.seen.length > 0, ASKS_WITHIN_MS);
   cluster.crash(server);
   await cluster.sleep(ARRIVAL_MS);
   never.drop();

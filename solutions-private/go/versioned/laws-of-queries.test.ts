@@ -51,21 +51,24 @@ describe("queries count up", () => {
   });
 
   test.each([
-    ["something that no controller was given.", proposed().query(RIVAL)],
-    ["something that no controller was given.", proposed().query(null)],
-    ["something that no controller was given.", new Story().query(SECOND).propose(C0, SECOND)],
-    ["a second configuration 2.", proposed().propose(C1, RIVAL).query(SECOND).query(RIVAL)],
+    ["a configuration that no controller was given.", proposed().query(RIVAL)],
+    ["a configuration that no controller was given.", proposed().query(null)],
+    ["a configuration that no controller was given.", new Story().query(SECOND).propose(C0, SECOND)],
+    [
+      "a configuration 2 that differs from an earlier query's.",
+      proposed().propose(C1, RIVAL).query(SECOND).query(RIVAL),
+    ],
     ["configuration 1, but an earlier query returned 2.", proposed().query(SECOND).query(FIRST)],
   ])("a query returns %s", (what, story) => {
-    expect(story.breachOf(numbersCountUp)?.what).toBe(`C2's query returns ${what}`);
+    expect(story.breachOf(numbersCountUp)?.what).toBe(`C2's query returned ${what}`);
   });
 
   test("a failure shows both queries, and the write between them", () => {
     const write = { key: "mine", value: "old", version: 2 };
     const story = proposed().query(SECOND).call(C0, STORE, "Store.put", write, OK).query(FIRST);
     expect(story.breachOf(numbersCountUp)?.evidence?.map((line) => line.replace(/^\S+ s +/, ""))).toEqual([
-      "C0's initConfig with number 1 returns",
-      "C0's changeConfigTo with number 2 begins",
+      "C0's initConfig with configuration 1 returns",
+      "C0's changeConfigTo with configuration 2 starts",
       "C2's query returns configuration 2",
       'C0 in changeConfigTo: put("mine", "old", 2) → OK',
       "C2's query returns configuration 1",
@@ -105,7 +108,7 @@ describe("queries show changes", () => {
     ["C1's initController", proposed().freeze(C0).recover(C1)],
   ])("%s must publish", (who, story) => {
     expect(story.query(FIRST).breachOf(changesAreFinished)).toMatchObject({
-      what: `${who} has returned, but configuration 2 isn't published.`,
+      what: `${who} returned, but configuration 2 isn't published.`,
       got: "configuration 1",
     });
   });

@@ -56,7 +56,7 @@ test.each([
 });
 
 test("the single store accepts a version once, if its puts can be read", () => {
-  expect(twice(STORE, "Store.put", PUT).breachOf(oneOkAVersion("Store"))?.what).toMatch(/^S0 accepts a second put/);
+  expect(twice(STORE, "Store.put", PUT).breachOf(oneOkAVersion("Store"))?.what).toMatch(/^S0 accepted a second put/);
   expect(twice(STORE, "Store.put", { Request: PUT }).breachOf(oneOkAVersion("Store"))).toBeUndefined();
 });
 
@@ -84,13 +84,13 @@ describe("a clerk with messages of its own", () => {
   });
 
   test.each([
-    ["its only attempt was refused", attempt(REFUSED).end(C0, "ErrMaybe")],
+    ["its only attempt was rejected", attempt(REFUSED).end(C0, "ErrMaybe")],
     [
-      "its only attempt was refused",
+      "its only attempt was rejected",
       attempt(REFUSED, putting().call(C0, STORE, "Store.get", { key: "config" }, OK)).end(C0, "ErrMaybe"),
     ],
-    ["that is no result for an application", attempt().end(C0, "ErrWrongLeader")],
-    ["that is no result for an application", new Script().begin(C0, "get", KEY).end(C0, { status: "ErrMaybe" })],
+    ["that isn't a result that a clerk may return", attempt().end(C0, "ErrWrongLeader")],
+    ["that isn't a result that a clerk may return", new Script().begin(C0, "get", KEY).end(C0, { status: "ErrMaybe" })],
   ])("is wrong if %s", (why, script) => {
     expect(script.breachOf(law)?.what).toContain(`, but ${why}`);
   });

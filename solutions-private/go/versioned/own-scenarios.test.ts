@@ -33,7 +33,7 @@ test.each([
 
 test("its submits must return at a deposed leader", async () => {
   const violation = await violationIn("4a/leader-partition", changesOf("submit-watches-only-its-index"), true);
-  expect(violation?.title).toBe("A deposed leader ends its submits");
+  expect(violation?.title).toBe("Submits return when their leader is deposed");
 });
 
 test("a failure doesn't say that a group has deleted what it has refused to", async () => {

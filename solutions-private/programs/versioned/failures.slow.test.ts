@@ -41,7 +41,7 @@ test.each([
   [
     "frozen-shard-is-read",
     "5a/frozen-shard",
-    /answers a get of "k\d+" from shard \d+, which G1 had frozen for configuration 2/,
+    /served a get of "k\d+" from shard \d+, which G1 had frozen for configuration 2/,
   ],
   [
     "doubt-stays-at-the-old-group",
@@ -51,23 +51,23 @@ test.each([
   [
     "late-delete-is-obeyed",
     "5a/late-delete",
-    /G1 accepts the delete of shard \d+ for configuration 3, but it has seen number 4[^]*s  C0: delete shard[^]*net: a copy of C0's delete of shard/,
+    /G1 accepted the delete of shard \d+ for configuration 3, but it had already seen configuration 4[^]*s  C0: delete shard[^]*net: a copy of C0's delete of shard/,
   ],
   [
     "clerk-stays-with-a-dead-group",
     "5a/join-leave",
-    /gets no answer\. The key is in shard 2, which configuration 3 gives to G2/,
+    /didn't return\. The key is in shard 2, which configuration 3 gives to G2/,
   ],
   [
     "recovery-skips-the-deletes",
     "5b/crash-after-each-message",
-    /initController returns, but G\d hasn't deleted shard \d+/,
+    /initController returned, but G\d hasn't deleted shard \d+/,
   ],
-  ["maybe-is-a-victory", "5c/two-claims", /for configuration 2, which belongs to another proposal/],
+  ["maybe-is-a-victory", "5c/two-claims", /for configuration 2, as part of a different proposal/],
   [
     "waits-for-a-group-that-left",
     "5c/old-controller-returns",
-    /Every operation ends in time[^]*G2, which it called, is switched off/,
+    /Every operation ends in time[^]*it sent requests to G2, which is down/,
   ],
 ])("%s fails %s, and Raft is not blamed", async (name, test, words) => {
   const text = await failureIn(

@@ -12,11 +12,11 @@ jest.setTimeout(60_000);
 
 test.each([
   ["no-refusal-is-a-doubt", "1a/lost-reply", /returned ErrVersion, but /],
-  ["store-recognizes-retries", "1a/many-clerks", /S0 accepts a second put of "k" with version 0/],
+  ["store-recognizes-retries", "1a/many-clerks", /S0 accepted a second put of "k" with version 0/],
   [
     "lock-without-an-owner",
     "1b/lost-request-of-acquire",
-    /C0's acquire\("the lock"\) returns while C1 holds that lock/,
+    /C0's acquire\("the lock"\) returned while C1 held that lock/,
   ],
   ["owner-is-the-time", "1b/many-clients", /("\d{13}"), 0\) → OK[^]*\1, 0\) → ErrVersion/],
   [
@@ -24,15 +24,19 @@ test.each([
     "1b/lost-reply-of-acquire",
     /in acquire: put\(.*\) → OK, reply (lost|held)\n.* → ErrVersion\n.*get\("the lock"\) → .* \(\d+ times\)\n/,
   ],
-  ["lock-with-its-own-handler", "1b/basic", /release\("the lock"\) calls another method than get and put/],
-  ["submit-trusts-its-index", "4a/replaced-entry", /submit of "add \d+" returns the result of "add [\d.]+"/],
-  ["only-waiters-execute", "4a/basic", /awaitCount\(\d, 11\) doesn't return/],
-  ["layer-submits-again", "4a/unreliable", /has carried out "add [\d.]+" as request \d+, but /],
-  ["submit-watches-only-its-index", "4a/leader-partition", /lost the lead of term \d+ at .* still waits there/],
-  ["submit-watches-only-the-term", "4a/followers-refuse", /without being the leader at .* still waits there/],
-  ["kill-forgets-the-submits", "4a/shutdown", /was killed at .* still waits there/],
-  ["one-submit-at-a-time", "4a/concurrent", /A healthy leader has sent submits away/],
-  ["clerk-floods-the-servers", "4b/no-leader", /A clerk sends too many requests while no server leads/],
+  ["lock-with-its-own-handler", "1b/basic", /release\("the lock"\) called a method other than get and put/],
+  ["submit-trusts-its-index", "4a/replaced-entry", /submit of "add \d+" returned the result of "add [\d.]+"/],
+  ["only-waiters-execute", "4a/basic", /awaitCount\(\d, 11\) didn't return/],
+  ["layer-submits-again", "4a/unreliable", /executed "add [\d.]+" as request \d+, but /],
+  [
+    "submit-watches-only-its-index",
+    "4a/leader-partition",
+    /stopped being leader of term \d+ at .* is still waiting there/,
+  ],
+  ["submit-watches-only-the-term", "4a/followers-refuse", /as a non-leader at .* is still waiting there/],
+  ["kill-forgets-the-submits", "4a/shutdown", /was killed at .* is still waiting there/],
+  ["one-submit-at-a-time", "4a/concurrent", /A healthy leader rejected submits/],
+  ["clerk-floods-the-servers", "4b/no-leader", /A clerk sent too many requests while there was no leader/],
   ["snapshot-of-a-map", "4c/restart", /get\("\w+"\) returned ErrNoKey, but the key had reached version/],
   [
     "snapshot-without-versions",
@@ -41,7 +45,7 @@ test.each([
   ],
   ["leaders-snapshot-is-ignored", "4c/snapshot-rpc", /S\d gets a snapshot up to index \d+: /],
   ["leader-reads-its-own-table", "4b/basic", /put\("k0", "v 11", 10\) at S\d → OK\n.*get\("k0"\) at S\d → "v 10"/],
-  ["wrong-leader-is-a-result", "4b/basic", /returned ErrWrongLeader, but that is a refusal/],
+  ["wrong-leader-is-a-result", "4b/basic", /returned ErrWrongLeader, but a clerk must not pass that error on/],
 ])("%s fails %s", async (name, test, words) => {
   const [lab, scenario] = test.split("/");
   const program = await buildProgram(

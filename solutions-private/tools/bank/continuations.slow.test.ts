@@ -136,7 +136,7 @@ test("a run with groups demands progress", async () => {
 test("a controller must return, unless its service promises nothing", async () => {
   const { program, play } = await passing(TIRES_OF_A_GROUP, "5a/join");
   const { outcome } = await firstFailure(() => play(["loss"]));
-  expect(outcome.violation?.what).toMatch(/changeConfigTo doesn't return/);
+  expect(outcome.violation?.what).toMatch(/changeConfigTo didn't return/);
   const join = findScenario("5a", "join")!;
   const modest = { ...join, abilities: { ...join.abilities!, outlastsFaults: false, repeatsRequests: false } };
   expect((await runOnce(program, modest, 1, outcome.edits)).outcome.verdict).toBe("pass");
@@ -164,7 +164,7 @@ test("a group refuses a freeze after its delete", async () => {
   );
   const program = new LoadedProgram(await buildProgram(source, labPart("5a").role));
   const { outcome } = await runOnce(program, findScenario("5a", "late-freeze")!, 1, "");
-  expect(outcome.violation?.what).toMatch(/accepts the freeze .* but it has deleted that shard/);
+  expect(outcome.violation?.what).toMatch(/accepted the freeze .* but it had already deleted the shard/);
 });
 
 test("a student's service reads its channel late", async () => {

@@ -31,7 +31,7 @@ const KNOWN_MISSES: readonly KnownMisses[] = [
         "all but sessions-and-pieces ready-loop replicators actor role-objects flusher message-ids signals " +
         "snapshot-in-pieces",
       "3a/late-acknowledgements: a follower answers a read": "all but lease-reads role-objects message-ids",
-      "3b/restarted-from-snapshot: a second piece is sent to the laggard":
+      "3b/restarted-from-snapshot: a second piece is sent to the lagging server":
         "all but heartbeat-only sessions-and-pieces ready-loop replicators actor role-objects flusher message-ids " +
         "signals lazy-snapshots snapshot-in-pieces keeps-a-tail",
     },
@@ -41,9 +41,9 @@ const KNOWN_MISSES: readonly KnownMisses[] = [
       "With pre-votes, a server that nobody hears doesn't raise its term. So it gets to no later term, and deposes " +
       "nobody. Loyal voters probably ignore its later term.",
     misses: {
-      "2a/old-votes-alone: the candidate raises its term alone":
+      "2a/old-votes-alone: the isolated candidate raises its term":
         "prevote lease-reads ready-loop replicators actor role-objects flusher message-ids signals",
-      "2b/deposed-in-mid-sentence: the other server ends the heir's term":
+      "2b/deposed-in-mid-sentence: the other server ends the successor's term":
         "prevote lease-reads ready-loop replicators actor role-objects flusher message-ids signals loyal-voters",
       "3a/waiters-are-woken: the leader steps down": "prevote replicators role-objects signals",
     },
@@ -82,19 +82,19 @@ const KNOWN_MISSES: readonly KnownMisses[] = [
       "2d/entries-after-the-snapshot: the first two entries are committed": "sessions-and-pieces",
       "2d/entries-after-the-snapshot: the late server acknowledges the entries":
         "heartbeat-only deadlines peer-loops sessions-and-pieces signals unhurried",
-      "2d/installed-snapshot-outlives-crash: the laggard installs a snapshot": "sessions-and-pieces",
+      "2d/installed-snapshot-outlives-crash: the lagging server installs a snapshot": "sessions-and-pieces",
       "2d/messages-around-a-snapshot: a first piece is held": "unhurried",
       "2d/messages-around-a-snapshot: the leader commits the command": "unhurried",
       "2d/messages-around-a-snapshot: several requests go to the returning server":
         "slow-timers set-interval-ticker closures unhurried",
-      "2d/messages-around-a-snapshot: three first pieces are lost":
+      "2d/messages-around-a-snapshot: the first piece is lost three times":
         "slow-timers heartbeat-only sessions-and-pieces snapshot-in-pieces unhurried",
       "2d/snapshot-of-what-is-applied: a snapshot is held behind entries":
         "heartbeat-only deadlines peer-loops sessions-and-pieces unhurried",
       "2d/snapshot-of-what-is-applied: the late server acknowledges the entries":
         "deadlines peer-loops sessions-and-pieces signals one-way-messages one-way-figure-2",
-      "2d/stale-snapshots: the laggard installs a snapshot": "unhurried",
-      "2d/stale-snapshots: the next snapshot is sent in vain":
+      "2d/stale-snapshots: the lagging server installs a snapshot": "unhurried",
+      "2d/stale-snapshots: the next snapshot is sent and lost":
         "prevote slow-timers quick-heartbeats heartbeat-only lease-reads sessions-and-pieces ready-loop replicators " +
         "signals snapshot-in-pieces unhurried",
     },
@@ -102,15 +102,15 @@ const KNOWN_MISSES: readonly KnownMisses[] = [
   {
     why: "A gap, probably because the leader still has the entries that the laggard lacks, and needs no snapshot.",
     misses: {
-      "2d/installed-snapshot-outlives-crash: the laggard installs a snapshot": "keeps-a-tail",
+      "2d/installed-snapshot-outlives-crash: the lagging server installs a snapshot": "keeps-a-tail",
     },
   },
   {
     why: "A gap, whose cause is not known yet.",
     misses: {
-      "2c/vote-among-entries: the first candidate wins the duel":
+      "2c/vote-among-entries: the first candidate wins the election":
         "lease-reads replicators role-objects flusher signals loyal-voters",
-      "2d/stale-snapshots: the next snapshot is sent in vain": "paper-timers commits-told-at-once",
+      "2d/stale-snapshots: the next snapshot is sent and lost": "paper-timers commits-told-at-once",
     },
   },
   {
