@@ -1,11 +1,11 @@
 /**
- * The fixed interface: all that a submission may import, as `from "raftlab"`.
+ * The fixed interface. A submission may import only these names, `from "raftlab"`.
  *
- * It mirrors the lecture's: `rf.Start(command) → (index, term, isLeader)`, an `ApplyMsg` for each committed entry,
- * RPCs between peers, a persister, `GetState` and `Kill`. docs/students/interface.md explains every line.
+ * It mirrors the interface from the lecture: `rf.Start(command) → (index, term, isLeader)`, an `ApplyMsg` for each committed
+ * entry, RPCs between peers, a persister, `GetState` and `Kill`. docs/students/interface.md explains every line.
  */
 
-/** What can cross between servers, to the disk and to the service: JSON, copied, never shared. */
+/** A value that can be sent to another server, to the disk or to the service. It is always copied, never shared. */
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json };
 
 /**
@@ -21,10 +21,12 @@ export type Json = null | boolean | number | string | Json[] | { [key: string]: 
 // eslint-disable-next-line @typescript-eslint/no-empty-object-type -- submissions add to it
 export interface Callable {}
 
-/** Classes of the labs that aren't declared. */
+/** The labs' class names that the submission hasn't declared in `Callable`. */
 type OtherClass = Exclude<"Raft" | "Replica" | "KVServer", keyof Callable>;
 
-/** `"Raft.requestVote"`: a method of a declared class, any method of another one, or any text where none is declared. */
+/**
+ * An RPC name, such as `"Raft.requestVote"`. It is checked for declared classes. If no class is declared, any string is allowed.
+ */
 export type MethodName = [keyof Callable] extends [never]
   ? string
   : {
@@ -47,21 +49,21 @@ type ArgsOf<Method> =
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- the reply of a method that nobody declared
 type ReplyOf<Method> = Handler<Method> extends (...args: never) => infer Reply ? Awaited<Reply> : any;
 
-/** Stands for a reply whose type `call` finds by itself. */
+/** The default type argument of `call`, which makes it infer the reply's type. */
 interface Inferred {
   readonly isInferred: true;
 }
 
-/** One server of the cluster, seen from another (or from a clerk). `peers[me]` is the server itself. */
+/** A handle for calling one server of the cluster, from another server or from a clerk. `peers[me]` is the server itself. */
 export interface Peer {
   /**
-   * Calls a public method of the peer: `"Raft.x"` is method `x` of its Raft, `"KVServer.x"` of its k/v server.
+   * Calls a public method of the peer. `"Raft.x"` is method `x` of its Raft, and `"KVServer.x"` is that of its key/value server.
    *
-   * `args` crosses as JSON text: the peer gets a copy. A value that JSON can't carry throws a TypeError that names it.
-   * The type of the reply is that of the method, where its class is in {@link Callable}. You can also give it yourself:
+   * `args` is sent as JSON, so the peer gets a copy. A value that JSON can't represent throws a TypeError that names it. If the
+   * class is declared in {@link Callable}, the reply has the method's return type. You can also give the type yourself:
    * `call<RequestVoteReply>("Raft.requestVote", args)`.
-   * @returns the method's reply, a copy too; or `undefined` when there was none, at most 7,000 ms after the call:
-   *   the request or the reply was lost, or the peer is down, cut off or slow. Never rejects.
+   * @returns a copy of the method's reply, or `undefined` within 7,000 ms if no reply arrives: a message was lost, or the peer is
+   * down, cut off or slow. The promise never rejects.
    */
   call<Reply = Inferred, Method extends MethodName = MethodName>(
     method: Method,
@@ -69,53 +71,53 @@ export interface Peer {
   ): Promise<NoInfer<Reply extends Inferred ? ReplyOf<Method> : Reply> | undefined>;
 }
 
-/** Returns the server that has this name, such as `"S4"`. Labs with several groups of servers hand it to your classes. */
+/** Returns the server with this name, such as `"S4"`. Labs with several groups of servers pass it to your classes. */
 export type Connect = (name: string) => Peer;
 
-/** What Raft hands up to the service above it, in the order of the log. */
+/** A message that Raft delivers to the service, in log order. */
 export type ApplyMsg =
-  /** A committed entry. `index` begins at 1 and has no gaps. */
+  /** A committed entry. `index` starts at 1 and has no gaps. */
   | { index: number; command: Json }
-  /** Lab 2D: the state of the service up to and including `snapshotIndex`, in place of the entries it covers. */
+  /** Lab 2D: the service's state up to and including `snapshotIndex`. It replaces the entries that it covers. */
   | { snapshot: string; snapshotIndex: number; snapshotTerm: number };
 
-/** Where Raft sends what has been committed. Never blocks, has no bound. */
+/** The channel on which Raft delivers committed entries. It is unbounded, and never blocks. */
 export interface ApplyCh {
   send(msg: ApplyMsg): void;
 }
 
-/** What outlives a crash. */
+/** Storage that survives a crash. */
 export interface Persister {
-  /** Saves both atomically; without `snapshot` the one saved before stays. */
+  /** Saves both values atomically. If `snapshot` is left out, the previous snapshot is kept. */
   save(raftState: string, snapshot?: string): void;
-  /** The state saved last, or `undefined` on a first boot. */
+  /** Returns the last saved state, or `undefined` on the first boot. */
   readRaftState(): string | undefined;
-  /** The snapshot saved last, or `undefined` where there is none. */
+  /** Returns the last saved snapshot, or `undefined` if there is none. */
   readSnapshot(): string | undefined;
-  /** Size of the state saved last, in UTF-8 bytes; 0 where there is none. */
+  /** Returns the size of the last saved state in UTF-8 bytes, or 0 if there is none. */
   raftStateSize(): number;
 }
 
-/** Answer of `Raft.start`. `index` and `term` count only when `isLeader`. */
+/** The result of `Raft.start`. `index` and `term` are meaningful only if `isLeader` is true. */
 export interface StartResult {
-  /** Where the command will stand in the log if it is ever committed, from 1. */
+  /** The index that the command will have if it is ever committed. Indices start at 1. */
   index: number;
   term: number;
   isLeader: boolean;
 }
 
-/** Answer of `Raft.getState`. */
+/** The result of `Raft.getState`. */
 export interface RaftState {
   term: number;
   isLeader: boolean;
 }
 
-/** Resolves after `ms` milliseconds of virtual time (at least 1, up to 1 late). */
+/** Resolves after `ms` milliseconds of virtual time. It waits at least 1 ms, and may be up to 1 ms late. */
 export function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
-/** What `todo` throws. The tester knows it by its `todo` field and scores the run «not started». */
+/** The error that `todo` throws. The tester recognizes its `todo` field, and reports the test as "not started". */
 class Todo extends Error {
   override readonly name = "Todo";
   readonly todo: { lab: string; what: string };
@@ -126,15 +128,15 @@ class Todo extends Error {
   }
 }
 
-/** Marks a gap that is still to be filled: `todo("2a", "requestVote")`. */
+/** Marks code that you still have to write: `todo("2a", "requestVote")`. */
 export function todo(lab: string, what: string): never {
   throw new Todo(lab, what);
 }
 
-/** The simulator may leave a function under this key. It is told of every message, and returns how many ms the reader waits. */
+/** The simulator may store a hook under this global key. It is called for each message, and returns the reader's delay in ms. */
 const ON_APPLY = Symbol.for("raftlab.onApply");
 
-/** The channel between Raft and the service above it (lab 3): `for await (const msg of channel)`. Its one reader may be late. */
+/** The channel from Raft to the service (Lab 3): `for await (const msg of channel)`. It has one reader, which may be delayed. */
 export class ApplyChannel implements ApplyCh, AsyncIterable<ApplyMsg> {
   private readonly queue: ApplyMsg[] = [];
   private wake: (() => void) | undefined;

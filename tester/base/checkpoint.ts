@@ -1,4 +1,4 @@
-/** The checkpoint with which long work resumes: one state in a file of JSON, replaced as a whole. */
+/** A checkpoint that lets long-running work resume. It is one JSON file, which is replaced atomically. */
 import { existsSync, readFileSync } from "node:fs";
 import { withFile } from "./machine-error";
 import { parsedJson } from "./text/json";
@@ -11,7 +11,9 @@ export class Checkpoint<State extends object> {
     private readonly kit: string,
   ) {}
 
-  /** Returns the saved state. Returns undefined, so that the work starts over, if it is missing, damaged or another kit's. */
+  /**
+   * Returns the saved state. If it is missing, damaged or from a different kit, it returns undefined and the work starts over.
+   */
   read(): State | undefined {
     if (!existsSync(this.file)) return undefined;
     const stored = parsedJson(withFile(this.file, () => readFileSync(this.file, "utf8")));

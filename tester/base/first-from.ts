@@ -1,6 +1,6 @@
-/** The binary search in a list that ascends. */
+/** Binary search in a sorted list. */
 
-/** The position of the first value that isn't below `wanted`, in an ascending list. */
+/** Returns the index of the first value that is at least `wanted`, in an ascending list. */
 export function firstFrom(sorted: ArrayLike<number>, wanted: number): number {
   let [low, high] = [0, sorted.length];
   while (low < high) {

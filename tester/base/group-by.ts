@@ -1,4 +1,4 @@
-/** `Map.groupBy`, which Node 20 lacks: the groups come in the order of their first items. */
+/** Stands in for `Map.groupBy`, which Node 20 lacks. Groups are ordered by their first item. */
 export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>();
   for (const item of items) {

@@ -1,31 +1,31 @@
-/** The journal with which long work resumes: a line of JSON for each piece that is done, never changed afterwards. */
+/** An append-only journal that lets long-running work resume. It has one line of JSON for each finished piece of work. */
 import { appendFileSync, existsSync, readFileSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { withFile } from "./machine-error";
 import { makeFolder } from "./make-folder";
 import { parsedJson } from "./text/json";
 
-/** What the lines of one kind of journal mean. */
+/** Defines the lines of one kind of journal. */
 export interface JournalFormat<Entry> {
-  /** If two entries have the same key, the later one counts. */
+  /** If two entries have the same key, the later one wins. */
   keyOf(entry: Entry): string;
   /**
-   * Returns the entry in a line, or undefined to skip the line. It throws if the line must not be skipped.
-   * @param value undefined if the line isn't JSON
-   * @param place the file and the line's number, for a message
+   * Returns the entry in a line, or undefined to skip the line. Throws for a bad line that must not be skipped.
+   * @param value the parsed line, or undefined if it isn't JSON
+   * @param place the file and line number, for error messages
    */
   read(value: unknown, place: string): Entry | undefined;
-  /** The first line, which says what all entries depend on. A file with another first line starts over. */
+  /** A header line that identifies the inputs of all entries. If the file has a different header, the journal starts over. */
   head?: object;
 }
 
-/** A line that a kill or a full disk has cut off counts as not written. */
+/** An open journal. It ignores a last line that was truncated by a kill or a full disk. */
 export class Journal<Entry> {
   private readonly entries = new Map<string, Entry>();
-  /** Why nothing more can be written. */
+  /** The error from a failed write, if any. */
   private refused: unknown;
 
-  /** @param isFresh ignore the entries that are there */
+  /** @param isFresh ignore the existing entries */
   constructor(
     private readonly file: string,
     private readonly format: JournalFormat<Entry>,
@@ -51,10 +51,10 @@ export class Journal<Entry> {
     return [...this.entries.values()];
   }
 
-  /** After a write has failed, all later ones fail too, because no line may follow half a line. */
+  /** Appends an entry. After one write fails, all later ones fail too, so that no line follows a partial one. */
   add(entry: Entry): void {
     if (this.refused !== undefined) throw this.refused;
-    // Somebody may have removed the file meanwhile.
+    // The file may have been deleted in the meantime.
     const bytes = statSync(this.file, { throwIfNoEntry: false })?.size ?? 0;
     try {
       withFile(this.file, () => appendFileSync(this.file, `${JSON.stringify(entry)}\n`));
@@ -77,12 +77,12 @@ export class Journal<Entry> {
     try {
       truncateSync(this.file, bytes);
     } catch {
-      // The next reader cuts the half line off.
+      // The next reader removes the partial line.
     }
   }
 }
 
-/** Removes a last line without its end from the file, or the next line would be written onto it. */
+/** Returns the complete lines. It removes a partial last line from the file, so that the next line isn't appended to it. */
 function wholeLines(file: string): string[] {
   const bytes = readFileSync(file);
   const end = bytes.lastIndexOf("\n") + 1;

@@ -1,12 +1,12 @@
-/** Finds the kit's own folder. */
+/** Finds the kit's root folder. */
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { BUILT } from "./outputs";
 
-/** A course's settings, in its own folder and in the kit's. */
+/** The name of the settings file, in a course folder and in the kit. */
 export const SETTINGS_FILE = "raftlab.config.ts";
 
-/** The folder of a course in which its kits are built. */
+/** The subfolder of a course in which its copies of the kit are built. */
 export const COURSE_KITS = `${BUILT}/kits`;
 
 function isKit(folder: string): boolean {
@@ -17,7 +17,7 @@ function isKit(folder: string): boolean {
 
 let found: string | undefined;
 
-/** The kit's own top folder, from wherever this code was built to. */
+/** Returns the kit's root folder, wherever this code was bundled to. */
 export function kitRoot(): string {
   for (let folder = __dirname; found === undefined; folder = dirname(folder)) {
     if (isKit(folder)) found = folder;
@@ -26,7 +26,7 @@ export function kitRoot(): string {
   return found;
 }
 
-/** The folder that keeps what the tester writes: a course, a project that has the kit in its node_modules, or the kit's own. */
+/** Returns the folder that the tester writes its output to: the course folder, the project that installed the kit, or the kit. */
 export function projectRoot(): string {
   const above = dirname(kitRoot());
   const course = dirname(dirname(above));

@@ -1,11 +1,11 @@
-/** Cuts a stream into lines. */
+/** Splits a stream into lines. */
 import type { Readable } from "node:stream";
 
 const NEW_LINE = 10;
 
 /**
- * Reads lines from somebody who isn't trusted: one that is longer than `maxBytes` ends the reading, and `tooLong` is
- * told, so that no sender can fill the reader's memory.
+ * Reads lines from an untrusted sender. A line longer than `maxBytes` closes the stream and calls `tooLong`, so the sender can't
+ * exhaust the reader's memory.
  */
 export function readLines(from: Readable, maxBytes: number, line: (text: string) => void, tooLong: () => void): void {
   let parts: Buffer[] = [];
@@ -26,6 +26,6 @@ export function readLines(from: Readable, maxBytes: number, line: (text: string)
       line(text);
     }
   });
-  // A pipe that breaks is a child that is gone, which its end tells too.
+  // A broken pipe means that the child process is gone, which its exit event reports anyway.
   from.on("error", () => undefined);
 }

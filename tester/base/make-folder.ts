@@ -2,8 +2,8 @@ import { mkdirSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 
 /**
- * Makes a folder, and those above it. As `mkdirSync` with `recursive` does, which goes on for ever where a system has no
- * place for new folders and says that the one above isn't there (/proc).
+ * Creates a folder and its parents. `mkdirSync` with `recursive` would loop forever on a file system such as /proc, which reports
+ * a missing parent although the parent exists.
  */
 export function makeFolder(path: string): void {
   try {

@@ -1,4 +1,4 @@
-/** Words a mistake in code that a course or a student wrote with the kit: its file, its line and one sentence. */
+/** Formats a mistake in a course's or a student's code as a file, a line and one sentence. */
 import type { BuildFailure } from "esbuild";
 import { UsageError } from "./usage-error";
 
@@ -8,7 +8,7 @@ export function mistakeAt(file: string, line: number | undefined, text: string):
   return new UsageError(`${file}${line === undefined ? "" : `:${line}`}: ${sentence}`);
 }
 
-/** Returns the first mistake that esbuild found in a file. Any other error stays as it is. */
+/** Converts an esbuild failure to an error for its first mistake. Any other error is returned unchanged. */
 export function mistakeIn(error: unknown): unknown {
   const first = (error as Partial<BuildFailure>).errors?.[0];
   return first?.location ? mistakeAt(first.location.file, first.location.line, first.text) : error;

@@ -1,27 +1,27 @@
-/** The table of built files: what each is made from, how, and who ships it. */
+/** The table of build outputs: each one's entry point, its runtime, and the distributions that include it. */
 
-/** The folder of built files, in the kit's own folder. */
+/** The folder of build outputs, relative to the kit. */
 export const BUILT = ".raftlab";
 
-/** The folder of the students' site. */
+/** The folder of the students' website. */
 export const SITE = `${BUILT}/site`;
 
 /** The folder of the site's parts that are the same for every course. */
 export const SITE_PARTS = `${BUILT}/site-parts`;
 
-/** What runs a built file: Node, the realm of one server, or a browser. `bundling.ts` has esbuild's options for each. */
+/** The runtime of a build output: Node, a simulated server's realm, or a browser. `bundling.ts` has the options for each. */
 export type Runner = "node" | "realm" | "page";
 
 /**
- * A set of files that is built or shipped together: the instructor's repository, the handout, the package that a packed
- * handout installs, Gradescope's bundle, the site's parts.
+ * A distribution, whose files are built or shipped together: the instructor's repository, the handout, the package that a packed
+ * handout installs, the Gradescope bundle, or the site's parts.
  */
 export type Place = "kit" | "handout" | "package" | "gradescope" | "site";
 
-/** One built file. One that no place ships is built by its name when a command needs it. */
+/** One build output. If no distribution includes it, it is built on demand. */
 export interface Output {
   entry: string;
-  /** `"build"` for data that the build works out with the entry. */
+  /** `"build"` marks a data file that the build computes by running the entry point. */
   runner: Runner | "build";
   shippedIn: readonly Place[];
 }
@@ -31,7 +31,7 @@ const FOR_STUDENTS = ["kit", "handout", "package"] as const;
 const FOR_GRADERS = ["kit", "gradescope"] as const;
 
 const TABLE = {
-  // A run, and the checks before it.
+  // Running a test, and checking a submission beforehand.
   "cli.js": { entry: "tester/cli.ts", runner: "node", shippedIn: EVERYWHERE },
   "front.js": { entry: "tester/old-front.ts", runner: "node", shippedIn: ["kit", "handout"] },
   "cached-start.js": { entry: "tester/base/platform/cached-start.ts", runner: "node", shippedIn: FOR_STUDENTS },
@@ -46,7 +46,7 @@ const TABLE = {
   "live-child.js": { entry: "tester/live/node/child.ts", runner: "node", shippedIn: FOR_STUDENTS },
   "inside.js": { entry: "tester/engine/realm/inside/main.ts", runner: "realm", shippedIn: EVERYWHERE },
   "hashes.json": { entry: "tester/build/kit-hashes.ts", runner: "build", shippedIn: EVERYWHERE },
-  // The licenses of the packages in the files that are built with it.
+  // The licenses of the packages that are bundled into the other outputs.
   "THIRD-PARTY-LICENSES.txt": {
     entry: "tester/build/licenses.ts",
     runner: "build",
@@ -61,7 +61,7 @@ const TABLE = {
   "api.js": { entry: "tester/api.ts", runner: "node", shippedIn: FOR_STUDENTS },
   // raftlab/testing, for the students' own jest tests.
   "testing.js": { entry: "tester/cli/own/testing.ts", runner: "node", shippedIn: FOR_STUDENTS },
-  // raftlab/kit for scripts, and what its run, checkHistory and gradeClass load.
+  // raftlab/kit for scripts, and the code behind its run, checkHistory and gradeClass.
   "kit.js": { entry: "tester/cli/library/kit-entry.ts", runner: "node", shippedIn: ["kit"] },
   "library.js": { entry: "tester/cli/library/library.ts", runner: "node", shippedIn: ["kit"] },
   // Pages.
@@ -80,7 +80,7 @@ const TABLE = {
   "handbook.css": { entry: "tester/playground/handbook/page.css", runner: "page", shippedIn: ["site"] },
   "playground-worker.js": { entry: "tester/playground/worker.ts", runner: "page", shippedIn: [] },
   "playground-language.js": { entry: "tester/playground/language/worker.ts", runner: "page", shippedIn: ["site"] },
-  // Commands for instructors, and for those who change the kit.
+  // Commands for instructors and maintainers.
   "settings.js": { entry: "raftlab.config.ts", runner: "node", shippedIn: FOR_GRADERS },
   "instructors.js": { entry: "tester/cli/instructor/instructors.ts", runner: "node", shippedIn: FOR_GRADERS },
   "failure-worker.js": { entry: "tester/grade/execute/failure-worker.ts", runner: "node", shippedIn: FOR_GRADERS },
@@ -97,12 +97,11 @@ const TABLE = {
   "tools.js": { entry: "solutions-private/tools/main.ts", runner: "node", shippedIn: [] },
 } as const satisfies Readonly<Record<string, Output>>;
 
-/** The name of a built file. */
 export type OutputName = keyof typeof TABLE;
 
 export const OUTPUTS: Readonly<Record<OutputName, Output>> = TABLE;
 
-/** Packages that programs for Node load from node_modules, and who needs them installed besides the kit. */
+/** The packages that are loaded from node_modules instead of bundled, and the distributions besides the kit that need them. */
 export const EXTERNALS: Readonly<Record<string, readonly Place[]>> = {
   "cli-progress": ["handout", "package", "gradescope"],
   esbuild: ["handout", "package", "gradescope"],
@@ -120,17 +119,17 @@ export const EXTERNALS: Readonly<Record<string, readonly Place[]>> = {
   "quickjs-wasi/quickjs.wasm": [],
 };
 
-/** What a place ships, by name. */
+/** Returns the names of the build outputs that a distribution includes. */
 export function outputsOf(place: Place): OutputName[] {
   return (Object.keys(OUTPUTS) as OutputName[]).filter((name) => OUTPUTS[name].shippedIn.includes(place));
 }
 
-/** The packages that built files of a place load when they run. */
+/** Returns the packages that a distribution needs at run time. */
 export function packagesFor(place: Place): string[] {
   return Object.keys(EXTERNALS).filter((name) => EXTERNALS[name].includes(place));
 }
 
-/** Where a built file lies, from the kit's folder. */
+/** Returns the path of a build output, relative to the kit. */
 export function builtPath(name: OutputName): string {
   return `${BUILT}/${name}`;
 }

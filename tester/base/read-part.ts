@@ -1,7 +1,7 @@
 /** Reads a part of a file. */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 
-/** What an open file holds from `position` on: so many bytes, or fewer where it ends. */
+/** Reads `length` bytes from an open file, starting at `position`. Returns fewer at the end of the file. */
 export function readAt(file: number, position: number, length: number): Buffer {
   const bytes = Buffer.alloc(length);
   let done = 0;
@@ -11,7 +11,7 @@ export function readAt(file: number, position: number, length: number): Buffer {
   return bytes.subarray(0, done);
 }
 
-/** The same by a file's path. A negative position counts from the file's end. */
+/** Like `readAt`, but takes a path. A negative position counts from the end of the file. */
 export function readPart(path: string, position: number, length = Infinity): Buffer {
   const file = openSync(path, "r");
   try {

@@ -2,7 +2,7 @@ import { readTextFile } from "./platform/text-file";
 import { systemCode } from "./machine-error";
 import { UsageError } from "./usage-error";
 
-/** The system's answers to a path that was typed wrong. Every other answer, a full disk's, is the machine's. */
+/** The error codes that indicate a wrong path from the user. Any other code, such as a full disk, is a machine error. */
 const TYPED_WRONG: ReadonlySet<string> = new Set([
   "ENOENT",
   "ENOTDIR",
@@ -15,10 +15,7 @@ const TYPED_WRONG: ReadonlySet<string> = new Set([
   "EINVAL",
 ]);
 
-/**
- * Writes to a path that somebody typed.
- * @throws UsageError where it can't be that path
- */
+/** Runs a write to a path that the user gave. @throws UsageError if that path can't be written */
 export function writeTyped<T>(path: string, work: () => T): T {
   try {
     return work();
@@ -29,7 +26,7 @@ export function writeTyped<T>(path: string, work: () => T): T {
   }
 }
 
-/** The text of a file that somebody named, in whichever encoding it was saved. @throws UsageError */
+/** Reads a text file that the user named, in any supported encoding. @throws UsageError */
 export function typedText(path: string, limitBytes: number): string {
   return readTextFile(path, limitBytes).text;
 }

@@ -1,7 +1,9 @@
-/** The commands come in two bundles, and each has a class of its own. So both carry this mark, and so do their subclasses. */
+/**
+ * Marks a UsageError. `instanceof` isn't enough, because the commands are in two bundles, each with its own copy of the class.
+ */
 const MARK = Symbol.for("raftlab.UsageError");
 
-/** Input that can't be understood: its message is one clear sentence that says what to do. Exit code 1. */
+/** Invalid input from the user. The message is one clear sentence that says what to do. The exit code is 1. */
 export class UsageError extends Error {
   override readonly name: string = "UsageError";
 
@@ -28,10 +30,10 @@ export function distance(a: string, b: string): number {
   return row[b.length];
 }
 
-/** Longest text that is compared whole: no name is longer, and the time that it takes is the product of two lengths. */
+/** Longer input is truncated before the comparison, which takes quadratic time. No valid name is this long. */
 const COMPARED_MAX = 100;
 
-/** Of `names` the one most like `wanted`; on a tie the first. */
+/** Returns the name with the smallest edit distance from `wanted`. The first one wins a tie. */
 export function nearest(wanted: string, names: readonly string[]): string | undefined {
   const typed = wanted.slice(0, COMPARED_MAX);
   let best: string | undefined;

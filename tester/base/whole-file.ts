@@ -4,8 +4,8 @@ import { withFile } from "./machine-error";
 import { makeFolder } from "./make-folder";
 
 /**
- * Writes a file that is there whole or not at all, whoever looks, and whenever we are killed or the disk is full. What is
- * there and is no plain file, a device or a pipe, is written to and not replaced.
+ * Writes a file atomically, so that a kill or a full disk never leaves a partial file. An existing path that isn't a regular
+ * file, such as a device or a pipe, is written to directly.
  */
 export function writeWholeFile(file: string, text: string | Uint8Array): void {
   makeFolder(dirname(file));
@@ -21,11 +21,11 @@ export function writeWholeFile(file: string, text: string | Uint8Array): void {
   }
 }
 
-/** Removes what a full disk has left of a draft. */
+/** Removes a partially written temporary file. */
 function discard(draft: string): void {
   try {
     rmSync(draft, { force: true });
   } catch {
-    // What keeps it from being written may keep it from being removed.
+    // The problem that prevented the write may also prevent the removal.
   }
 }

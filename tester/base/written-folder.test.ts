@@ -104,7 +104,7 @@ describe("a file that somebody changed", () => {
 
   test("stops a command whose files belong together, before it writes anything", () => {
     expect(() => writeFolder(folder, contentsOf({ ...FIRST, Makefile: "make 2" }), force)).toThrow(
-      /^Nothing was written, because somebody changed files in .*: starter\/raft\.ts\. Move them away/,
+      /^Nothing was written, because files were changed in .*: starter\/raft\.ts\. Move them, /,
     );
     expect([read("starter/raft.ts"), read("Makefile")]).toEqual(["a week of work", "make 1"]);
   });

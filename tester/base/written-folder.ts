@@ -1,4 +1,4 @@
-/** Writes a command's files into a folder, and never destroys one that somebody changed. */
+/** Writes a command's output files into a folder, and never overwrites a file that the user has changed. */
 import { createHash } from "node:crypto";
 import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -8,23 +8,23 @@ import { makeFolder } from "./make-folder";
 import { writeTyped } from "./typed-path";
 import { UsageError } from "./usage-error";
 
-/** Contents by path, with slashes, relative to the folder. */
+/** File contents, keyed by relative path with forward slashes. */
 export type Contents = ReadonlyMap<string, Buffer>;
 
-/** SHA-256 by path, hex. */
+/** Hexadecimal SHA-256 checksums, keyed by path. */
 type Sums = ReadonlyMap<string, string>;
 
-/** What was written, and the SHA-256 of each: `sha256sum -c SHA256SUMS` compares. */
+/** The file that lists the checksum of each written file. `sha256sum -c SHA256SUMS` verifies them. */
 export const SUMS = "SHA256SUMS";
 
-/** Most changed files that a refusal names. */
+/** An error message names at most this many changed files. */
 const NAMED_MAX = 5;
 
 function sha256(contents: Buffer): string {
   return createHash("sha256").update(contents).digest("hex");
 }
 
-/** The text of {@link SUMS}: sorted by path, so that the same contents have the same. */
+/** Returns the text of {@link SUMS}. It is sorted by path, so that equal contents give equal text. */
 export function sumsOf(contents: Contents): string {
   return [...contents]
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -33,8 +33,8 @@ export function sumsOf(contents: Contents): string {
 }
 
 /**
- * What an earlier run of the same command wrote there.
- * @throws UsageError if the sums are somebody else's: they name none of the files that this command writes
+ * Returns the checksums that an earlier run of the same command wrote.
+ * @throws UsageError if they list none of this command's files, and so come from another program
  */
 function writtenBefore(folder: string, contents: Contents): Sums {
   const file = join(folder, SUMS);
@@ -42,12 +42,12 @@ function writtenBefore(folder: string, contents: Contents): Sums {
   const lines = [...readFileSync(file, "utf8").matchAll(/^([0-9a-f]{64}) {2}(.+)$/gm)];
   if (!lines.some(([, , path]) => contents.has(path)))
     throw new UsageError(`${file} lists files that this command doesn't write. Name another folder.`);
-  // A path that leads out of the folder was not written by us.
+  // We never write a path that leads out of the folder, so ignore such lines.
   const inside = lines.filter(([, , path]) => !path.split(/[/\\]/).includes("..") && !path.startsWith("/"));
   return new Map(inside.map(([, sum, path]) => [path, sum]));
 }
 
-/** @throws UsageError if the folder holds something, and that was not said to be all right */
+/** @throws UsageError if the path is a file, or if the folder isn't empty and `force` isn't set */
 export function checkFree(folder: string, { force = false }: { force?: boolean }): void {
   if (!existsSync(folder)) return;
   if (!statSync(folder).isDirectory()) throw new UsageError(`${folder} is a file. Name a folder that is empty or new.`);
@@ -57,14 +57,14 @@ export function checkFree(folder: string, { force = false }: { force?: boolean }
   );
 }
 
-/** A file that somebody changed, and that stays as it is. */
+/** A file that the user has changed, and that is therefore not overwritten. */
 export interface KeptFile {
   path: string;
-  /** Where its new version lies; absent if there is no new version. */
+  /** The path to which its new version was written, if there is one. */
   beside?: string;
 }
 
-/** One run's work on a folder: it compares what lies there with what was written before, and with what is written now. */
+/** One update of a folder. It compares the current files with the previous run's checksums and with the new contents. */
 class Update {
   private readonly before: Sums;
 
@@ -76,13 +76,13 @@ class Update {
     this.before = writtenBefore(folder, contents);
   }
 
-  /** The paths at which somebody's own work lies, sorted. */
+  /** Returns the sorted paths of the files that the user has changed. */
   changed(): string[] {
     const paths = new Set([...this.before.keys(), ...this.contents.keys()]);
     return [...paths].filter((path) => !this.isReplaceable(path, path)).sort();
   }
 
-  /** Writes everything but the changed files. The sums come last, so that a run that was cut short can be repeated. */
+  /** Writes all files except the changed ones. The checksums come last, so that an interrupted run can be repeated. */
   write(): KeptFile[] {
     const obsolete = [...this.before.keys()].filter((path) => !this.contents.has(path));
     for (const path of obsolete) if (this.isReplaceable(path, path)) this.remove(path);
@@ -93,7 +93,7 @@ class Update {
     return kept;
   }
 
-  /** Removes a file, and the folders that this leaves empty. */
+  /** Removes a file, and any parent folders that become empty. */
   private remove(path: string): void {
     rmSync(join(this.folder, path), { force: true });
     for (let above = dirname(path); above !== "."; above = dirname(above)) {
@@ -112,7 +112,7 @@ class Update {
     return { path, beside };
   }
 
-  /** Whether `place` holds nothing, or a version of `path` that a run wrote. A link or a folder is somebody's own. */
+  /** Whether `place` is free, or holds an unmodified version of `path`. A symlink or a folder belongs to the user. */
   private isReplaceable(place: string, path: string): boolean {
     const file = join(this.folder, place);
     const found = lstatSync(file, { throwIfNoEntry: false });
@@ -131,10 +131,10 @@ class Update {
 }
 
 /**
- * Writes `contents` into `folder`, and beside them their {@link SUMS}. With `force` the folder may hold something: what an
- * earlier run wrote is replaced, and all else stays. A changed file stays too, and gets its new version beside it.
- * So does a file for which `isGivenOnce` holds, changed or not: people may have changed it in clones of the folder.
- * @returns the changed files, and the SHA-256 of the sums, hex: one number for all of `contents`
+ * Writes `contents` and their {@link SUMS} into `folder`. With `force`, the folder needn't be empty: files from an earlier run
+ * are replaced, and all others are kept. A file that the user has changed is kept, and its new version is written beside it. The
+ * same goes for any file that `isGivenOnce` accepts, because it may have been changed in a clone of the folder.
+ * @returns the changed files, and one SHA-256 hash for all of `contents`
  */
 export function updateFolder(
   folder: string,
@@ -147,8 +147,8 @@ export function updateFolder(
 }
 
 /**
- * The same for files that only make sense together, such as programs and their key: it writes all of them or none.
- * @throws UsageError if somebody changed one of them
+ * Like `updateFolder`, but writes all files or none. Use it for files that belong together, such as programs and their key.
+ * @throws UsageError if the user has changed one of them
  */
 export function writeFolder(folder: string, contents: Contents, options: { force?: boolean }): void {
   checkFree(folder, options);
@@ -157,7 +157,7 @@ export function writeFolder(folder: string, contents: Contents, options: { force
     const changed = update.changed();
     if (changed.length > 0)
       throw new UsageError(
-        `Nothing was written, because somebody changed files in ${folder}: ${few(changed, NAMED_MAX).join(", ")}. Move them away, or name another folder.`,
+        `Nothing was written, because files were changed in ${folder}: ${few(changed, NAMED_MAX).join(", ")}. Move them, or choose another folder.`,
       );
     update.write();
   });

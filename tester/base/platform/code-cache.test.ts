@@ -8,7 +8,7 @@ const file = join(folder, "cache", "program.code");
 beforeEach(() => rmSync(join(folder, "cache"), { recursive: true, force: true }));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** One start of a program: its value, and whether it came from the cache. */
+/** Starts a program once. Returns its value, and whether it came from the cache. */
 function start(text: string, at = file): [unknown, boolean] {
   const cache = new CodeCache(at);
   const script = cache.script(text, "program.js");

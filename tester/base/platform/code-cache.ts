@@ -1,6 +1,6 @@
 /**
- * Keeps what V8 compiles of a program's modules, so that the next start compiles nothing. Node has this only from version 22
- * on, and writes its cache when a process ends, which is too late for a process that runs a submission.
+ * Caches V8's compiled code for a program's modules, so that the next start needn't compile them. Node has a built-in cache only
+ * from version 22 on, and writes it at exit, which is too late for a process that runs a submission.
  */
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -9,7 +9,7 @@ import { dirname } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import { Script } from "node:vm";
 
-/** V8's code of one module, and the digest of the text that it was made from. V8 itself compares only lengths. */
+/** The compiled code of one module, and a digest of its source. V8 itself compares only the source's length. */
 interface Entry {
   digest: string;
   code: Buffer;
@@ -17,19 +17,19 @@ interface Entry {
 
 const DIGEST_BYTES = 20;
 
-/** It tells damage and change. Nobody who could forge it is kept from writing the program itself. */
+/** Detects damage and changes. It needn't resist forgery, because anyone who can write the cache can also write the program. */
 function digestOf(data: string | Uint8Array): Buffer {
   return createHash("sha1").update(data).digest();
 }
 
-/** V8 would run damaged code, so a file counts only if its digest is right. */
+/** Reads the cache file. V8 would run damaged code, so the file is used only if its digest matches. */
 function entriesIn(file: string): Map<string, Entry> {
   try {
     const bytes = readFileSync(file);
     const body = bytes.subarray(DIGEST_BYTES);
     if (digestOf(body).equals(bytes.subarray(0, DIGEST_BYTES))) return deserialize(body) as Map<string, Entry>;
   } catch {
-    // There is no cache yet, or another Node wrote it.
+    // There is no cache yet, or a different Node version wrote it.
   }
   return new Map();
 }
@@ -37,14 +37,14 @@ function entriesIn(file: string): Map<string, Entry> {
 /** The cache of one program, in one file. */
 export class CodeCache {
   private readonly entries: Map<string, Entry>;
-  /** The modules for which the file had no code. */
+  /** The modules that weren't in the cache. */
   private readonly missed = new Map<string, { digest: string; script: Script }>();
 
   constructor(private readonly file: string) {
     this.entries = entriesIn(file);
   }
 
-  /** Compiles a script, from the cache if that has this very text. @throws SyntaxError */
+  /** Compiles a script, using the cache if it has exactly this source. @throws SyntaxError */
   script(text: string, filename: string): Script {
     const digest = digestOf(text).toString("hex");
     const entry = this.entries.get(filename);
@@ -54,7 +54,7 @@ export class CodeCache {
     return script;
   }
 
-  /** Writes the file if it lacks something. Others may be reading it, so it is replaced as a whole. A failure only costs time. */
+  /** Writes the cache if it has new entries. The write is atomic, because others may be reading. A failure only costs time. */
   save(): void {
     if (this.missed.size === 0 || !existsSync(dirname(dirname(this.file)))) return;
     for (const [name, { digest, script }] of this.missed)
@@ -74,7 +74,7 @@ export class CodeCache {
 
 type Compile = (this: NodeJS.Module, text: string, filename: string, format?: string) => unknown;
 
-/** Lets `require` take the chosen modules from the cache. They can't use `import()`. */
+/** Makes `require` load the chosen modules through the cache. Those modules can't use `import()`. */
 export function requireThrough(cache: CodeCache, isChosen: (filename: string) => boolean, compiled?: () => void): void {
   const modules = Module.prototype as unknown as { _compile: Compile };
   const original = modules._compile;
@@ -87,7 +87,7 @@ export function requireThrough(cache: CodeCache, isChosen: (filename: string) =>
   };
 }
 
-/** Returns undefined for a text that is no CommonJS: Node knows what to do with it. */
+/** Returns undefined if the source isn't CommonJS, so that Node loads it normally. */
 function scriptOf(cache: CodeCache, text: string, filename: string): Script | undefined {
   try {
     return cache.script(Module.wrap(text.replace(/^#!/, "//")), filename);

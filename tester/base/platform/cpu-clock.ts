@@ -1,6 +1,6 @@
-/** The processor's time, which no run depends on. */
+/** Measures CPU time. No run's result depends on it. */
 
-/** What this process has used so far, with all its threads, ms. */
+/** Returns the CPU time that all threads of this process have used. */
 export function cpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1_000;

@@ -1,7 +1,7 @@
-/** Texts made small, for a page that carries it. */
+/** Compresses text for embedding in a page. */
 import { deflateRawSync } from "node:zlib";
 
-/** Raw DEFLATE as small as it gets, in Base64: what a browser's DecompressionStream reads. */
+/** Returns raw DEFLATE at the highest level, in Base64. A browser can read it with DecompressionStream. */
 export function deflated(text: string): string {
   return deflateRawSync(text, { level: 9 }).toString("base64");
 }

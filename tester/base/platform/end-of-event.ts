@@ -1,18 +1,18 @@
 /**
- * The end of an event: its microtasks have run, and its rejections are known.
+ * Detects the end of an event: its microtasks have run, and its unhandled rejections are known.
  *
- * Realms share the process's microtask queue. Node drains it before the next `setImmediate` callback, and then emits
- * `unhandledRejection` for promises that were rejected and that nobody had handled by then. One realm runs at a time,
- * so that the realm delivered to last is the one that a rejection belongs to.
+ * All realms share the process's microtask queue. Node drains it before the next `setImmediate` callback, and then emits
+ * `unhandledRejection` for each rejected promise without a handler. Only one realm runs at a time, so a rejection belongs to the
+ * realm that received the last event.
  */
 
-/** Who is told of a rejection: the realm delivered to last. */
+/** The rejection handler of the realm that received the last event. */
 type Owner = (reason: unknown) => void;
 
 let owner: Owner | undefined;
 let installed = false;
 
-/** True for a promise of the host's own realm. A hostile prototype may throw here, and then it is none. */
+/** Whether a promise was created by the kit rather than by a submission. A malicious prototype may throw, which counts as no. */
 function isHosts(promise: unknown): boolean {
   try {
     return promise instanceof Promise;
@@ -22,12 +22,12 @@ function isHosts(promise: unknown): boolean {
 }
 
 function onRejection(reason: unknown, promise: unknown): void {
-  // The kit's own promise is the kit's own bug: nothing may hide that, so it becomes an uncaught exception.
+  // A rejection of the kit's own promise is a bug in the kit. Rethrow it, so that nothing hides it.
   if (owner === undefined || isHosts(promise)) throw reason;
   owner(reason);
 }
 
-/** From now on, rejections belong to `newOwner`. */
+/** Sends all further unhandled rejections to `newOwner`. */
 export function own(newOwner: Owner): void {
   if (!installed) process.on("unhandledRejection", onRejection);
   installed = true;
@@ -37,19 +37,19 @@ export function own(newOwner: Owner): void {
 const schedule = setImmediate;
 
 /**
- * What Node does between two callbacks: microtasks, ticks, rejections. It has always been there and isn't documented;
- * without it, each turn is a callback of its own, which comes to the same and costs more CPU time.
+ * Node's undocumented function that runs microtasks, ticks and rejection handlers between two callbacks. Without it, each turn
+ * needs its own callback, which gives the same result but costs more CPU time.
  */
 const drain = (process as { _tickCallback?: () => void })._tickCallback?.bind(process);
 
-/** Then Node's own loop has its turn: it finishes what the collector has begun. */
+/** After this many turns, yield to Node's event loop, so that it can finish pending garbage collection. */
 const TURNS_IN_A_ROW = drain === undefined ? 1 : 64;
 
 /** Callbacks that wait for the end of a turn. */
 const waiting: (() => void)[] = [];
 let isScheduled = false;
 
-/** Whether the code that runs now is no microtask. V8 doesn't drain its queue from within one. */
+/** True only outside a microtask, because V8 can't drain its queue from inside one. */
 let mayDrain = false;
 
 function endTurns(): void {
@@ -69,7 +69,7 @@ function scheduleEnd(): void {
   schedule(endTurns);
 }
 
-/** Resolves when the microtasks of what was delivered have run. */
+/** Resolves once the current event's microtasks have run. */
 export function endOfEvent(): Promise<void> {
   return new Promise((resolve) => {
     waiting.push(resolve);
@@ -77,7 +77,7 @@ export function endOfEvent(): Promise<void> {
   });
 }
 
-/** Runs `work` where {@link endEventNow} succeeds, if there is such a place. */
+/** Runs `work` in a context in which {@link endEventNow} succeeds, if this Node version has one. */
 export function outsideMicrotasks(work: () => void | Promise<void>): Promise<void> {
   return new Promise((resolve, reject) => {
     const run = (): void => {
@@ -93,14 +93,14 @@ export function outsideMicrotasks(work: () => void | Promise<void>): Promise<voi
   });
 }
 
-/** Runs the microtasks of what was delivered at once. If it returns false, the caller must wait for {@link endOfEvent}. */
+/** Runs the current event's microtasks immediately. If it returns false, the caller must await {@link endOfEvent} instead. */
 export function endEventNow(): boolean {
   if (!mayDrain) return false;
   mayDrain = false;
   try {
     drain!();
   } catch (error) {
-    // A submission can make Node's own code throw here. That must end the process, and reach no handler of the kit's.
+    // A submission can make Node's own code throw here. The error must terminate the process, bypassing the kit's handlers.
     waiting.unshift(() => {
       throw error;
     });

@@ -1,19 +1,19 @@
-/** Files that a report leaves behind. */
+/** Writes a report's files, and formats their paths. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
 
-/** Writes these texts by name into a folder, and makes it if it isn't there. @throws Error of the system's */
+/** Writes each text to a file of that name, and creates the folder if needed. @throws Error if the system refuses */
 export function writeTexts(folder: string, texts: Readonly<Record<string, string>>): void {
   mkdirSync(folder, { recursive: true });
   for (const [name, text] of Object.entries(texts)) writeFileSync(join(folder, name), text);
 }
 
-/** The name of a folder, however its path was typed. */
+/** Returns a folder's name, even for a path such as `.`. */
 export function folderName(path: string): string {
   return basename(resolve(path));
 }
 
-/** A file's path as people type it: relative to where the command was typed, with slashes. */
+/** Returns a file's path for display: relative to the working directory, with forward slashes. */
 export function typedPath(folder: string, name: string): string {
   return relative(process.cwd(), join(folder, name)).replace(/\\/g, "/");
 }

@@ -1,9 +1,9 @@
-/** A folder for files that nobody needs afterwards. */
+/** Temporary folders. */
 import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** Makes an empty folder, and deletes it when `use` has ended, whatever came of it. */
+/** Calls `use` with an empty temporary folder, and deletes the folder afterwards, even after an error. */
 export async function inScratchFolder<Result>(use: (folder: string) => Result | Promise<Result>): Promise<Result> {
   const folder = mkdtempSync(join(realpathSync(tmpdir()), "raftlab-"));
   try {

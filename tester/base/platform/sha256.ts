@@ -1,7 +1,7 @@
-/** SHA-256 of texts. */
+/** Computes SHA-256 digests. */
 import { createHash } from "node:crypto";
 
-/** Of these pieces put together, as UTF-8. */
+/** Returns the digest of the concatenated pieces. Strings are encoded as UTF-8. */
 export function sha256(pieces: Iterable<string | Uint8Array>, as: "hex" | "base64" = "hex"): string {
   const hash = createHash("sha256");
   for (const piece of pieces) hash.update(piece);

@@ -1,21 +1,21 @@
 /**
- * Who writes the text of `error.stack`.
+ * Controls which function formats `error.stack`.
  *
- * V8 leaves that to one function of the whole process, and calls it on the stack of whoever reads the text. Node's function
- * is the host's. If the stack overflows in it, the error that a submission catches is the host's too, and leads to the
- * built-ins of the kit. So while a realm runs, a function of that realm writes the stacks.
+ * V8 uses one function for the whole process, and calls it on the stack of the code that reads the property. Node's default
+ * function belongs to the host. If the stack overflows inside it, the submission catches an error object from the host, and can
+ * reach the kit's built-ins through it. So while a realm runs, a function from that realm formats the stacks.
  */
 import { createRequire } from "node:module";
 
-/** As V8 calls it: the global object of the error's realm, the error, and its frames. Returns the text. */
+/** V8's callback. It receives the global object of the error's realm, the error and its frames, and returns the stack text. */
 export type StackWriter = (realm: unknown, error: unknown, frames: readonly unknown[]) => unknown;
 
-/** Node lets its callers choose the function only with this option. */
+/** The Node option that is needed to replace the callback. */
 export const EXPOSE_STACK_WRITER = "--expose-internals";
 
 const INTERNALS = "internal/test/binding";
 
-/** The part of Node that is used here. It is the same from Node 20 to 26. */
+/** The Node internals that this file uses. They are unchanged from Node 20 to 26. */
 interface NodeInternals {
   internalBinding(name: "errors"): { setPrepareStackTraceCallback(writer: StackWriter): void };
 }
@@ -24,12 +24,12 @@ const writeHostStack: StackWriter = (_realm, error, frames) => [String(error), .
 
 let setWriter: ((writer: StackWriter) => void) | undefined;
 
-/** An expression that is true in a Node in which {@link chooseStackWriters} works. */
+/** A JavaScript expression that is true if this Node version supports {@link chooseStackWriters}. */
 export const STACK_WRITER_PROBE = `typeof require("${INTERNALS}").internalBinding("errors").setPrepareStackTraceCallback === "function"`;
 
 /**
- * From now on, {@link lendStackWriter} has an effect. Whoever runs strangers' code calls this first. A process without
- * {@link EXPOSE_STACK_WRITER} keeps Node's function: its parent found that this Node can't choose, and a grader says so.
+ * Enables {@link lendStackWriter}. Call it before running untrusted code. Without {@link EXPOSE_STACK_WRITER} it does nothing. In
+ * that case the parent has found that this Node version lacks support, and the grader reports it.
  */
 export function chooseStackWriters(): void {
   if (!process.execArgv.includes(EXPOSE_STACK_WRITER)) return;
@@ -40,13 +40,13 @@ export function chooseStackWriters(): void {
 
 let lent: StackWriter | undefined;
 
-/** A realm is about to run. */
+/** Installs a realm's stack formatter, just before the realm runs. */
 export function lendStackWriter(writer: StackWriter): void {
   if (lent !== writer) setWriter?.(writer);
   lent = writer;
 }
 
-/** The realm has finished. */
+/** Restores the host's stack formatter after a realm has run. */
 export function takeStackWriterBack(): void {
   setWriter?.(writeHostStack);
   lent = undefined;

@@ -1,6 +1,5 @@
-/** Recognizes the errors of calls to the system. */
+/** Recognizes errors from system calls. */
 
-/** An error of a call to the system. */
 interface SystemError extends Error {
   code: string;
   errno: number;
@@ -15,12 +14,12 @@ export function isSystemError(error: unknown): error is SystemError {
   return typeof code === "string" && typeof errno === "number" && typeof syscall === "string";
 }
 
-/** The code of an error of the system, `ENOSPC`; `undefined` for every other error. */
+/** Returns the code of a system error, such as `ENOSPC`. Returns undefined for any other error. */
 export function systemCode(error: unknown): string | undefined {
   return isSystemError(error) ? error.code : undefined;
 }
 
-/** Does something with a file: what the system refuses then has that name, which a failing write leaves out. */
+/** Runs `work`, and adds the path to any system error that it throws. A failed write wouldn't name the file otherwise. */
 export function withFile<T>(path: string, work: () => T): T {
   try {
     return work();

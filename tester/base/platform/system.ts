@@ -1,19 +1,19 @@
-/** All that differs between Linux, macOS and Windows. No other file of the product asks which system it runs on. */
+/** The differences between Linux, macOS and Windows. No other product file checks the operating system. */
 
-/** What the kit can rely on in one operating system. */
+/** The capabilities of one operating system. */
 export interface System {
   name: "Linux" | "macOS" | "Windows";
-  /** Who tells what another process has used: the files of /proc, the command ps, or nobody. */
+  /** The source of another process's CPU and memory use: /proc, the ps command, or none. */
   usageFrom: "proc" | "ps" | "nobody";
-  /** Namespaces for a strict sandbox, and a signal for a child whose parent dies. */
+  /** Whether it has namespaces for a strict sandbox, and can signal a child when its parent dies. */
   hasNamespaces: boolean;
-  /** One signal can end a process and all that it has started. */
+  /** Whether one signal can kill a process and all its descendants. */
   hasProcessGroups: boolean;
-  /** SIGSTOP and SIGCONT. */
+  /** Whether it supports SIGSTOP and SIGCONT. */
   canStopProcesses: boolean;
-  /** A folder can be opened, to put its names on the disk. */
+  /** Whether a folder can be opened and flushed to disk. */
   syncsFolders: boolean;
-  /** Variables of the environment without which Node doesn't start. */
+  /** The environment variables that Node needs in order to start. */
   neededVariables: readonly string[];
 }
 
@@ -34,17 +34,17 @@ const SYSTEMS: Readonly<Record<string, System>> = {
 };
 
 /**
- * This machine's. Every other Unix is treated as macOS is. `RAFTLAB_SYSTEM=darwin` or `win32` takes that system's branches on
- * Linux, to test them.
+ * The current operating system. Any other Unix is treated like macOS. To test another system's code paths on Linux, set
+ * `RAFTLAB_SYSTEM` to `darwin` or `win32`.
  */
 export const system: System = SYSTEMS[process.env.RAFTLAB_SYSTEM || process.platform] ?? SYSTEMS.darwin;
 
-/** The part of this process's environment that a child must have, too. */
+/** Returns the environment variables that a child process must inherit. */
 export function neededVariables(): NodeJS.ProcessEnv {
   return Object.fromEntries(system.neededVariables.map((name) => [name, process.env[name]]));
 }
 
-/** The path of esbuild's own program in node_modules. A program for another system wouldn't start, so no variable changes it. */
+/** Returns the path of esbuild's binary in node_modules. It ignores `RAFTLAB_SYSTEM`, because only the native binary can run. */
 export function esbuildProgram(): string {
   const file = process.platform === "win32" ? "esbuild.exe" : "bin/esbuild";
   return `@esbuild/${process.platform}-${process.arch}/${file}`;

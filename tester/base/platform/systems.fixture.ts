@@ -1,3 +1,3 @@
-/** Tests of what only some systems have: elsewhere they are skipped. */
+/** Variants of `test` that are skipped on other operating systems. */
 export const onLinux = process.platform === "linux" ? test : test.skip;
 export const onUnix = process.platform === "win32" ? test.skip : test;

@@ -19,9 +19,7 @@ test("a file is decoded, up to exactly its limit", () => {
 
 test("what is too large, no text or no file is refused in one sentence", () => {
   expect(() => readTextFile(saved("x".repeat(2_049)), 2_048)).toThrow(/file is too large: the limit is 2 KB\.$/);
-  expect(() => readTextFile(saved("PK\x03\x04\0\0\0"), 99)).toThrow(
-    /file is no text file: save it as text in UTF-8\.$/,
-  );
+  expect(() => readTextFile(saved("PK\x03\x04\0\0\0"), 99)).toThrow(/file isn't a text file: save it as UTF-8 text\.$/);
   expect(() => readTextFile(join(folder, "none"), 99)).toThrow(/none can't be read: there is no such file\.$/);
   expect(() => readTextFile(folder, 99)).toThrow(/can't be read: it is a folder\.$/);
 });

@@ -1,4 +1,4 @@
-/** Reads a file that somebody gave us, up to a limit of size. */
+/** Reads a file supplied by the user, up to a size limit. */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { type Decoded, decodeText } from "../text/decode";
 import { UsageError } from "../usage-error";
@@ -10,7 +10,7 @@ export class FileError extends UsageError {
 }
 
 const PIECE_BYTES = 1 << 20;
-/** How long to wait for somebody who writes to a pipe. */
+/** The delay before retrying a read from an empty pipe. */
 const PATIENCE_MS = 10;
 
 export const STANDARD_INPUT = 0;
@@ -19,8 +19,8 @@ const REASONS: Readonly<Record<string, string>> = {
   ENOENT: "there is no such file",
   ENOTDIR: "there is no such file",
   EISDIR: "it is a folder",
-  EACCES: "you have no permission to read it",
-  EPERM: "you have no permission to read it",
+  EACCES: "you don't have permission to read it",
+  EPERM: "you don't have permission to read it",
   EBUSY: "another program has it open",
 };
 
@@ -28,22 +28,22 @@ function sizeOf(bytes: number): string {
   return bytes >= 2 ** 20 ? `${Math.round(bytes / 2 ** 20)} MB` : `${Math.ceil(bytes / 2 ** 10)} KB`;
 }
 
-/** @returns 0 at the end */
+/** Reads into the buffer. Returns the number of bytes, which is 0 at the end of the input. */
 function readSome(descriptor: number, buffer: Buffer): number {
   for (;;) {
     try {
       return readSync(descriptor, buffer);
     } catch (error) {
-      // So Windows says that a pipe has ended.
+      // Windows reports the end of a pipe as an error.
       if (systemCode(error) === "EOF") return 0;
-      // EAGAIN comes from a terminal or a pipe that doesn't wait by itself.
+      // EAGAIN comes from a nonblocking terminal or pipe.
       if (systemCode(error) !== "EAGAIN") throw error;
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PATIENCE_MS);
     }
   }
 }
 
-/** Returns undefined if there is more than the limit. A pipe has no size, so we also count what we read. */
+/** Returns undefined if the input exceeds the limit. A pipe has no size, so this also counts the bytes as it reads them. */
 function readUpTo(descriptor: number, limitBytes: number): Buffer | undefined {
   if (fstatSync(descriptor).size > limitBytes && fstatSync(descriptor).isFile()) return undefined;
   const piece = Buffer.allocUnsafe(PIECE_BYTES);
@@ -75,15 +75,15 @@ export function readFileUpTo(file: string | typeof STANDARD_INPUT, limitBytes: n
   return bytes;
 }
 
-/** Decodes the bytes of the file at `path`. @throws FileError if they are no text */
+/** Decodes the bytes of the file at `path`. @throws FileError if the file is binary */
 export function textIn(bytes: Uint8Array, path: string): Decoded {
   const decoded = decodeText(bytes);
-  // No text has this character, and nearly every other file has.
-  if (decoded.text.includes("\0")) throw new FileError(`${path} is no text file: save it as text in UTF-8.`);
+  // Text never contains NUL, and nearly every binary file does.
+  if (decoded.text.includes("\0")) throw new FileError(`${path} isn't a text file: save it as UTF-8 text.`);
   return decoded;
 }
 
-/** Reads a text in any encoding that {@link decodeText} knows. Line ends stay as they are. @throws FileError */
+/** Reads a text file in any encoding that {@link decodeText} supports. Line endings are unchanged. @throws FileError */
 export function readTextFile(path: string, limitBytes: number): Decoded {
   return textIn(readFileUpTo(path, limitBytes), path);
 }

@@ -1,9 +1,9 @@
-/** Texts as bytes. */
+/** UTF-8 helpers. */
 
-/** Reads UTF-8 and nothing else. It throws if the bytes are something else. */
+/** A strict decoder, which throws on invalid UTF-8. */
 export const UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** Its bytes as UTF-8, which it needn't be written as for that. */
+/** Returns the length of a string in UTF-8 bytes, without encoding it. */
 export function utf8Bytes(text: string): number {
   return Buffer.byteLength(text);
 }

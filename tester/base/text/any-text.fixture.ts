@@ -1,12 +1,11 @@
-/** For tests: texts of any code points. */
+/** Generates arbitrary Unicode strings for property tests. */
 import fc from "fast-check";
 
 const SURROGATES_FROM = 0xd800;
 const SURROGATES = 0x800;
 
 /**
- * Any code point but half a pair. `unit: "binary"` means the same to fast-check, which builds a map of all million of them
- * for each test suite.
+ * Any code point except a surrogate. fast-check's `unit: "binary"` is equivalent, but builds a million-entry map in every suite.
  */
 const codePoint = fc.nat({ max: 0x10ffff - SURROGATES }).map(
   (index) => String.fromCodePoint(index < SURROGATES_FROM ? index : index + SURROGATES),
@@ -17,6 +16,6 @@ const codePoint = fc.nat({ max: 0x10ffff - SURROGATES }).map(
   },
 );
 
-/** Any text, with names such as `__proto__` among the usual ones. */
+/** Generates any string, including special names such as `__proto__`. */
 export const anyText = (lengths: { minLength?: number; maxLength?: number } = {}): fc.Arbitrary<string> =>
   fc.string({ ...lengths, unit: codePoint });

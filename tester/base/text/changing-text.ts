@@ -1,9 +1,9 @@
-/** Writes a text as what differs from the one before it. */
+/** Encodes each version of a string as its difference from the previous version. */
 
-/** So many characters of the text before stay at its beginning and at its end, with this between them. */
+/** An edit: the lengths of the unchanged prefix and suffix, and the new text between them. */
 export type Change = [start: number, end: number, between: string];
 
-/** Texts are compared in blocks of so many characters first, which the engine does much faster than one by one. */
+/** Strings are first compared in blocks of this size, which is much faster than one character at a time. */
 const BLOCK = 4_096;
 
 function sameAtStart(a: string, b: string): number {
@@ -14,7 +14,7 @@ function sameAtStart(a: string, b: string): number {
   return same;
 }
 
-/** @param start what is the same at the start counts no second time */
+/** Returns the length of the common suffix, which may not overlap the common prefix of length `start`. */
 function sameAtEnd(a: string, b: string, start: number): number {
   const most = Math.min(a.length, b.length) - start;
   const block = (text: string, same: number): string => text.slice(text.length - same - BLOCK, text.length - same);
@@ -24,7 +24,7 @@ function sameAtEnd(a: string, b: string, start: number): number {
   return same;
 }
 
-/** One text that changes again and again. */
+/** Tracks the current version of a string, and computes or applies edits to it. */
 export class ChangingText {
   private text = "";
 

@@ -1,7 +1,7 @@
-/** Puts a number before a noun, in the singular or the plural. */
+/** Formats a count with a singular or plural noun. */
 import { shown, type Shown } from "./shown";
 
-/** `1 client`, `2 clients`; with both forms `1 backup has`, `2 backups have`. */
+/** Returns `1 client` or `2 clients`. Pass both forms for phrases such as `1 backup has` and `2 backups have`. */
 export function counted(count: number, one: string, many = `${one}s`): Shown {
   return shown(`${count} ${count === 1 ? one : many}`);
 }

@@ -41,7 +41,7 @@ test("mixed line ends become one kind", () => {
 });
 
 test.each(["utf8", "utf16le", "latin1"] as const)("a long text in %s is the same in pieces", (encoding) => {
-  // A character lies on the border between two pieces.
+  // One character spans the boundary between two chunks.
   const bytes = Buffer.from(`${"a".repeat(2 ** 20 - 1)}${encoding === "latin1" ? "éé" : "😀😀"}`, encoding);
   const decoded = decodeInPieces(bytes);
   expect({ encoding: decoded.encoding, text: [...decoded.pieces].join("") }).toEqual(decodeText(bytes));

@@ -1,4 +1,4 @@
-/** Turns the bytes of a file that somebody saved into text. It needs nothing of Node, so it runs in a browser, too. */
+/** Decodes the bytes of a user's file. It uses no Node APIs, so it also runs in a browser. */
 // @ts-expect-error The package's last CommonJS release has no types.
 import { decode } from "windows-1252";
 
@@ -14,14 +14,14 @@ const UTF16_MARKS = { "utf-16le": [0xff, 0xfe], "utf-16be": [0xfe, 0xff] };
 
 /** UTF-16 without a byte order mark is recognized by this many bytes at the start. */
 const SAMPLE_BYTES = 4_096;
-/** One call of `String.fromCharCode` takes this many arguments on every engine. */
+/** Every engine accepts this many arguments in one call of `String.fromCharCode`. */
 const UNITS_IN_A_CALL = 8_192;
 
 function startsWith(bytes: Uint8Array, mark: readonly number[]): boolean {
   return mark.every((byte, at) => bytes[at] === byte);
 }
 
-/** Returns the characters of these code units. Half a surrogate pair stays what it is. */
+/** Converts code units to a string. Lone surrogates are preserved. */
 function textOf(units: Uint8Array | Uint16Array): string {
   let text = "";
   for (let at = 0; at < units.length; at += UNITS_IN_A_CALL)
@@ -30,8 +30,8 @@ function textOf(units: Uint8Array | Uint16Array): string {
 }
 
 /**
- * Returns the byte order if the bytes are UTF-16. Without a mark, the zeros tell: each ASCII character has one, always on the
- * same side, and text in the other encodings has none.
+ * Returns the byte order if the bytes are UTF-16. Without a byte order mark, it counts zero bytes. In UTF-16, each ASCII
+ * character has one, always on the same side. Text in the other encodings has none.
  */
 function byteOrderOf(bytes: Uint8Array): keyof typeof UTF16_MARKS | undefined {
   if (bytes.length % 2 === 1) return undefined;
@@ -51,7 +51,7 @@ function fromUtf16(bytes: Uint8Array, order: keyof typeof UTF16_MARKS): string {
   return textOf(units);
 }
 
-/** Asks the package once for the character of each byte: it would keep a string for each byte of a large file. */
+/** Decodes with a 256-entry table. Passing a large file to the package would allocate a string for each byte. */
 function fromWindows1252(bytes: Uint8Array): string {
   const allBytes = textOf(new Uint8Array(256).map((_, byte) => byte));
   const characters = (decode as (latin1: string) => string)(allBytes);
@@ -76,19 +76,18 @@ function isUtf8(bytes: Uint8Array): boolean {
 }
 
 /**
- * Decodes UTF-8 and UTF-16, with or without a byte order mark, and drops the mark. Anything else is Windows-1252, which
- * Windows writes in Western Europe and America. No byte becomes a replacement character, so different bytes in one encoding
- * give different texts. Line ends stay as they are.
+ * Decodes UTF-8 or UTF-16, and drops any byte order mark. Anything else is read as Windows-1252, the Windows default in Western
+ * Europe and America. No byte becomes a replacement character, so no information is lost. Line endings are unchanged.
  */
 export function decodeText(bytes: Uint8Array): Decoded {
   const { encoding, pieces } = decodeInPieces(bytes);
   return { text: [...pieces].join(""), encoding };
 }
 
-/** Like {@link decodeText}, for a file that is too large to be held as one text. All pieces have the same encoding. */
+/** Like {@link decodeText}, for a file that is too large for one string. All pieces use the same encoding. */
 export function decodeInPieces(bytes: Uint8Array): { encoding: Encoding; pieces: Iterable<string> } {
   const order = byteOrderOf(bytes);
-  // Node 20's own decoder would take Windows-1252 for Latin-1.
+  // Node 20's TextDecoder would treat Windows-1252 as Latin-1.
   const encoding = order ?? (isUtf8(bytes) ? "utf-8" : "windows-1252");
   const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
   const mark = order === undefined ? UTF8_MARK : UTF16_MARKS[order];
@@ -101,7 +100,7 @@ export function decodeInPieces(bytes: Uint8Array): { encoding: Encoding; pieces:
   return { encoding, pieces: pieces() };
 }
 
-/** Makes every line end `\n`: those of Windows, of old Macs, and the `\r\r\n` of a file that was converted twice. */
+/** Converts all line endings to `\n`: those of Windows and old Macs, and the `\r\r\n` of a file that was converted twice. */
 export function withPlainLineEnds(text: string): string {
   return text.replace(/\r\r\n|\r\n?/g, "\n");
 }

@@ -1,6 +1,6 @@
 import { shown, shownLines, type Shown } from "./shown";
 
-/** Plain data whose texts may be printed. Words of which a type knows all stay what they are. */
+/** The type `T` with every `string` replaced by `Shown`. String literal types are unchanged. */
 export type Displayed<T> = T extends string
   ? string extends T
     ? Shown
@@ -9,10 +9,10 @@ export type Displayed<T> = T extends string
     ? T
     : { [K in keyof T]: Displayed<T[K]> };
 
-/** Fields that hold a text of the kit's own, of many lines, that was shown once before it was kept. */
+/** The fields that hold the kit's own multiline text, which was already escaped before it was stored. */
 const KEPT_TEXTS: ReadonlySet<string> = new Set(["message", "outline"]);
 
-/** The same data, and every text in it shown, keys too. */
+/** Returns a copy of the data in which every string and key is escaped for printing. */
 export function displayed<T>(value: T): Displayed<T> {
   return displayedAt("", value) as Displayed<T>;
 }

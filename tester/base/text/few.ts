@@ -1,6 +1,6 @@
 import { line, type Shown } from "./shown";
 
-/** The first of many lines, and then how many there are beside them: `and 7 more`. */
+/** Returns the first `max` lines, followed by a count of the rest, such as `and 7 more`. */
 export function few<T extends string>(
   lines: readonly T[],
   max: number,

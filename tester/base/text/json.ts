@@ -1,11 +1,11 @@
-/** JSON files. */
+/** Helpers for JSON files. */
 
-/** A value as the text of a file that people read, too. */
+/** Formats a value as an indented JSON file. */
 export function jsonFile(value: unknown): string {
   return `${JSON.stringify(value, null, 2)}\n`;
 }
 
-/** What a JSON text holds; `undefined` if it isn't JSON. */
+/** Parses JSON, and returns undefined if it is invalid. */
 export function parsedJson(text: string): unknown {
   try {
     return JSON.parse(text);

@@ -1,11 +1,11 @@
-/** For tests: texts as people and programs write them at their worst. */
+/** Strings that tend to break output formats, for tests. */
 import fc from "fast-check";
 import { anyText } from "./any-text.fixture";
 
-/** Begins a line from inside, wherever that is looked for. */
+/** A marker that untrusted text puts at the start of a line, so that tests can check the line's indentation. */
 export const FROM_INSIDE = "INSIDE";
 
-/** What breaks formats: formulas, delimiters, markup, commands, text from right to left, control characters, half pairs. */
+/** Formulas, delimiters, markup, CI commands, right-to-left text, control characters and lone surrogates. */
 export const NASTY = [
   "=1+1",
   "@x",
@@ -72,12 +72,12 @@ export const NASTY = [
   `\n  ${FROM_INSIDE}`,
 ];
 
-/** Any text that somebody may want to be obeyed. */
+/** Generates strings that try to inject commands or markup. */
 export const anyNasty: fc.Arbitrary<string> = fc
   .array(fc.oneof(fc.constantFrom(...NASTY), anyText({ maxLength: 5 })), { maxLength: 5 })
   .map((parts) => parts.join(""));
 
-/** What of an output somebody would obey or couldn't see, in words; none for a good one. Colours of the kit's own may be there. */
+/** Lists the CI commands and invisible characters in an output. The list is empty for safe output. Color codes are allowed. */
 export function obeyed(output: string, { isMarkup = false } = {}): string[] {
   const bare = output.replace(/\u001b\[\d+m/g, "");
   const unseen = bare.match(
@@ -89,7 +89,7 @@ export function obeyed(output: string, { isMarkup = false } = {}): string[] {
   return [...escapes, ...halves, ...(isMarkup ? [] : (commands ?? []))];
 }
 
-/** The least indentation of lines that come from inside; `Infinity` where there are none. */
+/** Returns the smallest indentation of a line that starts with {@link FROM_INSIDE}, or `Infinity` if there is none. */
 export function leastIndent(output: string): number {
   const bare = output.replace(/\u001b\[\d+m/g, "");
   const found = [...bare.matchAll(new RegExp(`^( *)${FROM_INSIDE}`, "gm"))];

@@ -1,30 +1,31 @@
 /**
- * Text from inside: what a submission printed or threw, what its files, keys and methods are called, what a user typed.
+ * Escapes untrusted text for printing: a submission's output, errors, file names, keys and method names, and user input.
  *
- * Nobody may obey it. A terminal would clear its screen, a CI server would take a line for a command, and letters that run
- * from right to left would turn the words around them. So every text passes through here on its way to a person, and
- * whoever prints takes {@link Shown} alone: a text that hasn't passed is an error of types.
+ * Unescaped, such text could clear a terminal, issue a command to a CI server, or reverse the surrounding words with
+ * right-to-left marks. All printing functions accept only the type {@link Shown}, so printing unescaped text is a type error.
  *
- * Characters that can't be seen are written as JSON writes them (`\u001b`), so JSON stays the same JSON.
+ * Invisible characters become JSON escapes (`\u001b`), so escaped JSON still parses to the same value.
  */
 
 declare const shownBrand: unique symbol;
 
-/** A text that may be printed: it has no character that can't be seen, and obeys nobody but the one who prints. */
+/** A string that is safe to print. It has no invisible characters and no CI commands. */
 export type Shown = string & { readonly [shownBrand]: true };
 
-/** What nobody sees: controls, marks of direction, joiners, fillers, tags, halves of pairs, characters for private use. */
+/**
+ * Matches invisible characters: controls, direction marks, joiners, fillers, tags, lone surrogates and private-use characters.
+ */
 const UNSEEN =
   /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\p{Noncharacter_Code_Point}\u2800]/gu;
-/** The same, but for the new line. */
+/** Like `UNSEEN`, but allows newlines. */
 const UNSEEN_IN_LINES = new RegExp(`(?!\\n)${UNSEEN.source}`, UNSEEN.flags);
-/** Most texts are of these characters alone. */
+/** The fast path: text made only of these characters needs no escaping. */
 const PLAIN = /^[ -"$-9;-~]*$/;
 
 /** JSON has a short escape for these. */
 const SHORT = /[\b\f\n\r\t]/;
 
-/** As JSON writes it: one escape for each UTF-16 unit. */
+/** Returns the JSON escape of a character, with one escape for each UTF-16 unit. */
 function escapeOf(character: string): string {
   if (SHORT.test(character)) return JSON.stringify(character).slice(1, -1);
   return Array.from({ length: character.length }, (_, i) => unitOf(character.charCodeAt(i))).join("");
@@ -35,8 +36,8 @@ function unitOf(code: number): string {
 }
 
 /**
- * What CI servers obey. GitHub's runner takes `::` after blanks at the beginning of a line, and `##[` anywhere
- * (ActionCommand.cs); Azure takes `##[` and `##vso[`, TeamCity `##teamcity[`.
+ * Matches the start of a CI command. GitHub's runner recognizes `::` at the start of a line, even if indented, and `##[` anywhere
+ * (ActionCommand.cs). Azure recognizes `##[` and `##vso[`, and TeamCity `##teamcity[`.
  */
 const COMMAND = /^([^\S\n]*):(?=:)|^([^\S\n]*)#(?=#)|#(?=#\w*\[)/gm;
 
@@ -44,45 +45,47 @@ function withoutCommands(text: string): string {
   return text.replace(COMMAND, (found) => `${found.slice(0, -1)}${unitOf(found.charCodeAt(found.length - 1))}`);
 }
 
-/** Columns before a line that goes on: none of the kit's own lines begins there. */
+/**
+ * The indentation of continuation lines. None of the kit's own lines starts at this column, so untrusted text can't imitate one.
+ */
 export const HANGING = 8;
 const INDENT = " ".repeat(HANGING);
-/** A line that stands further to the left, unless there is nothing on it. */
+/** Matches the start of a nonempty line that isn't indented that far. */
 const FURTHER_LEFT = new RegExp(`\\n(?!${INDENT}|\\n|$)`, "g");
 
-/** One text, which may have several lines: all but the first are indented. Twice is as good as once. */
+/** Escapes text that may span lines, and indents all lines but the first. It is idempotent. */
 export function shown(text: string): Shown {
   if (PLAIN.test(text)) return text as Shown;
   return shownLines(text.replace(/\r\n/g, "\n")).replace(FURTHER_LEFT, `\n${INDENT}`) as Shown;
 }
 
-/** One text on one line: a name, a title, a cell of a table. */
+/** Escapes text that must stay on one line, such as a name, a title or a table cell. */
 export function shownLine(text: string): Shown {
   if (PLAIN.test(text)) return text as Shown;
   return withoutCommands(text.replace(UNSEEN, escapeOf)) as Shown;
 }
 
-/** A text of the kit's own that was kept in a file: its lines stay where they are. */
+/** Escapes the kit's own stored text, without changing its indentation. */
 export function shownLines(text: string): Shown {
   return withoutCommands(text.replace(UNSEEN_IN_LINES, escapeOf)) as Shown;
 }
 
-/** At most `max` characters of it; an ellipsis stands for the rest. */
+/** Truncates text to `max` characters, including an ellipsis. */
 export function cutShown(text: Shown, max: number): Shown {
   if (text.length <= max) return text;
-  // Not between the halves of a pair.
+  // Don't split a surrogate pair.
   return `${text.slice(0, max - 1).replace(/[\uD800-\uDBFF]$/, "")}…` as Shown;
 }
 
-/** Its lines, without what indents those after the first. */
+/** Splits text into lines, and removes the indentation of continuation lines. */
 export function linesOf(text: Shown): Shown[] {
   return text.split(`\n`).map((each, i) => (i === 0 ? each : each.replace(INDENT, "")) as Shown);
 }
 
-/** A value that may stand in a {@link line}: shown already, a number, or a word that the kit's own code spells out. */
+/** A value that may be interpolated into a {@link line}: escaped text, a number, or a string literal type. */
 type Spoken<T> = T extends number | Shown
   ? T
-  : // `string`, and what is made of it, is a key of everything.
+  : // This test is true for `string` and its template types, but not for literals.
     T extends string
     ? Record<never, never> extends Record<T, 1>
       ? never
@@ -91,7 +94,7 @@ type Spoken<T> = T extends number | Shown
 
 type AllSpoken<T extends readonly (string | number)[]> = { [K in keyof T]: Spoken<T[K]> };
 
-/** Words of the kit's own, with shown texts in them. */
+/** A template tag that combines the kit's own words with escaped values. */
 export function line<T extends readonly (string | number)[]>(
   words: TemplateStringsArray,
   ...values: T & AllSpoken<T>
@@ -101,32 +104,31 @@ export function line<T extends readonly (string | number)[]>(
   return text as Shown;
 }
 
-/** Dressed up by a function that changes nothing of what it says: colours for a terminal. */
+/** Applies a function that changes only the text's appearance, such as a terminal color. */
 export function dressed(text: Shown, dress: (text: string) => string): Shown {
   return dress(text) as Shown;
 }
 
-/** With blanks behind it, up to a width. */
+/** Pads text on the right to the given width. */
 export function padded(text: Shown | number, width: number): Shown {
   return String(text).padEnd(width) as Shown;
 }
 
-/** With blanks before it, up to a width. */
+/** Pads text on the left to the given width. */
 export function aligned(text: Shown | number, width: number): Shown {
   return String(text).padStart(width) as Shown;
 }
 
-/** Without blanks at its end. */
 export function trimmed(text: Shown): Shown {
   return text.trimEnd() as Shown;
 }
 
-/** A number as people read it, with so many digits behind the point. */
+/** Formats a number with a fixed number of decimals. */
 export function fixed(value: number, digits: number): Shown {
   return value.toFixed(digits) as Shown;
 }
 
-/** Shown texts in a row. */
+/** Joins escaped strings with a separator. */
 export function joined(
   texts: readonly Shown[],
   between: "" | " " | "  " | " | " | "; " | "," | ", " | "\n" | " and ",
@@ -134,12 +136,12 @@ export function joined(
   return texts.join(between) as Shown;
 }
 
-/** `a`, `a and b`, `a, b and c`. */
+/** Formats a list as `a`, `a and b`, or `a, b and c`. */
 export function listed<T extends string>(texts: readonly T[]): T extends Shown ? Shown : string {
   return [texts.slice(0, -1).join(", "), texts.at(-1)].filter(Boolean).join(" and ") as Shown;
 }
 
-/** Lines, one below the other. What comes together in one of them is no command either. */
+/** Joins lines. It escapes CI commands again, because concatenating safe pieces can form one. */
 export function paragraph(lines: readonly Shown[]): Shown {
   return withoutCommands(lines.join("\n")) as Shown;
 }

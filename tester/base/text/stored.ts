@@ -1,11 +1,11 @@
-/** Reads JSON that some version of raftlab has stored. */
+/** Reads JSON that any version of raftlab has stored. */
 import type * as z from "zod";
 
 type Fields = Record<PropertyKey, unknown>;
 
 /**
- * Like `schema.safeParse`, but fields that the schema doesn't know are left out: a later version may add some within one
- * format. The schemas themselves stay strict, because they also check what this version writes.
+ * Like `schema.safeParse`, but drops unknown fields, because a later version may add fields to a format. The schemas themselves
+ * stay strict, because they also check what this version writes.
  */
 export function parseStored<T>(schema: z.ZodType<T>, stored: unknown): z.ZodSafeParseResult<T> {
   const read = schema.safeParse(stored);

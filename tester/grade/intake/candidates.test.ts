@@ -16,7 +16,7 @@ const OBSTACLES: [what: string, obstruct: (impl: string) => void, fault: RegExp]
     (impl) => mkdirSync(join(impl, "raft.ts"), { recursive: true }),
     /raft\.ts is a folder/,
   ],
-  ["a file in the folder's place", (impl) => writeFileSync(impl, ""), /ada is in the way, a file/],
+  ["a file in the folder's place", (impl) => writeFileSync(impl, ""), /ada is a file, but must be a folder/],
 ];
 
 test.each(OBSTACLES)("%s in the way of the copy: a fault of this submission alone", (_what, obstruct, fault) => {

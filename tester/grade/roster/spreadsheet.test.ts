@@ -107,7 +107,7 @@ test.each<[string, string | Uint8Array]>([
   ["row 2: it has more cells than the header", "name,id,extension\nLee, Kim,7,\n"],
   ['row 3: it separates its cells with ";"', "name,id\nAda,8\nKim;7\n"],
   ["row 3: a cell starts with a quotation mark", 'name\nKim\n"Ada\nAlan'],
-  ["is no text file", "%PDF\0\0\0\0\0"],
+  ["isn't a text file", "%PDF\0\0\0\0\0"],
   ["it is an old .xls workbook", Buffer.from("d0cf11e0a1b11ae1", "hex")],
   ["it is neither CSV nor an Excel workbook", zipSync({ "content.xml": new Uint8Array(9) })],
   ["it is a damaged workbook", workbook(column()).subarray(0, 700)],

@@ -13,7 +13,7 @@ export interface EarlyRun {
 export interface EarlyStep {
   tally: Tally;
   position: number;
-  /** Resolves to undefined if the run was given up, or wasn't needed. */
+  /** Resolves to undefined if the run was canceled, or wasn't needed. */
   reply: Promise<RunReply | undefined>;
   settle(reply: RunReply | undefined): void;
 }

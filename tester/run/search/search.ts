@@ -5,7 +5,7 @@ import type { Budget } from "./budget";
 
 /**
  * Yields a batch of runs, and gets their replies in the same order. So neither the number of jobs nor the order in which runs end
- * changes what it does next. A reply is undefined if the run was given up or its fault excused. The search may stop at any `yield`,
+ * changes what it does next. A reply is undefined if the run was canceled or its fault excused. The search may stop at any `yield`,
  * so a strategy keeps its findings where its caller can read them.
  */
 export type Strategy<Result = void, Request = RunRequest, Reply = RunReply> = Generator<

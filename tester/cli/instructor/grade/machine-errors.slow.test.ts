@@ -65,7 +65,7 @@ function afterShell(command: string, args: readonly string[]): Printed {
 }
 
 const TOKEN = "2a/lone-server/1";
-const FULL = /There is no space left on the disk for \/dev\/full: free some, and type the same command again\.$/;
+const FULL = /There is no space left on the disk for \/dev\/full: free some space, and run the command again\.$/;
 
 onLinux.each([
   ["test", "2a/lone-server", "--impl", impl, "--seeds", "1", "--no-shrink", "--json", "/dev/full"],
@@ -90,8 +90,7 @@ onLinux("a full disk behind standard output", () => {
   });
   expect({ status, stderr }).toEqual({
     status: 3,
-    stderr:
-      "raftlab: There is no space left on the disk for what is written: free some, and type the same command again.\n",
+    stderr: "raftlab: There is no space left on the disk for the output: free some space, and run the command again.\n",
   });
 });
 
@@ -102,16 +101,16 @@ longTests(() => {
     expectSentence(
       printed,
       3,
-      /^raftlab: \S+ can't be written, as a file may not become that large here: raise the limit/,
+      /^raftlab: \S+ can't be written, because it would exceed the file size limit: raise the limit/,
     );
     expect(afterShell("true", gradeInto(out)).code).toBe(0);
   });
 });
 
 test.each([
-  ["journal.jsonl", /journal\.jsonl is a folder where a file must be: move it away/],
-  ["grades.csv", /grades\.csv is a folder where a file must be: move it away/],
-  ["lock", /lock is a folder where a file must be: move it away/],
+  ["journal.jsonl", /journal\.jsonl is a folder, but must be a file: move it/],
+  ["grades.csv", /grades\.csv is a folder, but must be a file: move it/],
+  ["lock", /lock is a folder, but must be a file: move it/],
 ])("a folder in place of OUT/%s", async (name, sentence) => {
   const out = join(scratch, `folder-for-${name}`);
   mkdirSync(join(out, name), { recursive: true });
@@ -122,7 +121,7 @@ longTest("a file in place of OUT/students, and of OUT", async () => {
   const out = join(scratch, "file-for-students");
   mkdirSync(out);
   writeFileSync(join(out, "students"), "");
-  expectSentence(await raftlab(gradeInto(out)), 3, /students\S* (is in the way|can't be reached)/);
+  expectSentence(await raftlab(gradeInto(out)), 3, /students\S* (is a file, but|can't be reached)/);
   const file = join(scratch, "file");
   writeFileSync(file, "");
   expectSentence(await raftlab(gradeInto(file)), 1, /--out \S+file is a file\. Name a folder that is empty or new\.$/);
@@ -211,12 +210,16 @@ onLinux("a disk that fills while a class is graded, and one that is read-only", 
   if (disk === undefined) return;
   try {
     const out = join(disk.folder, "grades");
-    expectSentence(await raftlab(gradeInto(out)), 3, /There is no space left on the disk for .*: free some, and type/);
+    expectSentence(
+      await raftlab(gradeInto(out)),
+      3,
+      /There is no space left on the disk for .*: free some space, and run/,
+    );
     disk.remount("size=16m");
     expect((await raftlab(gradeInto(out))).code).toBe(0);
     expect(readFileSync(join(out, "grades.csv"), "utf8")).toBe(readFileSync(join(grades, "grades.csv"), "utf8"));
     disk.remount("ro");
-    const sentence = /^raftlab: \S+ can't be written, as its file system is read-only: name a folder on another one/;
+    const sentence = /^raftlab: \S+ can't be written, because its file system is read-only: choose another folder/;
     expectSentence(await raftlab(gradeInto(out)), 3, sentence);
     expectSentence(await raftlab(gradeInto(join(disk.folder, "more"))), 3, sentence);
   } finally {
