@@ -1,4 +1,4 @@
-/** What a realm that has been tampered with can't do: each forged effect is told, and nothing of it happens. */
+/** Tests that a tampered realm can't forge effects: each forged effect is reported and not performed. */
 import type { TraceEvent } from "../trace/event";
 import type { Clerk } from "./clerk";
 import type { ClusterEngine } from "./cluster";
@@ -15,15 +15,15 @@ import {
 
 const FORGED = "this server handed the tester an effect that the interface doesn't allow: it ";
 
-/** What the trace says of one forged effect. */
+/** Returns the trace event that reports a forged effect. */
 function refusal(server: number, breach: string): object {
   return { kind: "throw", server, error: { how: "misuse", text: FORGED + breach, frames: [] } };
 }
 
-/** Events without their numbers and instants. */
+/** Strips the numbers and times from events. */
 const bare = (events: readonly TraceEvent[]): object[] => events.map(({ n, atUs, ...rest }) => rest);
 
-/** The event of which a server made these effects, and all that was recorded of it at that instant. */
+/** Returns `cause`, and everything that was recorded for its server at the same time. */
 function causedBy(lone: LoneCluster, cause: TraceEvent | undefined): object[] {
   const { n, atUs } = cause!;
   return bare(lone.trace.events.slice(n + 1).filter((event) => event.atUs === atUs));
@@ -33,7 +33,7 @@ const log: Effect = ["log", "log", "and goes on"];
 const logged = (server: number): object => ({ kind: "log", server, level: "log", text: "and goes on" });
 
 describe("a server", () => {
-  /** S0 forges effects 200 ms after its boot, and prints a line after them. What was recorded of that event. */
+  /** Makes S0 forge effects 200 ms after its boot, and then print a line. Returns what was recorded for that event. */
   async function forge(...effects: Effect[]): Promise<{ caused: object[]; lone: LoneCluster }> {
     const lone = new LoneCluster(planned({ 0: [[200, ...effects, log]] }));
     await lone.play(async (cluster) => {
@@ -102,7 +102,7 @@ describe("a server", () => {
 });
 
 describe("the answer to a request", () => {
-  /** S2 asks S1, 200 ms after its boot. S1 does with the request what is said here; later S0 does its part, then S1. */
+  /** S2 sends S1 a request 200 ms after its boot. The arguments say how S1 handles it, and what S0 and then S1 do later. */
   async function ask(
     handle: (request: number) => Effect[],
     later: { [server: number]: Effect[] } = {},
@@ -173,7 +173,7 @@ describe("the answer to a request", () => {
 });
 
 describe("a clerk", () => {
-  /** Clerks do at each operation what is said here, of the operation's number; their servers do nothing. */
+  /** Runs clerks whose effects are computed from each operation's number. The servers do nothing. */
   async function operate(
     effects: (operation: number, event: Heard) => Effect[],
     story: (cluster: ClusterEngine, one: Clerk, other: Clerk) => Promise<void>,

@@ -1,29 +1,29 @@
-/** Checks that a server or a clerk has only effects that the interface allows it. */
+/** Checks that a server or a clerk causes only the effects that the interface allows. */
 import type { Calls } from "../net/calls";
 import type { Effect, EventIn } from "../realm/mailbox";
 import type { NodeId } from "../trace/event";
 import type { Process } from "./process";
 
-/** What a clerk may do: it stores nothing, applies nothing and leads nothing. */
+/** The effects allowed for a clerk. It can't save, apply or lead. */
 const CLERK: ReadonlySet<Effect[0]> = new Set(["send", "arm", "disarm", "log", "throw", "done"]);
 
 /** What the host knows about the node whose effects it checks. */
 export interface Position {
   process: Process;
   isServer: boolean;
-  /** Servers in the cluster. */
+  /** The number of servers in the cluster. */
   servers: number;
   calls: Calls;
-  /** The event that it was handed. */
+  /** The event that the node is handling. */
   event: EventIn;
-  /** Whether the operation is this clerk's, and under way. */
+  /** Whether the operation belongs to this clerk and is still in progress. */
   isOperating: (clerk: NodeId, operation: number) => boolean;
 }
 
 /**
- * Returns what is wrong with an effect, or undefined. A node may act only for itself. Code that uses the interface
- * can't break this rule, so a realm that does has been tampered with from inside.
- * @param effects all effects of the event, of which the one at `at` is checked
+ * Returns why the effect at index `at` isn't allowed, or undefined if it is. A node may act only on its own behalf. Code that
+ * uses the interface can't violate this, so a violation means that the submission tampered with its realm.
+ * @param effects all effects of the event
  */
 export function breachOf(effects: readonly Effect[], at: number, position: Position): string | undefined {
   const { process, isServer, servers, calls, event } = position;

@@ -1,6 +1,6 @@
 /**
- * How long a correct Raft may take (docs/internals/determinism.md#verdicts). Each bound counts from the demand, which a
- * scenario may make only once a majority is healthy. A course can set those that the handouts name, in
+ * The time limits for a correct Raft (docs/internals/determinism.md#verdicts). Each limit starts when a scenario requires
+ * progress, which it may do only while a majority is healthy. A course can override the limits that appear in the handouts, in
  * raftlab.config.ts.
  */
 import { bounds } from "../../../raftlab.config";
@@ -8,13 +8,13 @@ import { bounds } from "../../../raftlab.config";
 /** A healthy majority elects a leader within this time, if no messages are lost. */
 export const LEADER_WITHIN_MS = bounds.leaderWithinMs.is;
 
-/** The same when messages are lost, and one server more than a bare majority is up. */
+/** The limit for electing a leader on a lossy network, with at least one server more than a bare majority. */
 export const LEADER_UNDER_LOSS_WITHIN_MS = bounds.leaderUnderLossWithinMs.is;
 
 /** A leader gets a command applied within this time, if no messages are lost. */
 export const AGREE_WITHIN_MS = bounds.agreeWithinMs.is;
 
-/** The same when messages are lost. */
+/** The limit for getting a command applied on a lossy network. */
 export const AGREE_UNDER_LOSS_WITHIN_MS = bounds.agreeUnderLossWithinMs.is;
 
 /**
@@ -24,29 +24,31 @@ export const AGREE_UNDER_LOSS_WITHIN_MS = bounds.agreeUnderLossWithinMs.is;
 export const BACKUP_PER_ENTRY_MS = 250;
 
 /**
- * A server that has lost its log recovers within this time, once a majority that remembers has a leader and reaches it
- * (labs/vr-2/README.md). That is the 7 s for which a call from before may still be open, and 3 s to ask again.
+ * The limit for a server that lost its log to recover, once it can reach a majority that still has the log and a leader
+ * (labs/vr-2/README.md). It allows 7 s for an earlier RPC to time out, and 3 s to retry.
  */
 export const RECOVERY_WITHIN_MS = 10_000;
 
-/** A needless election shows within this time: twice the longest election timeout of a slow correct program. */
+/**
+ * The time within which an unnecessary election would occur: twice the longest election timeout of a slow but correct program.
+ */
 export const ELECTION_GRACE_MS = 2_000;
 
-/** Every healthy server learns a new leader's term within this time: one heartbeat, and slack. */
+/** Every healthy server learns a new leader's term within this time, which is one heartbeat plus slack. */
 export const SETTLE_MS = 1_000;
 
 /**
- * Bounds are so many times longer for real processes, whose machine may be busy and whose disk may be slow. A run that
- * passes doesn't take longer for it.
+ * The factor by which time limits are stretched for real processes, since the machine may be busy or its disk slow. It doesn't
+ * make passing runs any longer.
  */
 export const REAL_PATIENCE = 3;
 
-/** A real process is up this long after its start at the latest, ms. */
+/** The longest time that a real process may take to start, in ms. */
 export const REAL_BOOT_MS = 10_000;
 
 /**
- * A leader may send each peer so many messages a second while nothing happens (labs/2a/README.md). A follower may
- * answer with requests of its own, so the limit holds for each direction of each link.
+ * The maximum number of messages per second that an idle leader may send to each peer (labs/2a/README.md). A follower may respond
+ * with requests of its own, so the limit applies to each direction of each link.
  */
 export const QUIET_MESSAGES_A_SECOND = bounds.quietMessagesASecond.is;
 
@@ -57,14 +59,13 @@ export const QUIET_MESSAGES_A_SECOND = bounds.quietMessagesASecond.is;
 export const KILL_GRACE_MS = 1_000;
 
 /**
- * A clerk may sit in a call this long: to a server that still believes that it leads and whose handler waits for a
- * commit that can't come. The call's own deadline ends it (docs/students/interface.md#rpc), and the clerk asks another
- * server.
+ * The longest time that a clerk can be stuck in one RPC. This happens if a deposed leader's handler waits for a commit that can't
+ * happen. The RPC then times out (docs/students/interface.md#rpc), and the clerk tries another server.
  */
 export const CLERK_STUCK_MS = 7_000;
 
-/** A saved entry may be so many bytes larger than its command, which allows for JSON with long names. */
+/** The number of bytes by which a saved entry may exceed its command. This allows for JSON with long field names. */
 export const ENTRY_OVERHEAD_BYTES = 200;
 
-/** The rest of the saved state may take so many bytes: as many as a few entries. */
+/** The number of bytes allowed for the saved state apart from its entries. It is the size of a few entries. */
 export const STATE_OVERHEAD_BYTES = 600;

@@ -24,14 +24,14 @@ test("each second of virtual time is a new one, and each budget apart", () => {
   expect(recorded).toEqual([]);
 });
 
-/** On its boot, does one thing that many times. */
+/** A server that repeats one effect many times when it boots. */
 const runaway =
   (times: number, effect: (i: number) => Effect): Behaviour =>
   () =>
   ({ kind }) =>
     kind === "boot" ? Array.from({ length: times }, (_, i) => effect(i)) : [];
 
-/** Does one thing that many times, each in an event of its own: those of one event have a limit of their own. */
+/** A server that repeats one effect many times, each in a separate event, because a single event has its own limit. */
 const spread =
   (times: number, effect: (i: number) => Effect): Behaviour =>
   () =>

@@ -5,15 +5,15 @@ import type { Recorder } from "../trace/trace";
 /** A limit on what one server may do. */
 interface Allowance {
   limit: number;
-  /** What is counted, and over which span. */
+  /** The quantity that is counted, and the period over which it is counted. */
   unit: string;
   hint: string;
 }
 
 /**
- * Deterministic budgets (docs/students/limits.md): a runaway program ends at the same event on every
- * machine. Each limit is about twenty times what the busiest correct program needed, one with a 1 ms ticker and a call
- * for each entry.
+ * Deterministic limits on a server's work (docs/students/limits.md), which stop a runaway program at the same event on every
+ * machine. Each limit is about twenty times the usage of the busiest correct program, which has a 1 ms ticker and sends one RPC
+ * per entry.
  */
 export const BUDGETS = {
   timers: {
@@ -46,7 +46,7 @@ export const BUDGETS = {
     unit: "characters printed within one second of virtual time",
     hint: "the code prints its whole log or state at every event",
   },
-  // Without this limit the watchdog would stop an endless row of cheap events, at another event on each machine.
+  // Without this limit, the watchdog would have to stop an endless series of cheap events, at a different event on each machine.
   events: {
     limit: 200_000,
     unit: "events in one run",
@@ -55,13 +55,13 @@ export const BUDGETS = {
 } as const satisfies { [name: string]: Allowance };
 
 /**
- * A server counts as busy if it sets so many timers and sends so many calls in a second without a command. Heartbeats
- * and elections need about 140. A busy program may still pass, slowly. If it fails a test, the report says that it was
- * busy, and the following tests are skipped. No verdict depends on this number.
+ * The number of timers plus RPCs per second at which a server with no commands counts as busy. Heartbeats and elections need
+ * about 140. A busy program can still pass, though slowly. If it fails a test, the report says that it was busy, and the
+ * remaining tests are skipped. No verdict depends on this number.
  */
 export const STORM_PER_SECOND = 500;
 
-/** A second of virtual time, and what a server did in it. */
+/** The number of timers and RPCs of one server in one second of virtual time. */
 export interface BusySecond {
   second: number;
   timers: number;
@@ -70,7 +70,7 @@ export interface BusySecond {
 
 export type BudgetName = keyof typeof BUDGETS;
 
-/** Counts against one limit. */
+/** Tracks usage against one limit. */
 class Meter {
   spent = 0;
   private readonly limit: number;
@@ -82,7 +82,7 @@ class Meter {
     this.limit = BUDGETS[name].limit;
   }
 
-  /** Spends `amount`; an overrun is recorded once, and ends the run. */
+  /** Adds `amount` to the usage. Exceeding the limit is recorded once, and ends the run. */
   spend(amount: number, nowUs: number): void {
     if (nowUs >= this.budget.secondEndsUs) this.budget.beginSecond(nowUs);
     const before = this.spent;
@@ -91,7 +91,7 @@ class Meter {
   }
 }
 
-/** Counts what one server spends: in each second of virtual time, and its events in the whole run. */
+/** Tracks one server's usage. Events are counted over the whole run, and everything else per second of virtual time. */
 export class Budget implements Record<BudgetName, Meter> {
   readonly timers = new Meter("timers", this);
   readonly calls = new Meter("calls", this);
@@ -119,12 +119,12 @@ export class Budget implements Record<BudgetName, Meter> {
     this.record({ kind: "overrun", server: this.server, budget: name, limit, unit, hint });
   }
 
-  /** Seconds with at least {@link STORM_PER_SECOND} timers and calls, up to now. */
+  /** The seconds so far in which the server had at least {@link STORM_PER_SECOND} timers and RPCs. */
   get busy(): readonly BusySecond[] {
     return [...this.busyBefore, ...this.busyNow()];
   }
 
-  /** The present second, if it is a busy one. */
+  /** Returns a list with the current second if it is busy, and an empty list otherwise. */
   private busyNow(): BusySecond[] {
     const [timers, calls] = [this.timers.spent, this.calls.spent];
     return timers + calls >= STORM_PER_SECOND ? [{ second: this.secondEndsUs / 1_000_000 - 1, timers, calls }] : [];

@@ -2,7 +2,7 @@ import { STORM_PER_SECOND } from "./budget";
 import { LoneCluster, type Behaviour } from "./lone-cluster.fixture";
 import { stormIn } from "./busy-server";
 
-/** Server 1 sets a timer of one millisecond in each timer's handler, for ever; the others do nothing. */
+/** Server 1 sets a new 1 ms timer whenever its timer fires. The other servers do nothing. */
 const ticking: Behaviour = ({ me }) => {
   let timer = 0;
   return ({ kind }) => {

@@ -1,4 +1,4 @@
-/** Finds a server that sets timers or sends calls without a pause though nobody asks anything of it. */
+/** Finds a server that constantly sets timers or sends RPCs although it has no commands to process. */
 import type { NodeId } from "../trace/event";
 import type { BusySecond } from "./budget";
 
@@ -7,14 +7,14 @@ export interface Storm extends BusySecond {
   server: NodeId;
 }
 
-/** The seconds of virtual time in which commands were given. The work for a command takes less than a second. */
+/** The seconds of virtual time in which commands were submitted. The work for a command takes less than a second. */
 export type Commanded = ReadonlySet<number>;
 
 function isQuiet(second: number, commanded: Commanded): boolean {
   return !commanded.has(second) && !commanded.has(second - 1);
 }
 
-/** Returns the busiest such server, or the first of several. `busy` has the busy seconds of each server. */
+/** Returns the busiest server that had no commands, or the first one in a tie. `busy` lists each server's busy seconds. */
 export function stormIn(busy: readonly (readonly BusySecond[])[], commanded: Commanded): Storm | undefined {
   const found = busy.flatMap((seconds, server): Storm[] => {
     const last = seconds.filter(({ second }) => isQuiet(second, commanded)).at(-1);

@@ -1,4 +1,4 @@
-/** A scenario's handle on one clerk, and the form in which its operations go to its realm and come back. */
+/** A scenario's handle to one clerk, and the encoding of its operations and their results. */
 import type { Json } from "../../api";
 import type { OperationSignature, ServiceInterface } from "../realm/entries";
 import type { EventIn } from "../realm/mailbox";
@@ -6,20 +6,20 @@ import type { NodeId } from "../trace/event";
 import { isJson } from "../trace/json-text";
 import { resultOf, tellCall, type ClerkAnswer, type ClerkRequest } from "../trace/operations";
 
-/** What a clerk can be asked, and the name of its service. */
+/** The name of a service, and the operations that its clerks offer. */
 type Asked = Pick<ServiceInterface, "name" | "operations">;
 
-/** One client of the lab part's service. It has globals of its own, and at most one operation open. */
+/** A client of the lab part's service. Each clerk has its own globals, and runs at most one operation at a time. */
 export class Clerk {
-  /** The operation that it waits for. */
+  /** The operation in progress, if there is one. */
   open: ClerkRequest | undefined;
-  /** The operation that it asked for last, answered or not. */
+  /** The most recent operation, whether or not it has returned. */
   last: ClerkRequest | undefined;
-  /** How long its longest operation took so far, ms. */
+  /** The duration of the clerk's slowest operation so far, in ms. */
   longestMs = 0;
 
   constructor(
-    /** Its number in events and faults. */
+    /** The clerk's node number, as used in events and faults. */
     readonly id: NodeId,
     private readonly service: Asked,
     private readonly nowMs: () => number,
@@ -30,7 +30,7 @@ export class Clerk {
     ) => void,
   ) {}
 
-  /** Describes its last operation: `C0's get("x")`. @internal */
+  /** Describes the most recent operation, such as `C0's get("x")`. @internal */
   tell(names: { name(node: NodeId): string }): string {
     return `${names.name(this.id)}'s ${tellCall(this.last!)}`;
   }
@@ -50,7 +50,7 @@ export class Clerk {
     await this.ask("append", key, value);
   }
 
-  /** Begins an operation. Resolves with its result when the service has answered, which may be never. */
+  /** Starts an operation, and resolves with its result. The promise stays pending if the service never replies. */
   ask<Result = Json>(op: string, ...args: Json[]): Promise<Result> {
     if (this.open !== undefined) throw new Error("this scenario asks a clerk for two things at once");
     const request = requestOf(this.service, op, args);
@@ -83,12 +83,12 @@ function requestOf({ name, operations }: Asked, op: string, args: readonly Json[
   return signature.isWrite ? { op, key, value } : { op, key };
 }
 
-/** The event that makes a clerk's realm begin an operation. */
+/** Returns the event that starts an operation in a clerk's realm. */
 export function eventOf(operation: number, { op, key, value, args, isWrite = false }: ClerkRequest): EventIn {
   return args === undefined ? ["operation", operation, op, key, value] : ["ask", operation, op, args, isWrite];
 }
 
-/** The fields of `ok` for the text of the effect `done`. JSON goes into a trace unquoted, so it is checked here. */
+/** Converts the text of a `done` effect to the fields of an `ok` event. JSON is validated, because traces embed it unquoted. */
 export function answerOf(isInJson: boolean, text: string | undefined): ClerkAnswer {
   return isInJson && text !== undefined && isJson(text) && !text.includes("\n") ? { reply: text } : { value: text };
 }

@@ -3,7 +3,7 @@ import type { ClusterEngine } from "./cluster";
 import { Demands } from "./demands";
 import { LoneCluster, state, type Behaviour, type Effect } from "./lone-cluster.fixture";
 
-/** Servers that answer every request with its key, after so many ms where `afterMs` is given; S0 leads. */
+/** Servers that reply to each request with its key, after `afterMs` if that is given. S0 is the leader. */
 function service(isUseful: boolean): Behaviour {
   return ({ role, me }) => {
     if (role === "clerk") return clerk();
@@ -14,7 +14,7 @@ function service(isUseful: boolean): Behaviour {
   };
 }
 
-/** Asks S0, again and again until a reply comes, which it takes for the value. */
+/** A clerk that retries S0 until it gets a reply, and returns that reply as the value. */
 function clerk(): (event: { kind: string; fields: string[] }) => Effect[] {
   let operation = 0;
   let op = "";

@@ -13,8 +13,8 @@ import type { ClusterEngine } from "./cluster";
 import type { Demands } from "./demands";
 
 /**
- * Returns how long an operation may take at these servers, of which `members` are healthy. It needs a leader and agreement;
- * first a clerk may sit out calls to servers that are cut off.
+ * Returns the time limit for an operation on `servers`, of which `members` are healthy. It allows for an election and for
+ * agreement, and for the clerk's RPCs to disconnected servers to time out first.
  */
 export function operationWithinMs(
   cluster: ClusterEngine,
@@ -28,7 +28,7 @@ export function operationWithinMs(
   return stuckMs + cluster.patience * (leaderMs + commitMs + backupMs);
 }
 
-/** The clerks of the lab part's service, and what a scenario demands for them. The service's model judges their results. */
+/** Creates the clerks of the lab part's service, and requires progress for them. The service's model checks their results. */
 export class Clients {
   private readonly clerks: Clerk[] = [];
 
@@ -45,21 +45,21 @@ export class Clients {
   }
 
   /**
-   * Starts one of the service's `otherClients`. A demand is about it only if it names it. Shrinking leaves its operations
-   * in, because others may depend on them.
+   * Starts one of the service's `otherClients`. Requirements apply to this client only if they name it. Shrinking never removes
+   * its operations, because other operations may depend on them.
    */
   other(name: string): Promise<Clerk> {
     return this.cluster.clerk(name);
   }
 
-  /** Starts this many new clerks. */
+  /** Starts `count` new clerks. */
   async several(count: number): Promise<Clerk[]> {
     const clerks: Clerk[] = [];
     while (clerks.length < count) clerks.push(await this.clerk());
     return clerks;
   }
 
-  /** Demands that a healthy majority answers this operation in time, and returns its result. */
+  /** Runs an operation, requires a healthy majority to complete it in time, and returns its result. */
   async ask<Result = Json>(clerk: Clerk, op: string, ...args: Json[]): Promise<Result> {
     const result = clerk.ask<Result>(op, ...args);
     await this.answered(clerk);
@@ -85,7 +85,7 @@ export class Clients {
     await this.answered(clerk);
   }
 
-  /** Demands that these clerks (all by default) get their answers in time. They must reach a healthy majority. */
+  /** Requires the operations of these clerks (all by default) to complete in time. The clerks must reach a healthy majority. */
   async answered(...clerks: readonly Clerk[]): Promise<void> {
     const { cluster } = this;
     const whom = clerks.length > 0 ? clerks : this.clerks;
@@ -97,11 +97,11 @@ export class Clients {
     const late = waiting();
     const expected = `an answer to ${late.map((clerk) => clerk.tell(cluster)).join(", ")} within ${limitMs} ms`;
     cluster.unmet("operation", [...late.map(({ id }) => id), ...members], expected, this.demands.standing(members));
-    // The run is over. The story must not go on: it would ask clerks that still wait for something else.
+    // The run is over. Never resolve, or the scenario would give new operations to clerks that are still waiting.
     return new Promise(() => undefined);
   }
 
-  /** Demands that none of these clerks gets an answer within `forMs`, because they reach no majority. */
+  /** Requires that none of these clerks completes its operation within `forMs`, because they can't reach a majority. */
   async unanswered(clerks: readonly Clerk[], forMs: number): Promise<void> {
     const { cluster } = this;
     if (this.demands.isWaived("fault", "command", "wait")) return void (await cluster.untilOver(() => false, forMs));
@@ -116,7 +116,7 @@ export class Clients {
     }
   }
 
-  /** Demands that no operation so far took longer than `withinMs`. The failure gives `why` as the reason. */
+  /** Requires that no operation so far took longer than `withinMs`. The failure message gives `why` as the reason. */
   neverWaitedLongerThan(withinMs: number, why: string): void {
     const limitMs = this.cluster.patience * withinMs;
     const longest = [...this.clerks].sort((a, b) => b.longestMs - a.longestMs)[0];
@@ -131,7 +131,7 @@ export class Clients {
     );
   }
 
-  /** Demands that so many operations, which took `tookMs` together, took at most `withinMs` each on average. */
+  /** Requires an average of at most `withinMs` per operation, given that `operations` of them took `tookMs` in total. */
   inSpeed(operations: number, tookMs: number, withinMs: number, why: string): void {
     const limitMs = this.cluster.patience * withinMs;
     const eachMs = tookMs / operations;

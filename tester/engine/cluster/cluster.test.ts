@@ -6,7 +6,7 @@ import { Trace } from "../trace/trace";
 import { ClusterEngine } from "./cluster";
 import { echoing, LoneCluster, planned, silent, state, type Behaviour } from "./lone-cluster.fixture";
 
-/** Every server calls its neighbour every 10 ms, and answers what it is asked. */
+/** Every server calls its neighbor every 10 ms, and replies to every request. */
 const chatting: Behaviour = (boot) => {
   let ticks = 0;
   return ({ kind, fields }) => {
@@ -176,7 +176,7 @@ test("what is done twice is done once: crash, restart, pause, resume", async () 
   expect(kinds).toEqual(["crash", "boot", "pause", "resume"]);
 });
 
-/** Plays a story with one server whose Raft has these members; what it printed. */
+/** Runs a scenario on one server whose Raft class has these members. Returns what the server printed. */
 async function printed(members: string, story: (cluster: ClusterEngine) => Promise<void>): Promise<string[]> {
   const program = new LoadedProgram(await programOf({ "raft.ts": raftWith(members) }));
   const trace = new Trace();
@@ -205,7 +205,7 @@ test("a real submission: what it saved before a crash within an event, it reads 
     }
     kill() { console.log("killed"); }`;
   const lines = await printed(members, async (cluster) => {
-    // Two effects of each boot happen: what it prints, and the first save.
+    // Only two effects of each boot happen: the print and the first save.
     cluster.crashWithin(0, () => 2);
     await cluster.sleep(200);
     for (let boot = 0; boot < 2; boot++) {

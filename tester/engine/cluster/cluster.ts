@@ -29,62 +29,64 @@ import { Waiting } from "./waiting";
 import type { ServiceInterface } from "../realm/entries";
 import type { ClerkRequest } from "../trace/operations";
 
-/** A scenario waits so long for a `start` that blocks. A deadlock shows before that, so the server must have been paused. */
+/**
+ * How long a scenario waits for a `start` that blocks. Deadlocks are detected sooner, so a timeout means that the server is
+ * paused.
+ */
 const START_WAIT_US = 3_000_000;
 
-/** Servers boot at random instants, up to this far apart (docs/students/interface.md#time). */
+/** Servers boot at random times, up to this far apart (docs/students/interface.md#time). */
 const BOOT_WITHIN_MS = 100;
 
-/** What a scenario says about its cluster. */
+/** The cluster settings that a scenario specifies. */
 export interface ClusterSetting {
-  /** Size of the cluster. */
+  /** The number of servers. */
   servers: number;
-  /** Divides the servers into groups, each with replicas of its own. The sizes must add up to `servers`. */
+  /** Divides the servers into replica groups. The sizes must add up to `servers`. */
   groups?: readonly GroupSetting[] | undefined;
   network: NetworkProfile;
-  /** Servers boot up to this far apart; 100 ms by default. */
+  /** The maximum time between the first boot and the last. The default is 100 ms. */
   bootWithinMs?: number | undefined;
-  /** Timers fire on time. By default they are up to 1 ms late. */
+  /** Makes timers fire exactly on time. By default they are up to 1 ms late. */
   isPunctual?: true | undefined;
-  /** The network never delivers a clerk's request twice. */
+  /** Prevents the network from duplicating a clerk's requests. */
   asksOnce?: true | undefined;
-  /** The tester is the service above Raft, and hands each server a snapshot after so many entries. */
+  /** Makes the tester act as the service above Raft, and give each server a snapshot at this interval of entries. */
   snapshotEvery?: number | undefined;
-  /** The least size of these snapshots, for programs that send them in pieces. */
+  /** The minimum size of the tester's snapshots, for testing programs that send snapshots in chunks. */
   snapshotBytes?: number | undefined;
-  /** The `maxRaftState` of a key/value service's servers, bytes; none by default. */
+  /** The `maxRaftState` of the key/value servers, in bytes. By default there is no limit. */
   maxRaftState?: number | undefined;
 }
 
-/** Real time and real servers, in place of simulated ones. */
+/** A real clock and real server processes, which replace the simulated ones. */
 interface RealWorld {
   clock: RunClock;
   host: (options: HostOptions) => Hosting;
 }
 
-/** What a cluster is made from. */
 export interface ClusterOptions extends ClusterSetting {
   seed: number;
-  /** What the servers run. */
+  /** The role in which the servers run: Raft alone, or a service. */
   role: Role;
-  /** What clerks can be asked, if the role is a service. */
+  /** The service's interface, if the role is a service. */
   service?: ServiceInterface | undefined;
   hasOwnMessages?: true | undefined;
   unreachableMaxMs: number;
-  /** The ways in which less is demanded of the protocol than of Raft. */
+  /** The ways in which the tests require less of this protocol than of Raft. */
   differences?: Differences | undefined;
   /** How the protocol counts a majority. */
   voting?: Voting | undefined;
   /** The changes that a search or shrinking has made to this run's schedule. */
   edits: Edits;
   record: Recorder;
-  /** A fresh realm of the submission. */
+  /** Creates a new realm that runs the submission. */
   realm: () => Mailbox;
   watch?: { server: number; atUs: number } | undefined;
-  /** Receives the fields of its Raft that a server has changed in an event. */
+  /** Called after each event with the Raft fields that the server changed. */
   inspected?: HostOptions["inspected"];
   real?: RealWorld | undefined;
-  /** What a power cut has left, if this cluster goes on from one. */
+  /** The state that survived a power cut, if this cluster continues from one. */
   remains?: Remains | undefined;
 }
 
@@ -94,8 +96,8 @@ export function engineOf(cluster: Cluster): ClusterEngine {
 }
 
 /**
- * Servers, network and disks of one run. {@link Cluster} documents the verbs that scenarios use. The other members serve
- * demands, random faults and the run itself.
+ * The servers, network and disks of one run. {@link Cluster} documents the methods that scenarios use. The other members are for
+ * demands, random faults and the code that drives the run.
  */
 export class ClusterEngine implements Cluster {
   readonly sim: RunClock;
@@ -107,10 +109,10 @@ export class ClusterEngine implements Cluster {
   private readonly host: Hosting;
   private readonly waiting: Waiting;
   private readonly snapshotter: Snapshotter | undefined;
-  /** The majorities of the cluster and of its groups, by their first server and their size. */
+  /** A cache of the majorities of the cluster and its groups, indexed by first server and then by size. */
   private readonly majorities: Majority[][] = [];
   private commandNumber = 0;
-  /** The instant of the last answer to the scenario, if that was a no. */
+  /** The time of the scenario's most recent wait or query, if its result was negative. */
   private refusedAtUs: number | undefined;
   /** Absent if the protocol keeps its log on disk. */
   private readonly recoveries: Recoveries | undefined;
@@ -142,7 +144,7 @@ export class ClusterEngine implements Cluster {
     const isPlain = (id: NodeId): boolean =>
       this.groups?.some((group) => group.isPlain && group.servers.includes(id)) ?? false;
     const mayCrash = (id: NodeId): boolean => this.isDispensable(id) && !isPlain(id);
-    // No spread: V8 would give the result a new shape in each run, and the host reads it at every event.
+    // Avoid a spread here: V8 would give the object a new shape in each run, and the host reads it on every event.
     const hosted = {
       sim,
       record,
@@ -194,7 +196,7 @@ export class ClusterEngine implements Cluster {
 
   // ---- the run ----
 
-  /** Boots every server, each at a drawn instant; resolves when all are up. After a power cut, the story chooses who boots. */
+  /** Boots each server at a random time, and resolves when all are up. After a power cut, the scenario boots servers itself. */
   async bootAll(): Promise<void> {
     if (this.options.remains !== undefined) return this.waitUpTo(0, () => false);
     const { bootWithinMs = BOOT_WITHIN_MS } = this.options;
@@ -204,7 +206,7 @@ export class ClusterEngine implements Cluster {
     await this.waitUpTo(bootWithinMs + this.bootMs, () => this.host.servers.every(isThere));
   }
 
-  /** How long a boot may take, ms: no time at all in a simulation. */
+  /** The time limit for a boot, in ms. Simulated boots are instantaneous. */
   private get bootMs(): number {
     return this.options.real === undefined ? 0 : REAL_BOOT_MS;
   }
@@ -214,7 +216,7 @@ export class ClusterEngine implements Cluster {
     return this.options.real === undefined ? 1 : REAL_PATIENCE;
   }
 
-  /** Leaves the scenario where it waits, so that another story can take over. Its held messages and planned crashes of servers are dropped. */
+  /** Suspends the scenario forever, so that another one can take over. Drops its held messages and planned server crashes. */
   abandonStory(): void {
     this.waiting.abandon();
     this.callOffCrashes();
@@ -224,7 +226,7 @@ export class ClusterEngine implements Cluster {
     }
   }
 
-  /** Ends the run: nothing happens any more. */
+  /** Ends the run immediately. */
   stop(): void {
     this.host.stop();
   }
@@ -235,12 +237,12 @@ export class ClusterEngine implements Cluster {
     return storm && { ...storm, frames: this.busyFrames(storm.server) };
   }
 
-  /** As {@link Host.busyFrames}. */
+  /** See {@link Host.busyFrames}. */
   busyFrames(id: NodeId): string[] {
     return this.host.busyFrames(id);
   }
 
-  /** Requests sent so far, in the whole cluster. */
+  /** The number of requests sent so far in the whole cluster. */
   get rpcs(): number {
     return this.host.calls.rpcs;
   }
@@ -257,19 +259,19 @@ export class ClusterEngine implements Cluster {
     return this.sim.nowUs;
   }
 
-  // ---- time and words ----
+  // ---- waiting and recording ----
 
-  /** The run's edits may shorten this wait or leave it out. */
+  /** Waits for `ms`. The run's edits may shorten or skip this wait. */
   async sleep(ms: number): Promise<void> {
     await this.waiting.sleep(Math.round(this.edits.nextWaitMs(ms) * 1_000));
   }
 
-  /** How long the scenario has slept so far. It has spent the rest of the time waiting for the servers. */
+  /** The total time that the scenario has slept. It spent the rest of the run waiting for the servers. */
   get sleptMs(): number {
     return this.waiting.sleptUs / 1_000;
   }
 
-  /** Waits until a condition holds after an event, and returns false if it hasn't after `withinMs`. Callers must use the answer. */
+  /** Waits until `condition` holds after an event. Returns false if `withinMs` passes first. Callers must check the result. */
   until(condition: () => boolean, withinMs: number, mark?: string): Promise<boolean> {
     const note = (isReached: boolean): void => {
       this.answers(isReached);
@@ -282,12 +284,12 @@ export class ClusterEngine implements Cluster {
     this.refusedAtUs = isYes ? undefined : this.sim.nowUs;
   }
 
-  /** Whether the scenario has just waited in vain, found no leader, or had a command refused. */
+  /** Whether the scenario has just timed out, found no leader, or had a command rejected. */
   get isDisappointed(): boolean {
     return this.refusedAtUs === this.sim.nowUs;
   }
 
-  /** The same for a wait that the run's edits may shorten or leave out, like a sleep. */
+  /** Like {@link until}, but the run's edits may shorten or skip the wait. */
   untilOver(condition: () => boolean, forMs: number, mark?: string): Promise<boolean> {
     const leftMs = this.edits.nextWaitMs(forMs);
     return leftMs === 0 ? Promise.resolve(false) : this.until(condition, leftMs, mark);
@@ -297,7 +299,7 @@ export class ClusterEngine implements Cluster {
     return this.until(condition, withinMs, mark);
   }
 
-  /** As {@link reach}, but the run's edits may shorten the wait or leave it out. */
+  /** Like {@link reach}, but the run's edits may shorten or skip the wait. */
   reachEditable(mark: string, condition: () => boolean, withinMs: number): Promise<boolean> {
     return this.untilOver(condition, withinMs, mark);
   }
@@ -316,7 +318,7 @@ export class ClusterEngine implements Cluster {
     this.options.record({ kind: "step", text, ...(owns && { owns }) });
   }
 
-  /** Records that a demand isn't met, which fails the run. laws/demands.ts has the words for each demand. */
+  /** Records that a requirement wasn't met, which fails the run. The messages are in laws/demands.ts. */
   unmet(demand: DemandName, servers: readonly NodeId[], expected: string, got: string): void {
     this.options.record({ kind: "unmet", demand, servers: [...servers], expected, got });
   }
@@ -327,7 +329,7 @@ export class ClusterEngine implements Cluster {
       .join(", ");
   }
 
-  // ---- who is there ----
+  // ---- membership and health ----
 
   get size(): number {
     return this.options.servers;
@@ -337,7 +339,7 @@ export class ClusterEngine implements Cluster {
     return this.majorityOf().size;
   }
 
-  /** Returns who makes a majority in the cluster, or among the servers of one group. */
+  /** Returns the majority rule of the cluster, or of one group. */
   majorityOf(group?: readonly NodeId[]): Majority {
     const [first, size] = [group?.[0] ?? 0, group?.length ?? this.size];
     return ((this.majorities[first] ??= [])[size] ??= new Majority(size, this.options.voting, first));
@@ -355,7 +357,6 @@ export class ClusterEngine implements Cluster {
     return this.host.servers[id];
   }
 
-  /** The run's edits. */
   get edits(): Edits {
     return this.options.edits;
   }
@@ -374,7 +375,7 @@ export class ClusterEngine implements Cluster {
     return this.majorityOf().isMadeBy(reached);
   }
 
-  /** Returns the servers that must make progress now, in the cluster or in one group: see healthy-majority.ts. */
+  /** Returns the servers of the cluster, or of one group, that must make progress now (see healthy-majority.ts). */
   healthy(among?: readonly NodeId[]): NodeId[] | undefined {
     const { servers } = this.host;
     return healthyMajority(among?.map((id) => servers[id]) ?? servers, this.network.links, this.majorityOf(among));
@@ -402,7 +403,7 @@ export class ClusterEngine implements Cluster {
     return best?.id;
   }
 
-  /** The servers that have applied index `index`, in order. */
+  /** Returns the servers that have applied `index`, in ascending order. */
   appliedBy(index: number): NodeId[] {
     return this.servers.filter((id) => this.server(id).applied >= index);
   }
@@ -413,7 +414,7 @@ export class ClusterEngine implements Cluster {
     return commands.get(index) ?? (index <= restored ? this.snapshotter?.commandAt(index) : undefined);
   }
 
-  /** The ways in which less is demanded of the protocol than of Raft. */
+  /** The ways in which the tests require less of this protocol than of Raft. */
   get differences(): Differences {
     return this.options.differences ?? {};
   }
@@ -422,20 +423,20 @@ export class ClusterEngine implements Cluster {
     return this.recoveries?.remembers(id) ?? true;
   }
 
-  /** Whether enough servers remember without this one. */
+  /** Whether a majority would still have the log if this server crashed. */
   private isDispensable(id: NodeId): boolean {
     if (this.differences.forgets === undefined) return true;
     return this.majorityOf().isMadeBy(this.except(id).filter((other) => this.remembers(other)));
   }
 
-  /** All servers, in groups that may crash at once. */
+  /** All servers, divided into sets that may crash at the same time. */
   get crashGroups(): readonly (readonly NodeId[])[] {
     return this.differences.forgets === undefined ? [this.servers] : this.servers.map((id) => [id]);
   }
 
   // ---- commands ----
 
-  /** The number of commands that leaders have taken. No log is longer, so no leader has to back up further. */
+  /** The number of commands that leaders have accepted. This bounds the length of a log, and so how far a leader must back up. */
   accepted = 0;
 
   command(label: string, sizeBytes = 0): string {
@@ -443,8 +444,7 @@ export class ClusterEngine implements Cluster {
   }
 
   /**
-   * Calls `start` at a server, as an event of its own; `undefined` when it isn't running, or the run's edits leave the
-   * command out.
+   * Calls `start` on a server, in a separate event. Returns undefined if the server isn't running or an edit skips the command.
    */
   start(id: NodeId, command: unknown): Promise<Started | undefined> {
     return this.edits.next("command") === undefined ? Promise.resolve(undefined) : this.startAgain(id, command);
@@ -459,7 +459,10 @@ export class ClusterEngine implements Cluster {
     });
   }
 
-  /** In a language with threads, `start` may wait, say for the lock. A server gets one at a time, so that each answer has its command. */
+  /**
+   * Calls a `start` that may block, such as on a lock in Go. Calls to one server are serialized, so each result matches its
+   * command.
+   */
   private async startAndWait(id: NodeId, command: unknown): Promise<Started | undefined> {
     const server = this.server(id);
     const begin = async (): Promise<Server["starting"]> => {
@@ -481,7 +484,7 @@ export class ClusterEngine implements Cluster {
     return started;
   }
 
-  /** A new clerk of the k/v service. It reaches every server, unless it is partitioned or disconnected as they are. */
+  /** Starts a new clerk. It can reach every server until a partition or a disconnection includes it. */
   clerk(runs?: string): Promise<Clerk> {
     const { service } = this.options;
     if (service === undefined) throw new Error("this scenario starts a clerk, but its lab part has no service");
@@ -510,7 +513,9 @@ export class ClusterEngine implements Cluster {
     throw new Error("this scenario crashes a clerk, which only the simulator can do");
   }
 
-  /** Runs a node's code for the scenario, as an event of its own. Otherwise the simulator would begin the next one meanwhile. */
+  /**
+   * Runs a node's code for the scenario in a separate event. Otherwise the simulator could start the next event in the meantime.
+   */
   private asEvent<Result>(action: () => Promise<Result>): Promise<Result> {
     const { story } = this.waiting;
     return new Promise((resolve) => {
@@ -522,7 +527,7 @@ export class ClusterEngine implements Cluster {
     });
   }
 
-  /** An operation that the run's edits leave out returns at once, with an empty answer. */
+  /** Starts a clerk's operation. If an edit skips the operation, it returns an empty result immediately. */
   private operate(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): void {
     if (this.edits.next("command", clerk) === undefined) return answered("");
     this.begin(clerk, request, answered);
@@ -536,19 +541,19 @@ export class ClusterEngine implements Cluster {
     this.sim.after(0, () => this.host.operate(clerk, request, returned));
   }
 
-  // ---- faults of the network ----
+  // ---- network faults ----
 
   get network(): Network {
     return this.host.calls.network;
   }
 
-  /** A random schedule draws its next fault. A search may branch off here, with other draws. */
+  /** Marks the start of the next random fault. A search may branch off here with different random values. */
   beginRandomFault(): void {
     const { number, draw } = this.edits.nextRandomFault(this.sim.nowUs);
     if (draw !== undefined) this.dice.restart(number, draw);
   }
 
-  /** Causes a fault under the next number, unless the run's edits leave it out. */
+  /** Numbers a fault and causes it, unless an edit skips it. */
   private injure(act: (fault: number) => void): void {
     const fault = this.edits.next("fault");
     if (fault !== undefined) act(fault);
@@ -626,7 +631,7 @@ export class ClusterEngine implements Cluster {
 
   /** Delivers requests again every `everyMs`, until `done` holds or `forMs` have passed. */
   async echo(requests: readonly Message[], everyMs: number, forMs: number, done: () => boolean): Promise<void> {
-    // A loop that never waits would never end.
+    // Without a positive wait, the loop below would never end.
     if (!(everyMs > 0))
       throw new Error(`this scenario waits ${everyMs} ms after it delivers requests again: use more than 0`);
     const fault = this.edits.next("fault");
@@ -643,7 +648,7 @@ export class ClusterEngine implements Cluster {
     this.fault({ verb: "release", count: caught.length, messages, ...how });
   }
 
-  // ---- faults of servers ----
+  // ---- server faults ----
 
   crash(id: NodeId): void {
     if (!this.isUp(id)) return;
@@ -677,7 +682,7 @@ export class ClusterEngine implements Cluster {
     if (this.server(id).isRunning) this.injure(() => this.host.pause(id));
   }
 
-  /** The service above this server's replica falls behind: it reads nothing for so long, and calls `snapshot` only then. */
+  /** Makes the service above this server's replica fall behind. It reads nothing for `forMs`, and only then calls `snapshot`. */
   slowDown(id: NodeId, forMs: number): void {
     this.step(`the service at ${this.name(id)} is slow for ${forMs} ms`);
     this.host.servers[id].slowUntilUs = this.nowUs + forMs * 1_000;
@@ -704,7 +709,9 @@ export class ClusterEngine implements Cluster {
   }
 }
 
-/** Returns a copy, which a story can't change after the trace has recorded it. */
+/**
+ * Checks that all nodes are defined. Returns a copy, so that a scenario can't change the list after the trace has recorded it.
+ */
 function present<Nodes extends readonly NodeId[]>(nodes: Nodes): Nodes {
   if (nodes.some((node) => node === undefined)) throw new Error("this story names a server that isn't there");
   return nodes.slice() as readonly NodeId[] as Nodes;

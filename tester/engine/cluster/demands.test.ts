@@ -12,14 +12,14 @@ import {
   type Plan,
 } from "./lone-cluster.fixture";
 
-/** Plays a story with planned servers; the demand that wasn't met, without its kind and place, or `undefined`. */
+/** Runs a scenario on scripted servers. Returns the content of the `unmet` event, or undefined if there is none. */
 async function unmet(
   plans: { [server: number]: Plan },
   story: (demands: Demands, cluster: ClusterEngine) => Promise<unknown> | void,
   { onStart, ...options }: LoneOptions & { onStart?: (command: string) => Effect[] } = {},
 ): Promise<object | undefined> {
   const lone = new LoneCluster(planned(plans, onStart), options);
-  // What a story does after a demand that wasn't met is of no account: in a run nothing of it is recorded.
+  // Ignore whatever the scenario does after an unmet demand. A real run doesn't record it either.
   await lone.play(async (cluster) => {
     try {
       await story(new Demands(cluster), cluster);
@@ -360,9 +360,9 @@ test("at, atMost, atLeast", async () => {
 });
 
 describe("what rested on something that the run's edits left out isn't demanded", () => {
-  /** A right cluster: the followers hear of term 1 some time after its leader is there. */
+  /** A correct cluster in which the followers learn of term 1 some time after the election. */
   const late = { ...LED, 1: [[600, state(1, false)]] as Plan };
-  /** Each demand would be a false alarm: the guard is what keeps it away, as the run without it shows. */
+  /** Each demand would be a false alarm here. The run without the guard shows that the guard is what prevents it. */
   const alarms: [string, string, (demands: Demands, cluster: ClusterEngine) => Promise<unknown> | void][] = [
     ["same-term", "w1", (demands) => demands.calm(100)],
     ["same-term", "w1.10", (demands) => demands.calm(100)],

@@ -15,14 +15,16 @@ import {
 import type { ClusterEngine } from "./cluster";
 import type { Started } from "./host";
 
-/** The words for half of a cluster that its protocol lets decide alone. A law can recognize such a demand by them. */
+/**
+ * The phrase for half of a cluster that counts as a majority under its protocol. A law can recognize such a demand by this text.
+ */
 export const HALF = "half of the cluster";
 
-/** Who must have applied a command for it to count as agreed on. */
+/** The servers that must apply a command before it counts as agreed. */
 type Quorum =
-  /** every server that is healthy now */
+  /** Every server that is currently healthy. */
   | "everyone"
-  /** a majority of the cluster */
+  /** A majority of the cluster. */
   | "majority";
 
 /** The options of `demands.agree`. */
@@ -30,26 +32,26 @@ export interface AgreeOptions {
   by?: Quorum;
   /** Pads the command to this size. */
   sizeBytes?: number | undefined;
-  /** The command itself, where its value matters; it must be unlike all others of the run. */
+  /** The command to submit, if its value matters. It must differ from all other commands in the run. */
   command?: unknown;
 }
 
-/** A scenario demands progress that isn't owed, because of what the servers have done so far. */
+/** Thrown when a scenario requires progress that the servers' earlier behavior has made impossible to guarantee. */
 export class NotOwed extends Error {}
 
-/** Returns the answer of `start` if the server took the command. */
+/** Returns the result of `start` if the server accepted the command. */
 function ifTaken(started: Started | undefined): Started | undefined {
   return started?.isLeader === true ? started : undefined;
 }
 
 /**
- * What a scenario can demand of a cluster: progress, within bounds that every correct program keeps. A demand that
- * isn't met fails the run. Demand progress only while a majority is healthy.
+ * The requirements that a scenario can place on a cluster, with time limits that every correct program meets. An unmet
+ * requirement fails the run. Require progress only while a majority is healthy.
  */
 export class Demands {
   constructor(private readonly cluster: ClusterEngine) {}
 
-  /** The servers of which progress is demanded. */
+  /** The servers that the requirements apply to. */
   protected get servers(): readonly NodeId[] {
     if ((this.cluster.groups?.length ?? 1) > 1)
       throw new Error("this scenario has groups, and must name one: use groups.demands or groups.answer");
@@ -60,7 +62,7 @@ export class Demands {
     return this.cluster.majorityOf(this.servers).size;
   }
 
-  /** Whether shrinking has left out a part of this kind. A demand that depends on such parts is then skipped. */
+  /** Whether shrinking has removed a step of one of these kinds. If so, requirements that depend on such steps are skipped. */
   isWaived(...parts: readonly ScenarioPart[]): boolean {
     const { edits } = this.cluster;
     return edits.hasTaken(...parts) || (edits.changesNodes && parts.includes("fault"));
@@ -68,11 +70,11 @@ export class Demands {
 
   /**
    * Returns the healthy majority, which must make progress now.
-   * @throws Error if there is none: then the scenario is wrong, whatever the submission does
+   * @throws Error if there is none, which is a bug in the scenario and not in the submission
    */
   owing(): NodeId[] {
     const { cluster } = this;
-    // A scenario with edits may demand progress while it still holds something that it would have released.
+    // An edited scenario may require progress while it still holds messages that the original would have released.
     if (cluster.edits.bendsStory && cluster.hasPlans) throw new Error("this story demands progress too soon");
     const members = cluster.healthy(this.servers);
     if (members === undefined) throw new Error("this scenario demands progress while no majority is healthy");
@@ -87,8 +89,8 @@ export class Demands {
   }
 
   /**
-   * Demands a leader among the healthy majority (Raft §5.2), and returns it at the first instant at which there is one.
-   * @param options `graceMs` is extra time before the usual limit begins
+   * Requires the healthy majority to elect a leader (Raft §5.2), and returns the leader as soon as there is one.
+   * @param options `graceMs` is extra time before the usual limit starts
    */
   async leader({ graceMs }: { graceMs?: number } = {}): Promise<NodeId> {
     const { cluster } = this;
@@ -103,9 +105,7 @@ export class Demands {
     return cluster.claimant(members)!;
   }
 
-  /**
-   * Demands a leader whose term all healthy servers have, and no election for `forMs` (Raft §5.2). Returns the leader.
-   */
+  /** Requires a leader whose term all healthy servers share, and then no election for `forMs` (Raft §5.2). Returns the leader. */
   async calm(forMs: number): Promise<NodeId> {
     const { cluster } = this;
     await this.leader();
@@ -123,7 +123,7 @@ export class Demands {
     return leader;
   }
 
-  /** Demands that a leader keeps its term for `forMs`, because nobody has a reason to start an election. */
+  /** Requires the leader to stay in its term for `forMs`, because no server has a reason to start an election. */
   async keeps(leader: NodeId, forMs: number): Promise<void> {
     const { cluster } = this;
     const { term } = cluster.server(leader);
@@ -138,7 +138,9 @@ export class Demands {
     }
   }
 
-  /** Returns the healthy servers if they are a majority only by the weight of their votes. A scenario took them for a minority. */
+  /**
+   * Returns the healthy servers if only their weighted votes make them a majority. The scenario assumed that they are a minority.
+   */
   private owingFew(): NodeId[] {
     const members = this.cluster.healthy() ?? [];
     return members.length < this.cluster.majority ? members : [];
@@ -149,8 +151,8 @@ export class Demands {
   }
 
   /**
-   * Demands that none of these servers becomes leader for `forMs`, because no majority can elect them. A leader may
-   * stay.
+   * Requires that none of these servers becomes leader for `forMs`, because no majority can elect them. An existing leader may
+   * remain leader.
    */
   async noLeader(among: readonly NodeId[], forMs: number): Promise<void> {
     const { cluster } = this;
@@ -166,7 +168,7 @@ export class Demands {
     }
   }
 
-  /** Submits a new command until the healthy servers have applied it, and returns its index. */
+  /** Submits a new command, retrying until the healthy servers have applied it. Returns the command's index. */
   async agree(label: string, options: AgreeOptions = {}): Promise<number> {
     const { cluster } = this;
     const members = this.owing();
@@ -176,10 +178,10 @@ export class Demands {
     cluster.step(`agree on ${JSON.stringify(label)}, by ${options.by ?? "everyone"}`);
     const limitMs = this.agreeWithinMs();
     const endsAtMs = cluster.nowMs + limitMs;
-    // Whole microseconds: a remainder that rounds to nothing would make this loop stand still in time.
+    // Use whole microseconds. A remainder that rounded to zero would make the loop spin without advancing the clock.
     const leftUs = (): number => Math.round((endsAtMs - cluster.nowMs) * 1_000);
     const attempts: Started[] = [];
-    // Once, and not after each event.
+    // Computed once, because the condition below runs after every event.
     const wanted = canonicalOf(command);
     const agreed = (): Started | undefined =>
       attempts.find(({ index }) => this.holders(members, index, wanted).length >= needed);
@@ -197,8 +199,8 @@ export class Demands {
   }
 
   /**
-   * Demands that every healthy server applies all entries up to `index`, unless `isExcused` holds first. A leader that is elected
-   * meanwhile may need an entry of its own for that (Raft §5.4.2), so it gets a command.
+   * Requires every healthy server to apply all entries up to `index`, unless `isExcused` becomes true first. A leader elected in
+   * the meantime may need an entry from its own term to commit them (Raft §5.4.2), so it is given a command.
    */
   async applied(index: number, isExcused = (): boolean => false): Promise<void> {
     const { cluster } = this;
@@ -216,8 +218,8 @@ export class Demands {
   }
 
   /**
-   * Demands that every healthy server applies what a leader took, without a further command. An election ends this
-   * demand, because the next leader commits older entries only with one of its own (Raft §5.4.2).
+   * Requires every healthy server to apply the command that `leader` accepted, without any further command. An election lifts the
+   * requirement, because a new leader commits older entries only along with one of its own (Raft §5.4.2).
    */
   async appliedWhileLeading(leader: NodeId, taken: Started | undefined): Promise<void> {
     if (taken === undefined) return;
@@ -225,13 +227,13 @@ export class Demands {
     await this.applied(taken.index, () => !server.isLeader || server.term !== taken.term);
   }
 
-  /** Demands that nobody applies `index` or a later entry for `forMs`, because no majority can have it. */
+  /** Requires that no server applies `index` or a later entry for `forMs`, because no majority can have stored it. */
   async notCommitted(index: number, forMs: number): Promise<void> {
     const { cluster } = this;
     const few = this.owingFew();
     if (few.length > 0) return void (await this.agree(`by ${this.nameOfFew(few)}`));
     const isApplied = await cluster.untilOver(() => cluster.appliedBy(index).length > 0, forMs);
-    // A leader elsewhere may have filled the place.
+    // Another leader may have filled this index with a no-op.
     const isOwed = cluster.differences.noOps === undefined || cluster.healthy() === undefined;
     if (isApplied && isOwed && !this.isWaived("fault", "command", "wait")) {
       const expected = `nobody applies index ${index}, because no majority can have stored it`;
@@ -239,14 +241,14 @@ export class Demands {
     }
   }
 
-  /** Demands that a command got the expected index. */
+  /** Requires that a command got the expected index. */
   at(expected: number, got: number): void {
     const isOwed = this.cluster.differences.noOps === undefined;
     if (got !== expected && isOwed && !this.isWaived("fault", "command", "wait"))
       this.cluster.unmet("index-of-start", [], `index ${expected}`, `index ${got}`);
   }
 
-  /** Demands that every healthy server has applied this command at this index. */
+  /** Requires that every healthy server has applied `command` at `index`. */
   holds(index: number, command: unknown): void {
     const { cluster } = this;
     const wanted = canonicalOf(command);
@@ -261,29 +263,34 @@ export class Demands {
     );
   }
 
-  /** Demands anything else, right now. The failure shows what you `expected`, and what you `got`. */
+  /** Requires a custom condition to hold right now. The failure message shows `expected` and `got`. */
   that(isMet: boolean, expected: string, got = "something else"): void {
     if (!isMet && !this.isWaived("fault", "command", "wait")) this.cluster.unmet("own", [], `${expected}`, `${got}`);
   }
 
-  /** Demands that `count` is at most `limit`. The message says `what` was counted, and `why` the limit holds. */
+  /** Requires `count` to be at most `limit`. The message says `what` was counted, and `why` the limit applies. */
   atMost(limit: number, count: number, what: string, why: string): void {
     if (count <= limit || this.isWaived("fault", "command", "wait")) return;
     this.cluster.unmet("traffic", [], `at most ${limit} ${what}: ${why}`, `${count} ${what}`);
   }
 
-  /** Demands that `count` is at least `limit`. The message says `what` was counted, and `why` the limit holds. */
+  /** Requires `count` to be at least `limit`. The message says `what` was counted, and `why` the limit applies. */
   atLeast(limit: number, count: number, what: string, why: string): void {
     if (count >= limit || this.isWaived("fault", "command", "wait")) return;
     this.cluster.unmet("traffic", [], `at least ${limit} ${what}: ${why}`, `${count} ${what}`);
   }
 
-  /** Demands that each healthy server's saved state is small, apart from its snapshot. Call it at a quiet moment. */
+  /**
+   * Requires each healthy server's saved state, excluding its snapshot, to fit in `limitBytes`. Call it while the cluster is
+   * idle.
+   */
   smallState(limitBytes: number, why: string): void {
     this.small("state-size", ({ state }) => state, limitBytes, `at most ${limitBytes} bytes of Raft state: ${why}`);
   }
 
-  /** Demands that each healthy server's snapshot is small: it holds the service's state, and not its history. */
+  /**
+   * Requires each healthy server's snapshot to fit in `limitBytes`. A snapshot should hold the service's state, not its history.
+   */
   smallSnapshot(limitBytes: number, why: string): void {
     const expected = `a snapshot of at most ${limitBytes} bytes: ${why}`;
     this.small("snapshot-size", ({ snapshot }) => snapshot, limitBytes, expected);
@@ -305,7 +312,7 @@ export class Demands {
       this.cluster.unmet(demand, large, expected, got);
   }
 
-  /** Demands that no server has saved a snapshot. */
+  /** Requires that no server has saved a snapshot. */
   noSnapshot(): void {
     const { cluster } = this;
     const eager = cluster.servers.filter((id) => cluster.server(id).disk.snapshot !== undefined);
@@ -313,7 +320,10 @@ export class Demands {
       cluster.unmet("no-snapshot", eager, "no snapshot, because maxRaftState is -1", "a saved snapshot");
   }
 
-  /** Calls `start` at a server, and demands nothing. Returns its answer, or undefined if it didn't take the command. */
+  /**
+   * Calls `start` on a server without requiring anything. Returns the result, or undefined if the server didn't accept the
+   * command.
+   */
   async tryAt(id: NodeId, command: unknown): Promise<Started | undefined> {
     return ifTaken(await this.cluster.start(id, command));
   }
@@ -328,7 +338,7 @@ export class Demands {
     return this.leaderWithinMs() + patience * (commitMs + accepted * BACKUP_PER_ENTRY_MS);
   }
 
-  /** If leaders take turns, each server that may be away costs one more attempt. */
+  /** Returns the time limit for an election. If the protocol rotates leaders, each server that may be down adds one attempt. */
   private leaderWithinMs(): number {
     const { isLossy, differences, size, majority, patience } = this.cluster;
     const attempts = differences.takesTurns === undefined ? 1 : size - majority + 1;
@@ -336,7 +346,7 @@ export class Demands {
   }
 
   /**
-   * Whether `agree` must try again: the leader has lost its term, or a leader has appeared where none took the command.
+   * Whether `agree` must retry: either the leader has been deposed, or no server accepted the command and there is a new leader.
    */
   private isLost(
     members: readonly NodeId[],
@@ -346,7 +356,7 @@ export class Demands {
   ): boolean {
     const { cluster } = this;
     const claimant = cluster.claimant(members);
-    // A leader that was deposed at the instant when it was asked may be the next leader, too.
+    // A leader that was deposed just as it got the command may also be the next leader, so compare the terms too.
     if (attempt === undefined)
       return claimant !== undefined && (claimant !== leader || cluster.server(claimant).term !== askedInTerm);
     const { isLeader, term } = cluster.server(leader!);
@@ -387,7 +397,7 @@ export class Demands {
     return servers.map(one).join(", ");
   }
 
-  /** Says who leads and how far each server has applied, for the message about an unmet demand. */
+  /** Describes each server's term, leadership and last applied index, for a failure message. */
   standing(servers: readonly NodeId[]): string {
     return `${this.terms(servers)}; ${this.progress(servers)}`;
   }

@@ -1,16 +1,16 @@
-/** The law of randomness: when one fault is taken away, every other draw of the run stays. */
+/** Tests that removing one fault doesn't change any other random value in the run. */
 import { printEdits } from "../trace/edit";
 import { unreliable } from "../net/profile";
 import type { NodeId, TraceEvent } from "../trace/event";
 import type { ClusterEngine } from "./cluster";
 import { LoneCluster, type Behaviour, type Effect } from "./lone-cluster.fixture";
 
-/** Two circles of servers that talk only within themselves. What is done to the first is nothing to the second. */
+/** Two sets of servers that talk only among themselves. Faults in the first set must not affect the second. */
 const INJURED: readonly NodeId[] = [0, 1];
 const WATCHED: readonly NodeId[] = [2, 3, 4];
 const ROUND_MS = 20;
 
-/** Every server calls all others of its circle each round; every third request is never answered. */
+/** In each round, every server calls all others in its set. Every third request gets no reply. */
 const talking: Behaviour = ({ me }) => {
   const circle = INJURED.includes(me) ? INJURED : WATCHED;
   let calls = 0;
@@ -30,7 +30,7 @@ const talking: Behaviour = ({ me }) => {
   };
 };
 
-/** Each kind of fault, done to two servers for a while. */
+/** Applies each kind of fault to two servers for a while. */
 const FAULTS: Record<string, (cluster: ClusterEngine, a: NodeId, b: NodeId) => Promise<unknown> | void> = {
   crash: async (cluster, a) => {
     cluster.crash(a);
@@ -74,7 +74,7 @@ const FAULTS: Record<string, (cluster: ClusterEngine, a: NodeId, b: NodeId) => P
   },
 };
 
-/** All that befalls the second circle, without the numbers that calls and events have in the whole run. */
+/** Returns the events of the second set, without their run-wide call and event numbers. */
 function befell({ trace }: LoneCluster): unknown[] {
   const isWatched = (event: TraceEvent): boolean => {
     const node = "server" in event ? event.server : "from" in event ? event.from : undefined;
@@ -90,7 +90,7 @@ async function play(injure: (typeof FAULTS)[string], edits: string): Promise<Lon
     void injure(cluster, 0, 1);
     await cluster.sleep(300);
     void injure(cluster, 2, 3);
-    // So long that callers have learned of every crash.
+    // Wait until the callers have learned of every crash.
     await cluster.sleep(8_000);
   });
   return lone;

@@ -1,7 +1,7 @@
-/** What the edits of a token do to a run, and that they leave the rest of it alone. */
+/** Tests the effect of each edit in a token, and that the rest of the run is unchanged. */
 import { LoneCluster, type Behaviour, type Effect } from "./lone-cluster.fixture";
 
-/** S0 sends S1 three requests 10 ms apart, which are answered; every server saves at its boot. */
+/** S0 sends S1 three requests, 10 ms apart, and S1 replies. Every server saves when it boots. */
 const behaviour: Behaviour =
   ({ me }) =>
   ({ kind, fields }): Effect[] => {
@@ -18,7 +18,7 @@ async function play(edits: string): Promise<LoneCluster> {
   return lone;
 }
 
-/** Which requests S1 handled, in order. */
+/** Returns the requests that S1 handled, in order. */
 const handled = (lone: LoneCluster): string =>
   lone
     .heardBy(1, "request")

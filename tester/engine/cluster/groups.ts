@@ -1,22 +1,22 @@
-/** What a scenario can find out about the groups of its run, and what it can demand of them. */
+/** Lets a scenario query the replica groups of its run, and place requirements on them. */
 import type { Group, NodeId } from "../trace/event";
 import type { Clerk } from "./clerk";
 import { operationWithinMs } from "./clients";
 import type { ClusterEngine } from "./cluster";
 import { Demands } from "./demands";
 
-/** The demands that can be made of one group. They mean the same as for a whole cluster. */
+/** The requirements that can be placed on one group. They have the same meaning as for a whole cluster. */
 export type GroupDemands = Pick<Demands, "leader" | "applied" | "smallState" | "smallSnapshot">;
 
 /** The options of `groups.answer`. */
 export interface AnswerOptions {
-  /** The groups that the operations may need. Each must have a healthy majority that the clerks reach. */
+  /** The groups that the operations may need. Each must have a healthy majority that the clerks can reach. */
   by: readonly string[];
-  /** For an operation of many steps: counts the steps so far. The time limit begins again after each. */
+  /** For a multi-step operation, returns the number of completed steps. Each step restarts the time limit. */
   steps?: () => number;
 }
 
-/** The groups of servers of a run. A scenario without `groups` has none. */
+/** The replica groups of a run. A scenario that doesn't set `groups` has none. */
 export class Groups {
   constructor(private readonly cluster: ClusterEngine) {}
 
@@ -30,19 +30,19 @@ export class Groups {
     return names.flatMap((name) => this.named(name).servers);
   }
 
-  /** Returns the demands on one group. */
+  /** Returns the requirements that apply to one group. */
   demands(name: string): GroupDemands {
     return this.demandsOf(name);
   }
 
-  /** Writes into the trace what each group owns from now on. Pictures show `owns`, and failures show `text`. */
+  /** Records what each group owns from now on. Diagrams show `owns`, and failure messages show `text`. */
   assign(text: string, owns: Readonly<Record<string, readonly string[]>>): void {
     this.cluster.step(text, owns);
   }
 
   /**
-   * Demands that these clerks get their answers in time, unless they crash. They have the time of two operations at the slowest group: one
-   * at a group that turns out to be the wrong one, and one at the right one.
+   * Requires these clerks' operations to complete in time, unless the clerks crash. The limit is twice that of the slowest group,
+   * because a clerk may try the wrong group before the right one.
    */
   async answer(clerks: readonly Clerk[], { by, steps = () => 0 }: AnswerOptions): Promise<void> {
     const waiting = (): Clerk[] => clerks.filter(({ id, open }) => open !== undefined && this.cluster.isUp(id));
@@ -59,7 +59,7 @@ export class Groups {
         expected,
         this.leaders(by),
       );
-      // The run is over. The story must not go on.
+      // The run is over. Never resolve, so that the scenario doesn't continue.
       return new Promise(() => undefined);
     }
   }
@@ -93,7 +93,7 @@ export class Groups {
   }
 }
 
-/** Demands whose healthy majority is that of one group. */
+/** Requirements that apply to the healthy majority of one group. */
 class DemandsOnGroup extends Demands {
   constructor(
     cluster: ClusterEngine,

@@ -110,7 +110,7 @@ describe("crash", () => {
     state(1, false),
   ];
   const SAVED = [undefined, "one", "one", "one", "two", "two", "two"];
-  /** Server 0 does all of it in one event, 200 ms after its first boot; server 1 echoes. */
+  /** Server 0 causes all of these effects in one event, 200 ms after its first boot. Server 1 echoes requests. */
   const once = (): Behaviour => {
     let boots = 0;
     return (boot) => {
@@ -132,7 +132,7 @@ describe("crash", () => {
     expect(lone.events("save", 0).map((save) => save.state)).toEqual(
       ["one", "two"].slice(0, kept < 1 ? 0 : kept < 4 ? 1 : 2),
     );
-    // Requests that it had sent still arrive; their replies, to a dead incarnation, vanish.
+    // Requests sent before the crash still arrive, but their replies are lost.
     const sent = kept < 2 ? 0 : kept < 5 ? 1 : 2;
     expect(lone.heardBy(1, "request")).toHaveLength(sent);
     expect(lone.events("lose").map(({ part, why }) => `${part} ${why}`)).toEqual(Array(sent).fill("reply down"));
@@ -216,7 +216,7 @@ describe("crash", () => {
 });
 
 describe("pause", () => {
-  /** Server 0 has two timers and a call under way while it stands still; server 1 answers after 20 ms and asks it twice. */
+  /** Server 0 has two timers and an RPC pending while it is paused. Server 1 replies after 20 ms, and sends it two requests. */
   const behaviour: Behaviour = (boot) => {
     if (boot.me === 0)
       return planned({

@@ -21,16 +21,15 @@ import { breachOf, type Position } from "./allowed-effects";
 import { Server } from "./server";
 import { stormIn, type Storm } from "./busy-server";
 
-/** Timers fire late by a random time, up to this (docs/students/interface.md#time). */
+/** The maximum random delay that is added to a timer (docs/students/interface.md#time). */
 const TIMER_LATENESS_MAX_US = 1_000;
 
-/** No timer is shorter. */
+/** The minimum delay of a timer. */
 const TIMER_MIN_US = 1_000;
 
-/** A server that an edit crashes is down for this long. */
+/** How long a server stays down after an edit crashes it. */
 const EDITED_DOWN_US = 50_000;
 
-/** What the host needs to know about the run. */
 export interface HostOptions {
   sim: RunClock;
   record: Recorder;
@@ -39,58 +38,57 @@ export interface HostOptions {
   /** Absent if all servers form one cluster. */
   groups?: readonly Group[] | undefined;
   network: NetworkProfile;
-  /** How long the caller of a dead or cut-off server may wait for the news: 6,999 ms in lab 2, 99 in lab 3. */
+  /** The longest time that a caller takes to learn that a server is unreachable: 6,999 ms in Lab 2, and 99 ms in Lab 3. */
   unreachableMaxMs: number;
   edits: Edits;
-  /** Whether an edit may crash this server now. It may not if too few others would remember the log. */
+  /** Whether an edit may crash this server now. It may not if too few other servers would still have the log. */
   mayCrash: (server: NodeId) => boolean;
-  /** Timers fire on time. */
+  /** Makes timers fire exactly on time. */
   isPunctual?: true | undefined;
-  /** What a power cut has left, if this cluster goes on from one. */
+  /** The state that survived a power cut, if this cluster continues from one. */
   remains?: Remains | undefined;
-  /** A fresh realm. */
+  /** Creates a new realm. */
   realm: () => Mailbox;
-  /** What the servers run: raft.ts alone, or server.ts. */
+  /** Selects the servers' code: raft.ts alone, or server.ts. */
   role: Role;
-  /** The servers' `maxRaftState` in lab 3; −1: no bound. */
+  /** The servers' `maxRaftState` in Lab 3, or −1 for no limit. */
   maxRaftState: number;
   /** The service above Raft, if the tester provides it, as in lab 2d. */
   stateMachine?: StateMachine | undefined;
-  /** Called when all that an event caused has been done. */
+  /** Called after all effects of an event have been performed. */
   afterEvent: () => void | Promise<void>;
-  /** Names the server that is about to run, so that a watchdog can tell which one never came back. */
+  /** Updated before each turn, so that a watchdog can report which server hung, and when. */
   watch?: { server: number; atUs: number } | undefined;
-  /** Receives what a node has changed, printed and run in each of its turns. */
+  /** Called after each turn with the fields that the node changed, where it printed, and which code ran. */
   inspected?: ((seen: Omit<Inspected, "n">) => void) | undefined;
 }
 
-/** A service above Raft: learns what each server applies, and knows which state a boot begins with. */
+/** A service above Raft. It is notified of each applied entry, and knows the index at which a rebooted server starts. */
 export interface StateMachine {
-  /** A server is handed a snapshot at each multiple of this. */
+  /** Each server gets a snapshot at every index that is a multiple of this number. */
   readonly every?: number;
-  /** The last entry that a snapshot covers. */
+  /** Returns the last index that a snapshot covers. */
   indexOf(snapshot: string): number;
   applied(server: Server, index: number, command: JsonText): void;
 }
 
 export type { Started } from "./process";
 
-/** A clerk's operation that is under way, and what to do with its answer. */
+/** A clerk's operation in progress, and the callback for its result. */
 interface Operation {
   clerk: NodeId;
   isInJson: boolean;
   answered: (value: string | undefined) => void;
 }
 
-/** What a cluster asks of whatever runs its servers: realms in this process, or processes of their own. */
+/** The interface through which a cluster runs its servers, either as realms in this process or as separate processes. */
 export type Hosting = Omit<Host, "incarnation" | "request" | "settle" | "held" | "process">;
 
-/** The beginning of the message about an effect that no code can cause through the interface. */
+/** The start of the error message for an effect that no code can cause through the interface. */
 const UNEARNED = "this server handed the tester an effect that the interface doesn't allow";
 
 /**
- * Runs the servers and the clerks. It hands events to their realms, and applies their effects to network, disk and
- * clock.
+ * Runs the servers and the clerks. It delivers events to their realms, and applies their effects to the network, disks and clock.
  */
 export class Host implements Nodes {
   readonly servers: readonly Server[];
@@ -98,11 +96,11 @@ export class Host implements Nodes {
   /** The clerks' ids follow the servers' ids. */
   private readonly clerks: Process[] = [];
   private readonly budgets: Budget[];
-  /** Operations under way, by number. */
+  /** The operations in progress, by number. */
   private readonly operations = new Map<number, Operation>();
   private operationNumber = 0;
   private readonly lateness: Stream;
-  /** The seconds in which a command was given. */
+  /** The seconds of virtual time in which a command was submitted. */
   private readonly commanded = new Set<number>();
   private stopped = false;
 
@@ -115,7 +113,7 @@ export class Host implements Nodes {
     if (options.remains !== undefined) this.inherit(options.remains);
   }
 
-  /** Goes on with the numbers of the cluster before. Its clerks have lost their power too, and stay down. */
+  /** Continues the numbering from before the power cut. The earlier clerks lost power too, and stay down. */
   private inherit({ clerks, operations, calls }: Remains): void {
     for (let i = 0; i < clerks; i++) this.addClerk();
     this.operationNumber = operations;
@@ -129,14 +127,14 @@ export class Host implements Nodes {
     return clerk;
   }
 
-  /** Nothing happens any more: effects not yet done are dropped. */
+  /** Ends the run, and drops any remaining effects. */
   stop(): void {
     this.stopped = true;
     this.options.sim.stop();
   }
 
   /**
-   * Returns a server that was busy without a command. A k/v server never counts, because clerks may call it at any
+   * Returns a server that was busy although it had no commands. Key/value servers never count, because clerks may call at any
    * time.
    */
   storm(): Storm | undefined {
@@ -145,12 +143,12 @@ export class Host implements Nodes {
     return stormIn(busy, this.commanded);
   }
 
-  /** The lines that kept a server busy last, innermost first; none where it is down, or wasn't busy. */
+  /** Returns the stack frames that most recently kept a server busy, innermost first. Empty if it is down or wasn't busy. */
   busyFrames(id: NodeId): string[] {
     return this.process(id).realm?.busyFrames?.() ?? [];
   }
 
-  /** Boots a server that is down, over what its disk holds. */
+  /** Boots a server that is down, from the contents of its disk. */
   async boot(id: NodeId): Promise<void> {
     if (this.options.edits.isAbsent(id)) return;
     const server = this.servers[id];
@@ -165,8 +163,8 @@ export class Host implements Nodes {
   }
 
   /**
-   * Creates a clerk and returns its id. It is up at once, unless the run's edits leave it out.
-   * @param runs one of the service's other clients, which edits never leave out
+   * Creates a clerk, and returns its id. The clerk boots immediately unless an edit omits it.
+   * @param runs one of the service's other clients, which edits never omit
    */
   async bootClerk(runs?: string): Promise<NodeId> {
     const clerk = this.addClerk();
@@ -197,7 +195,7 @@ export class Host implements Nodes {
     return this.servers[node] ?? this.clerks[node - this.servers.length];
   }
 
-  /** A crash between two events, or after `kept` effects of one that had `kept + cut`. Never calls `kill`. */
+  /** Crashes a node, without calling `kill`. For a crash in the middle of an event, `kept` effects happened and `cut` didn't. */
   crash(id: NodeId, kept = 0, cut = 0): void {
     const server = this.process(id);
     const { incarnation } = server;
@@ -224,13 +222,13 @@ export class Host implements Nodes {
     for (const timer of server.overdue.splice(0)) this.soon(server, () => this.fire(server, timer));
   }
 
-  /** Calls a method of a server's replica, an event of its own. */
+  /** Calls a method of a server's replica, in a separate event. */
   async call(id: NodeId, call: MethodCall): Promise<void> {
     this.options.record(recordOf(id, call));
     await this.turn(this.servers[id], call);
   }
 
-  /** Calls `start`, an event of its own. `undefined` when the server crashed in it. */
+  /** Calls `start` in a separate event. Returns undefined if the server crashed during the call. */
   async start(id: NodeId, command: JsonText): Promise<Started | undefined> {
     const starting: Process["starting"] = (this.servers[id].starting = {});
     this.commanded.add(Math.floor(this.options.sim.nowUs / 1_000_000));
@@ -240,7 +238,7 @@ export class Host implements Nodes {
     return starting.answer;
   }
 
-  /** A clerk begins an operation, an event of its own; `answered` hears its result once it returns. */
+  /** Starts a clerk's operation in a separate event. `answered` is called with the result when the operation returns. */
   async operate(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): Promise<void> {
     if (!this.process(clerk).isUp) return;
     const operation = ++this.operationNumber;
@@ -275,7 +273,7 @@ export class Host implements Nodes {
     else this.soon(server, () => this.turn(server, event));
   }
 
-  /** Does something at this server next, as an event of its own, if the same incarnation is still up then. */
+  /** Schedules `action` as a separate event at the current time. It is skipped if the server crashes first. */
   private soon(server: Process, action: () => void | Promise<void>): void {
     const { incarnation } = server;
     this.options.sim.after(0, () => {
@@ -294,7 +292,7 @@ export class Host implements Nodes {
     return this.turn(server, ["fire", timer]);
   }
 
-  /** Hands one event to a server, runs it, and applies its effects. Most turns need no promise. */
+  /** Delivers one event to a server, runs its code, and applies its effects. Most turns finish without a promise. */
   private turn(server: Process, event: EventIn): void | Promise<void> {
     const { realm } = server;
     if (realm === undefined || this.stopped) return;
@@ -323,7 +321,7 @@ export class Host implements Nodes {
 
   private endTurn(server: Process, realm: Mailbox, event: EventIn): void | Promise<void> {
     const effects = realm.collect();
-    // The effects may end in a crash, and then the realm is gone.
+    // Read this first, because the effects may end in a crash that discards the realm.
     const ran = this.options.inspected && realm.ran?.();
     if (this.isIdle(server, effects)) this.effect(server, effects[0]);
     else if (effects.length > 0) this.perform(server, event, effects);
@@ -331,7 +329,7 @@ export class Host implements Nodes {
     return this.options.afterEvent();
   }
 
-  /** Whether a turn has only set its next timer, as most turns of a program that polls do. It then needs no further checks. */
+  /** Whether the turn only set a new timer, like most turns of a program that polls. Such a turn needs no further checks. */
   private isIdle({ crashPlan, lastTimer }: Process, effects: readonly Effect[]): boolean {
     if (effects.length !== 1 || crashPlan !== undefined || this.stopped) return false;
     const effect = effects[0];
@@ -355,7 +353,10 @@ export class Host implements Nodes {
     if (keep !== undefined && !this.stopped) this.crash(server.id, count, effects.length - count);
   }
 
-  /** Returns the effect before which an edit crashes the server, if any. It restarts by itself. No edit crashes a clerk. */
+  /**
+   * Returns the index of the effect before which an edit crashes the server, if any, and schedules the restart. Clerks are
+   * exempt.
+   */
   private editedCrash(server: Process, effects: readonly Effect[]): number | undefined {
     const { edits, sim } = this.options;
     if (!edits.hasCrashes || this.servers[server.id] === undefined) return undefined;
@@ -377,7 +378,7 @@ export class Host implements Nodes {
   private readonly isOperating = (clerk: NodeId, operation: number): boolean =>
     this.operations.get(operation)?.clerk === clerk;
 
-  /** Applies one effect that the server is allowed to have. */
+  /** Performs one effect, which has already been checked. */
   private effect(process: Process, effect: Effect): void {
     const { id } = process;
     const server = this.servers[id];

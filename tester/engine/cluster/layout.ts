@@ -2,17 +2,16 @@
 import type { ServiceInterface } from "../realm/entries";
 import type { Group } from "../trace/event";
 
-/** What a scenario says about one group. Its servers follow those of the group before it. */
+/** A scenario's settings for one group. Its servers are numbered after those of the previous group. */
 export interface GroupSetting {
-  /** The name that its servers are told, and that failures show: `G1`. */
+  /** The group's name, such as `G1`. Its servers receive this name, and failure messages show it. */
   name: string;
-  /** The number of its servers. */
+  /** The number of servers in the group. */
   size: number;
   /** The name of one of the service's `otherServers`. By default the group runs the service's `server`. */
   runs?: string | undefined;
 }
 
-/** What the layout depends on. */
 interface Laid {
   servers: number;
   groups?: readonly GroupSetting[] | undefined;

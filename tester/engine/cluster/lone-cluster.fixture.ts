@@ -1,4 +1,4 @@
-/** For tests: a cluster whose realms are plain functions, so that a test says what each server does. */
+/** A cluster for tests. Its realms are plain functions, so a test can script each server. */
 import { parseEdits } from "../trace/edit";
 import { Edits } from "../trace/edits";
 import { reliable, type NetworkProfile } from "../net/profile";
@@ -10,10 +10,10 @@ import { ClusterEngine } from "./cluster";
 import type { Differences } from "./protocol-differences";
 import keyValue from "../../../labs/shared/key-value";
 
-/** An effect, as its fields; what isn't one is refused as it is from a real realm. */
+/** An effect as a list of fields. Invalid effects are rejected, as they would be from a real realm. */
 export type Effect = readonly (string | number | boolean | undefined)[];
 
-/** One event, as a realm hears it. */
+/** An event as a realm receives it. */
 export interface Heard {
   nowUs: number;
   /** `boot`, `request`, … */
@@ -21,7 +21,7 @@ export interface Heard {
   fields: string[];
 }
 
-/** A realm's program: a fresh handler for each boot, which is given the `boot` event first. */
+/** A fake server's program. It returns a new handler for each boot, and the handler's first event is `boot`. */
 export type Behaviour = (boot: Boot) => (event: Heard) => Effect[];
 
 /** A realm that runs a handler. */
@@ -57,7 +57,7 @@ class FakeRealm implements Mailbox {
   }
 }
 
-/** Effects whose first field is a number, which a test may take from an event's fields as they are. */
+/** Whether the effect's first field is a number. Tests may copy that field from an event, where it is a string. */
 function isNumbered([kind]: Effect): boolean {
   return ["send", "answer", "arm", "disarm", "done"].includes(`${kind}`);
 }
@@ -66,19 +66,18 @@ function withNumber([kind, number, ...rest]: Effect): Effect {
   return [kind, Number(number), ...rest];
 }
 
-/** What a test may choose. */
 export interface LoneOptions {
   seed?: number;
   servers?: number;
   network?: NetworkProfile;
   edits?: string;
-  /** `kv` for stories with clerks: their boot says `clerk`. */
+  /** Use `kv` for scenarios with clerks. The clerks themselves boot with the role `clerk`. */
   role?: Role;
   snapshotEvery?: number;
   differences?: Differences;
 }
 
-/** A cluster of fakes, its trace, and what each server heard. A demand that isn't met ends the run, as in run/run.ts. */
+/** A cluster of fake servers, with its trace and the events that each server received. An unmet demand ends the run. */
 export class LoneCluster {
   readonly trace = new Trace();
   readonly heard: (Heard & { server: NodeId })[] = [];
@@ -115,7 +114,7 @@ export class LoneCluster {
     if (happening.kind === "unmet" || happening.kind === "overrun") this.cluster.stop();
   }
 
-  /** Boots all servers and plays a story to its end, or to a demand that isn't met. */
+  /** Boots all servers, and runs a scenario until it ends or a demand isn't met. */
   async play(story: (cluster: ClusterEngine) => Promise<void> | void): Promise<void> {
     let failure: unknown;
     const { cluster } = this;
@@ -128,32 +127,32 @@ export class LoneCluster {
     if (failure !== undefined) throw failure;
   }
 
-  /** The events of one kind, of one server where it is given. */
+  /** Returns the events of one kind, optionally for one server only. */
   events<K extends Happening["kind"]>(kind: K, server?: NodeId): EventOf<K>[] {
     const isOf = (event: TraceEvent): boolean =>
       event.kind === kind && (server === undefined || ("server" in event && event.server === server));
     return this.trace.events.filter(isOf) as EventOf<K>[];
   }
 
-  /** What a server heard of one kind. */
+  /** Returns the events of one kind that a server received. */
   heardBy(server: NodeId, kind: string): Heard[] {
     return this.heard.filter((event) => event.server === server && event.kind === kind);
   }
 }
 
-/** Says nothing and does nothing. */
+/** A server that does nothing. */
 export const silent: Behaviour = () => () => [];
 
-/** Answers requests at once with what it was asked, and does nothing else. */
+/** A server that immediately replies to each request with its arguments. */
 export const echoing: Behaviour =
   () =>
   ({ kind, fields }) =>
     kind === "request" ? [["answer", fields[0], fields[2]]] : [];
 
-/** What a server is to do, at so many ms after its boot (up to 1 ms later). */
+/** A server's scripted effects. Each step happens `afterMs` after the boot, or up to 1 ms later. */
 export type Plan = readonly (readonly [afterMs: number, ...effects: Effect[]])[];
 
-/** Servers that do what is planned, and take commands as `onStart` says. */
+/** Returns servers that follow their plans, and handle commands with `onStart`. */
 export function planned(
   plans: { [server: NodeId]: Plan },
   onStart: (command: string) => Effect[] = () => [],
@@ -168,7 +167,7 @@ export function planned(
   };
 }
 
-/** A change of `getState`. */
+/** Returns the effect for a changed result of `getState`. */
 export function state(term: number, isLeader: boolean): Effect {
   return ["state", term, isLeader];
 }
@@ -177,7 +176,7 @@ export function apply(index: number, command: unknown): Effect {
   return ["apply", index, JSON.stringify(command)];
 }
 
-/** An answer of `start`. */
+/** Returns the effect for a result of `start`. */
 export function started(index: number, term: number, isLeader = true): Effect {
   return ["started", index, term, isLeader];
 }

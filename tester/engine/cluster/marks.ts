@@ -1,18 +1,20 @@
-/** Marks say whether a scenario's steering came to its points. They are no part of the trace, and never change a verdict. */
+/**
+ * Marks record whether a scenario reached the situations that it aimed for. They aren't in the trace, and never affect a verdict.
+ */
 
-/** A run keeps at most so many marks, with names of at most so many characters. */
+/** The maximum number of marks per run, and the maximum length of a mark's name. */
 export const MARKS_MAX = 200;
 export const MARK_CHARS_MAX = 200;
 
 /** How often a scenario reached a situation that it steered toward, and how often it missed it. */
 export interface Mark {
-  /** The situation, as the scenario names it. */
+  /** The scenario's name for the situation. */
   name: string;
   reached: number;
   missed: number;
 }
 
-/** Counts marks by name: those of one run, or of many. */
+/** Counts marks by name, for one run or for many. */
 export class Marks {
   private readonly byName = new Map<string, Mark>();
 
@@ -26,7 +28,7 @@ export class Marks {
     this.byName.set(name, { name, reached: reached + (before?.reached ?? 0), missed: missed + (before?.missed ?? 0) });
   }
 
-  /** In the order in which they first came up. */
+  /** The marks, in order of first occurrence. */
   get all(): Mark[] {
     return [...this.byName.values()];
   }

@@ -5,45 +5,45 @@ import type { NodeId } from "../trace/event";
 
 export type { Effect } from "../realm/mailbox";
 
-/** An answer of `start`, as the server gave it. */
+/** The result of `start`, as the server returned it. */
 export interface Started {
   index: number;
   term: number;
   isLeader: boolean;
 }
 
-/** The host's side of what runs in a realm of its own: a server, or a clerk. */
+/** The host's state for one server or clerk. */
 export class Process {
-  /** 0 before the first boot; one more with each boot. */
+  /** The number of times that the process has booted. */
   incarnation = 0;
-  /** The realm that is up; `undefined` while the process is down. */
+  /** The current realm, or undefined while the process is down. */
   realm: Mailbox | undefined;
   paused = false;
-  /** Counts over the whole run: the timers that it set, and its visible effects (sends, saves, answers and applies). */
+  /** Totals for the whole run: the timers set, and the visible effects (sends, saves, replies and applies). */
   timersSet = 0;
   deeds = 0;
 
-  /** How far its clock has run ahead of the run's. A crash keeps this, so that the clock never goes back. */
+  /** How far the process's clock is ahead of the run's clock. This survives a crash, so that its clock never goes backward. */
   aheadUs = 0;
 
-  /** The service above its replica is slow until then. */
+  /** The time until which the service above the replica is slow. */
   slowUntilUs = 0;
 
-  /** Timers that are set, by the realm's own numbers. */
+  /** The pending timers, keyed by the realm's timer numbers. */
   readonly timers = new Map<number, Scheduled>();
-  /** While paused: events in order of arrival, then timers in order of their due time. */
+  /** The events that arrived during a pause, in order, and the timers that expired during it, by due time. */
   readonly inbox: EventIn[] = [];
   readonly overdue: number[] = [];
-  /** The realm's call numbers, by the run's. */
+  /** Maps the run's call numbers to the realm's call numbers. */
   readonly calls = new Map<number, number>();
-  /** The highest numbers that the realm gave to a timer and to a call: each is used once. */
+  /** The highest timer number and call number that the realm has used. It may use each number only once. */
   lastTimer = 0;
   lastCall = 0;
 
-  /** The `start` that hasn't returned yet. Only one in a language with threads can outlast its event. */
+  /** The call to `start` that hasn't returned yet. It can outlast its event only in a language with threads. */
   starting: { answer?: Started } | undefined;
 
-  /** Decides at each event whether the process crashes in it. */
+  /** Decides, for each event, whether the process crashes during it. */
   crashPlan: CrashPlan | undefined;
 
   constructor(readonly id: NodeId) {}
@@ -52,12 +52,12 @@ export class Process {
     return this.realm !== undefined;
   }
 
-  /** Up and handling events. */
+  /** Whether the process is up and not paused. */
   get isRunning(): boolean {
     return this.isUp && !this.paused;
   }
 
-  /** Forgets all that a crash takes. */
+  /** Discards the state that a crash destroys. */
   clear(): void {
     this.realm?.ended?.();
     this.realm = undefined;

@@ -1,4 +1,4 @@
-/** What a protocol doesn't owe, and what the cluster therefore doesn't do to it. */
+/** Tests that the cluster doesn't require what a protocol doesn't guarantee. */
 import type { ClusterEngine } from "./cluster";
 import { Demands } from "./demands";
 import { apply, LoneCluster, planned } from "./lone-cluster.fixture";

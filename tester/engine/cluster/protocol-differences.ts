@@ -1,17 +1,17 @@
 /**
- * The ways in which less is demanded of a protocol than of Raft. Each field holds the reason, as a sentence with its
- * source. Without it, scenarios and bounds expect what they expect of Raft.
+ * The ways in which the tests require less of a protocol than of Raft. Each field's value is a sentence that gives the reason and
+ * its source. If a field is absent, scenarios and time limits expect Raft's behavior.
  */
 export interface Differences {
   /**
-   * Servers keep their log in memory alone. A majority must remember it at any time: a crash that would leave fewer doesn't
-   * happen, and servers that a scenario crashes at once crash one after another.
+   * Servers keep their log only in memory, so a majority must have it at all times. The tester skips any crash that would violate
+   * this, and turns simultaneous crashes into consecutive ones.
    */
   forgets?: string | undefined;
-  /** Leaders follow one another in a fixed order: each of the next ones that is away costs a timeout of its own. */
+  /** Leadership rotates in a fixed order, so each unavailable successor costs one more timeout. */
   takesTurns?: string;
-  /** Healthy servers needn't have the term of their leader. */
+  /** Healthy servers may be in a different term than their leader. */
   ownTerms?: string;
-  /** Leaders may put entries of their own into the log, so a command needn't stand right after the one before it. */
+  /** Leaders may add their own entries to the log, so consecutive commands may not get consecutive indexes. */
   noOps?: string;
 }

@@ -1,6 +1,6 @@
 /**
- * Which servers remember the log, in a protocol that keeps it in memory alone. The tester never guesses that: a restarted
- * server shows its recovery by applying entries again, or it has had all the time that the handout gives it.
+ * Tracks which servers have the log, for protocols that keep it only in memory. The tester never guesses. A restarted server
+ * counts as recovered once it applies entries again, or once the handout's time limit has passed.
  */
 import { reliable } from "../net/profile";
 import type { NodeId } from "../trace/event";
@@ -11,13 +11,13 @@ import type { Network } from "../net/network";
 import type { Server } from "./server";
 import type { Cluster } from "./verbs";
 
-/** A scenario waits this long for a server that may be unable to recover, and then goes on without it. */
+/** How long a scenario waits for a server that may be unable to recover, before it continues without that server. */
 const CHANCE_MS = 2_000;
 
-/** A server that hasn't shown its recovery after this time gets a new command to show it with. */
+/** If a server hasn't shown its recovery after this time, the tester submits a new command for it to apply. */
 const PROBE_AFTER_MS = 300;
 
-/** What a recovery needs of its cluster. */
+/** The parts of the cluster that recovery tracking uses. */
 interface Surroundings extends Pick<Cluster, "size" | "nowMs" | "claimant" | "command" | "name"> {
   readonly network: Network;
   readonly patience: number;
@@ -29,18 +29,18 @@ interface Surroundings extends Pick<Cluster, "size" | "nowMs" | "claimant" | "co
   unmet(demand: "recovery" | "leader", servers: readonly NodeId[], expected: string, got: string): void;
 }
 
-/** The recoveries of one run. */
+/** Tracks the recoveries of one run. */
 export class Recoveries {
-  /** The incarnation in which a server has had its time, with nothing to apply. */
+  /** For each server, the incarnation in which its time limit passed while it had nothing to apply. */
   private readonly timedOut = new Map<NodeId, number>();
 
-  /** @param takesCommands whether the tester may call `start`. Under a service, only clerks bring commands. */
+  /** @param takesCommands whether the tester may call `start`. With a service, only clerks submit commands. */
   constructor(
     private readonly cluster: Surroundings,
     private readonly takesCommands: boolean,
   ) {}
 
-  /** A checkpoint alone shows nothing: a server may fetch it before it recovers (VR §5.1). */
+  /** Whether the server has the log. A checkpoint isn't proof, since a server may fetch one before it recovers (VR §5.1). */
   remembers(id: NodeId): boolean {
     const { isUp, incarnation, commands, applied, appliedBefore } = this.cluster.server(id);
     if (incarnation === 0) return true;
@@ -48,7 +48,9 @@ export class Recoveries {
     return isUp && (incarnation === 1 || hasShown || this.timedOut.get(id) === incarnation);
   }
 
-  /** Waits until these servers have recovered. It demands that of each one whose surroundings allow it. */
+  /**
+   * Waits for these servers to recover. Recovery is required of each server for which the network and its peers make it possible.
+   */
   async waitFor(servers: readonly NodeId[]): Promise<void> {
     const { cluster } = this;
     const chanceEndsAtMs = cluster.nowMs + CHANCE_MS;
@@ -58,7 +60,9 @@ export class Recoveries {
     }
   }
 
-  /** The limit begins anew with each leader. Servers whose leaders keep changing get no verdict here. */
+  /**
+   * Requires one server to recover. The time limit restarts with each leader, and no verdict is given if leaders keep changing.
+   */
   private async demand(id: NodeId): Promise<void> {
     const { cluster } = this;
     const endsAtMs = cluster.nowMs + this.leaderWithinMs;
@@ -68,12 +72,12 @@ export class Recoveries {
     }
   }
 
-  /** Each server may be the next leader, and be unable to lead. */
+  /** The time limit for an election. It allows each server in turn to be chosen as leader and to fail. */
   private get leaderWithinMs(): number {
     return this.cluster.patience * this.cluster.size * LEADER_WITHIN_MS;
   }
 
-  /** Nobody can recover without a leader, so the helpers owe one. Returns whether their time ran out. */
+  /** Requires the helpers to elect a leader, since recovery needs one. Returns whether they ran out of time. */
   private async staysWithoutReign(id: NodeId): Promise<boolean> {
     const { cluster, leaderWithinMs } = this;
     const helpers = this.helpersOf(id)!;
@@ -87,7 +91,7 @@ export class Recoveries {
     return true;
   }
 
-  /** Gives a server its time under the present leader. Returns whether the time ran out. */
+  /** Waits for the server to recover under the current leader. Returns whether it ran out of time. */
   private async outlastsReign(id: NodeId): Promise<boolean> {
     const { cluster } = this;
     const reign = this.reignOf(id);
@@ -100,7 +104,7 @@ export class Recoveries {
     if ((await cluster.until(isOver, withinMs)) || isOver()) return false;
     const owed = Math.min(cluster.server(leader).applied, Math.max(before, probe?.index ?? 0));
     const { applied, appliedBefore, incarnation, disk } = cluster.server(id);
-    // The tester can't read a service's own snapshot. It may cover all that the server had applied.
+    // The tester can't read a service's own snapshot, so it must assume that the snapshot covers everything applied before.
     const mayHave = !this.takesCommands && disk.snapshot !== undefined ? appliedBefore : 0;
     if (Math.max(applied, mayHave) >= owed) {
       this.timedOut.set(id, incarnation);
@@ -111,7 +115,7 @@ export class Recoveries {
     return true;
   }
 
-  /** Returns the healthy servers that remember, if they are a majority and reach this server without loss or delay. */
+  /** Returns the healthy servers that have the log, if they form a majority and can reach this server without loss or delay. */
   private helpersOf(id: NodeId): NodeId[] | undefined {
     const { network } = this.cluster;
     const { losePpm, longPpm, maxUs, links } = network.profile;
@@ -122,7 +126,7 @@ export class Recoveries {
     return members.includes(id) && this.cluster.majorityOf().isMadeBy(helpers) ? helpers : undefined;
   }
 
-  /** Returns a text that stays the same while the same helpers are all in the term of one leader; else undefined. */
+  /** Returns a key that stays constant while the same helpers share one leader's term, or undefined if they don't share one. */
   private reignOf(id: NodeId): string | undefined {
     const { cluster } = this;
     const helpers = this.helpersOf(id);

@@ -1,23 +1,23 @@
-/** What a power cut leaves of a cluster, read from the trace up to it: the disks, and the numbers that have been used. */
+/** Reconstructs from a trace what survives a power cut: the disks, and the counters for calls, clerks and operations. */
 import type { EventOf, Happening, NodeId, TraceEvent } from "../trace/event";
 import { partOf } from "../trace/turns";
 import { Server } from "./server";
 
-/** All that a new cluster needs to go on where another one has lost its power. */
+/** The state that a new cluster needs in order to continue after a power cut. */
 export interface Remains {
   atUs: number;
-  /** All are down, and have their disks. */
+  /** The servers, which are all down but still have their disks. */
   servers: Server[];
-  /** How many clerks, operations and calls there have been, and how many commands leaders have taken. */
+  /** The numbers of clerks, operations, calls and accepted commands so far. */
   clerks: number;
   operations: number;
   calls: number;
   accepted: number;
-  /** What the service above Raft has seen and done. */
+  /** The entries that the service above Raft has received, and the snapshots that it has made. */
   served: EventOf<"apply" | "snapshot">[];
 }
 
-/** @param past the events up to the power cut, the first of the run included */
+/** @param past all events from the start of the run up to the power cut */
 export function remainsOf(past: readonly TraceEvent[], size: number): Remains {
   const servers = Array.from({ length: size }, (_, id) => new Server(id));
   const atUs = past.at(-1)!.atUs;
@@ -58,9 +58,9 @@ function add(event: TraceEvent, remains: Remains): void {
 }
 
 /**
- * Returns the crashes of all servers that are up after event `n`. A server that is in the middle of its effects comes
- * first, because the laws expect its crash right after the last effect that it keeps.
- * @param events must go on until that server's effects are over
+ * Returns a crash event for each server that is up after event `n`. A server in the middle of its effects comes first, because
+ * the laws expect its crash right after its last completed effect.
+ * @param events must extend past the end of that server's effects
  */
 export function crashesAfter(events: readonly TraceEvent[], n: number, size: number): Happening[] {
   const up = new Map<NodeId, number>();

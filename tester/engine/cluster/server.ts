@@ -2,20 +2,20 @@ import { Disk } from "./disk";
 import type { NodeId } from "../trace/event";
 import { Process } from "./process";
 
-/** What the host knows about one server from outside its realm. */
+/** The state of one server that the host can see from outside its realm. */
 export class Server extends Process {
   killed = false;
 
-  /** What `getState` said last, in this incarnation. */
+  /** The latest result of `getState` since the last boot. */
   term = 0;
   isLeader = false;
-  /** Highest index applied in this incarnation, by entries or by a snapshot; 0 for none. */
+  /** The highest index applied since the last boot, as an entry or in a snapshot, or 0. */
   applied = 0;
-  /** Highest index applied in any incarnation before. */
+  /** The highest index applied before the last crash. */
   appliedBefore = 0;
-  /** Highest index that came to this incarnation by a snapshot, read at its boot or handed up; 0 for none. */
+  /** The highest index restored from a snapshot since the last boot, either from disk or through Raft, or 0. */
   restored = 0;
-  /** The entries that it applied in this incarnation, as JSON, by index. */
+  /** The commands applied since the last boot, as JSON, by index. */
   readonly commands = new Map<number, string>();
 
   constructor(
@@ -25,7 +25,7 @@ export class Server extends Process {
     super(id);
   }
 
-  /** Forgets all that a crash takes: everything but the disk. */
+  /** Discards the state that a crash destroys. The disk survives. */
   override clear(): void {
     super.clear();
     this.appliedBefore = Math.max(this.appliedBefore, this.applied);

@@ -1,6 +1,6 @@
 import { apply, LoneCluster, planned, type Plan } from "./lone-cluster.fixture";
 
-/** A server that applies entries 1 to `count`, and saves what it is handed. */
+/** Returns a plan that applies entries 1 to `count`. */
 function applies(count: number): Plan {
   return [[1, ...Array.from({ length: count }, (_, i) => apply(i + 1, `x${i + 1}`))]];
 }

@@ -5,42 +5,42 @@ import type { EventOf, JsonText, NodeId } from "../trace/event";
 import type { StateMachine } from "./host";
 import type { Server } from "./server";
 
-/** A snapshot is handed down a random time after its last entry was applied, up to this. */
+/** The maximum random delay between applying an entry and giving Raft the snapshot that ends with it. */
 const SNAPSHOT_WITHIN_US = 5_000;
 
-/** What the snapshotter may do. */
+/** The parts of the cluster that the snapshotter uses. */
 export interface SnapshotterHost {
   randomness: Randomness;
   nowUs(): number;
-  /** Runs an action after a delay, unless that incarnation has crashed or is paused by then. */
+  /** Runs `action` after a delay, unless the server has crashed in the meantime or is paused. */
   later(server: Server, delayUs: number, action: () => Promise<void>): void;
-  /** Hands a snapshot down to a server's Raft. */
+  /** Calls `snapshot` on a server's Raft. */
   snapshot(id: NodeId, index: number, text: string): Promise<void>;
 }
 
 /**
- * The service of lab 2d. Its state is what has been applied so far, and its snapshot is a text that stands for that.
- * Each index has one text, because all servers apply the same commands (Raft §7).
+ * The service that the tester runs above Raft in Lab 2D. Its state is the list of applied commands, and a snapshot is a string
+ * derived from that list. Each index has exactly one snapshot, because all servers apply the same commands (Raft §7).
  */
 export class Snapshotter implements StateMachine {
   /** The command that was applied first at each index. */
   private readonly log: JsonText[] = [];
-  /** The last index that each snapshot covers, by its text. */
+  /** Maps each snapshot to the last index that it covers. */
   private readonly indices = new Map<string, number>();
   /** A digest of each prefix of the log. */
   private readonly digests: string[] = [""];
-  /** When the last snapshot of each slow service is handed down. */
+  /** For each server with a slow service, the time at which its latest delayed snapshot is due. */
   private readonly lateUntilUs = new Map<NodeId, number>();
 
   constructor(
-    /** A server is handed a snapshot at each multiple of this. */
+    /** Each server gets a snapshot at every index that is a multiple of this number. */
     readonly every: number,
     private readonly host: SnapshotterHost,
-    /** The length of each snapshot; 0 for the shortest possible. */
+    /** The minimum length of a snapshot. */
     private readonly bytes = 0,
   ) {}
 
-  /** Learns what was applied and handed down before a power cut. */
+  /** Restores the commands and snapshots from before a power cut. */
   inherit(served: readonly EventOf<"apply" | "snapshot">[]): void {
     for (const event of served) {
       if (event.kind === "snapshot") this.indices.set(event.snapshot, event.index);
@@ -48,7 +48,7 @@ export class Snapshotter implements StateMachine {
     }
   }
 
-  /** @throws Error for a text that is no snapshot. The laws keep such a text from the disk. */
+  /** @throws Error if the string isn't a known snapshot. The laws fail a run before such a string can be loaded from disk. */
   indexOf(snapshot: string): number {
     const index = this.indices.get(snapshot);
     if (index === undefined) throw new Error(`no snapshot reads ${JSON.stringify(snapshot)}`);
@@ -69,12 +69,14 @@ export class Snapshotter implements StateMachine {
       .stream("snapshot", server.id, server.incarnation, index)
       .int(0, SNAPSHOT_WITHIN_US - 1);
     host.later(server, delayUs, async () => {
-      // A snapshot from the leader has covered this index meanwhile.
+      // Skip the snapshot if one from the leader has covered this index in the meantime.
       if (server.restored < index) await host.snapshot(server.id, index, this.textOf(index));
     });
   }
 
-  /** A slow service makes a snapshot of its first entry, and hands it down whatever has happened meanwhile. */
+  /**
+   * Models a slow service: it snapshots the first entry that it gets, and passes that to Raft later, even if it is stale by then.
+   */
   private handDownLate(server: Server, index: number): void {
     const { host } = this;
     const { id, slowUntilUs } = server;
@@ -83,7 +85,7 @@ export class Snapshotter implements StateMachine {
     host.later(server, slowUntilUs - host.nowUs(), () => host.snapshot(id, index, this.textOf(index)));
   }
 
-  /** Hands a snapshot of what a server has applied up to an index down to its Raft, due or not. */
+  /** Gives a server's Raft a snapshot up to `index` now, outside the regular interval. */
   async handDown({ id, applied, restored }: Readonly<Server>, index = applied): Promise<void> {
     if (index > restored && index <= applied) await this.host.snapshot(id, index, this.textOf(index));
   }
@@ -98,7 +100,7 @@ export class Snapshotter implements StateMachine {
   }
 }
 
-/** Repeats a text with the number of each repetition, so that no two parts of the whole are alike. */
+/** Pads `text` to `bytes` with numbered copies of itself, so that no two chunks of the result are equal. */
 function filled(text: string, bytes: number): string {
   const parts = [text];
   for (let length = text.length; length < bytes; length += parts.at(-1)!.length)
@@ -106,7 +108,7 @@ function filled(text: string, bytes: number): string {
   return parts.join("");
 }
 
-/** Eight hexadecimal digits: enough that no two prefixes of a run's log are confused. */
+/** Returns an 8-digit hex digest, which is enough to distinguish the prefixes of one run's log. */
 function digestOf(text: string): string {
   return bytesToHex(blake3(text, { dkLen: 4 }));
 }

@@ -2,7 +2,7 @@ import { LoneCluster, planned, silent, state } from "./lone-cluster.fixture";
 import { MARK_CHARS_MAX, MARKS_MAX } from "./marks";
 import type { Cluster } from "./verbs";
 
-/** S0 leads after 200 ms. It calls S1 after 150, 250 and 350 ms. */
+/** S0 becomes leader after 200 ms. It calls S1 after 150, 250 and 350 ms. */
 const busy = planned({
   0: [
     [150, ["send", 1, 1, "Raft.x", "1"]],

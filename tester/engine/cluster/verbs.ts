@@ -5,32 +5,32 @@ import type { NodeId } from "../trace/event";
 import type { CrashPlan } from "./process";
 
 /**
- * The verbs with which a scenario waits, and breaks the network and the servers. Each takes effect at the present instant. A
- * scenario runs between two events, and never in the middle of one.
+ * The methods that a scenario uses to wait, and to inject faults into the network and the servers. Each takes effect immediately.
+ * A scenario's code runs between events, never during one.
  *
- * `hold`, `deliverAgain` and `crashWithin` need the simulator. A scenario that uses one must promise its fault, so that it
- * isn't run on real processes.
+ * `hold`, `deliverAgain` and `crashWithin` need the simulator. A scenario that uses one of them must list that fault in its
+ * `promises`, so that it isn't run on real processes.
  */
 export interface Cluster extends ClusterView {
   // ---- waiting and steering ----
 
-  /** Lets `ms` pass. */
+  /** Waits for `ms` milliseconds. */
   sleep(ms: number): Promise<void>;
 
   /**
-   * Steers: waits until `condition` holds after an event, for at most `withinMs`, and returns whether it did. It leaves a mark
-   * that says so, which `raftlab test --marks` shows. A missed mark never fails a program.
-   * @param mark the situation in a few fixed words, such as `"a vote is held"`
+   * Waits up to `withinMs` for `condition` to hold after an event, and returns whether it did. The result is recorded as a mark,
+   * which `raftlab test --marks` shows. A missed mark never fails a program.
+   * @param mark a short, constant description of the situation, such as `"a vote is held"`
    */
   reach(mark: string, condition: () => boolean, withinMs: number): Promise<boolean>;
 
-  /** Leaves a mark without waiting: whether the scenario has come to this situation. Returns `isReached`. */
+  /** Records whether the scenario has reached a situation, without waiting. Returns `isReached`. */
   mark(name: string, isReached: boolean): boolean;
 
-  /** Waits for `ms`, or less if `isOver` holds earlier. It leaves no mark: use it where both ends are equally good. */
+  /** Waits for `ms`, or until `isOver` returns true. It records no mark, so use it when either outcome is fine. */
   waitUpTo(ms: number, isOver: () => boolean): Promise<void>;
 
-  /** Writes into the trace what the scenario does next. Failures and timelines show this text. */
+  /** Records a description of the scenario's next step. Failure messages and timelines show this text. */
   step(text: string): void;
 
   // ---- links ----
@@ -38,10 +38,10 @@ export interface Cluster extends ClusterView {
   /** Cuts all links of these servers or clerks, in both directions. */
   disconnect(...nodes: readonly NodeId[]): void;
 
-  /** Undoes `disconnect`. Cuts and partitions stay. */
+  /** Undoes `disconnect`. Cuts and partitions remain in place. */
   reconnect(...nodes: readonly NodeId[]): void;
 
-  /** Splits the nodes into groups that don't reach each other. It replaces an earlier partition. */
+  /** Splits the nodes into groups that can't reach each other. This replaces any earlier partition. */
   partition(...groups: readonly (readonly NodeId[])[]): void;
 
   /** Cuts one direction of one link. */
@@ -58,36 +58,37 @@ export interface Cluster extends ClusterView {
 
   // ---- messages ----
 
-  /** Catches matching messages at the instant at which they would arrive, until `release`. */
+  /** Intercepts matching messages just before they arrive, and keeps them until `release`. */
   hold(selector: Selector): Hold;
 
   /**
    * Ends a hold, and delivers its messages in a burst.
-   * @param order returns the messages that arrive, in their order; the others are lost. By default all arrive as caught.
+   * @param order returns the messages to deliver, in order; the rest are lost. By default all are delivered in their original
+   * order.
    */
   release(hold: Hold, order?: (caught: Message[]) => Message[]): void;
 
   /** Records matching messages as they are sent, to count them or to deliver them again. It doesn't delay them. */
   capture(selector: Selector): Capture;
 
-  /** Delivers old requests again, as a network may that duplicates and delays. It leaves a mark: whether there were any. */
+  /** Delivers old requests again, like a network that duplicates and delays. Records a mark for whether there were any. */
   deliverAgain(requests: readonly Message[], how: Redelivery): Promise<void>;
 
   // ---- servers ----
 
-  /** Crashes a server between two events. It loses everything but its disk. A clerk that crashes never comes back. */
+  /** Crashes a server between two events. It loses everything except its disk. A crashed clerk never restarts. */
   crash(id: NodeId): void;
 
-  /** Crashes a server or a clerk in the middle of one of its next events, where `plan` says so: `afterSave`, for example. */
+  /** Crashes a server or a clerk in the middle of an upcoming event, at the point that `plan` chooses, such as `afterSave`. */
   crashWithin(id: NodeId, plan: CrashPlan): void;
 
-  /** Cancels the servers' crashes of `crashWithin` that haven't happened yet. */
+  /** Cancels all pending server crashes that `crashWithin` has planned. */
   callOffCrashes(): void;
 
-  /** Boots those of these servers that are down, from their disks. It waits until they are up and have had time to recover. */
+  /** Restarts any of these servers that are down, from their disks. Waits until they are up and have had time to recover. */
   restart(...servers: readonly NodeId[]): Promise<void>;
 
-  /** Like `restart`, but it gives no time for a recovery, and demands none. In Raft the two are the same. */
+  /** Like `restart`, but doesn't wait for recovery or require it. For Raft there is no difference. */
   boot(...servers: readonly NodeId[]): Promise<void>;
 
   /** Freezes a server. Its messages and timers wait for `resume`. */
@@ -96,100 +97,107 @@ export interface Cluster extends ClusterView {
   /** Undoes `pause`. */
   resume(id: NodeId): void;
 
-  /** Calls `kill()` on these servers, if they run. */
+  /** Calls `kill()` on each of these servers that is running. */
   kill(...servers: readonly NodeId[]): void;
 
-  /** Hands a server a snapshot up to `index`, or of all that it has applied. It does nothing without `snapshotEvery`. */
+  /** Gives a server a snapshot up to `index`, by default its last applied index. Does nothing without `snapshotEvery`. */
   snapshot(id: NodeId, index?: number): Promise<void>;
 }
 
-/** What a scenario can find out about its cluster, and where it gets choices and commands. Nothing here affects a server. */
+/** A scenario's view of its cluster, and its source of random choices and commands. Nothing here affects a server. */
 export interface ClusterView {
   /** The servers' ids, from 0. */
   readonly servers: readonly NodeId[];
   /** The number of servers. */
   readonly size: number;
-  /** Any so many servers are a majority: more than half, unless the protocol counts otherwise. */
+  /** The number of servers that always form a majority: more than half, unless the protocol counts votes differently. */
   readonly majority: number;
-  /** The time since the run began. */
+  /** The time since the start of the run, in ms. */
   readonly nowMs: number;
-  /** The same in microseconds, to compare with a message's `sentAtUs`. */
+  /** The time since the start of the run in µs, for comparison with a message's `sentAtUs`. */
   readonly nowUs: number;
-  /** The size of all requests and replies so far. */
+  /** The total size of all requests and replies so far. */
   readonly bytes: number;
   /** Whether the network loses messages at random. */
   readonly isLossy: boolean;
-  /** The submission is in a language whose students design the service's messages. A scenario may not be able to read them. */
+  /**
+   * Whether students design the service's messages themselves in this language. If so, a scenario may be unable to parse them.
+   */
   readonly hasOwnMessages: boolean;
-  /** Random choices that follow from the seed. A scenario must not use any others. */
+  /** The random number generator, derived from the seed. A scenario must not use any other source of randomness. */
   readonly dice: ScenarioDice;
 
-  /** Returns all servers but these, in order. */
+  /** Returns all servers except these, in order. */
   except(...servers: readonly NodeId[]): NodeId[];
 
-  /** Returns the state of a server. The object stays up to date as the run goes on. */
+  /** Returns a live view of a server's state, which stays up to date during the run. */
   server(id: NodeId): ServerState;
 
   /** Whether a server or a clerk has booted, and hasn't crashed since. */
   isUp(node: NodeId): boolean;
 
-  /** Returns the running server that says that it leads, with the highest term. Unlike `demands.leader`, it doesn't wait. */
+  /**
+   * Returns the running server with the highest term among those that claim to be leader. Unlike `demands.leader`, it doesn't
+   * wait.
+   */
   claimant(among?: readonly NodeId[]): NodeId | undefined;
 
-  /** Whether a server has what it knew before its last crash. That is always so if the protocol keeps its log on disk. */
+  /**
+   * Whether a server has regained the state that it had before its last crash. Always true if the protocol keeps its log on disk.
+   */
   remembers(id: NodeId): boolean;
 
-  /** Returns names for a message: `S0`, or `S0, S2`. */
+  /** Formats node names for a message, such as `S0, S2`. */
   name(...nodes: readonly NodeId[]): string;
 
   /** Returns a command that is unique in this run, such as `label 7`, padded to `sizeBytes`. */
   command(label: string, sizeBytes?: number): string;
 }
 
-/** A server, seen from outside. A crash resets all of it but `id` and `disk`. */
+/** The externally visible state of a server. A crash resets everything except `id` and `disk`. */
 export interface ServerState {
   readonly id: NodeId;
-  /** It has booted, and hasn't crashed since. */
+  /** Whether the server has booted and hasn't crashed since. */
   readonly isUp: boolean;
-  /** It is up and not paused. */
+  /** Whether the server is up and not paused. */
   readonly isRunning: boolean;
-  /** The term that its `getState` returned last. */
+  /** The term from the latest call to `getState`. */
   readonly term: number;
-  /** Whether its `getState` said last that it leads. */
+  /** Whether the server claimed to be leader in the latest call to `getState`. */
   readonly isLeader: boolean;
-  /** The highest index that it has applied, by entries or by a snapshot; 0 for none. */
+  /** The highest index that the server has applied, as an entry or in a snapshot, or 0. */
   readonly applied: number;
-  /** The highest index that it got by a snapshot, from its disk or from a leader; 0 for none. */
+  /** The highest index that the server has restored from a snapshot, from its disk or from a leader, or 0. */
   readonly restored: number;
-  /** The commands that it has applied one by one, as JSON, by index. */
+  /** The commands that the server has applied individually, as JSON, by index. */
   readonly commands: ReadonlyMap<number, string>;
-  /** What it has saved. */
+  /** The server's saved data. */
   readonly disk: { readonly state: string | undefined; readonly snapshot: string | undefined };
 }
 
-/** A scenario's random choices. */
+/** A scenario's random number generator. */
 export interface ScenarioDice {
-  /** Returns an integer from `low` to `high`, both included. */
+  /** Returns an integer from `low` to `high`, inclusive. */
   int(low: number, high: number): number;
-  /** Returns true with a chance of `ppm` in a million. */
+  /** Returns true with a probability of `ppm` parts per million. */
   chance(ppm: number): boolean;
   /** Returns one of `items`, which must not be empty. */
   pick<T>(items: readonly T[]): T;
   /** Returns a copy of `items` in random order. */
   shuffle<T>(items: readonly T[]): T[];
-  /** Returns `count` different ones of `items`, in random order. */
+  /** Returns `count` distinct elements of `items`, in random order. */
   sample<T>(items: readonly T[], count: number): T[];
 }
 
-/** The messages that `cluster.hold` keeps from arriving. */
+/** The messages that `cluster.hold` intercepts. */
 export interface Hold {
-  /** Which messages it catches. */
+  /** Selects the messages to intercept. */
   readonly selector: Selector;
-  /** The messages that it has caught, in order. A release empties this list. */
+  /** The messages intercepted so far, in order. Releasing the hold empties this list. */
   readonly caught: Message[];
-  /** Lets messages pass that are sent from now on. Those that were sent before still wait for the release. */
+  /** Stops intercepting newly sent messages. Messages that were sent earlier still wait for the release. */
   close(): void;
-  /** Ends the hold, and loses its messages. Their callers learn that at once. */
+  /** Ends the hold, and drops its messages. Their callers find out immediately. */
   drop(): void;
 }
 
@@ -201,5 +209,5 @@ export interface Capture {
   close(): void;
 }
 
-/** How `cluster.deliverAgain` delivers: once with a wait after it, or repeatedly for `forMs` or until `until` holds. */
+/** The schedule of `cluster.deliverAgain`: deliver once and then wait, or repeat for `forMs` or until `until` returns true. */
 export type Redelivery = { thenWaitMs: number } | { everyMs: number; forMs: number; until?: () => boolean };

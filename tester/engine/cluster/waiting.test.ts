@@ -2,7 +2,7 @@ import { endOfEvent } from "../../base/platform/end-of-event";
 import { Simulator } from "../sim/simulator";
 import { Waiting } from "./waiting";
 
-/** Plays a story beside events that happen every 10 µs, after each of which the conditions are looked at. */
+/** Runs a scenario while an event happens every 10 µs. The conditions are checked after each event. */
 async function play(story: (waiting: Waiting, sim: Simulator) => Promise<void>): Promise<void> {
   const sim = new Simulator();
   const waiting = new Waiting(sim);

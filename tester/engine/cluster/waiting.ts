@@ -1,4 +1,4 @@
-/** What a scenario waits for: a time or a condition. */
+/** A condition that a scenario is waiting for. */
 import { endOfEvent } from "../../base/platform/end-of-event";
 import type { Clock } from "../sim/simulator";
 
@@ -8,29 +8,29 @@ interface Waiter {
   note: ((met: boolean) => void) | undefined;
 }
 
-/** Lets a scenario wait for an instant, or for a condition that is looked at after every event. */
+/** Lets a scenario sleep, or wait for a condition that is checked after every event. */
 export class Waiting {
-  /** The list is replaced and never changed, so a loop over it needs no copy. */
+  /** This list is replaced rather than modified, so it is safe to iterate over without a copy. */
   private waiters: readonly Waiter[] = [];
   /** Whether the scenario has something to do before the next event. */
   private woken = false;
-  /** How long the scenario has slept. It has spent the rest of the time waiting for the servers. */
+  /** The total time that the scenario has slept. It spent the rest of the run waiting for the servers. */
   sleptUs = 0;
 
-  /** The number of the story that is being told. What an earlier one waits for never comes. */
+  /** The number of the current scenario, which `abandon` increments. Waits of earlier scenarios never resolve. */
   story = 0;
 
   constructor(private readonly sim: Clock) {}
 
-  /** Leaves the story where it waits, for good. */
+  /** Suspends the current scenario forever. */
   abandon(): void {
     this.story++;
     this.waiters = [];
   }
 
   /**
-   * Resolves `true` at the first event after which `condition` holds (at once, if it does), `false` after `withinUs`.
-   * @param note gets the answer first. A `then` would delay the scenario by a microtask, which can reorder its branches.
+   * Resolves to true as soon as `condition` holds, now or after an event, or to false after `withinUs`.
+   * @param note receives the result first. A `then` would delay the scenario by a microtask, which can reorder its branches.
    */
   until(condition: () => boolean, withinUs: number, note?: (met: boolean) => void): Promise<boolean> {
     if (condition()) {
@@ -61,19 +61,19 @@ export class Waiting {
     });
   }
 
-  /** Resolves something that the scenario waits for: it goes on once the event under way is over. */
+  /** Resolves a promise that the scenario awaits. The scenario continues when the current event ends. */
   resume(resolve: () => void): void {
     this.woken = true;
     resolve();
   }
 
-  /** Checks the conditions after an event. A scenario whose condition holds goes on before the next event. */
+  /** Checks the conditions after an event. If one holds, the scenario continues before the next event. */
   look(): void | Promise<void> {
     for (const waiter of this.waiters) if (waiter.condition()) this.end(waiter, true);
     return this.wake();
   }
 
-  /** Lets the scenario act, if it has been woken. */
+  /** Lets the scenario run, if one of its waits has ended. */
   private wake(): void | Promise<void> {
     if (!this.woken) return;
     this.woken = false;

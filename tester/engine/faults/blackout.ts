@@ -4,7 +4,7 @@ import type { Cluster } from "../cluster/verbs";
 const UP_MS = [400, 1_200] as const;
 const DOWN_MS = 800;
 
-/** Crashes all servers at once and restarts them, `rounds` times, at random instants. */
+/** Crashes and restarts all servers together, `rounds` times, at random times. */
 export async function blackouts(cluster: Cluster, rounds: number): Promise<void> {
   for (let round = 0; round < rounds; round++) {
     await cluster.sleep(cluster.dice.int(...UP_MS));
@@ -12,7 +12,7 @@ export async function blackouts(cluster: Cluster, rounds: number): Promise<void>
   }
 }
 
-/** Every server crashes, and after a while they boot again. */
+/** Crashes all servers, and restarts them after `downMs`. */
 async function blackout(cluster: Cluster, downMs: number): Promise<void> {
   cluster.callOffCrashes();
   for (const id of cluster.servers) cluster.crash(id);

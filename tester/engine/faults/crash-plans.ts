@@ -1,6 +1,6 @@
 /**
- * Plans for a crash in the middle of an event. The effects of an event are ordered, and a crash keeps a prefix of them
- * (docs/internals/determinism.md#crashes).
+ * Plans for crashing a server in the middle of an event. An event's effects are ordered, and only those before the crash take
+ * place (docs/internals/determinism.md#crashes).
  */
 import type { CrashPlan, Effect } from "../cluster/process";
 import type { ScenarioDice } from "../cluster/verbs";
@@ -11,13 +11,13 @@ export const beforeSave: CrashPlan = (effects) => {
   return save < 0 ? undefined : save;
 };
 
-/** Crashes in the next event that saves and then sends or answers, between the two. */
+/** Crashes between a save and a later request or reply, in the next event that has both. */
 export const betweenSaveAndWord: CrashPlan = (effects) => {
   const save = effects.findIndex((effect, i) => isSave(effect) && effects.slice(i + 1).some(isWord));
   return save < 0 ? undefined : save + 1;
 };
 
-/** Crashes in the next event that sends or answers and then saves, between the two. */
+/** Crashes between a request or reply and a later save, in the next event that has both. */
 export const betweenWordAndSave: CrashPlan = (effects) => {
   const word = effects.findIndex((effect, i) => isWord(effect) && effects.slice(i + 1).some(isSave));
   return word < 0 ? undefined : word + 1;
@@ -32,10 +32,10 @@ export const betweenSaves: CrashPlan = (effects) => {
 /** Crashes at the end of the next event that saves. */
 export const afterSave: CrashPlan = (effects) => (effects.some(isSave) ? effects.length : undefined);
 
-/** Crashes at the end of the next event that answers. Whatever the server would have saved later is lost. */
+/** Crashes at the end of the next event that sends a reply. Anything that the server would have saved later is lost. */
 export const afterAnswer: CrashPlan = (effects) => (effects.some(isAnswer) ? effects.length : undefined);
 
-/** Crashes at the end of the next event that answers before it has saved anything. */
+/** Crashes at the end of the next event that sends a reply without saving first. */
 export const answeredUnsaved: CrashPlan = (effects) => {
   const answer = effects.findIndex(isAnswer);
   return answer < 0 || effects.slice(0, answer).some(isSave) ? undefined : effects.length;
@@ -67,8 +67,8 @@ export function afterSnapshot(before: string | undefined): CrashPlan {
 }
 
 /**
- * Crashes between a commit and its answer: just before the server's first answer after it has applied something. That
- * answer may be in a later event.
+ * Crashes between a commit and its reply: just before the first reply that the server sends after applying something. That reply
+ * may be in a later event.
  */
 export function beforeAnswer(): CrashPlan {
   let hasApplied = false;
@@ -81,7 +81,7 @@ export function beforeAnswer(): CrashPlan {
   };
 }
 
-/** Crashes after so many more effects, wherever that falls. */
+/** Crashes after `count` more effects, whichever event that falls in. */
 export function afterEffects(count: number): CrashPlan {
   let left = count;
   return (effects) => {
@@ -91,7 +91,7 @@ export function afterEffects(count: number): CrashPlan {
   };
 }
 
-/** Returns a random plan. Most crash around a save, where a server may have promised more than it has saved. */
+/** Returns a random plan. Most plans crash near a save, where a server may have promised more than it has saved. */
 export function drawCrash(dice: ScenarioDice): CrashPlan {
   const plans = [
     beforeSave,
@@ -118,7 +118,7 @@ function isAnswer([kind]: Effect): boolean {
   return kind === "answer";
 }
 
-/** Whether another node can notice the effect. */
+/** Whether the effect is a message, which another node can observe. */
 function isWord(effect: Effect): boolean {
   return isSend(effect) || isAnswer(effect);
 }

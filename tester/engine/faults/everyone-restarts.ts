@@ -1,11 +1,11 @@
-/** The last step of a test of crashes. */
+/** The final step of a crash test. */
 import { engineOf } from "../cluster/cluster";
 import type { Demands } from "../cluster/demands";
 import type { Cluster } from "../cluster/verbs";
 
 /**
- * Crashes and restarts all servers, and demands that a command committed before is still there (Raft §5.4.3). They crash at
- * once, or one after another if the protocol keeps its log in memory.
+ * Crashes and restarts all servers, and requires that a previously committed command survives (Raft §5.4.3). The servers crash
+ * together, or one at a time if the protocol keeps its log only in memory.
  */
 export async function everyoneRestarts({ cluster, demands }: { cluster: Cluster; demands: Demands }): Promise<void> {
   const command = cluster.command("before the end");

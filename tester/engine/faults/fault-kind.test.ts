@@ -1,7 +1,7 @@
 import { FAULT_VERBS, type FaultVerb, type Happening, type TraceEvent } from "../trace/event";
 import { FAULT_KINDS, faultsIn } from "./fault-kind";
 
-/** Events, a millisecond apart unless told otherwise. */
+/** Counts the faults in these events, which are 1 ms apart unless `afterUs` is given. */
 function count(...happenings: (Happening & { afterUs?: number })[]): object {
   let atUs = 0;
   const events = happenings.map(({ afterUs = 1_000, ...happening }, n): TraceEvent => {

@@ -1,30 +1,30 @@
 import { reliable } from "../net/profile";
 import { NETWORK_FAULTS, type NodeId, type TraceEvent } from "../trace/event";
 
-/** The kinds of fault that a trace can show. A scenario promises some of them. */
+/** The kinds of fault that can appear in a trace. A scenario lists the kinds that it causes in its `promises`. */
 export const FAULT_KINDS = [
   ...NETWORK_FAULTS,
-  /** A hold catches a message. */
+  /** A hold intercepts a message. */
   "hold",
   /** The network loses a message at random. */
   "lose",
   "duplicate",
-  /** A message takes longer than any does on a healthy network, and nobody held it. */
+  /** A message that wasn't held takes longer than it could on a healthy network. */
   "delay",
   "pause",
   "kill",
-  /** Between two events. */
+  /** A crash between two events. */
   "crash",
   "crash within",
-  /** A server boots over what it had saved. */
+  /** A server restarts from its saved state. */
   "restart",
-  /** Raft hands a snapshot up, because it was far behind or has restarted with one. */
+  /** Raft delivers a snapshot to the service, because it was far behind or restarted with one. */
   "snapshot",
 ] as const;
 /** A kind of fault that a scenario can promise. */
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
-/** How often each kind happened. */
+/** Counts the faults of each kind in a trace. */
 export function faultsIn(events: readonly TraceEvent[]): Map<FaultKind, number> {
   const counts = new Map<FaultKind, number>();
   const delays = new Delays();
@@ -59,13 +59,13 @@ function kindOf(event: TraceEvent): FaultKind | undefined {
   }
 }
 
-/** Follows messages on their way. */
+/** Tracks messages in transit to detect delays. */
 class Delays {
   private readonly sentAtUs = new Map<string, number>();
   private readonly held = new Set<string>();
   private readonly resumedAtUs = new Map<NodeId, number>();
 
-  /** Whether the network has delayed this message. */
+  /** Whether the event is the arrival of a delayed message. Must be called for every event, in order. */
   isLate(event: TraceEvent): boolean {
     const { atUs } = event;
     if (event.kind === "send") this.sentAtUs.set(`request ${event.call}`, atUs);
@@ -76,7 +76,7 @@ class Delays {
     return event.kind === "return" && this.isOverdue(`reply ${event.call}`, event);
   }
 
-  /** A message that waited for a paused server isn't late. */
+  /** Whether the message took too long. A message that waited for a paused server doesn't count. */
   private isOverdue(message: string, { server, atUs }: { server: NodeId; atUs: number }): boolean {
     const sentAtUs = this.sentAtUs.get(message);
     if (sentAtUs === undefined || this.held.has(message)) return false;

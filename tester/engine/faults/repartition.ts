@@ -4,13 +4,13 @@ import type { NodeId } from "../trace/event";
 /** The options of `repartition`. */
 export interface Partitions {
   rounds: number;
-  /** The least and the greatest duration of a partition. */
+  /** The minimum and maximum duration of a partition. */
   lastMs: readonly [number, number];
-  /** Clerks that are split with the servers; others reach both sides. */
+  /** The clerks to partition along with the servers. Other clerks can reach both sides. */
   clerks?: readonly NodeId[];
 }
 
-/** Splits the cluster in two at random, again and again, and heals it at the end. */
+/** Repeatedly splits the cluster in two at random, and heals it at the end. */
 export async function repartition(cluster: Cluster, { rounds, lastMs, clerks = [] }: Partitions): Promise<void> {
   const [least, most] = lastMs;
   for (let round = 0; round < rounds; round++) {

@@ -1,21 +1,21 @@
-/** Steps that act on one timer or one message. They work with any design, and do nothing if there is nothing to act on. */
+/** Steps that act on one timer or one message. They work with any implementation, and do nothing if there is no target. */
 import { engineOf, type ClusterEngine } from "../cluster/cluster";
 import type { Server } from "../cluster/server";
 import type { Cluster, Hold } from "../cluster/verbs";
 import type { NodeId } from "../trace/event";
 
-/** A server that hears nobody starts an election within this time. */
+/** A server that receives no messages starts an election within this time. */
 const AHEAD_MAX_US = 5_000_000;
 
-/** A server that polls may need many timers for one timeout. These are far fewer than its budget for a second. */
+/** The maximum number of timers to fire. A server that polls may need many per timeout, but this is far below its budget. */
 const TIMERS_MAX = 1_000;
 
-/** No message travels for longer. */
+/** The longest time that a message can be in transit. */
 const TRAVEL_MAX_MS = 7_000;
 
 /**
- * Lets a server's clock run ahead from timer to timer, until the server sends something or changes its state. A follower
- * starts an election, and a leader sends its heartbeats. No time passes in the run.
+ * Fast-forwards a server's clock from timer to timer, until the server sends a request or changes its state. This makes a
+ * follower start an election, or a leader send heartbeats. The run's own clock doesn't advance.
  */
 export async function timeOut(cluster: Cluster, id: NodeId): Promise<void> {
   const engine = engineOf(cluster);
@@ -32,30 +32,33 @@ export async function timeOut(cluster: Cluster, id: NodeId): Promise<void> {
   }
 }
 
-/** A service may rely on leases (Raft §8), so there all clocks jump together. The others' timers then only fire late. */
+/**
+ * Advances a server's clock. A service may rely on leases (Raft §8), so with a service all clocks jump together. To the other
+ * servers, it only looks as if their timers fire late.
+ */
 function runAhead(engine: ClusterEngine, server: Server, us: number): void {
   const { sim } = engine;
   for (const id of engine.hasService ? engine.servers : [server.id]) (engine.server(id) as Server).aheadUs += us;
   for (const [timer, scheduled] of server.timers) {
     const { action, atUs } = scheduled;
-    // It expired during a pause, and is about to fire.
+    // This timer expired during a pause, and is about to fire.
     if (action === undefined) continue;
     sim.cancel(scheduled);
     server.timers.set(timer, sim.at(atUs - us, action));
   }
 }
 
-/** One message, by its place among those that have been sent on its link. */
+/** Identifies a message by its position among the messages sent on its link. */
 export interface SentMessage {
-  /** Its sender. */
+  /** The sender. */
   from: NodeId;
-  /** Its receiver. */
+  /** The receiver. */
   to: NodeId;
-  /** So many messages were sent after it. By default it is the latest one. */
+  /** The number of messages that were sent after this one. The default, 0, selects the latest message. */
   newer?: number;
 }
 
-/** Holds one message that is on its way, until `cluster.release`. If it has arrived already, the hold stays empty. */
+/** Holds one message in transit until `cluster.release`. If the message has already arrived, the hold stays empty. */
 export function holdMessage(cluster: Cluster, { from, to, newer = 0 }: SentMessage): Hold {
   const wanted = engineOf(cluster).network.sentOn(from, to) - 1 - newer;
   const hold = cluster.hold({ from, to, where: ({ number }) => number === wanted });
@@ -63,7 +66,7 @@ export function holdMessage(cluster: Cluster, { from, to, newer = 0 }: SentMessa
   return hold;
 }
 
-/** Loses one message that is on its way. If it has arrived already, nothing is lost. */
+/** Drops one message in transit. Does nothing if the message has already arrived. */
 export function dropMessage(cluster: Cluster, message: SentMessage): void {
   const hold = holdMessage(cluster, message);
   void cluster.waitUpTo(TRAVEL_MAX_MS, () => hold.caught.length > 0).then(() => hold.drop());

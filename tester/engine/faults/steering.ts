@@ -1,31 +1,36 @@
-/** Steps that steer a cluster into a situation. They work with any correct design, and a miss leaves a mark but fails nobody. */
+/**
+ * Steps that steer a cluster into a given situation. They work with any correct implementation. A step that misses its goal
+ * records a missed mark, but never fails the test.
+ */
 import { SETTLE_MS } from "../cluster/bounds";
 import type { Started } from "../cluster/host";
 import type { Cluster } from "../cluster/verbs";
 import type { Message } from "../net/message";
 import type { NodeId } from "../trace/event";
 
-/** `elect` tries so many times before the scenario goes on without. */
+/** The number of attempts that `elect` makes before it gives up. */
 const ATTEMPTS = 4;
 
-/** A server that hears nobody starts an election within this time. */
+/** A server that receives no messages starts an election within this time. */
 const CAMPAIGN_WITHIN_MS = 5_000;
 
-/** The others elect a leader and bring a server up to date within this time, even with timeouts of 1 to 2 s. */
+/** Enough time for the other servers to elect a leader and bring a server up to date, even with timeouts of 1 to 2 s. */
 const CATCH_UP_MS = 2_500;
 
-/** A message crosses a healthy link within this time, with slack. */
+/** The time that a message needs on a healthy link, with some slack. */
 export const ARRIVAL_MS = 4;
 
-/** A server saves what it was about to save within this time, even if it saves in the background. */
+/** A server finishes a pending save within this time, even if it saves in the background. */
 export const SAVED_MS = 50;
 
-/** Whether a server sent a message by itself, and not as an answer. Use it as a selector's `where`. */
+/** Whether the sender initiated the message, rather than responding to one. Use it as a selector's `where`. */
 export function isUnasked({ isAnswer }: Message): boolean {
   return !isAnswer;
 }
 
-/** Makes a server leader, by letting its election timer expire while the others are paused. Returns whether it leads now. */
+/**
+ * Tries to make `wanted` the leader, by pausing the others until its election timer expires. Returns whether it is the leader.
+ */
 export async function elect(cluster: Cluster, wanted: NodeId): Promise<boolean> {
   const others = cluster.except(wanted);
   const leads = (): boolean => cluster.server(wanted).isLeader;
@@ -45,8 +50,8 @@ export async function elect(cluster: Cluster, wanted: NodeId): Promise<boolean> 
 }
 
 /**
- * Elects a server that uses pre-votes. The others may stay loyal to their leader through a pause, and then win themselves. So
- * they run, and only the requests of the wanted server arrive. If it lacks entries, it gets time to catch up.
+ * Elects a server that uses PreVote. After a pause, the others may still reject pre-votes, and then win an election themselves.
+ * So they keep running, but only the requests of `wanted` are delivered. If it lacks entries, it gets time to catch up.
  */
 async function askAlone(cluster: Cluster, wanted: NodeId): Promise<void> {
   const leads = (): boolean => cluster.server(wanted).isLeader;
@@ -59,7 +64,7 @@ async function askAlone(cluster: Cluster, wanted: NodeId): Promise<void> {
   }
 }
 
-/** Waits until a server that still says that it leads has heard of the later term, if there is one. */
+/** If the server claims to be leader although a later term exists, waits until it learns of that term. */
 export async function untilNotDeposed(cluster: Cluster, id: NodeId): Promise<void> {
   const { term } = cluster.server(id);
   const isDeposed = (): boolean =>
@@ -69,7 +74,7 @@ export async function untilNotDeposed(cluster: Cluster, id: NodeId): Promise<voi
   await cluster.reach("the server is no deposed leader", () => !isDeposed(), SETTLE_MS);
 }
 
-/** Waits for the instant at which a server's election timer has expired. By then it is loyal to no leader. */
+/** Waits until the server's election timer expires. From then on, it no longer follows any leader. */
 export async function untilItAsks(cluster: Cluster, id: NodeId): Promise<void> {
   const asked = cluster.capture({ from: id, to: cluster.except(id), where: isUnasked });
   await cluster.reach("the server's election timer expires", () => asked.seen.length > 0, CAMPAIGN_WITHIN_MS);
@@ -77,10 +82,10 @@ export async function untilItAsks(cluster: Cluster, id: NodeId): Promise<void> {
 }
 
 /**
- * Waits until a leader has applied the command that it took, which shows that the command is committed.
- * @param taken the answer of `demands.tryAt`
- * @param mark a name of its own, for a scenario that takes this step in several places
- * @returns `taken`, or undefined if the leader took nothing or hasn't applied it in time
+ * Waits until a leader has applied a command that it accepted, which proves that the command is committed.
+ * @param taken the result of `demands.tryAt`
+ * @param mark a distinct name for the mark, for a scenario that calls this in several places
+ * @returns `taken`, or undefined if the leader didn't accept the command or didn't apply it in time
  */
 export async function committed<T extends Pick<Started, "index">>(
   cluster: Cluster,

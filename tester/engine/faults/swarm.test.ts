@@ -1,7 +1,7 @@
 import { LoneCluster, planned, state } from "../cluster/lone-cluster.fixture";
 import { swarm, type SwarmOptions } from "./swarm";
 
-/** What a swarm of twelve faults does to five servers, of which one claims to lead and takes no command. */
+/** Runs a swarm of twelve faults on five servers. One server claims to be leader, but accepts no commands. */
 async function faults(
   seed: number,
   { commands = false, crashes }: Partial<SwarmOptions> = {},

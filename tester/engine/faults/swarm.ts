@@ -7,15 +7,15 @@ import { drawCrash } from "./crash-plans";
 
 /** The options of `swarm`. */
 export interface SwarmOptions {
-  /** How many faults are drawn. */
+  /** The number of random faults. */
   steps: number;
-  /** Whether commands are started between them. */
+  /** Whether to submit commands between the faults. */
   commands: boolean;
-  /** Whether servers crash, too. Each restarts after a random time. */
+  /** Whether to crash servers too. A crashed server restarts after a random time. */
   crashes?: boolean | undefined;
 }
 
-/** The kinds of fault that a run may have. */
+/** The kinds of fault that a swarm chooses from. */
 const KINDS = ["leader away", "server away", "partition", "one way", "pause", "clog", "old requests", "heal"] as const;
 const CRASHES = ["crash", "crash within", "crash after commit", "all crash"] as const;
 type Kind = (typeof KINDS)[number] | (typeof CRASHES)[number];
@@ -36,16 +36,16 @@ export const SWARM_FAULTS = [
 /** The faults that `swarm` adds with `crashes`. */
 export const SWARM_CRASHES = ["crash", "crash within", "restart"] as const;
 
-/** A server that is down comes back at a step of the schedule with this chance. */
+/** The probability that a crashed server restarts at each step of the schedule. */
 const RESTART_PPM = 300_000;
 
-/** So many requests of earlier times arrive once more, at most. */
+/** The maximum number of old requests that are delivered again in one step. */
 const OLD_REQUESTS = 12;
 
-/** A healthy cluster commits a command within this time. After it, the crash comes without a commit. */
+/** How long to wait for a commit before crashing the leader anyway. A healthy cluster commits within this time. */
 const COMMIT_WITHIN_MS = 100;
 
-/** Between two faults, ms: often shorter than an election, sometimes longer. */
+/** The ranges for the gap between two faults, in ms. A gap is usually shorter than an election, but sometimes longer. */
 const GAPS_MS = [
   [0, 30],
   [30, 300],
@@ -53,9 +53,9 @@ const GAPS_MS = [
 ] as const;
 
 /**
- * Runs a random schedule of faults. Each run omits some kinds, so that the others come in longer rows (swarm testing).
- * At the end a random majority is healthy on a reliable network and all other servers are cut off, so a scenario can
- * demand progress.
+ * Runs a random schedule of faults. Each run omits some kinds of fault, so the remaining kinds occur in longer streaks (swarm
+ * testing). At the end, a random majority is healthy on a reliable network and all other servers are disconnected, so the
+ * scenario can require progress.
  */
 export async function swarm(target: Cluster, options: SwarmOptions): Promise<void> {
   const cluster = engineOf(target);
@@ -79,14 +79,14 @@ export async function swarm(target: Cluster, options: SwarmOptions): Promise<voi
   healMajority(cluster);
 }
 
-/** With crashes there is at least one kind of them. */
+/** Chooses the kinds of fault for one run. If crashes are enabled, at least one kind of crash is included. */
 function drawKinds({ dice }: ClusterEngine, { crashes = false }: SwarmOptions): readonly Kind[] {
   if (!crashes) return dice.sample(KINDS, dice.int(2, KINDS.length));
   const kinds = dice.sample(KINDS, dice.int(0, KINDS.length));
   return [...kinds, ...dice.sample(CRASHES, dice.int(1, CRASHES.length))];
 }
 
-/** A network that may be slow, and may lose, repeat and reorder messages. */
+/** Returns a random network profile, which may delay, lose, duplicate and reorder messages. */
 export function drawProfile({ dice }: ClusterEngine): NetworkProfile {
   const maybe = (ppm: number): number => (dice.chance(500_000) ? dice.int(0, ppm) : 0);
   return {
@@ -104,7 +104,7 @@ export function drawProfile({ dice }: ClusterEngine): NetworkProfile {
 async function startSome(cluster: ClusterEngine): Promise<void> {
   const { dice } = cluster;
   for (const id of cluster.servers) {
-    // Followers are asked too, now and then. They must not say that they lead.
+    // Followers occasionally get commands too, to check that they don't claim to be leader.
     if (dice.chance(cluster.server(id).isLeader ? 700_000 : 100_000)) {
       for (let i = dice.int(1, 3); i > 0; i--) await cluster.start(id, cluster.command("random"));
     }
@@ -178,7 +178,7 @@ async function inject(
   }
 }
 
-/** Some of these requests arrive once more. */
+/** Delivers a random selection of `requests` again. */
 export async function repeatSome(cluster: ClusterEngine, requests: readonly Message[]): Promise<void> {
   const { dice } = cluster;
   if (requests.length === 0) return;
@@ -186,7 +186,7 @@ export async function repeatSome(cluster: ClusterEngine, requests: readonly Mess
   await cluster.deliverAgain(again, { thenWaitMs: 1 });
 }
 
-/** Crashes the leader right after a commit, perhaps with another server. The entry must be on enough disks by then. */
+/** Crashes the leader, and possibly one other server, right after a commit. By then the entry must be on enough disks. */
 async function crashAfterCommit(cluster: ClusterEngine, { commands }: SwarmOptions): Promise<void> {
   const leader = cluster.claimant();
   if (leader === undefined) return;
@@ -200,7 +200,7 @@ async function crashAfterCommit(cluster: ClusterEngine, { commands }: SwarmOptio
   for (const id of [leader, ...cluster.dice.sample(cluster.except(leader), cluster.dice.int(0, 1))]) cluster.crash(id);
 }
 
-/** Picks a server to crash, and the leader more often than others. */
+/** Picks a server to crash, with a bias toward the leader. */
 function victim({ dice, servers }: ClusterEngine, leader: NodeId | undefined): NodeId {
   return leader !== undefined && dice.chance(400_000) ? leader : dice.pick(servers);
 }
@@ -210,7 +210,7 @@ function away(cluster: ClusterEngine, id: NodeId): void {
   else cluster.reconnect(id);
 }
 
-/** Heals a random majority on a reliable network, and cuts off all other servers. */
+/** Connects a random majority over a reliable network, and disconnects all other servers. */
 export function healMajority(cluster: ClusterEngine): void {
   const count = cluster.dice.int(cluster.majority, cluster.size);
   const members = cluster.dice.sample(cluster.servers, count);

@@ -1,4 +1,6 @@
-/** The episodes of a random walk. Each brings about a state in which a protocol is fragile, and leaves the rest to the dice. */
+/**
+ * One episode of a random walk. It steers the cluster into a state in which protocols are fragile, and randomizes the details.
+ */
 import type { Message } from "../net/message";
 import { drawCrash } from "./crash-plans";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "./walk-moves";
@@ -14,10 +16,12 @@ import {
 } from "./walk-steered";
 
 interface Episode {
-  /** The text that the trace shows when it begins. */
+  /** The text that is recorded in the trace when the episode starts. */
   title: string;
   play: (stage: Stage) => Promise<void>;
-  /** How often it comes beside the others: without clerks, and with them. The lab parts before a service test its elections. */
+  /**
+   * The episode's relative frequency without clerks and with clerks. With clerks, elections matter less: earlier labs test them.
+   */
   weights: readonly [number, number];
   needs?: keyof Features;
 }
@@ -44,7 +48,7 @@ const EPISODES: readonly Episode[] = [
   { title: "leaders change quickly", play: shortTerms, weights: [1, 0] },
 ];
 
-/** The episodes that make sense in a lab part, each as often as it should come, with its repetitions spread out. */
+/** Returns the episodes that apply to a lab part. Each is repeated according to its weight, with the repeats evenly spaced. */
 export function episodesWith(features: Features): Episode[] {
   const fitting = EPISODES.filter(({ needs }) => needs === undefined || features[needs]);
   const places = fitting.flatMap((episode, i) => {
@@ -54,7 +58,7 @@ export function episodesWith(features: Features): Episode[] {
   return places.sort((a, b) => a.at - b.at).map(({ episode }) => episode);
 }
 
-/** The first candidate stands still, while the others elect in its term. Then they get its requests. */
+/** Pauses the first candidate while the other servers hold an election in its term, and then delivers its requests. */
 async function lateCandidate(stage: Stage): Promise<void> {
   const { cluster, walker, leader, mayCrash, strike } = stage;
   const { dice } = cluster;
@@ -87,7 +91,7 @@ async function lateCandidate(stage: Stage): Promise<void> {
   for (const hold of [silence, news]) cluster.release(hold);
 }
 
-/** The leader gets old answers when another one has taken over, or when it leads once more. */
+/** Delivers old replies to a leader after another server has taken over, or after it has become leader again. */
 async function lateAnswers(stage: Stage): Promise<void> {
   const { cluster, leader, wander } = stage;
   const { dice } = cluster;
@@ -112,7 +116,7 @@ async function lateAnswers(stage: Stage): Promise<void> {
   cluster.release(news);
 }
 
-/** Messages of one direction are held or lost, for too short a time to bring an election. */
+/** Holds or drops the messages in one direction, too briefly to cause an election. */
 async function badLink(stage: Stage): Promise<void> {
   const { cluster, walker, leader, follower } = stage;
   const { dice } = cluster;
@@ -129,7 +133,7 @@ async function badLink(stage: Stage): Promise<void> {
   if (dice.chance(300_000)) await stage.strike(follower);
 }
 
-/** The leader commits with just enough servers, and one of them is struck at that instant. */
+/** Lets the leader commit with a bare majority, and hits one member with a fault at the time of the commit. */
 async function bareMajority(stage: Stage): Promise<void> {
   const { cluster, walker, leader, follower, mayCrash, work, strike } = stage;
   const { dice, size, majority } = cluster;
@@ -143,7 +147,7 @@ async function bareMajority(stage: Stage): Promise<void> {
   await busy(stage, 1);
 }
 
-/** A server comes back after many entries, and is struck at one of the first messages that it gets. */
+/** Reconnects a server that missed many entries, and hits it with a fault during its first few messages. */
 async function catchingUp(stage: Stage): Promise<void> {
   const { cluster, walker, leader, follower, mayCrash, strike, wander } = stage;
   const { dice } = cluster;
@@ -164,7 +168,7 @@ async function catchingUp(stage: Stage): Promise<void> {
   await wander(dice.int(0, 2));
 }
 
-/** Each leader is cut off before or soon after its first messages, so the logs part in many ways. */
+/** Isolates each leader before or soon after its first messages, so that the logs diverge in many ways. */
 async function shortTerms(stage: Stage): Promise<void> {
   const { cluster, walker, leader, work } = stage;
   const { dice } = cluster;

@@ -1,4 +1,4 @@
-/** The moves of a random walk. */
+/** The moves of a random walk: the individual faults and repairs that it chooses from. */
 import type { ClusterEngine } from "../cluster/cluster";
 import type { Hold } from "../cluster/verbs";
 import type { Message, Selector } from "../net/message";
@@ -21,21 +21,21 @@ export const MOVES = [
 export const CRASHES = ["bounce", "bounce several", "crash within"] as const;
 export type Move = (typeof MOVES)[number] | (typeof CRASHES)[number];
 
-/** A walk waits this long for an election, or for something to happen under a leader. It demands nothing by then. */
+/** How long a walk waits for an election, and for activity under a leader. These are not deadlines for the program. */
 export const ELECTION_MS = 1_200;
 export const HEARTBEAT_MS = 150;
 
-/** A request and its answer take at most so long on a healthy link, ms. */
+/** The longest round trip on a healthy link, in ms. */
 export const ROUND_TRIP_MS = 4;
 
-/** Half of all repetitions draw from so many of the last requests. */
+/** The number of recent requests from which half of all `repeat` moves choose. */
 const RECENT = 20;
 
-/** Makes the moves, and remembers what has to be undone. */
+/** Performs the moves of a walk, and tracks the holds that it must release later. */
 export class Walker {
   private readonly holds = new Set<Hold>();
 
-  /** @param requests all that servers were sent so far */
+  /** @param requests a live list of all requests sent to servers */
   constructor(
     private readonly cluster: ClusterEngine,
     private readonly requests: readonly Message[],
@@ -81,7 +81,7 @@ export class Walker {
     }
   }
 
-  /** Ends some earlier faults. Held messages stay longest: they should arrive in another term. */
+  /** Randomly undoes some earlier faults. Holds last longest, so that their messages tend to arrive in a later term. */
   async relent(): Promise<void> {
     const { cluster } = this;
     const { dice, servers } = cluster;
@@ -111,7 +111,7 @@ export class Walker {
     hold.drop();
   }
 
-  /** Some of the requests that clerks have sent to the present leader arrive once more. */
+  /** Delivers some of the clerks' earlier requests to the current leader again. */
   async repeatClerks(): Promise<void> {
     const { cluster } = this;
     const leader = cluster.claimant();
@@ -121,7 +121,7 @@ export class Walker {
     );
   }
 
-  /** Opens all links for a moment, so that the held messages arrive. */
+  /** Heals the network and releases all holds, and waits 1 ms for their messages. */
   async flush(): Promise<void> {
     if (this.holds.size === 0) return;
     this.cluster.heal();
@@ -129,7 +129,7 @@ export class Walker {
     await this.cluster.sleep(1);
   }
 
-  /** Releases the messages in order, in reverse, or only in part. */
+  /** Releases each hold's messages in order, in reverse order, or as a random subset. */
   release(...holds: readonly Hold[]): void {
     const { cluster } = this;
     const { dice } = cluster;
@@ -139,7 +139,7 @@ export class Walker {
     }
   }
 
-  /** Leaves a server in a minority. All others reach each other, so the cluster moves on without it. */
+  /** Partitions the server into a minority. The other servers stay connected, so the cluster continues without it. */
   private isolate(id: NodeId): void {
     const { cluster } = this;
     const { dice, size, majority } = cluster;
@@ -148,7 +148,7 @@ export class Walker {
     cluster.partition(minority, cluster.except(...minority));
   }
 
-  /** All timers are overdue afterward, so several servers campaign in the same term. */
+  /** Pauses all servers until their timers are overdue, so that several start an election in the same term. */
   private async pauseAll(): Promise<void> {
     const { cluster } = this;
     for (const id of cluster.servers) cluster.pause(id);
@@ -156,7 +156,7 @@ export class Walker {
     for (const id of cluster.servers) cluster.resume(id);
   }
 
-  /** A crash and a restart at once: messages from before it are still under way. */
+  /** Crashes the servers and restarts them immediately, while earlier messages are still in transit. */
   private async bounce(servers: readonly NodeId[]): Promise<void> {
     for (const id of servers) this.cluster.crash(id);
     await this.cluster.restart(...servers);

@@ -1,10 +1,10 @@
-/** What an episode of a random walk works with, and the steps that several episodes take. */
+/** The context in which an episode of a random walk runs, and the steps that several episodes share. */
 import type { ClusterEngine } from "../cluster/cluster";
 import type { NodeId } from "../trace/event";
 import { isUnasked } from "./steering";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS, type Walker } from "./walk-moves";
 
-/** What a lab part has, beside elections. */
+/** The features that a lab part has in addition to elections. */
 export interface Features {
   commands: boolean;
   crashes: boolean;
@@ -20,11 +20,11 @@ export interface Stage {
   follower: NodeId;
   /** Gives the cluster something to do. */
   work: () => void | Promise<void>;
-  /** Brings so many commands, or operations of clerks, to this server and to no other. Their kind is drawn unless it is given. */
+  /** Submits `count` commands or clerk operations to this server only. Their kind is random unless `kind` is given. */
   offer: (server: NodeId, count: number, kind?: "read" | "write") => Promise<void>;
-  /** Makes one random move at once. */
+  /** Immediately makes one random move against `target`. */
   strike: (target: NodeId) => Promise<void>;
-  /** Waits for something to happen and perhaps strikes there, `steps` times. */
+  /** Repeats `steps` times: waits for a server's state to change, and may then make a random move against that server. */
   wander: (steps: number) => Promise<void>;
 }
 
@@ -36,7 +36,7 @@ export async function busy({ cluster, work }: Stage, rounds: number): Promise<vo
   cluster.beginRandomFault();
 }
 
-/** Returns a condition: a server leads a later term than any leader does now. */
+/** Returns a condition that holds once some server leads a later term than any current leader. */
 function laterLeader(cluster: ClusterEngine): () => boolean {
   const ledTerm = (id: NodeId): number => (cluster.server(id).isLeader ? cluster.server(id).term : -1);
   const { servers } = cluster;
@@ -49,7 +49,7 @@ export async function nextLeader(cluster: ClusterEngine, isElected = laterLeader
   cluster.beginRandomFault();
 }
 
-/** Waits for the instant at which a server applies an entry above `applied`. */
+/** Waits until the server applies an entry beyond index `applied`. */
 export async function nextApply(
   cluster: ClusterEngine,
   id: NodeId,
@@ -58,13 +58,13 @@ export async function nextApply(
   await cluster.reachEditable("a server applies more", () => cluster.server(id).applied > applied, HEARTBEAT_MS);
 }
 
-/** Lets these servers reach each other, and leaves every other one alone. */
+/** Connects the servers of `group` to each other, and isolates every other server. */
 export function only(cluster: ClusterEngine, group: readonly NodeId[]): void {
   cluster.heal();
   cluster.partition(group, ...cluster.except(...group).map((id) => [id]));
 }
 
-/** Waits for a server's next request of its own. The `waiting` servers stand still meanwhile, so that it asks first. */
+/** Waits until the server starts an election. The `waiting` servers are paused in the meantime, so that it goes first. */
 export async function campaign(cluster: ClusterEngine, id: NodeId, waiting: readonly NodeId[]): Promise<void> {
   const server = cluster.server(id);
   if (server.isLeader) await cluster.reachEditable("an old leader steps down", () => !server.isLeader, HEARTBEAT_MS);
@@ -77,10 +77,10 @@ export async function campaign(cluster: ClusterEngine, id: NodeId, waiting: read
 }
 
 /**
- * Lets a bare majority without `leader` elect, and gives `wanted` the first try. It may lose, if its log is behind or the
- * leaders take turns.
- * @param spare votes only if there are too few others
- * @returns the new leader, at the instant of its election
+ * Holds an election in a bare majority that excludes `leader`, and lets `wanted` try first. It may still lose if its log is
+ * behind, or if the protocol rotates leaders.
+ * @param spare a server that votes only if there are too few others
+ * @returns the new leader, as soon as it is elected
  */
 export async function handOver(
   cluster: ClusterEngine,

@@ -1,13 +1,19 @@
-/** The episodes of a random walk that choose who leads, and who hears of it. None knows a program's messages or fields. */
+/**
+ * The walk episodes that control which server leads and which servers hear from it. None relies on a program's messages or
+ * fields.
+ */
 import type { Message } from "../net/message";
 import type { NodeId } from "../trace/event";
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from "./walk-moves";
 import { busy, campaign, handOver, nextApply, nextLeader, only, type Stage } from "./walk-stage";
 
-/** A service takes a snapshot after so many rounds of two operations at the latest. */
+/** The most rounds, of two operations each, that a service needs before it takes a snapshot. */
 const ROUNDS_TO_A_SNAPSHOT = 8;
 
-/** Several leaders follow each other, and each reaches only some servers. Logs part, and old leaders come back with theirs. */
+/**
+ * Elects a series of leaders that each reach only some servers. The logs diverge, and old leaders return with conflicting
+ * entries.
+ */
 export async function partialReigns(stage: Stage): Promise<void> {
   const { cluster, walker, mayCrash } = stage;
   const { dice } = cluster;
@@ -22,7 +28,7 @@ export async function partialReigns(stage: Stage): Promise<void> {
   await nextApply(cluster, leader);
 }
 
-/** A leader gets commands while it reaches a drawn audience, which it may not hear. Deposed leaders get some, too. */
+/** Gives the leader commands while it reaches only random servers, whose replies may be lost. Deposed leaders may get one too. */
 async function rule({ cluster, walker, offer }: Stage, leader: NodeId): Promise<void> {
   const { dice, size, majority } = cluster;
   const others = cluster.except(leader);
@@ -45,15 +51,16 @@ async function rule({ cluster, walker, offer }: Stage, leader: NodeId): Promise<
 }
 
 /**
- * A leader takes commands that the next leader's replace, and then leads again. It gets them as late as possible, and hears of
- * no commit in between. So their clerks still wait when it applies other commands at their indices.
+ * A leader accepts commands that the next leader overwrites, and then becomes leader again. It gets the commands as late as
+ * possible, and learns of no commit in between. So their clerks are still waiting when it applies other commands at the same
+ * indexes.
  */
 export async function regainedLead(stage: Stage): Promise<void> {
   const { cluster, leader, follower, offer } = stage;
   const { dice } = cluster;
   const isEarly = dice.chance(250_000);
   only(cluster, cluster.except(leader));
-  // A leader that checks its quorum will have stepped down by the next election.
+  // A leader that uses CheckQuorum steps down before the next election, so it needs its commands early.
   if (isEarly) await offer(leader, dice.int(1, 2));
   const next = await handOver(cluster, leader, follower);
   await cluster.sleep(2 * ROUND_TRIP_MS);
@@ -71,7 +78,7 @@ export async function regainedLead(stage: Stage): Promise<void> {
   await nextApply(cluster, last);
 }
 
-/** A leader gets the answers of its earlier term when it leads again, and has other entries at those indices. */
+/** Delivers replies from a leader's earlier term when it is leader again and has different entries at those indexes. */
 export async function answersOfAnEarlierLead(stage: Stage): Promise<void> {
   const { cluster, walker, leader, follower, offer } = stage;
   const { dice } = cluster;
@@ -80,7 +87,7 @@ export async function answersOfAnEarlierLead(stage: Stage): Promise<void> {
   await offer(leader, dice.int(1, 4));
   await cluster.sleep(dice.pick([ROUND_TRIP_MS, HEARTBEAT_MS]));
   late.close();
-  // Only with five servers is there a majority that lacks these entries.
+  // A majority that lacks these entries exists only with five servers.
   const next = await handOver(cluster, leader, dice.pick(cluster.except(leader, follower)), follower);
   await offer(next, 1);
   only(cluster, dice.chance(500_000) ? cluster.servers : cluster.except(follower));
@@ -97,7 +104,9 @@ export async function answersOfAnEarlierLead(stage: Stage): Promise<void> {
   await offer(await handOver(cluster, last, dice.pick(cluster.except(last, ...rest))), 1);
 }
 
-/** A follower's answers are lost until it has a snapshot beyond what the leader knows. Then the next commit depends on it. */
+/**
+ * Drops a follower's replies until its snapshot is ahead of what the leader knows, and then makes the next commit depend on it.
+ */
 export async function snapshotAhead(stage: Stage): Promise<void> {
   const { cluster, walker, leader, follower, offer } = stage;
   const { dice } = cluster;
@@ -123,7 +132,7 @@ export async function snapshotAhead(stage: Stage): Promise<void> {
   await offer(await handOver(cluster, leader, dice.pick(cluster.except(leader))), 1);
 }
 
-/** A candidate gets the votes of its earlier elections while it campaigns again, and the others have another leader. */
+/** Delivers votes from a candidate's earlier elections during its next one, while the other servers may have another leader. */
 export async function oldVotes(stage: Stage): Promise<void> {
   const { cluster, walker, leader, follower: candidate, mayCrash } = stage;
   const { dice, size, majority } = cluster;
@@ -133,7 +142,7 @@ export async function oldVotes(stage: Stage): Promise<void> {
   for (let rounds = dice.int(1, 2); rounds > 0; rounds--) {
     const voters = dice.sample(cluster.except(candidate, leader), dice.int(1, size - 2));
     only(cluster, [candidate, ...voters]);
-    // Answers to a pre-vote pass.
+    // Replies to pre-votes aren't held.
     const held = walker.hold({ from: voters, to: candidate, where: () => cluster.server(candidate).term > term });
     await campaign(cluster, candidate, voters);
     await cluster.sleep(3 * ROUND_TRIP_MS);
@@ -155,7 +164,7 @@ export async function oldVotes(stage: Stage): Promise<void> {
   await busy(stage, 2);
 }
 
-/** Clerks miss their answers, and ask again when the service has moved on: past a snapshot, a restart or a change of leader. */
+/** Drops the replies to clerks, so that they retry after a snapshot, a restart or a change of leader. */
 export async function lostAnswers(stage: Stage): Promise<void> {
   const { cluster, walker, leader, follower, offer } = stage;
   const { dice } = cluster;
@@ -174,7 +183,7 @@ export async function lostAnswers(stage: Stage): Promise<void> {
   await walker.repeatClerks();
 }
 
-/** A leader is replaced while it stands still or is cut off. It is then asked to read, and hears old answers before any news. */
+/** Replaces a paused or isolated leader, and then sends it reads. It receives old replies before it learns of the new term. */
 export async function deposedReader(stage: Stage): Promise<void> {
   const { cluster, walker, leader, follower, offer } = stage;
   const { dice } = cluster;

@@ -1,9 +1,9 @@
 /**
- * A random walk: faults that are aimed at what has just happened. A swarm injects its faults by the clock, so most of them
- * meet a quiet cluster. A walk waits for an election, a save or a commit, and strikes that server at that instant.
+ * The options of a random walk, which aims its faults at what has just happened. A swarm injects faults at random times, so most
+ * of them hit an idle cluster. A walk instead waits for an election, a save or a commit, and hits that server right then.
  *
- * A walk has many short episodes, and progress is owed after each. A long row of faults would hide a server that is stuck:
- * the next election or crash frees it.
+ * A walk consists of many short episodes, and requires progress after each. A long series of faults would hide a stuck server,
+ * because the next election or crash would free it.
  */
 import { engineOf, type ClusterEngine } from "../cluster/cluster";
 import type { Server } from "../cluster/server";
@@ -17,17 +17,17 @@ import { CRASHES, ELECTION_MS, HEARTBEAT_MS, MOVES, ROUND_TRIP_MS, Walker, type 
 
 export interface WalkOptions extends Pick<Stage, "work" | "offer"> {
   episodes: number;
-  /** Tells walks of one seed apart. Such a walk takes the episodes in the order of their list, from this place on. */
+  /** Distinguishes walks that share a seed. If set, the walk runs the episodes in list order, starting at this index. */
   draw?: number;
   features: Features;
-  /** Demands progress of a majority that is healthy, on a reliable network. */
+  /** Requires progress from a healthy majority on a reliable network. */
   demand: () => Promise<unknown>;
 }
 
-/** The weights that a move may get in one episode. Some episodes lack the move, and others consist mostly of it. */
+/** The possible weights of a move in one episode. Some episodes never use the move, and others use it heavily. */
 const WEIGHTS = [0, 0, 1, 1, 4];
 
-/** What a walk can wait for: that one of these changes at some server. */
+/** The properties of a server that a walk can watch for a change. */
 const SIGNS = {
   term: ({ term }) => term,
   lead: ({ isLeader }) => isLeader,
@@ -63,7 +63,7 @@ export async function walk(walked: Cluster, options: WalkOptions): Promise<void>
     const leader = cluster.claimant() ?? dice.pick(cluster.servers);
     const follower = dice.pick(cluster.except(leader));
     await play({ cluster, walker, mayCrash, leader, follower, work, offer, strike, wander });
-    // Answers that are on their way to clerks may be the evidence.
+    // Let replies in transit reach their clerks, since they may reveal a violation.
     if (features.clerks) await cluster.sleep(ROUND_TRIP_MS / 2);
     cluster.beginRandomFault();
     walker.end();
@@ -78,7 +78,7 @@ function drawUrn({ dice }: ClusterEngine, mayCrash: boolean): Move[] {
   return ["isolate", "isolate leader", ...allowed.flatMap((move) => Array<Move>(dice.pick(WEIGHTS)).fill(move))];
 }
 
-/** Demands progress of a random majority, often without the leader, and then of all servers. */
+/** Requires progress from a random majority, often without the leader, and then from all servers. */
 async function settle(cluster: ClusterEngine, demand: WalkOptions["demand"]): Promise<void> {
   const leader = cluster.claimant();
   if (leader !== undefined && cluster.dice.chance(330_000)) {
@@ -93,8 +93,8 @@ async function settle(cluster: ClusterEngine, demand: WalkOptions["demand"]): Pr
 }
 
 /**
- * Each link has a pace of its own, so the same link wins every race until a hold sets it back (Burckhardt et al., A Randomized
- * Scheduler with Probabilistic Guarantees of Finding Bugs, ASPLOS 2010).
+ * Returns a network in which each link has its own fixed delay, so the same link wins every race unless a hold delays it
+ * (Burckhardt et al., A Randomized Scheduler with Probabilistic Guarantees of Finding Bugs, ASPLOS 2010).
  */
 function drawPriorities({ dice, servers }: ClusterEngine): NetworkProfile {
   const links = servers.flatMap((from) => servers.map((to) => `${from}>${to}`));
@@ -103,7 +103,7 @@ function drawPriorities({ dice, servers }: ClusterEngine): NetworkProfile {
   return { ...reliable, name: "one with fast and slow links", links: Object.fromEntries(paces) };
 }
 
-/** Waits for something to happen. @returns the server to which it happened; any server if nothing did */
+/** Waits until a server's state changes. Returns that server, or a random one if nothing changed. */
 async function nextMoment(cluster: ClusterEngine): Promise<NodeId> {
   const { dice, servers } = cluster;
   const leader = cluster.claimant();

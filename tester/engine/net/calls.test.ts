@@ -12,7 +12,7 @@ interface Settled {
   atUs: number;
 }
 
-/** Calls among nodes that only note what they hear, and answer when the test says so. */
+/** Nodes that record what they receive, and reply only when the test says so. */
 class Callers {
   readonly sim = new Simulator();
   readonly up = new Map<NodeId, number>([0, 1, 2].map((node) => [node, 1]));
@@ -20,7 +20,7 @@ class Callers {
   readonly settled: Settled[] = [];
   readonly recorded: (Happening & { atUs: number })[] = [];
   readonly calls: Calls;
-  /** What a handler does with a request. */
+  /** The request handler. */
   handle: (request: number) => void = (request) => this.calls.answer(request, '"yes"');
 
   constructor(profile: Partial<NetworkProfile> = {}, seed = 1) {
@@ -47,7 +47,7 @@ class Callers {
     return this.calls.send(from, this.up.get(from)!, to, "Raft.x", args);
   }
 
-  /** A crash, as the host does it. */
+  /** Crashes a node the way the host does. */
   crash(node: NodeId): void {
     this.up.delete(node);
     this.calls.forget(node);

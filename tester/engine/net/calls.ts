@@ -8,22 +8,22 @@ import type { Message } from "./message";
 import { Network, type Receiver } from "./network";
 import type { NetworkProfile } from "./profile";
 
-/** A call settles at the latest this long after it was sent (docs/students/interface.md#rpc). */
+/** The RPC timeout: every call settles within this time after it was sent (docs/students/interface.md#rpc). */
 const CALL_DEADLINE_MS = 7_000;
 
-/** Where calls begin and end: the servers and the clerks. */
+/** The endpoints of RPCs: the servers and the clerks. */
 export interface Nodes {
-  /** The node's incarnation that is up now, or `undefined` when it is down. */
+  /** Returns the node's current incarnation (boot count), or undefined if the node is down. */
   incarnation(node: NodeId): number | undefined;
-  /** Hands a request to the node's handler. `request` identifies it in the {@link Calls.answer}. */
+  /** Passes a request to the node's handler. The node replies by passing `request` to {@link Calls.answer}. */
   request(node: NodeId, request: number, method: string, args: JsonText): void;
-  /** Settles a call of the node: with the reply, or with `undefined`. */
+  /** Completes one of the node's calls with its reply, or with undefined if there is none. */
   settle(node: NodeId, call: number, reply: JsonText | undefined): void;
-  /** A message was caught by a hold. */
+  /** Called when a hold intercepts a message. */
   held(): void | Promise<void>;
 }
 
-/** One call, from sending to settling. */
+/** An RPC that has been sent. */
 interface Call {
   readonly number: number;
   readonly from: NodeId;
@@ -45,12 +45,12 @@ interface Handling {
 /** Remote procedure calls over the network: pairs requests with replies, and settles every call exactly once. */
 export class Calls implements Receiver {
   readonly network: Network;
-  /** Requests sent so far, and bytes of requests and replies. */
+  /** The number of requests sent so far, and the total size of all requests and replies. */
   rpcs = 0;
   bytes = 0;
   private readonly calls = new Map<number, Call>();
   private readonly handling = new Map<number, Handling>();
-  /** The number of the last call. */
+  /** The number of the most recent call. */
   lastCall = 0;
   private lastRequest = 0;
 
@@ -66,7 +66,7 @@ export class Calls implements Receiver {
     this.network = new Network(sim, record, this, randomness, profile, unreachableMaxUs, edits);
   }
 
-  /** Sends a call; its number is what {@link Nodes.settle} will say. */
+  /** Sends a request. Returns the call number that {@link Nodes.settle} will receive. */
   send(from: NodeId, incarnation: number, to: NodeId, method: string, args: JsonText): number {
     const number = ++this.lastCall;
     const deadlineUs = this.sim.nowUs + CALL_DEADLINE_MS * 1_000;
@@ -80,12 +80,12 @@ export class Calls implements Receiver {
     return number;
   }
 
-  /** True while this node works on that request: nobody else may answer it, and it only once. */
+  /** Whether the node is handling this request. Only that node may reply, and only once. */
   isHandledBy(node: NodeId, request: number): boolean {
     return this.handling.get(request)?.call.to === node;
   }
 
-  /** Sends a handler's answer to a request that its node works on. */
+  /** Sends the reply to a request that is being handled. */
   answer(request: number, reply: JsonText): void {
     const handling = this.handling.get(request)!;
     this.handling.delete(request);
@@ -95,7 +95,7 @@ export class Calls implements Receiver {
     this.network.send("reply", to, from, number, method, reply);
   }
 
-  /** Forgets the requests that a crashed node was working on. Their callers learn of it as they do of any dead server. */
+  /** Drops the requests that a crashed node was handling. Their callers find out as they would for any dead server. */
   forget(node: NodeId): void {
     for (const [request, { call, number }] of this.handling) {
       if (call.to !== node) continue;
@@ -114,8 +114,7 @@ export class Calls implements Receiver {
     this.record({ kind: "lose", call: message.call, part, from, to, why });
     const call = this.calls.get(message.call);
     if (call === undefined || copy > 0) return;
-    // The caller learns of a random loss after the message's delay, and of a dead or cut-off server after a longer
-    // time.
+    // The caller learns of a random loss after the message's delay. A dead or disconnected server takes longer to detect.
     this.settleLater(call, why === "lost" ? 0 : Math.max(0, message.unreachableAtUs - this.sim.nowUs));
   }
 
@@ -126,7 +125,7 @@ export class Calls implements Receiver {
   private arriveRequest(message: Message): void {
     if (this.nodes.incarnation(message.to) === undefined) return this.lose(message, "down");
     const { from, to, number, method, text, copy } = message;
-    // A duplicate may come after its call was settled and forgotten: the receiver can't know, and handles it.
+    // A duplicate may arrive after its call has settled. The receiver can't know that, so it handles the request anyway.
     const call = this.calls.get(message.call) ?? {
       number: message.call,
       from,
@@ -155,7 +154,7 @@ export class Calls implements Receiver {
     this.sim.at(Math.min(this.sim.nowUs + delayUs, Math.max(call.deadlineUs, this.sim.nowUs)), () => this.expire(call));
   }
 
-  /** Settles the call without a reply, unless it has been settled. */
+  /** Settles the call without a reply, unless it has already settled. */
   private expire(call: Call): void {
     if (call.settled) return;
     if (this.nodes.incarnation(call.from) === call.incarnation) {

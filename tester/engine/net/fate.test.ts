@@ -16,10 +16,10 @@ function fateIn(profile: NetworkProfile, randomness: Randomness, from: number, t
 
 const share = (all: readonly Fate[], has: (fate: Fate) => boolean): number => all.filter(has).length / all.length;
 
-/** Wider than any that a profile has. */
+/** Wider than the range of any real profile. */
 const WIDE_US = 2 ** 31 + 1;
 
-/** Everything at once, so that each draw shows; wide, so that a draw which moved the next ones would show too. */
+/** All faults are on, so every random value matters. The ranges are wide, so a value that shifted later ones would show. */
 const rough: NetworkProfile = {
   name: "rough",
   minUs: 0,

@@ -1,20 +1,20 @@
 import type { Stream } from "../sim/random";
 import type { NetworkProfile } from "./profile";
 
-/** The random draws for one message. */
+/** What the network will do to one message. */
 export interface Fate {
   lost: boolean;
-  /** From sending to arrival, µs; for a lost message, to the instant at which it is known to be lost. */
+  /** The time from sending to arrival, in µs. For a lost message, the time until the loss is detected. */
   delayUs: number;
-  /** From sending to the arrival of a second copy; `undefined` for none. */
+  /** The time from sending until a duplicate arrives, or undefined if there is no duplicate. */
   copyDelayUs: number | undefined;
-  /** From sending until the caller learns that the server is unreachable: a draw in [0, `unreachableMaxUs`]. */
+  /** The time from sending until the caller learns that the server is unreachable, in [0, `unreachableMaxUs`]. */
   unreachableUs: number;
 }
 
 /**
- * Draws the fate of a message. It depends only on the seed, the link, and the message's number on that link. Every draw
- * is made even if it isn't used, so that a change of profile or an edit of one message leaves all others as they were
+ * Generates a message's fate, which depends only on the seed, the link, and the message's number on that link. Every random value
+ * is generated even if it isn't used, so changing the profile or editing one message doesn't affect other messages
  * (docs/internals/determinism.md#randomness).
  */
 export function fateOf(profile: NetworkProfile, unreachableMaxUs: number, dice: Stream): Fate {

@@ -1,6 +1,6 @@
 import { Links } from "./links";
 
-/** The closed one-way links among three servers, `from>to`. */
+/** Returns the closed one-way links among three servers, as `from>to`. */
 function closed(links: Links, size = 3): string[] {
   const nodes = Array.from({ length: size }, (_, node) => node);
   return nodes.flatMap((a) => nodes.filter((b) => !links.isOpen(a, b)).map((b) => `${a}>${b}`));

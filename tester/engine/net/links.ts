@@ -1,11 +1,11 @@
 import type { Fault, NodeId } from "../trace/event";
 
 /**
- * Knows which one-way links are open. Disconnections, a partition and one-way cuts add up, and each is undone
- * separately. A server always reaches itself.
+ * Tracks which one-way links are open. Disconnections, a partition and one-way cuts are cumulative, and each is undone
+ * separately. A server can always reach itself.
  */
 export class Links {
-  /** @param sideOf empty without a partition. Nodes on no side (clerks) reach everybody. */
+  /** @param sideOf each node's side of the partition, if there is one. Nodes without a side, such as clerks, reach all sides. */
   constructor(
     private readonly disconnected = new Set<NodeId>(),
     private readonly cuts = new Set<string>(),
@@ -16,7 +16,7 @@ export class Links {
     return new Links(new Set(this.disconnected), new Set(this.cuts), new Map(this.sideOf));
   }
 
-  /** Members of different sides of a partition don't reach each other. A partition replaces the one before. */
+  /** Opens or closes links according to a fault. A new partition replaces the previous one. */
   apply(fault: Fault): void {
     switch (fault.verb) {
       case "disconnect":
@@ -33,7 +33,7 @@ export class Links {
       case "heal":
         return [this.disconnected, this.cuts, this.sideOf].forEach((each) => each.clear());
       default:
-        // These change messages, and no link. A new verb doesn't compile until it has its place here.
+        // These verbs affect messages, not links. A new verb won't compile until this switch handles it.
         fault.verb satisfies "network" | "hold" | "release" | "echo";
     }
   }

@@ -1,41 +1,40 @@
 import type { JsonText, NodeId, Part } from "../trace/event";
 
-/** One message on its way: a request, or the reply to one. */
+/** A request or a reply in transit. */
 export interface Message {
   readonly part: Part;
   readonly from: NodeId;
   readonly to: NodeId;
   /** The call's number, unique in the run. */
   readonly call: number;
-  /** Its number on its link, from 0, which decides its random fate. A duplicate has the number of its original. */
+  /** The message's number on its link, from 0, which determines its random fate. A duplicate has its original's number. */
   readonly number: number;
-  /** The called method, for the reply too. */
+  /** The RPC's method name. A reply has it too. */
   readonly method: string;
   readonly text: JsonText;
   /**
-   * It is a reply, or a request sent at the instant at which a message came from its receiver. Some programs answer
-   * that way.
+   * True for a reply, and for a request sent at the same time that a message from its receiver arrived. Some programs respond
+   * with such requests.
    */
   readonly isAnswer: boolean;
-  /** 0 for the message itself, from 1 on for the duplicates of a request. */
+  /** 0 for the original message. Duplicates of a request are numbered from 1. */
   readonly copy: number;
   readonly sentAtUs: number;
-  /** The instant at which its caller learns that the receiver is unreachable, if it is. */
+  /** The time at which the caller finds out, if the receiver turns out to be unreachable. */
   readonly unreachableAtUs: number;
 }
 
-/** Selects messages for a hold or a capture. A field that is left out matches every message. */
+/** Selects messages for a hold or a capture. An omitted field matches every message. */
 export interface Selector {
   from?: NodeId | readonly NodeId[] | undefined;
   to?: NodeId | readonly NodeId[] | undefined;
   part?: Part | "answer";
-  /** `"Raft.appendEntries"`. For steering only: no verdict may depend on a submission's names. */
+  /** A method name such as `"Raft.appendEntries"`. Use it only for steering: no verdict may depend on a submission's names. */
   method?: string;
-  /** Any further condition on the message. */
+  /** An additional condition on the message. */
   where?: (message: Message) => boolean;
 }
 
-/** Whether a selector matches a message. */
 export function matches(selector: Selector, message: Message): boolean {
   return (
     isBetween(selector, message.from, message.to) &&
@@ -61,7 +60,7 @@ function covers(wanted: NodeId | readonly NodeId[] | undefined, node: NodeId): b
 
 const PLURALS = { request: "requests", reply: "replies", answer: "answers", message: "messages" } as const;
 
-/** Describes the messages of a selector: `Raft.appendEntries requests from S0 to S1, S2`. For a `count` of 1, in the singular. */
+/** Describes the selected messages, such as `Raft.appendEntries requests from S0 to S1, S2`. Singular if `count` is 1. */
 export function wordsOf(selector: Selector, name: (node: NodeId) => string, count?: number): string {
   const list = (nodes: NodeId | readonly NodeId[]): string => [nodes].flat().map(name).join(", ");
   const part = selector.part ?? "message";

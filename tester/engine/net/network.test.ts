@@ -7,7 +7,7 @@ import type { Message } from "./message";
 import { Network } from "./network";
 import { reliable, type NetworkProfile } from "./profile";
 
-/** A network whose receiver only notes what it hears: `atUs text` for an arrival. */
+/** A network whose receiver only records events. An arrival is recorded as `atUs text`. */
 class Wire {
   readonly sim = new Simulator();
   readonly arrived: string[] = [];

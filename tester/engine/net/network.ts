@@ -9,21 +9,21 @@ import { isBetween, matches, type Message, type Selector } from "./message";
 import { Priorities } from "./priorities";
 import { reliable, type NetworkProfile } from "./profile";
 
-/** What the network tells its owner. */
+/** The callbacks through which the network notifies its owner. */
 export interface Receiver {
-  /** A message has arrived over an open link. */
+  /** Called when a message arrives over an open link. */
   arrive(message: Message): void;
-  /** A message will never arrive. */
+  /** Called for a message that will never arrive. */
   lose(message: Message, why: LossReason): void;
-  /** A hold has caught a message. A scenario that waits for that may go on. */
+  /** Called when a hold intercepts a message, so that a scenario waiting for one can continue. */
   held(): void | Promise<void>;
 }
 
-/** Messages caught on their way until they are released. */
+/** A hold: messages that are intercepted in transit and kept until they are released. */
 export interface HeldMessages {
   readonly selector: Selector;
   readonly caught: Message[];
-  /** When it was closed. It catches only messages that were sent until then. */
+  /** The time at which the hold was closed. It doesn't intercept messages sent after that. */
   closedAtUs?: number;
 }
 
@@ -31,37 +31,37 @@ function isCaught(message: Message, { selector, closedAtUs = Infinity }: HeldMes
   return message.sentAtUs <= closedAtUs && matches(selector, message);
 }
 
-/** What the network remembers of a one-way link. */
+/** The state of a one-way link. */
 interface Link {
-  /** The number of messages so far. */
+  /** The number of messages sent so far. */
   sent: number;
-  /** When the last one arrived, µs; -1 before that. */
+  /** The arrival time of the latest message in µs, or -1 if none has arrived. */
   arrivedAtUs: number;
 }
 
-/** Messages seen at sending, kept to be delivered again. */
+/** A capture: messages that were recorded when they were sent, so that they can be delivered again. */
 export interface SeenMessages {
   readonly selector: Selector;
   readonly seen: Message[];
 }
 
-/** An edit delays a message, or its second copy, by this much: several heartbeats, and often an election. */
+/** The delay that an edit adds to a message or its duplicate. It spans several heartbeats, and often an election. */
 const EDITED_DELAY_US = 400_000;
 
-/** The gap between two messages of a burst, which keeps them in order. */
+/** The gap between released messages, which keeps them in order. */
 const BURST_GAP_US = 1;
 
 /**
- * Carries messages between nodes. Each message's fate is drawn from the seed, the link and its number on that link. A
- * link must be open at the instant of delivery, for a request and again for its reply (docs/students/interface.md#rpc).
+ * Carries messages between nodes. Each message's random fate depends on the seed, the link, and its number on that link. A link
+ * must be open at the time of delivery, for a request and again for its reply (docs/students/interface.md#rpc).
  */
 export class Network {
   readonly links = new Links();
-  /** The methods whose requests arrive at most once, whatever a profile, an edit or a scenario says. */
+  /** The methods whose requests are never duplicated, regardless of the profile, the edits and the scenario. */
   neverTwice: readonly string[] = [];
-  /** The same holds for all requests of the nodes from this one on. */
+  /** Requests from nodes with this number or higher are never duplicated either. */
   neverTwiceFrom: NodeId = Infinity;
-  /** By sender, and then by receiver. */
+  /** The links, indexed by sender and then by receiver. */
   private readonly used: Link[][] = [];
   private readonly priorities: Priorities | undefined;
   private readonly copies = new Map<number, number>();
@@ -75,7 +75,7 @@ export class Network {
     private readonly receiver: Receiver,
     private readonly randomness: Randomness,
     public profile: NetworkProfile,
-    /** Longest time after which the caller of an unreachable server learns of it, µs. */
+    /** The longest time that a caller takes to learn that a server is unreachable, in µs. */
     private readonly unreachableMaxUs: number,
     private readonly edits: Edits,
   ) {
@@ -84,7 +84,7 @@ export class Network {
     this.priorities = edit && new Priorities(edit);
   }
 
-  /** Sends a message. The {@link Receiver} learns whether it arrives or is lost. */
+  /** Sends a message. The {@link Receiver} is notified when it arrives or is lost. */
   send(part: Part, from: NodeId, to: NodeId, call: number, method: string, text: JsonText): void {
     const number = this.link(from, to).sent++;
     const fate = this.draw(from, to, number);
@@ -111,25 +111,25 @@ export class Network {
     }
   }
 
-  /** Delivers a request once more, as a network may that duplicates and delays. */
+  /** Delivers a duplicate of an earlier request. */
   repeat(request: Message): void {
     if (!this.mayRepeat(request)) return;
     this.sim.after(this.profile.minUs, () => this.deliver(this.copyOf(request)));
   }
 
-  /** From now on, messages that match are caught at the instant at which they would arrive. */
+  /** Starts intercepting matching messages at the time when they would arrive. */
   hold(selector: Selector): HeldMessages {
     const hold = { selector, caught: [] };
     this.holds.push(hold);
     return hold;
   }
 
-  /** Messages that are sent from now on pass a hold; what it has caught, or is on its way, waits for the release. */
+  /** Lets messages sent from now on pass the hold. Messages that are already held or in transit still wait for the release. */
   close(hold: HeldMessages): void {
     hold.closedAtUs ??= this.sim.nowUs;
   }
 
-  /** Whether a hold catches messages between these nodes whatever they say. Then no progress can be demanded. */
+  /** Whether an open hold blocks messages between these nodes regardless of content. If so, progress can't be required. */
   isClogged(nodes: readonly NodeId[]): boolean {
     return this.holds.some(
       ({ selector, closedAtUs }) =>
@@ -139,19 +139,19 @@ export class Network {
     );
   }
 
-  /** Whether a hold still catches messages that are sent from now on. */
+  /** Whether any hold is still open. */
   get isCatching(): boolean {
     return this.holds.some(({ closedAtUs }) => closedAtUs === undefined);
   }
 
-  /** Whether anything is held back at present. */
+  /** Whether any hold, open or closed, hasn't been released yet. */
   get isHolding(): boolean {
     return this.holds.length > 0;
   }
 
   /**
-   * Ends a hold; what it caught arrives in a burst, in `order` (that of arrival unless another is given). Messages that
-   * `order` leaves out are lost, and their callers learn that at once.
+   * Ends a hold, and delivers its messages in a burst. `order` can reorder them. Messages that it omits are lost, and their
+   * callers find out immediately.
    */
   release(hold: HeldMessages, order: (caught: Message[]) => Message[] = (caught) => caught): void {
     this.holds = this.holds.filter((other) => other !== hold);
@@ -167,27 +167,27 @@ export class Network {
     hold.caught.length = 0;
   }
 
-  /** Ends all holds and captures, and returns the holds, whose messages are still caught. */
+  /** Ends all holds and captures. Returns the holds, whose messages the caller must still release. */
   abandon(): HeldMessages[] {
     this.captures = [];
     return this.holds.splice(0);
   }
 
-  /** From now on, messages that match are remembered when they are sent. */
+  /** Starts recording matching messages as they are sent. */
   capture(selector: Selector): SeenMessages {
     const capture = { selector, seen: [] };
     this.captures.push(capture);
     return capture;
   }
 
-  /** Ends a capture; what it has seen stays with it. */
+  /** Ends a capture. The capture keeps the messages that it has recorded. */
   endCapture(capture: SeenMessages): void {
     this.captures = this.captures.filter((other) => other !== capture);
   }
 
   /**
-   * Returns how long a caller takes to learn that the server which was working on its request has crashed. Each request
-   * has its own draw, so that one crash more or less changes no other draw.
+   * Returns how long a caller takes to learn that the server crashed while handling its request. Each request has its own random
+   * stream, so adding or removing a crash doesn't change other random values.
    */
   newsUs(from: NodeId, to: NodeId, number: number): number {
     return this.randomness.stream("news", from, to, number).int(0, this.unreachableMaxUs);
@@ -227,7 +227,7 @@ export class Network {
 
   private deliver(message: Message): void | Promise<void> {
     const { holds } = this;
-    // The loopback is no part of the network: nothing is lost, cut or held on it.
+    // Messages from a node to itself are never lost, cut or held.
     const hold = message.from === message.to ? undefined : holds.find((each) => isCaught(message, each));
     if (hold !== undefined) {
       hold.caught.push(message);

@@ -2,19 +2,20 @@ import { Randomness } from "../sim/random";
 import type { EditOf } from "../trace/edit";
 import type { NodeId } from "../trace/event";
 
-/** The range of a link's delay, which is drawn once: longer than a healthy link's, and shorter than any timer. */
+/** The range of a link's random base delay. It is longer than a healthy link's delay, and shorter than any timer. */
 const FASTEST_US = 2_000;
 const SLOWEST_US = 30_000;
 
-/** The extra delay of a link that has fallen back: several heartbeats. */
+/** The extra delay of a demoted link, which spans several heartbeats. */
 const FALLEN_US = 400_000;
 
 /**
- * A random schedule by priorities, after Burckhardt et al. (A Randomized Scheduler with Probabilistic Guarantees of
- * Finding Bugs, ASPLOS 2010), with links in place of threads: each link has a pace of its own, so that of two messages
- * sent together that of the faster link always comes first; and at depth − 1 drawn messages a link falls behind all
- * others. A fault that shows when one link is the fastest and depth − 1 given messages are late is drawn with a chance of
- * at least 1 / (links · within^(depth − 1)).
+ * A random priority-based schedule, with links in place of threads (Burckhardt et al., A Randomized Scheduler with Probabilistic
+ * Guarantees of Finding Bugs, ASPLOS 2010).
+ *
+ * Each link has a fixed delay, so the faster link always wins a race. At depth − 1 randomly chosen messages, the message's link
+ * is demoted behind all others. If a bug needs one link to be the fastest and depth − 1 specific messages to be late, a schedule
+ * finds it with probability at least 1 / (links · within^(depth − 1)).
  */
 export class Priorities {
   private sent = 0;

@@ -1,25 +1,25 @@
 /**
- * What a network does to messages when nobody interferes. All delays are one way, in µs; all rates in parts per million
- * of messages (a request and its reply are two).
+ * The random behavior of a network. Delays are one-way, in µs. Rates are in parts per million messages, and a request and its
+ * reply count as two messages.
  */
 export interface NetworkProfile {
   name: string;
-  /** Ordinary delay, uniform in [minUs, maxUs]; never 0. */
+  /** The normal delay is uniform in [minUs, maxUs]. It is never 0. */
   minUs: number;
   maxUs: number;
-  /** Messages that never arrive. */
+  /** The rate of lost messages. */
   losePpm: number;
-  /** Requests that arrive a second time, up to `duplicateWithinUs` after the first. */
+  /** The rate of duplicated requests. A duplicate arrives up to `duplicateWithinUs` after the original. */
   duplicatePpm: number;
   duplicateWithinUs: number;
-  /** Messages that take up to `longUs` more: later ones overtake them. */
+  /** The rate of messages that are delayed by up to `longUs` more, so that later messages overtake them. */
   longPpm: number;
   longUs: number;
-  /** Other profiles for single links, by direction: `0>1`. */
+  /** Overrides the profile for individual one-way links, with keys such as `0>1`. */
   links?: Readonly<Record<string, NetworkProfile>>;
 }
 
-/** A healthy link (docs/students/interface.md#time): 0.5–2 ms, loses nothing. */
+/** A healthy network: messages take 0.5–2 ms, and none is lost (docs/students/interface.md#time). */
 export const reliable: NetworkProfile = {
   name: "reliable",
   minUs: 500,
@@ -31,13 +31,13 @@ export const reliable: NetworkProfile = {
   longUs: 0,
 };
 
-/** Every message takes as long as every other. */
+/** A reliable network on which all messages have the same delay. */
 export const even: NetworkProfile = { ...reliable, name: "even", minUs: reliable.maxUs };
 
-/** Loses nothing, but a message takes 8–12 ms: long enough to catch it on its way. */
+/** Loses nothing, but messages take 8–12 ms, which is long enough to intercept them in transit. */
 export const slow: NetworkProfile = { ...reliable, name: "slow", minUs: 8_000, maxUs: 12_000 };
 
-/** The classic labs' unreliable network: up to 27 ms, a tenth of the requests and a tenth of the replies lost. */
+/** The classic labs' unreliable network. It delays messages by up to 27 ms, and loses 10% of requests and 10% of replies. */
 export const unreliable: NetworkProfile = { ...reliable, name: "unreliable", maxUs: 27_000, losePpm: 100_000 };
 
 /** Loses nothing, but delivers a third of the requests twice. */
@@ -48,5 +48,5 @@ export const duplicating: NetworkProfile = {
   duplicateWithinUs: 400_000,
 };
 
-/** Loses nothing, but one message in ten is overtaken by those sent up to a fifth of a second later. */
+/** Loses nothing, but delays one message in ten by up to 200 ms, so that later messages overtake it. */
 export const reordering: NetworkProfile = { ...reliable, name: "reordering", longPpm: 100_000, longUs: 200_000 };

@@ -1,10 +1,9 @@
 /**
- * ChaCha's block function: 512 bits that tell nobody the key, drawn from a key and a place in its stream.
+ * The ChaCha block function. It computes 512 random bits from a key and a stream position, without revealing the key.
  *
- * D. J. Bernstein, "ChaCha, a variant of Salsa20" (2008), in the layout of RFC 8439, with 8 rounds as in Go's
- * math/rand/v2: no attack on them is known. It is ours because a submission may patch the methods of typed arrays, and
- * libraries call them at each draw; this code reads and writes elements and calls nothing. A test compares it with
- * @noble/ciphers.
+ * Source: D. J. Bernstein, "ChaCha, a variant of Salsa20" (2008), with the layout of RFC 8439. It uses 8 rounds, like Go's
+ * math/rand/v2; no attack on 8 rounds is known. We don't use a library, because libraries call methods of typed arrays, which a
+ * submission can patch. This code only reads and writes elements. A test compares it with `@noble/ciphers`.
  */
 /* eslint-disable @typescript-eslint/no-unused-expressions -- a line of a quarter round is one step of the cipher */
 
@@ -12,10 +11,10 @@ const ROUNDS = 8;
 export const KEY_WORDS = 8;
 export const BLOCK_WORDS = 16;
 
-/** A key: {@link KEY_WORDS} words of 32 bits. */
+/** A ChaCha key: {@link KEY_WORDS} 32-bit words. */
 export type Key = Int32Array;
 
-/** "expand 32-byte k", the constants that every block begins with, and then key, counter and nonce of the latest one. */
+/** The input block: the constant "expand 32-byte k", followed by the key, counter and nonce of the latest call. */
 const state = new Int32Array(BLOCK_WORDS);
 state[0] = 0x61707865;
 state[1] = 0x3320646e;
@@ -23,10 +22,9 @@ state[2] = 0x79622d32;
 state[3] = 0x6b206574;
 
 /**
- * Fills `block` with the words of one block. Words stand in variables and rounds are written out: as a loop over arrays
- * it takes four times as long.
- * @param counter numbers the blocks of one stream, from 0
- * @param a, b, c the nonce: which of the key's streams
+ * Computes one block into `block`. The rounds are unrolled over local variables, because a loop over arrays is four times slower.
+ * @param counter the block's index in its stream, from 0
+ * @param a, b, c the nonce, which selects one of the key's streams
  */
 export function drawBlock(block: Int32Array, key: Key, counter: number, a: number, b: number, c: number): void {
   for (let i = 0; i < KEY_WORDS; i++) state[4 + i] = key[i]!;

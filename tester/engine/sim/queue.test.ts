@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { DueQueue, type Due } from "./queue";
 
-/** Instants from few values, so that ties are common; `undefined` is a pop. */
+/** Times come from a small range, so that ties are common. `undefined` means a pop. */
 const steps = fc.array(fc.option(fc.nat({ max: 20 }), { nil: undefined }), { maxLength: 200 });
 
 test("pops what a sorted array would, ties in the order of scheduling", () => {

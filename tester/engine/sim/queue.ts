@@ -1,10 +1,10 @@
-/** Something that will happen at an instant. */
+/** An item that is scheduled for a point in virtual time. */
 export interface Due {
-  /** Virtual instant, integer µs. */
+  /** Virtual time, in whole µs. */
   readonly atUs: number;
-  /** Order of scheduling. Ties in `atUs` go to the lower one: what was scheduled first happens first. */
+  /** The order of scheduling. If two items have the same `atUs`, the one that was scheduled first runs first. */
   readonly order: number;
-  /** Its place in the queue, which the queue keeps. It is undefined outside of one. */
+  /** The item's index in the heap, which the queue maintains. Undefined while the item isn't queued. */
   place?: number | undefined;
 }
 
@@ -12,7 +12,7 @@ function before(a: Due, b: Due): boolean {
   return a.atUs < b.atUs || (a.atUs === b.atUs && a.order < b.order);
 }
 
-/** A binary heap of what is due, earliest first. Each operation costs O(log n). */
+/** A binary heap of scheduled items, earliest first. Each operation costs O(log n). */
 export class DueQueue<T extends Due> {
   private readonly heap: T[] = [];
 
@@ -31,7 +31,7 @@ export class DueQueue<T extends Due> {
     return first;
   }
 
-  /** Takes an item out, if it is still there. */
+  /** Removes an item. Does nothing if the item isn't in the queue. */
   remove(item: T): void {
     const { place } = item;
     if (place === undefined || this.heap[place] !== item) return;
@@ -40,7 +40,7 @@ export class DueQueue<T extends Due> {
     if (last !== item) this.rise(last, this.sunk(place, last));
   }
 
-  /** Moves a hole up to the place of `item`, and puts it there. */
+  /** Sifts `item` up from the empty slot `from`, and stores it at its final index. */
   private rise(item: T, from: number): void {
     let hole = from;
     while (hole > 0) {
@@ -52,7 +52,7 @@ export class DueQueue<T extends Due> {
     this.put(item, hole);
   }
 
-  /** Moves a hole down while a child comes before `item`, and returns its new place. */
+  /** Sifts the empty slot `from` down while a child precedes `item`. Returns the slot's final index. */
   private sunk(from: number, item: T): number {
     const { heap } = this;
     for (let hole = from; ;) {

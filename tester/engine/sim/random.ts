@@ -2,50 +2,50 @@ import { blake3 } from "@noble/hashes/blake3";
 import { bytesToHex } from "@noble/hashes/utils";
 import { BLOCK_WORDS, drawBlock, KEY_WORDS, type Key } from "./chacha";
 
-/** One million: rates are integers in parts per million, so that no draw needs a fraction. */
+/** A probability of 1. Rates are integers in parts per million, so random choices need no floating point. */
 export const ALL_PPM = 1_000_000;
 
-/** Separates these keys from any other use of the seed. Its number goes up when the way of drawing changes. */
+/** Separates these keys from any other use of the seed. Increment the number whenever the generator changes. */
 const CONTEXT = "raftlab 2: the streams of a run";
 
 const WORD = 0x1_0000_0000;
 
 /**
- * The names of all random streams, and the numbers that tell streams of one name apart. A draw depends only on its
- * stream, so removing one fault leaves the draws of all others as they were.
+ * All random streams by name, each with the numbers that distinguish streams of that name. A random value depends only on its own
+ * stream, so removing one fault doesn't change any other fault.
  */
 export interface Streams {
-  /** The instants at which servers boot. */
+  /** The boot times of the servers. */
   boot: [];
-  /** What the network does to a message: from, to, number on that link. */
+  /** What the network does to a message: sender, receiver, and the message's number on that link. */
   fate: [number, number, number];
   /** How late a timer fires: node, incarnation, timer. */
   late: [number, number, number];
-  /** When a caller learns that its server crashed at work: from, to, the request's number on that link. */
+  /** When a caller learns that the server crashed while handling its request: sender, receiver, and number on that link. */
   news: [number, number, number];
-  /** The scenario's choices: its faults and their instants. Where a search branches off: which random fault, and which draw. */
+  /** The scenario's faults and their times. A search that branches off adds the random fault's number and the draw number. */
   scenario: [] | [number, number];
   /** When the service above Raft takes a snapshot: node, incarnation, index. */
   snapshot: [number, number, number];
-  /** The change points of a schedule by priorities: which of them. */
+  /** The change points of a priority-based schedule: the change point's number. */
   change: [number];
-  /** The pace of a link in a schedule by priorities: from, to. */
+  /** The speed of a link in a priority-based schedule: sender, receiver. */
   pace: [number, number];
-  /** Which runs a search makes next. */
+  /** The choice of the next runs in a search. */
   search: [];
-  /** Which moments of a run are audited, and with which majority. */
+  /** The choice of the events at which a run is audited, and of the majority for each audit. */
   audits: [];
-  /** Which continuations follow a run, and where. */
+  /** The choice of the continuations that follow a run, and of their starting points. */
   sequels: [];
-  /** Edits drawn at random, to try the kit with. */
+  /** Random edits for testing the kit. */
   edits: [];
 }
 
 export type StreamName = keyof Streams;
 
 /**
- * A stream of random choices that doesn't reveal its key. Streams with different names or numbers are independent, so
- * an extra draw in one never changes a draw in another. Edits and shrinking depend on that.
+ * A stream of random values that doesn't reveal its key. Streams with different names or numbers are independent, so taking an
+ * extra value from one never changes another. Edits and shrinking rely on this independence.
  */
 export class Stream {
   private readonly block = new Int32Array(BLOCK_WORDS);
@@ -58,7 +58,7 @@ export class Stream {
     private c: number,
   ) {}
 
-  /** Goes to the beginning of another stream of the same name: cheaper than a new one where thousands are needed. */
+  /** Switches to the start of another stream of the same name. This is faster than allocating thousands of streams. */
   restart(a: number, b = 0, c = 0): this {
     this.a = a;
     this.b = b;
@@ -67,7 +67,7 @@ export class Stream {
     return this;
   }
 
-  /** The next word, an integer in [0, 2³²). */
+  /** Returns the next word, an integer in [0, 2³²). */
   private next(): number {
     const at = this.drawn % BLOCK_WORDS;
     if (at === 0) drawBlock(this.block, this.key, this.drawn / BLOCK_WORDS, this.a, this.b, this.c);
@@ -76,32 +76,31 @@ export class Stream {
   }
 
   /**
-   * An integer in [low, high], both included, at most 2³² of them. Each draw takes one word of the stream, whatever its
-   * range. A value's chance is off by at most one part in 2³²/(high − low + 1): one in six hundred for the widest range
-   * that the kit draws from, seven seconds in microseconds.
+   * Returns an integer in [low, high], a range of at most 2³² values. Each call consumes exactly one word of the stream. The bias
+   * is at most one part in 2³²/(high − low + 1), or 1 in 600 for the kit's widest range (seven seconds in microseconds).
    */
   int(low: number, high: number): number {
     const range = high - low + 1;
     if (!(range >= 1 && range <= WORD)) throw new Error(`a stream can't draw an integer from ${low} to ${high}`);
     const word = this.next();
-    // ⌊word · range / 2³²⌋ in two halves, each product below 2⁵³ and so exact.
+    // Computes ⌊word · range / 2³²⌋ in two halves, so that each product stays below 2⁵³ and is exact.
     const upper = (word >>> 16) * range;
     const lower = Math.floor(((word & 0xffff) * range) / 0x1_0000);
     return low + Math.floor((upper + lower) / 0x1_0000);
   }
 
-  /** True with a chance of `ppm` in a million. */
+  /** Returns true with a probability of `ppm` parts per million. */
   chance(ppm: number): boolean {
     return this.int(0, ALL_PPM - 1) < ppm;
   }
 
-  /** One of `items`, which must not be empty. */
+  /** Returns a random element of `items`, which must not be empty. */
   pick<T>(items: readonly T[]): T {
     if (items.length === 0) throw new Error("a stream can't pick from nothing");
     return items[this.int(0, items.length - 1)];
   }
 
-  /** `items` in a drawn order; the argument stays as it is. */
+  /** Returns a shuffled copy of `items`. */
   shuffle<T>(items: readonly T[]): T[] {
     const shuffled = [...items];
     for (let last = shuffled.length - 1; last > 0; last--) {
@@ -111,19 +110,19 @@ export class Stream {
     return shuffled;
   }
 
-  /** `count` of `items`, all different, in a drawn order. */
+  /** Returns `count` distinct elements of `items`, in random order. */
   sample<T>(items: readonly T[], count: number): T[] {
     return this.shuffle(items).slice(0, count);
   }
 }
 
-/** What one boot of a server draws from. */
+/** The source of random numbers for one boot of a server. */
 export interface Dice {
   /** 64 hexadecimal digits. */
   key: string;
   /**
-   * The first words of the key's stream, two UTF-16 units each, low half first. A realm could draw them itself, and does
-   * so with those that follow; but its code is new at every boot, and runs slowly at first.
+   * The first words of the key's stream, as two UTF-16 units each, low half first. The realm computes later words itself. The
+   * host precomputes these because a realm's code is cold after each boot and runs slowly at first.
    */
   words: string;
 }
@@ -137,17 +136,17 @@ export class Randomness {
   private readonly keys = new Map<StreamName, Key>();
   private readonly dealt = new Map<string, Dice>();
 
-  /** @param seed a safe integer from 0 on */
+  /** @param seed a non-negative safe integer */
   constructor(seed: number) {
     this.root = blake3(`${seed}`, { context: CONTEXT });
   }
 
-  /** The beginning of one stream. */
+  /** Returns a stream, positioned at its start. */
   stream<N extends StreamName>(name: N, ...[a = 0, b = 0, c = 0]: Streams[N]): Stream {
     return new Stream(this.keyOf(name), a, b, c);
   }
 
-  /** A server's own dice: `Math.random` and `crypto` draw from them. */
+  /** Returns the source of `Math.random` and `crypto` for one boot of a server. */
   dice(node: number, incarnation: number): Dice {
     const name = `dice ${node} ${incarnation}`;
     let dice = this.dealt.get(name);
@@ -169,19 +168,19 @@ export class Randomness {
   }
 }
 
-/** The keys of so many seeds are kept. */
+/** The maximum number of seeds whose keys are cached. */
 const SEEDS_KEPT = 16;
 
 const kept = new Map<number, Randomness>();
 
-/** Returns the streams of a seed. Tests, audits and walks share their seeds, so each key is computed once. */
+/** Returns the streams of a seed. The result is cached, because tests, audits and walks use the same seeds. */
 export function randomnessOf(seed: number): Randomness {
   if (!kept.has(seed) && kept.size >= SEEDS_KEPT) kept.clear();
   if (!kept.has(seed)) kept.set(seed, new Randomness(seed));
   return kept.get(seed)!;
 }
 
-/** The host draws so many blocks of a server's dice in advance, which is more than most runs need. */
+/** The number of random blocks that the host precomputes for a server. Most runs need fewer. */
 const DRAWN_BLOCKS = 16;
 
 const drawn = new Int32Array(BLOCK_WORDS);
@@ -195,7 +194,7 @@ function firstWords(key: Key): string {
   return text;
 }
 
-/** Little-endian, whatever the machine is. */
+/** Reads the bytes as little-endian words on every platform. */
 function wordsOf(bytes: Uint8Array): Key {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   return Int32Array.from({ length: KEY_WORDS }, (_, i) => view.getInt32(4 * i, true));

@@ -1,7 +1,7 @@
 import { endEventNow } from "../../base/platform/end-of-event";
 import { Simulator } from "./simulator";
 
-/** A simulator, and a function that makes actions which note their name and instant. */
+/** Returns a simulator, and a factory for actions that record their name and time. */
 function noted(): { sim: Simulator; done: string[]; note: (name: string) => () => void } {
   const sim = new Simulator();
   const done: string[] = [];

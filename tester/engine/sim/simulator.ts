@@ -1,20 +1,20 @@
 import { outsideMicrotasks } from "../../base/platform/end-of-event";
 import { DueQueue, type Due } from "./queue";
 
-/** What an action may return: a promise when it has to let other code run before the next event. */
+/** A scheduled callback. It returns a promise if other code must run before the next event. */
 type Action = () => void | Promise<void>;
 
-/** After so many events, the process may attend to signals and the like. */
+/** The number of events after which the simulator yields, so that the process can handle signals and I/O. */
 const EVENTS_IN_A_ROW = 256;
 
 /**
- * A scheduled action, as its owner may hold it. It is a class, because V8 would box the instant of every literal once one of
- * them is too large for a small integer.
+ * A handle to a scheduled action. This is a class because, with object literals, V8 would box every `atUs` as soon as one value
+ * exceeded the small-integer range.
  */
 export class Scheduled implements Due {
   place?: number | undefined;
 
-  /** @param action is undefined once it is done or cancelled */
+  /** @param action becomes undefined once it has run or been canceled */
   constructor(
     readonly atUs: number,
     readonly order: number,
@@ -22,15 +22,15 @@ export class Scheduled implements Due {
   ) {}
 }
 
-/** The clock that calls and messages use. A simulator implements it, and so does a real clock. */
+/** The clock used by RPCs and messages. Both the simulator and the real-time clock implement it. */
 export type Clock = Pick<Simulator, "nowUs" | "at" | "after" | "cancel">;
 
-/** The clock of a whole run. */
+/** A clock that can also start and stop a run. */
 export type RunClock = Clock & Pick<Simulator, "run" | "stop">;
 
 /**
- * Virtual time. The clock jumps from event to event; nothing but {@link at} moves it, and one action ends before the
- * next begins. Instants are integer microseconds from the start of the run.
+ * A discrete-event simulator in virtual time. The clock jumps from one scheduled action to the next, and each action finishes
+ * before the next one starts. Times are whole microseconds since the start of the run.
  */
 export class Simulator {
   nowUs = 0;
@@ -38,7 +38,7 @@ export class Simulator {
   private stopped = false;
   private readonly queue = new DueQueue<Scheduled>();
 
-  /** Schedules `action` at an instant, which must not lie in the past. Ties happen in the order of scheduling. */
+  /** Schedules `action` at `atUs`, which must not be in the past. Ties run in the order in which they were scheduled. */
   at(atUs: number, action: Action): Scheduled {
     if (!Number.isSafeInteger(atUs) || atUs < this.nowUs) {
       throw new Error(`an event can't be scheduled at ${atUs} µs: now is ${this.nowUs} µs`);
@@ -53,13 +53,13 @@ export class Simulator {
     return this.at(this.nowUs + delayUs, action);
   }
 
-  /** Cancels an action, unless it has run already. */
+  /** Cancels an action. Does nothing if the action has already run. */
   cancel(scheduled: Scheduled): void {
     scheduled.action = undefined;
     this.queue.remove(scheduled);
   }
 
-  /** Ends {@link run} before the next event. */
+  /** Makes {@link run} return before the next event. */
   stop(): void {
     this.stopped = true;
   }
@@ -69,7 +69,7 @@ export class Simulator {
     while (!this.stopped && this.queue.size > 0) await outsideMicrotasks(() => this.runSome());
   }
 
-  /** Runs events without a pause, until an action returns a promise. */
+  /** Runs a batch of events synchronously. Stops early if an action returns a promise. */
   private runSome(): void | Promise<void> {
     for (let count = 0; count < EVENTS_IN_A_ROW && !this.stopped; count++) {
       const next = this.queue.pop();

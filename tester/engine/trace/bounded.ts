@@ -1,21 +1,21 @@
-/** Schemas for untrusted data. They have limits, so that nobody can fill a reader's memory or a report. */
+/** Schemas for untrusted data. Their size limits keep the data from exhausting memory or flooding a report. */
 import * as z from "zod";
 
-/** The most characters of a text, and the most texts of a list. The rest is cut. */
+/** The maximum length of a string, and of a list of strings. Anything longer is truncated. */
 const TEXT_MAX = 100_000;
 const LIST_MAX = 1_000;
 
-/** An integer from 0 on. */
+/** A non-negative integer. */
 export const count = z.int().nonnegative();
 
-/** A text that is cut after `max` characters. */
+/** Returns a schema for a string, which it truncates to `max` characters. */
 export function text(max = TEXT_MAX): z.ZodString {
   return z.string().overwrite((value) => (value.length > max ? `${value.slice(0, max)}…` : value));
 }
 
 /**
- * A list that is cut after `max` items. Reading stops at the first wrong item. z.array() would go on, and keep an error
- * for each of a hundred million items.
+ * Returns a schema for a list, which it truncates to `max` items. Parsing stops at the first invalid item, whereas z.array()
+ * would collect an error for each of a hundred million items.
  */
 export function list<T>(item: z.ZodType<T>, max = Infinity): z.ZodType<T[]> {
   const read = (value: unknown[], context: z.RefinementCtx<unknown[]>): T[] => {

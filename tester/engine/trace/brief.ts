@@ -1,9 +1,9 @@
-/** Cuts a text to `most` characters, with an ellipsis at the end. */
+/** Truncates `text` to at most `most` characters, ending it with an ellipsis. */
 export function brief(text: string, most = 60): string {
   return text.length > most ? `${text.slice(0, most - 3)}…` : text;
 }
 
-/** Two texts that differ, cut so that the first difference can be seen. */
+/** Truncates two different strings so that their first difference stays visible. */
 export function contrasted(a: string, b: string, most = 60): [string, string] {
   let same = 0;
   while (same < a.length && a[same] === b[same]) same++;

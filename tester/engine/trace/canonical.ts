@@ -3,14 +3,14 @@ import type { JsonText } from "./event";
 /** Caches the latest result, because several laws ask for the same command in a row. */
 let latest = { json: "{}", text: "{}" };
 
-/** JSON with the keys of every object in order: two values are deeply equal exactly when these texts are. */
+/** Returns the JSON with all object keys sorted. Two values are deeply equal if and only if their results are equal. */
 export function canonical(json: JsonText): string {
   if (!json.includes("{")) return json;
   if (json !== latest.json) latest = { json, text: JSON.stringify(sorted(JSON.parse(json))) };
   return latest.text;
 }
 
-/** The same for a value that isn't JSON text yet. */
+/** Serializes a value as {@link canonical} JSON. */
 export function canonicalOf(value: unknown): JsonText {
   return canonical(JSON.stringify(value));
 }

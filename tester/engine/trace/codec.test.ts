@@ -7,7 +7,7 @@ const json = fc.json();
 const canonicalJson = json.map((text) => JSON.stringify(JSON.parse(text)));
 const common = { n: fc.nat(), atUs: fc.nat(), server: fc.nat({ max: 6 }) };
 
-/** One arbitrary for each way in which a field is written: raw JSON, text, number, boolean, list, object, left out. */
+/** Covers each way of encoding a field: raw JSON, string, number, boolean, list, object, and omitted. */
 const events = fc.oneof(
   fc.record({
     ...common,

@@ -1,18 +1,20 @@
 import type { JsonText, TraceEvent } from "./event";
 import { frequentLine } from "./frequent";
 
-/** The fields that hold JSON as it crossed the mailbox: written into the line as they are, not quoted again. */
+/** The fields that already hold JSON text. They are written to the line verbatim, not quoted again. */
 const RAW_FIELDS = ["args", "reply", "command"] as const;
 
-/** One event as one line of JSON, without the new line. Field order is that of the recorder: n, atUs, kind, rest. */
+/**
+ * Encodes an event as one line of JSON, without the newline. The fields are n, atUs, kind, and then the rest in recorded order.
+ */
 export function encode(event: TraceEvent): string {
   if (event.kind !== "fault") return frequentLine(event) ?? anyLine(event);
-  // The text stands for the fault's other fields: fault-text.ts.
+  // The fault's other fields aren't stored: fault-text.ts recovers them from `text`.
   const { n, atUs, kind, verb, fault, text } = event;
   return JSON.stringify({ n, atUs, kind, verb, fault, text });
 }
 
-/** As {@link encode}, for an event of any kind. */
+/** Encodes an event of any kind. This is the general, slower path of {@link encode}. */
 export function anyLine(event: TraceEvent): string {
   let line = `{"n":${event.n},"atUs":${event.atUs},"kind":"${event.kind}"`;
   const fields = event as unknown as Record<string, unknown>;
@@ -21,14 +23,14 @@ export function anyLine(event: TraceEvent): string {
     const value = fields[name];
     if (value === undefined) continue;
     line += `,"${name}":`;
-    // RAW_FIELDS, one by one, which is faster.
+    // Comparing each name is faster than searching RAW_FIELDS.
     const isRaw = name === "args" || name === "reply" || name === "command";
     line += isRaw ? (value as JsonText) : typeof value === "number" ? value : JSON.stringify(value);
   }
   return line + "}";
 }
 
-/** Returns the event of a line that {@link encode} made. A fault has only its stored fields. */
+/** Decodes a line written by {@link encode}. A decoded fault has only its stored fields. */
 export function decode(line: string): TraceEvent {
   const event = JSON.parse(line) as Record<string, unknown>;
   for (const name of RAW_FIELDS) {

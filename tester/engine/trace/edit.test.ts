@@ -1,6 +1,6 @@
 import { parseEdits, printEdits, type Edit } from "./edit";
 
-/** The compiler asks for an example of each kind. */
+/** The type requires an example of each kind. */
 const EXAMPLES: { [Kind in Edit["kind"]]: [text: string, edit: Edit & { kind: Kind }] } = {
   fault: ["f3-9", { kind: "fault", range: [3, 9] }],
   command: ["c3", { kind: "command", range: [3] }],

@@ -1,8 +1,10 @@
-/** An edit is one change to a run's schedule. This file has its type, and the only parser and printer of its text in a token. */
+/**
+ * An edit is one change to a run's schedule. This file defines the type, and parses and prints edits as they appear in tokens.
+ */
 import type { NodeId } from "./event";
 import { movesIn, textOfMoves, type Move } from "./moves";
 
-/** The form of edits, for people. */
+/** The syntax of edits, as shown in error messages. */
 const EDITS_FORM =
   "parts joined by commas: f3 leaves out the third fault, c3 the third command, w3 the third wait, and f3-9 the third " +
   "to the ninth; w3.120 ends the third wait after 120 ms; s3 runs it with three servers, k2 without node 2, which never " +
@@ -16,13 +18,13 @@ const EDITS_FORM =
   "u and what follows it are moves by hand, as the playground writes them; " +
   "no number is above 1000000000, and no depth above 9";
 
-/** The largest number in an edit. No run has that many of anything, and a drawn position must be below 2³². */
+/** The largest number allowed in an edit. No run gets near it, and a random position must be below 2³². */
 const NUMBER_MAX = 1_000_000_000;
 
-/** A schedule that is deeper finds nothing in reasonable time. */
+/** The maximum depth of a priority-based schedule. Deeper ones find nothing in reasonable time. */
 const DEPTH_MAX = 9;
 
-/** The names that tokens have for the entries of run/continuation/continuations.ts. */
+/** The names that tokens use for the entries of run/continuation/continuations.ts. */
 export const CONTINUATION_NAMES = [
   "loss",
   "silence",
@@ -38,41 +40,42 @@ export const CONTINUATION_NAMES = [
 ] as const;
 export type ContinuationName = (typeof CONTINUATION_NAMES)[number];
 
-/** One number, or all from the first to the last. */
+/** A single number, or an inclusive range. */
 export type Range = readonly [first: number, last?: number];
 
 /** A kind of step that shrinking can leave out of a scenario. */
 export type ScenarioPart = "fault" | "command" | "wait";
 
-/** Another way to go on from one moment of a run (docs/internals/audits.md). */
+/** An alternative way to continue a run from one of its events (docs/internals/audits.md). */
 export interface Audit {
-  /** In a power cut all servers crash. In an isolation the members are only cut off from the others. */
+  /** A power cut crashes all servers. An isolation only disconnects `members` from the other servers. */
   kind: "powerCut" | "isolation";
-  /** The last event that stays as it was. */
+  /** The number of the last unchanged event. */
   n: number;
-  /** The majority that goes on. The first of them campaigns first. */
+  /** The majority that continues. Its first member is the first to start an election. */
   members: readonly NodeId[];
 }
 
-/** An audit that plays continuations, one after the other. */
+/** An audit that runs a sequence of continuations (prepared fault schedules). */
 export interface Sequel {
   kind: "sequel";
-  /** The last event that stays as it was. */
+  /** The number of the last unchanged event. */
   n: number;
-  /** All choices of the continuations follow from it. */
+  /** Seeds all random choices of the continuations. */
   draw: number;
   names: readonly ContinuationName[];
 }
 
 /**
- * Faults, commands and waits are named by their number in the run, messages by their link and their number on it, and effects and
- * timers by their number at their server. The rest of the schedule stays as it was (docs/internals/determinism.md#randomness).
+ * One change to a run's schedule. Faults, commands and waits are identified by their number in the run, messages by their link
+ * and their number on that link, and effects and timers by their number on their server. The rest of the schedule is unchanged
+ * (docs/internals/determinism.md#randomness).
  */
 export type Edit =
-  /** Leaves these out. A node that is left out never boots. */
+  /** Omits the steps or nodes in `range`. An omitted node never boots. */
   | { kind: ScenarioPart | "node"; range: Range }
   | { kind: "shorten"; wait: number; ms: number }
-  /** The cluster's size, in place of the scenario's. */
+  /** Overrides the scenario's cluster size. */
   | { kind: "size"; servers: number }
   /** A pardoned message isn't lost, duplicated or late. */
   | { kind: "pardon"; from: NodeId; to: NodeId; range: Range }
@@ -80,20 +83,20 @@ export type Edit =
   | { kind: "lose" | "delay" | "double"; from: NodeId; to: NodeId; number: number }
   /** The server crashes before that effect, or that timer expires at once. */
   | { kind: "crash" | "expire"; server: NodeId; number: number }
-  /** A random schedule by priorities: which one, how many links fall back in it, and among how many messages. */
+  /** A random priority-based schedule: its seed, the number of links that get demoted, and the window of messages for that. */
   | { kind: "priorities"; draw: number; depth: number; within: number }
-  /** Draws that random fault and those after it anew. */
+  /** Regenerates this random fault and all later ones from `draw`. */
   | { kind: "redraw"; fault: number; draw: number }
-  /** A random walk in place of the test's story. */
+  /** Replaces the test's fault schedule with a random walk. */
   | { kind: "walk"; servers: number; draw: number }
-  /** Only the story of course/by-hand.ts makes these moves. */
+  /** Manual moves from the playground. Only the scenario in course/by-hand.ts performs them. */
   | { kind: "moves"; moves: readonly Move[] }
   | Audit
   | Sequel;
 
 export type EditOf<Kind extends Edit["kind"]> = Edit & { kind: Kind };
 
-/** The text of each kind, with its fields in braces. */
+/** The syntax of each kind of edit, with field names in braces. */
 const FORMS: Readonly<Record<Edit["kind"], string>> = {
   fault: "f{range}",
   command: "c{range}",
@@ -127,7 +130,7 @@ const NUMBER: Field = { pattern: /\d+/, read: Number, write: String };
 const NUMBERS = { read: (text: string) => text.split("-").map(Number), write: (all: number[]) => all.join("-") };
 const NAME = `(?:${CONTINUATION_NAMES.join("|")})`;
 
-/** The fields that aren't one number. */
+/** The fields that aren't a single number. */
 const FIELDS: Readonly<Record<string, Field | undefined>> = {
   range: { pattern: /\d+(?:-\d+)?/, ...NUMBERS },
   members: { pattern: /\d+(?:-\d+)*/, ...NUMBERS },
@@ -149,14 +152,14 @@ const PATTERNS = Object.entries(FORMS).map(([kind, form]) => {
   return { kind, pattern: new RegExp(`^${source}$`) };
 });
 
-/** Returns the edits as a token writes them. */
+/** Formats the edits as they appear in a token. */
 export function printEdits(edits: readonly Edit[]): string {
   const print = (edit: Edit): string =>
     FORMS[edit.kind].replace(FIELD, (_, name: string) => fieldOf(name).write(edit[name as keyof Edit]));
   return edits.map(print).join(",");
 }
 
-/** @throws Error when `text` is not of the form {@link EDITS_FORM}; `""` has no edits */
+/** Parses the edits of a token. An empty string has none. @throws Error if `text` doesn't follow {@link EDITS_FORM} */
 export function parseEdits(text: string): Edit[] {
   const edits = text === "" ? [] : text.split(",").map(parseEdit);
   if (ofKind(edits, "moves").length > 1) throw new Error("a token has only one list of moves by hand");
@@ -191,7 +194,7 @@ function isWithinBounds(edit: Edit): boolean {
   return !("servers" in edit) || (edit.servers >= (edit.kind === "walk" ? 3 : 1) && edit.servers <= 7);
 }
 
-/** Returns the edits of these kinds, in their order. */
+/** Returns the edits of the given kinds, in order. */
 export function ofKind<Kind extends Edit["kind"]>(edits: readonly Edit[], ...kinds: readonly Kind[]): EditOf<Kind>[] {
   return edits.filter((edit): edit is EditOf<Kind> => kinds.includes(edit.kind as Kind));
 }

@@ -1,19 +1,19 @@
-/** Applies a list of edits to one run, and notes which other edits that run could take. */
+/** Applies a list of edits to one run, and collects further edits that could shrink the run. */
 import { ofKind, type Edit, type EditOf, type Range, type ScenarioPart } from "./edit";
 import type { NodeId } from "./event";
 
-/** A wait of at least this length is worth halving, ms. */
+/** The shortest wait that is worth halving, in ms. */
 const HALVABLE_MS = 20;
 
 type MessageEdit = EditOf<"pardon" | "lose" | "delay" | "double">;
 
-/** If two edits say different things about the same place, the later one counts. */
+/** The edits of one run. If two edits conflict, the later one wins. */
 export class Edits {
-  /** When each random fault began. A search can branch off at these instants. */
+  /** The start time of each random fault. A search can branch off at these times. */
   readonly faultsAtUs: number[] = [];
-  /** The edits that would leave out a part of the run so far, in order. */
+  /** Candidate edits that would each remove one part of the run so far, in order. */
   readonly dispensable: Edit[] = [];
-  /** The edits that would halve a wait of the run so far, in order. */
+  /** Candidate edits that would each halve one wait of the run so far, in order. */
   readonly halvable: Edit[] = [];
   private readonly counts = { fault: 0, command: 0, wait: 0 };
   private readonly taken = new Set<ScenarioPart>();
@@ -31,12 +31,12 @@ export class Edits {
     this.hasCrashes = this.crashesToCome.length > 0;
   }
 
-  /** Returns the last edit that has one of these kinds. */
+  /** Returns the last edit of one of the given kinds. */
   last<Kind extends Edit["kind"]>(...kinds: readonly Kind[]): EditOf<Kind> | undefined {
     return ofKind(this.all, ...kinds).at(-1);
   }
 
-  /** Returns the number of the next fault, command or wait, from 1, or undefined if it or its node is left out. */
+  /** Returns the number (from 1) of the next fault, command or wait, or undefined if an edit omits it or the node `by`. */
   next(part: ScenarioPart, by?: NodeId): number | undefined {
     const number = ++this.counts[part];
     if (this.leavesOut(part, number) || (by !== undefined && this.isAbsent(by))) {
@@ -51,7 +51,7 @@ export class Edits {
     return ofKind(this.all, kind).some(({ range }) => includes(range, number));
   }
 
-  /** Returns how much the edits leave of the next wait of `ms`. */
+  /** Returns the length of the next wait after applying the edits. `ms` is its original length. */
   nextWaitMs(ms: number): number {
     const wait = this.next("wait");
     if (wait === undefined) return 0;
@@ -62,17 +62,17 @@ export class Edits {
     return left;
   }
 
-  /** Whether something of that kind has been left out so far, or cut short. */
+  /** Whether an edit has omitted or shortened a step of one of the given kinds so far. */
   hasTaken(...parts: readonly ScenarioPart[]): boolean {
     return parts.some((part) => this.taken.has(part));
   }
 
-  /** Whether a node never boots. */
+  /** Whether an edit omits the node, so that it never boots. */
   isAbsent(node: NodeId): boolean {
     return this.leavesOut("node", node);
   }
 
-  /** Notes a new clerk, and returns whether it boots. */
+  /** Registers a new clerk, and returns whether it should boot. */
   bootsClerk(clerk: NodeId): boolean {
     if (this.isAbsent(clerk)) return false;
     this.dispensable.push({ kind: "node", range: [clerk] });
@@ -84,17 +84,17 @@ export class Edits {
     return this.last("size", "node") !== undefined;
   }
 
-  /** Whether the scenario runs differently from how it was written, so that its assumptions may not hold. */
+  /** Whether the edits change the scenario's own steps or nodes, so that its assumptions may not hold. */
   get bendsStory(): boolean {
     return this.changesNodes || this.last("fault", "command", "wait", "shorten") !== undefined;
   }
 
-  /** Notes that a message is lost, late or duplicated. An edit could undo that. */
+  /** Records that a message was lost, delayed or duplicated, so that shrinking can try to undo the fault. */
   suffered(from: NodeId, to: NodeId, number: number): void {
     this.dispensable.push({ kind: "pardon", from, to, range: [number] });
   }
 
-  /** Returns the edit of a message, by its number on its link. An edit of this message alone goes before a wider pardon. */
+  /** Returns the kind of edit that applies to a message. An edit of this single message takes precedence over a wider pardon. */
   messageEdit(from: NodeId, to: NodeId, number: number): MessageEdit["kind"] | undefined {
     let isPardoned = this.pardonsAll;
     for (const edit of this.ofMessages) {
@@ -106,7 +106,7 @@ export class Edits {
     return isPardoned ? "pardon" : undefined;
   }
 
-  /** Begins the next random fault. Returns its number, from 1, and the new draw if an edit redraws it and those after it. */
+  /** Starts the next random fault. Returns its number (from 1), and the new draw if an edit regenerates faults from here on. */
   nextRandomFault(atUs: number): { number: number; draw: number | undefined } {
     const number = this.faultsAtUs.push(atUs);
     const redraws = ofKind(this.all, "redraw").filter(({ fault }) => fault === number);
@@ -114,8 +114,8 @@ export class Edits {
   }
 
   /**
-   * Whether a server crashes before its effect of that number. Sends, saves, answers and applies count, from 1. The
-   * effect doesn't happen, so its number is used again: the same edit twice crashes the server twice before it.
+   * Returns whether the server must crash before the given effect, and consumes that edit. Sends, saves, replies and applies are
+   * numbered from 1. The effect doesn't happen, so its number is reused: repeating the edit crashes the server there twice.
    */
   takeCrash(server: NodeId, effect: number): boolean {
     const at = this.crashesToCome.findIndex((edit) => edit.server === server && edit.number === effect);
@@ -123,7 +123,7 @@ export class Edits {
     return at >= 0;
   }
 
-  /** Whether the timer of that number, from 1 among those that a server has set in the run, expires at once. */
+  /** Whether an edit makes the timer fire immediately. A server's timers are numbered from 1 across the whole run. */
   isEarly(server: NodeId, timer: number): boolean {
     return this.expiries.some((edit) => edit.server === server && edit.number === timer);
   }

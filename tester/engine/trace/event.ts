@@ -1,76 +1,76 @@
 /**
- * What a trace is made of: everything that happened in one run, in order, one event a line.
+ * The event types of a trace. A trace lists everything that happened in one run, in order, one event per line.
  *
- * Nodes are numbers: a cluster of n servers has 0…n−1, and clerks follow from n on. Instants are virtual, in integer
- * microseconds from the start of the run. Fields of type {@link JsonText} hold JSON as it crossed the mailbox, unparsed.
+ * Nodes are numbers: a cluster of n servers uses 0…n−1, and clerks start at n. Times are virtual, in whole microseconds since the
+ * start of the run. Fields of type {@link JsonText} hold unparsed JSON, exactly as it crossed the mailbox.
  */
 
 import { fixed, line, type Shown } from "../../base/text/shown";
 import type { MethodCalled } from "./replica-methods";
 
-/** The version of the format, which the first event of every trace names. older-formats.ts reads format 1. */
+/** The format version, which is stored in the first event of every trace. older-formats.ts reads format 1. */
 export const TRACE_FORMAT = 2;
 
-/** JSON, as text. */
+/** Serialized JSON. */
 export type JsonText = string;
 
-/** A server's or a clerk's number. */
+/** The number of a server or a clerk. */
 export type NodeId = number;
 
-/** What a submission is run as: `raft` for its replica alone, or else the name of a service with clerks, such as `kv`. */
+/** The role in which a submission runs: `raft` for the replica alone, or the name of a service with clerks, such as `kv`. */
 export type Role = string;
 
-/** Servers that belong together. Their replicas talk only to each other, and keep the protocol's laws by themselves. */
+/** A replica group. Its replicas talk only to each other, and the protocol's laws apply to each group separately. */
 export interface Group {
-  /** As the scenario calls it: `G1`. */
+  /** The group's name in the scenario, such as `G1`. */
   name: string;
-  /** Its servers, which have consecutive numbers. */
+  /** The group's servers, which have consecutive numbers. */
   servers: readonly NodeId[];
-  /** Which of the service's `otherServers` they run, if not its `server`. */
+  /** The entry of the service's `otherServers` that the group runs. The default is the service's `server`. */
   runs?: string | undefined;
-  /** Its servers have no replica, so it has no terms, no leader and no log. */
+  /** True if the servers have no replica, so the group has no terms, leader or log. */
   isPlain?: true | undefined;
 }
 
-/** What a scenario sets for its servers, so that a trace's reader needn't know the scenario. */
+/** The scenario's settings. They are stored in the trace, so that a reader doesn't need the scenario. */
 interface RunFacts {
-  /** The tester hands each server a snapshot after so many entries. */
+  /** The number of entries after which the tester gives each server a snapshot. */
   snapshotEvery?: number | undefined;
-  /** The `maxRaftState` of a key/value service's servers, bytes; no bound if absent. */
+  /** The `maxRaftState` of the key/value servers, in bytes. Absent if there is no limit. */
   maxRaftState?: number | undefined;
-  /** A student hunts the bug in this program, so nobody explains the run. */
+  /** True if a student is hunting the bug in this program, so the kit must not explain the run. */
   isHunt?: true | undefined;
   /** Absent if all servers form one cluster of replicas. */
   groups?: readonly Group[] | undefined;
-  /** A failure says whether the replica or the service above it is at fault. */
+  /** True if a failure should report whether the replica or the service above it is at fault. */
   tellsLayers?: true | undefined;
-  /** The program's clients and servers may talk in ways that the lab's handout doesn't fix. */
+  /** True if the program's clients and servers may exchange messages that the lab's handout doesn't specify. */
   hasOwnMessages?: true | undefined;
 }
 
-/** Which half of a call a message is. */
+/** The two messages of an RPC. */
 export type Part = "request" | "reply";
 
 /** Why a message didn't arrive. */
 export type LossReason =
-  /** The network lost it at random. */
+  /** The network dropped the message at random. */
   | "lost"
-  /** The link was cut at the instant of delivery. */
+  /** The link was cut at the time of delivery. */
   | "cut"
   /** The receiver was down, or had restarted. */
   | "down"
-  /** The call had been settled already: this is a second reply, or one after the deadline. */
+  /** The RPC had already settled: the message is a second reply, or a reply after the timeout. */
   | "late";
 
-/** A submission's own error: a throw, an unhandled rejection, a misuse of the interface, an unwritten stub. */
+/** An error caused by the submission: an exception, an unhandled rejection, a misuse of the API, or an unimplemented stub. */
 export interface Thrown {
-  /** `contract`: a missing export or member, an answer of the wrong shape. */
+  /** `contract` means that an export or member is missing, or that a result has the wrong shape. */
   how: "throw" | "rejection" | "misuse" | "contract" | "todo" | "endless" | "busy-wait";
-  /** The error's name and message, `TypeError: x is not a function`. */
+  /** The error's name and message, such as `TypeError: x is not a function`. */
   text: string;
-  /** The student's own frames, innermost first: `at Raft.start (raft.ts:12:3)`. */
+  /** The stack frames in the student's code, innermost first: `at Raft.start (raft.ts:12:3)`. */
   frames: string[];
-  /** For `todo`. */
+  /** Set only if `how` is `todo`. */
   todo?: { lab: string; what: string };
 }
 
@@ -79,19 +79,19 @@ export function placeIn(frames: readonly string[]): string | undefined {
   return /([\w./-]+\.(?:ts:\d+:\d+|\w+:\d+))\)?$/.exec(frames[0] ?? "")?.[1];
 }
 
-/** Whether an event never came to its end: `text` is the loop's first line then, or "" where functions call each other. */
+/** Whether the error is an endless loop or recursion. If so, `text` is the loop's first line, or "" for recursion. */
 export function isEndless({ how }: Thrown): boolean {
   return how === "endless" || how === "busy-wait";
 }
 
-/** The network faults that take effect at once. */
+/** The network faults that take effect immediately. */
 export const NETWORK_FAULTS = ["disconnect", "partition", "cut", "echo"] as const;
-/** These faults, the verbs that undo them, and those that only prepare a fault. */
+/** The network faults, the verbs that undo them, and the verbs that only prepare a fault. */
 export const FAULT_VERBS = [...NETWORK_FAULTS, "reconnect", "heal", "mend", "hold", "release", "network"] as const;
-/** What a scenario did to the network. */
+/** An action that a scenario can perform on the network. */
 export type FaultVerb = (typeof FAULT_VERBS)[number];
 
-/** A change of the network. `messages` describes the held messages for a person: `requests from S2`. */
+/** A change to the network. `messages` is a readable description of the held messages, such as `requests from S2`. */
 export type Fault =
   | { verb: "disconnect" | "reconnect"; nodes: readonly NodeId[] }
   | { verb: "cut" | "mend"; link: readonly [from: NodeId, to: NodeId] }
@@ -99,14 +99,14 @@ export type Fault =
   | { verb: "heal" }
   | { verb: "network"; profile: string }
   | { verb: "hold"; messages: string }
-  /** An audit abandons the holds of the scenario, and their messages are dropped. */
+  /** `isAbandoned` is true if an audit canceled the scenario's hold, which drops the held messages. */
   | { verb: "release"; count: number; messages: string; isAbandoned: boolean }
   | { verb: "echo"; count: number; everyMs: number };
 
-/** `fault` numbers a run's faults from 1, pauses and crashes included. It is 0 for a repair. */
+/** A recorded fault. `fault` numbers the run's faults from 1, including pauses and crashes, and is 0 for a repair. */
 export type FaultHappening = { kind: "fault"; verb: FaultVerb; fault: number; text: string } & Fault;
 
-/** What a scenario can demand of a cluster. laws/demands.ts has the words. */
+/** The requirements that a scenario can place on a cluster. Their messages are in laws/demands.ts. */
 export const DEMAND_NAMES = [
   "leader",
   "same-term",
@@ -130,11 +130,11 @@ export const DEMAND_NAMES = [
 /** The name of a demand. */
 export type DemandName = (typeof DEMAND_NAMES)[number];
 
-/** What an event says, apart from its number and instant. */
+/** The content of an event, without its number and time. */
 export type Happening =
   /**
-   * The first event of every trace. It names all that the run depends on, apart from the submission. `shows` lists what
-   * the run must have shown by its end (laws/points.ts).
+   * The first event of every trace. It lists all inputs of the run except the submission. `shows` lists the situations that the
+   * run must reach before it ends (laws/points.ts).
    */
   | {
       kind: "run";
@@ -145,44 +145,44 @@ export type Happening =
       edits: string;
       servers: number;
       shows?: readonly string[];
-      /** The protocol that the servers speak, by its name. */
+      /** The name of the protocol that the servers implement. */
       protocol: string;
       role: Role;
       facts: RunFacts;
     }
-  /** The scenario's own words for what it does next. `owns` says what each group owns from now on, by its name. */
+  /** The scenario's description of its next step. `owns` maps each group's name to what the group owns from now on. */
   | { kind: "step"; text: string; owns?: Readonly<Record<string, readonly string[]>> | undefined }
   /** `runs` names one of the service's `otherClients`. */
   | { kind: "boot"; server: NodeId; incarnation: number; runs?: string | undefined }
-  /** `kept` of the `kept + cut` effects of the event in which the crash fell happened; 0 and 0 between events. */
+  /** For a crash in the middle of a turn, `kept` effects happened and `cut` effects didn't. Both are 0 between turns. */
   | { kind: "crash"; server: NodeId; incarnation: number; kept: number; cut: number }
   | { kind: "pause"; server: NodeId }
   | { kind: "resume"; server: NodeId }
   | FaultHappening
-  /** A call leaves its caller. */
+  /** The caller sends a request. */
   | { kind: "send"; server: NodeId; to: NodeId; call: number; method: string; args: JsonText }
   /** A message didn't arrive. */
   | { kind: "lose"; call: number; part: Part; from: NodeId; to: NodeId; why: LossReason }
-  /** A message is caught by a hold. */
+  /** A hold intercepts a message. */
   | { kind: "held"; call: number; part: Part; from: NodeId; to: NodeId }
-  /** A request reaches its handler. `copy` is 0, or the number of the duplicate. */
+  /** A request reaches its handler. `copy` is 0 for the original, and otherwise the number of the duplicate. */
   | { kind: "deliver"; server: NodeId; from: NodeId; call: number; copy: number }
-  /** The handler answers. */
+  /** The handler sends its reply. */
   | { kind: "answer"; server: NodeId; to: NodeId; call: number; reply: JsonText }
   /** The reply reaches the caller. */
   | { kind: "return"; server: NodeId; from: NodeId; call: number }
-  /** The call settles `undefined` at the caller. */
+  /** The RPC resolves to `undefined` at the caller. */
   | { kind: "noreply"; server: NodeId; to: NodeId; call: number }
   | { kind: "arm"; server: NodeId; timer: number; delayUs: number }
   | { kind: "disarm"; server: NodeId; timer: number }
   | { kind: "fire"; server: NodeId; timer: number }
   /** The tester calls a method of the replica: `start` with a `command`, `snapshot` with an `index` and a `snapshot`, or `kill`. */
   | MethodCalled
-  /** The answer of `start`. */
+  /** The return value of `start`. */
   | { kind: "started"; server: NodeId; index: number; term: number; isLeader: boolean }
   | { kind: "apply"; server: NodeId; index: number; command: JsonText }
   | { kind: "applySnapshot"; server: NodeId; index: number; term: number; snapshot: string }
-  /** `sizeBytes` and `snapshotBytes` are UTF-8; `snapshot` only where this save carried one. */
+  /** Sizes are in UTF-8 bytes. `snapshot` is present only if this save included one. */
   | {
       kind: "save";
       server: NodeId;
@@ -191,11 +191,11 @@ export type Happening =
       snapshot?: string | undefined;
       snapshotBytes?: number | undefined;
     }
-  /** What `getState` says now, when it differs from before. */
+  /** The result of `getState`, recorded only when it changes. */
   | { kind: "state"; server: NodeId; term: number; isLeader: boolean }
   | { kind: "log"; server: NodeId; level: string; text: string }
   | { kind: "throw"; server: NodeId; error: Thrown }
-  /** A clerk (its node) begins an operation. Operations count from 1 in a run. operations.ts reads the arguments. */
+  /** A clerk starts an operation. A run numbers its operations from 1. Use operations.ts to read the arguments. */
   | {
       kind: "invoke";
       server: NodeId;
@@ -206,13 +206,13 @@ export type Happening =
       args?: JsonText | undefined;
       isWrite?: boolean | undefined;
     }
-  /** The clerk's operation returns. One that never returns may still take effect. operations.ts reads the result. */
+  /** A clerk's operation returns. An operation that never returns may still take effect. Use operations.ts to read the result. */
   | { kind: "ok"; server: NodeId; operation: number; value?: string | undefined; reply?: JsonText | undefined }
-  /** A deterministic budget ran out. */
+  /** A node exceeded one of its deterministic budgets. */
   | { kind: "overrun"; server: NodeId; budget: string; limit: number; unit: string; hint: string }
-  /** A demand of the scenario was not met. laws/demands.ts has the words for it. */
+  /** A requirement of the scenario wasn't met. The messages are in laws/demands.ts. */
   | { kind: "unmet"; demand: DemandName; servers: NodeId[]; expected: string; got: string }
-  /** Last event: the scenario has ended by itself. */
+  /** The last event of a scenario that ran to completion. */
   | { kind: "end" };
 
 /** One event of a trace. `n` counts from 0 without gaps. */
@@ -221,17 +221,17 @@ export type TraceEvent = { n: number; atUs: number } & Happening;
 /** The events of one kind. */
 export type EventOf<K extends Happening["kind"]> = Extract<TraceEvent, { kind: K }>;
 
-/** The name under which a node is shown: S0, S1, …; clerks C0, C1, …. */
+/** Returns a node's display name: S0, S1, … for servers, and C0, C1, … for clerks. */
 export function nameOf(node: NodeId, servers: number): Shown {
   return node < servers ? line`S${node}` : line`C${node - servers}`;
 }
 
-/** `requestVote` of `Raft.requestVote`. */
+/** Strips the class from a method name: `Raft.requestVote` becomes `requestVote`. */
 export function methodName(method: string): string {
   return method.slice(method.indexOf(".") + 1);
 }
 
-/** An instant as people read it: `1.204 s`. */
+/** Formats a time for display, such as `1.204 s`. */
 export function secondsOf(us: number): Shown {
   return line`${fixed(us / 1_000_000, 3)} s`;
 }

@@ -3,7 +3,7 @@ import { recordedFault } from "./fault-text";
 import { runEvent } from "./run-event.fixture";
 import { Trace } from "./trace";
 
-/** With three servers. The texts are those of stored traces, and must stay. */
+/** The examples assume three servers. Stored traces contain these texts, so they must not change. */
 const FAULTS: [Fault, string][] = [
   [{ verb: "disconnect", nodes: [0, 4] }, "disconnect S0, C1"],
   [{ verb: "disconnect", nodes: [] }, "disconnect "],

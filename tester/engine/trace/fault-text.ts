@@ -1,8 +1,11 @@
-/** Writes a fault as text, and reads it back. A stored trace has only that text, so its wording is part of the format. */
+/** Converts faults to text and back. A stored trace has only the text, so its wording is part of the format. */
 import { counted } from "../../base/text/counted";
 import { nameOf, type Fault, type FaultHappening, type FaultVerb, type Happening, type NodeId } from "./event";
 
-/** Returns the fault as a trace records it. @param number of the fault in its run, or 0 for a repair */
+/**
+ * Returns the fault as a trace records it.
+ * @param number the fault's number in its run, or 0 for a repair
+ */
 export function recordedFault(fault: Fault, number: number, servers: number): FaultHappening {
   const names = (nodes: readonly NodeId[]): string => nodes.map((node) => nameOf(node, servers)).join(", ");
   return { kind: "fault", ...fault, fault: number, text: textOf(fault, names) };
@@ -31,7 +34,7 @@ function textOf(fault: Fault, names: (nodes: readonly NodeId[]) => string): stri
   }
 }
 
-/** Adds the fields that a stored fault lacks. Returns undefined if its text doesn't say what its verb needs. */
+/** Restores a stored fault's fields from its text. Returns undefined if the text doesn't match the verb. */
 export function withFault<Stored extends Happening>(stored: Stored, servers: number): Stored | undefined {
   if (stored.kind !== "fault") return stored;
   const fault = faultIn(stored, servers);

@@ -2,7 +2,7 @@ import { anyLine } from "./codec";
 import type { Happening } from "./event";
 import { frequentEvent, frequentLine } from "./frequent";
 
-/** In the order of fields that the recorders use. No two fields have the same value. */
+/** Fields are in recorded order. No two fields have the same value. */
 const HAPPENINGS: Happening[] = [
   { kind: "fire", server: 1, timer: 2 },
   { kind: "arm", server: 1, timer: 2, delayUs: 3 },

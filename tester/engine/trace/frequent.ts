@@ -1,6 +1,6 @@
 /**
- * Makes and writes the most frequent kinds of events, field by field. A spread or a loop over the fields takes several times as
- * long. The order of the fields is that of the recorders, and a test holds these functions to the general ones.
+ * Fast paths that create and encode the most frequent kinds of event, field by field. A spread or a loop over the fields is
+ * several times slower. Fields must be in recorded order; a test compares these functions with the general ones.
  */
 import type { Happening, TraceEvent } from "./event";
 

@@ -1,4 +1,4 @@
-/** The groups of servers in a run, and one group's events as those of a cluster of its own. */
+/** The replica groups of a run, and a view that presents one group as a separate cluster. */
 import { nameOf, type EventOf, type Group, type NodeId, type TraceEvent } from "./event";
 
 /** Returns the groups of a run. It has none if all of its servers form one cluster of replicas. */
@@ -6,17 +6,17 @@ export function groupsIn({ facts }: Pick<EventOf<"run">, "facts">): readonly Gro
   return facts.groups ?? [];
 }
 
-/** A name such as `S4`, or a string of JSON, which is the submission's and stays as it is. */
+/** Matches a node name such as `S4`, or a JSON string, which comes from the submission and must stay unchanged. */
 const NAME = /"(?:[^"\\]|\\.)*"|\b([SC])(\d+)\b/g;
 
 /**
- * One group, seen as if it were alone: its servers are numbered from 0, and every other node is a clerk. So the laws and
- * the diagnosis of a protocol need to know nothing of groups.
+ * Presents one group as a separate cluster: its servers are numbered from 0, and every other node appears as a clerk. This way, a
+ * protocol's laws and diagnosis don't need to know about groups.
  */
 export class GroupView {
   /** The first event of the group's own trace. */
   readonly run: EventOf<"run">;
-  /** The run's nodes, by their numbers here. */
+  /** Maps a node's number in this view to its number in the run. */
   private readonly nodes: NodeId[];
   private readonly numbers: Map<NodeId, NodeId>;
 
@@ -29,7 +29,7 @@ export class GroupView {
     this.numbers = new Map(group.servers.map((id, number) => [id, number]));
   }
 
-  /** Returns an event with the numbers that its nodes have here. */
+  /** Returns a copy of the event with this view's node numbers. */
   local(event: TraceEvent): TraceEvent {
     const own = { ...event };
     if ("server" in own) own.server = this.numberOf(own.server);
@@ -39,18 +39,18 @@ export class GroupView {
     return own;
   }
 
-  /** Returns the number that a node of the run has here. */
+  /** Converts a node's number in the run to its number in this view. */
   numberOf(node: NodeId): NodeId {
     if (!this.numbers.has(node)) this.numbers.set(node, this.nodes.push(node) - 1);
     return this.numbers.get(node)!;
   }
 
-  /** Returns the run's number of a node of this view. */
+  /** Converts a node's number in this view to its number in the run. */
   nodeOf(number: NodeId): NodeId {
     return this.nodes[number];
   }
 
-  /** Puts the run's names of the nodes into a sentence about this view. */
+  /** Replaces this view's node names in `sentence` with the names that the nodes have in the run. */
   renamed(sentence: string): string {
     return sentence.replace(NAME, (text, letter?: string, number?: string) => {
       const node =
@@ -60,8 +60,8 @@ export class GroupView {
   }
 
   /**
-   * Returns the group's own trace: what its servers did, the calls that they got, and what the tester did.
-   * `places` has the number that each of these events has in the run.
+   * Returns the group's own trace: the events of its servers, the RPCs that they received, and the tester's actions. `places`
+   * holds each event's number in the full run.
    */
   traceIn(events: readonly TraceEvent[]): { events: TraceEvent[]; places: number[] } {
     const own = events.slice(1).filter((event) => this.concerns(event));

@@ -1,19 +1,19 @@
 import type { JsonText, NodeId } from "./event";
 
 /**
- * One turn of a node from inside: the fields of its Raft that it changed, and the code that ran. This is recorded only on
- * request, outside the trace, and affects no verdict and no hash.
+ * The internals of one turn of a node: which fields of its Raft changed, and which code ran. This is recorded only on request. It
+ * isn't part of the trace, and affects no verdict or hash.
  */
 export interface Inspected {
-  /** The number of the trace's last event after the server had handled this one. */
+  /** The number of the trace's last event at the end of the turn. */
   n: number;
   server: NodeId;
   /**
-   * Fields by name. `log` is `[kept, …entries]`: so many entries stay, and these follow them. A log in a class of its own
-   * comes as `logSizes`: its numbers, and `[length]` for each of its lists.
+   * The changed fields, by name. `log` is `[kept, …entries]`: the number of unchanged entries, followed by the new ones. A log
+   * that has its own class is reported as `logSizes`, which holds its numeric fields and `[length]` for each of its arrays.
    */
   fields: JsonText;
-  /** The source position of each line that it printed in the event: `raft.ts:12:3`, or "". */
+  /** The source position of each line printed during the turn: `raft.ts:12:3`, or "" if unknown. */
   printedAt?: string[] | undefined;
   /** The numbers of the branches that ran, each once and in order: `,7,9,8`. */
   ran?: string | undefined;

@@ -1,4 +1,4 @@
-/** This limit has a file of its own, because realms import it, and run all code at the top of what they import. */
+/** This limit has its own file because realms import it, and every import runs its top-level code in each realm. */
 
-/** The deepest nesting of JSON that is accepted. It is far above any honest message, and far below a stack overflow. */
+/** The maximum nesting depth of JSON. It is far above any legitimate message, and far below a stack overflow. */
 export const JSON_DEPTH_MAX = 100;

@@ -11,7 +11,7 @@ function parses(text: string): boolean {
   }
 }
 
-/** JSON with a few characters changed, taken out or put in: mostly not JSON any more. */
+/** JSON with a few characters changed, removed or inserted. Most results are invalid. */
 const mangled = fc
   .tuple(
     fc.json({ maxDepth: 5 }),

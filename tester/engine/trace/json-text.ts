@@ -1,9 +1,8 @@
 /**
- * Checks texts from a submission, which may not be JSON at all.
+ * Validates strings from a submission that are supposed to be JSON.
  *
- * {@link isJson} is a scan that builds no values, three times as fast as `JSON.parse` and without its garbage.
- *
- * RFC 8259's grammar, as ECMAScript's `JSON.parse` reads it; a property test holds the two against each other.
+ * {@link isJson} scans without building values, so it is three times as fast as `JSON.parse` and creates no garbage. It accepts
+ * the same grammar as `JSON.parse` (RFC 8259); a property test compares the two.
  */
 import { JSON_DEPTH_MAX } from "./json-depth";
 
@@ -20,7 +19,7 @@ const LITERALS = ["true", "false", "null"];
 const STRING = String.raw`"[^"\\\x00-\x1f]*(?:\\["\\/bfnrt][^"\\\x00-\x1f]*)*"`;
 const SCALAR = String.raw`${STRING}|-?(?:0|[1-9]\d*)|true|false|null`;
 
-/** Returns the pattern of a value with so many levels. Each member is followed by a comma and another member, or by the end. */
+/** Returns a pattern for JSON nested up to `levels` deep. A member is followed by a comma and another member, or by a bracket. */
 function nested(levels: number): string {
   if (levels === 0) return `(?:${SCALAR})`;
   const member = nested(levels - 1);
@@ -28,13 +27,13 @@ function nested(levels: number): string {
 }
 
 /**
- * Most messages are short and shallow, and have no spaces, fractions or `\u`. A pattern accepts these faster than the scan. Each
- * character fits only one of its branches, so it takes linear time.
+ * A fast path for typical messages, which are short and shallow and contain no spaces, fractions or `\u`. Each character matches
+ * only one branch of the pattern, so matching takes linear time.
  */
 const USUAL = new RegExp(`^${nested(4)}$`);
 const USUAL_LENGTH_MAX = 20_000;
 
-/** The text under way, and how far it has been read. */
+/** The text being scanned, and the current position in it. */
 let text = "";
 let at = 0;
 
@@ -74,7 +73,7 @@ function isHex(unit: number): boolean {
   return isDigit(unit) || (unit >= 65 && unit <= 70) || (unit >= 97 && unit <= 102);
 }
 
-/** Reads what follows a backslash. */
+/** Reads the rest of an escape sequence, after the backslash. */
 function escape(): boolean {
   const unit = text.charCodeAt(at++);
   if (unit !== LOWER_U) return ESCAPES.includes(String.fromCharCode(unit));
@@ -87,7 +86,7 @@ function string(): boolean {
   for (;;) {
     const unit = text.charCodeAt(at++);
     if (unit === QUOTE) return true;
-    // Past the end the unit is NaN, which is no larger than anything.
+    // Past the end of the text, `unit` is NaN, so the comparison is false.
     if (!(unit >= SPACE)) return false;
     if (unit === BACKSLASH && !escape()) return false;
   }
@@ -99,7 +98,7 @@ function literal(): boolean {
   return found !== undefined;
 }
 
-/** A value; `depth` levels may still be opened. */
+/** Reads a value that is nested at most `depth` levels deep. */
 function value(depth: number): boolean {
   skipSpace();
   const unit = text.charCodeAt(at);
@@ -109,7 +108,7 @@ function value(depth: number): boolean {
   return unit === MINUS || isDigit(unit) ? number() : literal();
 }
 
-/** An array or an object, from its opening bracket on. */
+/** Reads an array or an object, starting at its opening bracket. */
 function list(close: number, depth: number): boolean {
   at++;
   skipSpace();
@@ -124,7 +123,7 @@ function list(close: number, depth: number): boolean {
   }
 }
 
-/** A member's name and its colon. */
+/** Reads a member's name and the colon after it. */
 function name(): boolean {
   skipSpace();
   if (!string()) return false;
@@ -132,7 +131,7 @@ function name(): boolean {
   return text.charCodeAt(at++) === COLON;
 }
 
-/** True for JSON that is nested at most {@link JSON_DEPTH_MAX} deep. */
+/** Whether `source` is valid JSON that is nested at most {@link JSON_DEPTH_MAX} levels deep. */
 export function isJson(source: string): boolean {
   if (source.length <= USUAL_LENGTH_MAX && USUAL.test(source)) return true;
   text = source;
@@ -142,12 +141,12 @@ export function isJson(source: string): boolean {
   return at === source.length;
 }
 
-/** Parses a text. Returns undefined if it isn't JSON, or is nested too deeply. */
+/** Parses `source`. Returns undefined if it isn't JSON or is nested too deeply. */
 export function parseJson(source: string): unknown {
   return isJson(source) ? (JSON.parse(source) as unknown) : undefined;
 }
 
-/** JSON as an object whose fields may be looked for. */
+/** Parses `json` as an object. Returns an empty object for invalid JSON and for primitives. */
 export function fieldsOf(json: string): { [name: string]: unknown } {
   const value = parseJson(json);
   return typeof value === "object" && value !== null ? (value as { [name: string]: unknown }) : {};

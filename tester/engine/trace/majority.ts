@@ -1,25 +1,25 @@
-/** Says who makes a majority. Laws, demands, audits and the diagnosis all ask here. */
+/** Defines which sets of servers form a majority. Laws, demands, audits and the diagnosis all use this definition. */
 import { nameOf, type NodeId } from "./event";
 
 /**
- * How a protocol counts, as in Gifford's weighted voting. By default each server has one vote, and more than half of all votes
- * are a majority. Any two majorities must have a server in common.
+ * A protocol's voting rules, as in Gifford's weighted voting. By default each server has one vote, and a majority needs more than
+ * half of all votes. Any two majorities must have a server in common.
  */
 export interface Voting {
-  /** The votes of a server. The `servers` of a cluster, or of a group, count from 0. */
+  /** Returns a server's number of votes. Servers are numbered from 0 within their cluster or group. */
   votes?(server: number, servers: number): number;
-  /** The votes that a majority needs. */
+  /** Returns the number of votes that a majority needs. */
   needed?(allVotes: number): number;
 }
 
 /** The majorities of one cluster, or of one group. */
 export class Majority {
-  /** Any so many servers are a majority. If their votes differ, fewer may be one too. */
+  /** The number of servers that always form a majority. With unequal votes, a smaller set may be a majority too. */
   readonly size: number;
   private readonly votes: number[] = [];
   private readonly needed: number;
 
-  /** @param first the number of a group's first server; the others follow it */
+  /** @param first the number of the group's first server; the others follow consecutively */
   constructor(
     servers: number,
     voting: Voting | undefined,
@@ -33,14 +33,14 @@ export class Majority {
     for (let sum = 0; sum < this.needed && this.size < servers; this.size++) sum += weakestFirst[this.size];
   }
 
-  /** Whether these servers can decide something without the others. None may be named twice. */
+  /** Whether `members` form a majority. The list must not contain duplicates. */
   isMadeBy(members: Iterable<NodeId>): boolean {
     let sum = 0;
     for (const id of members) sum += this.votes[id - this.first] ?? 0;
     return sum >= this.needed;
   }
 
-  /** Follows a number of servers in a failure: ` (S0 counts as 2 servers)`. It is empty if each server has one vote. */
+  /** A note to print after a server count in a failure: ` (S0 counts as 2 servers)`. Empty if each server has one vote. */
   get weightsNote(): string {
     const notes = this.votes.flatMap((votes, id) =>
       votes === 1 ? [] : [`${nameOf(this.first + id, Infinity)} counts as ${votes} servers`],

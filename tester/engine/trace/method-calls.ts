@@ -1,4 +1,4 @@
-/** Reads and writes the tester's calls of a replica's methods, by the table in replica-methods.ts. */
+/** Records and formats the tester's calls to a replica's methods, using the table in replica-methods.ts. */
 import type { NodeId, TraceEvent } from "./event";
 import {
   REPLICA_METHODS,
@@ -20,19 +20,19 @@ export function parametersOf(name: CalledMethod): readonly MethodParameter[] {
   return REPLICA_METHODS[name].takes;
 }
 
-/** Returns a row for each method, for a table that has one for each kind of event. */
+/** Returns one row per method, to be spread into a table that is keyed by event kind. */
 export function perMethod<const Row>(rowOf: (name: CalledMethod) => Row): Record<CalledMethod, Row> {
   return Object.fromEntries(CALLED_METHODS.map((name) => [name, rowOf(name)])) as Record<CalledMethod, Row>;
 }
 
-/** Returns the event that a trace has for a call. */
+/** Converts a call to its trace event. */
 export function recordOf(server: NodeId, call: MethodCall): MethodCalled {
   const event: Record<string, unknown> = { kind: call[0], server };
   parametersOf(call[0]).forEach(([name], i) => (event[name] = call[i + 1]));
   return event as MethodCalled;
 }
 
-/** Returns a call as a person would write it: `snapshot(7, "…")`. */
+/** Formats a call as source code, such as `snapshot(7, "…")`. */
 export function tellMethodCall(event: MethodCalled): string {
   const fields: Readonly<Record<string, unknown>> = event;
   const args = parametersOf(event.kind).map(([name, type]) =>

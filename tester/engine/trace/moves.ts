@@ -1,9 +1,9 @@
-/** What somebody does to a cluster by hand, and how a token writes it: `w300_x2_w50_b2`. */
+/** The moves that a user can make on a cluster in the playground, and their syntax in a token: `w300_x2_w50_b2`. */
 import { bytesToHex, hexToBytes, utf8ToBytes } from "@noble/hashes/utils";
 import type { Json } from "../../api";
 import type { NodeId } from "./event";
 
-/** The letter of each kind of move, by the fields that follow the letter. */
+/** The letter for each kind of move, grouped by the fields that follow the letter. */
 const AT_NODE = {
   crash: "x",
   restart: "b",
@@ -20,25 +20,25 @@ const AT_MESSAGE = { hold: "h", drop: "d" } as const;
 const AT_HELD = { release: "f", discard: "l" } as const;
 const LETTERS = { ...AT_NODE, ...AT_LINK, ...AT_MESSAGE, ...AT_HELD, wait: "w", heal: "a", clerk: "n", ask: "q" };
 
-/** One thing that somebody does. Only a wait takes time. */
+/** One action of the user. Only a wait advances the clock. */
 export type Move =
   | { kind: "wait"; us: number }
   | { kind: keyof typeof AT_NODE; node: NodeId }
-  /** `cut` and `mend` mean both directions. */
+  /** `cut` and `mend` apply to both directions. */
   | { kind: keyof typeof AT_LINK; from: NodeId; to: NodeId }
-  /** The message after which `newer` others have been sent on its link. */
+  /** Identifies a message by `newer`, the number of messages that were sent after it on its link. */
   | { kind: keyof typeof AT_MESSAGE; from: NodeId; to: NodeId; newer: number }
-  /** `hold` counts the moves of that kind, from 0. */
+  /** `hold` is the index of an earlier move among the `hold` moves, from 0. */
   | { kind: keyof typeof AT_HELD; hold: number }
   | { kind: "heal" }
-  /** A new clerk. `client` names one of the service's other classes of clients, or is "". */
+  /** Adds a clerk. `client` names one of the service's other client classes, or is "" for the default. */
   | { kind: "clerk"; client: string }
   | { kind: "ask"; node: NodeId; op: string; args: Json[] };
 
-/** All waits together are no longer. */
+/** The maximum total length of all waits. */
 export const BY_HAND_MAX_US = 120_000_000;
 
-/** Returns a text of letters, digits, `_`, `.` and `-`, which means nothing to a shell, a file system or an address. */
+/** Encodes moves using only letters, digits, `_`, `.` and `-`, which are safe in shells, file names and URLs. */
 export function textOfMoves(moves: readonly Move[]): string {
   return moves.map((move) => `${LETTERS[move.kind]}${fieldsOf(move).join(".")}`).join("_");
 }
@@ -55,12 +55,12 @@ function fieldsOf(move: Move): (string | number)[] {
 
 const WORD = /^[A-Za-z0-9]+$/;
 
-/** A plain word stands for itself. Any other value is a hyphen, and its JSON in hexadecimal. */
+/** Encodes a value. An alphanumeric string is written as is, and anything else as a hyphen followed by its JSON in hex. */
 function textOfValue(value: Json): string {
   return typeof value === "string" && WORD.test(value) ? value : `-${bytesToHex(utf8ToBytes(JSON.stringify(value)))}`;
 }
 
-/** Reads what {@link textOfMoves} wrote. Returns undefined for any other text. */
+/** Parses the output of {@link textOfMoves}. Returns undefined for any other text. */
 export function movesIn(text: string): Move[] | undefined {
   const moves = text.split("_").map(moveIn);
   if (!moves.every((move) => move !== undefined)) return undefined;

@@ -1,4 +1,4 @@
-/** What a protocol calls the two numbers of the interface: a Raft's `term` is another's view or ballot. */
+/** A protocol's names for the API's `term` and `index`. For example, other protocols call a term a view or a ballot. */
 export interface Numbers {
   term: string;
   index: string;
@@ -6,7 +6,7 @@ export interface Numbers {
 
 export const OF_THE_INTERFACE: Numbers = { term: "term", index: "index" };
 
-/** A text in quotes, or one of the interface's words. */
+/** Matches a quoted string, or the word "term" or "index". */
 const QUOTED_OR_WORD = /"(?:[^"\\]|\\.)*"|\b(?:term|index)\b/g;
 
 /** Replaces "term" and "index" in one of the tester's sentences with the protocol's names. Quoted text stays as it is. */

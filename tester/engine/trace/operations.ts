@@ -1,16 +1,16 @@
 /**
- * Reads a clerk's operation from its events, in either of their two forms.
+ * Reads a clerk's operation from its events, which come in two forms.
  *
- * A read from one string to a string, and a write of two strings without a result, stand in `key` and `value`. Any other
- * operation has `args` and `reply`, which are JSON, and an empty `key`.
+ * A read that maps a string to a string, or a write of two strings with no result, is stored in `key` and `value`. Any other
+ * operation is stored as JSON in `args` and `reply`, with an empty `key`.
  */
 import type { Json } from "../../api";
 import type { EventOf } from "./event";
 
-/** What a clerk is asked for. */
+/** An operation that a clerk is asked to perform. */
 export type ClerkRequest = Pick<EventOf<"invoke">, "op" | "key" | "value" | "args" | "isWrite">;
 
-/** What it answers. */
+/** The result of a clerk's operation. */
 export type ClerkAnswer = Pick<EventOf<"ok">, "value" | "reply">;
 
 /** Returns the arguments of an `invoke` event. */
@@ -28,13 +28,13 @@ export function isWrite(request: ClerkRequest): boolean {
   return request.isWrite ?? request.value !== undefined;
 }
 
-/** `put("x", "1")`; `shorten` is applied to each argument. */
+/** Formats an operation as a call, such as `put("x", "1")`. `shorten` is applied to each argument. */
 export function tellCall(request: ClerkRequest, shorten = (text: string): string => text): string {
   const args = argumentsOf(request).map((each) => shorten(JSON.stringify(each)));
   return `${request.op}(${args.join(", ")})`;
 }
 
-/** The result as JSON, or undefined if the operation has none. */
+/** Returns the result as JSON, or undefined if the operation has none. */
 export function tellResult({ value, reply }: ClerkAnswer): string | undefined {
   return reply ?? (value === undefined ? undefined : JSON.stringify(value));
 }

@@ -1,14 +1,14 @@
 /**
- * A replica's interface, in one table. The events of the trace and the mailbox, the realms, the type check, live and the
- * debugger all take it from here (docs/internals/changing-the-kit.md#add-a-method-to-the-replica).
+ * The replica's interface as one table. Trace events, mailbox events, realms, the type check, `raftlab live` and the debugger are
+ * all derived from it (docs/internals/changing-the-kit.md#add-a-method-to-the-replica).
  */
 
-/** The types that an argument may have, each with its form in a trace and in the mailbox. A number is a count. */
+/** The allowed argument types, and how a trace and the mailbox represent each. A number must be a non-negative integer. */
 export interface ArgumentForms {
   number: number;
   string: string;
   boolean: boolean;
-  /** JSON crosses as text. */
+  /** JSON is passed in serialized form. */
   Json: string;
 }
 
@@ -19,21 +19,21 @@ export type MethodParameter = readonly [name: string, type: keyof ArgumentForms]
 export interface ReplicaMethod {
   /** At most four parameters. */
   takes: readonly MethodParameter[];
-  /** `void`, or a type of api.ts. A realm reports an answer only if it has an effect for it, such as `started`. */
+  /** `void`, or a type from api.ts. A realm reports the return value only if there is an effect for it, such as `started`. */
   returns: string;
-  /** Only some lab parts need the method. A replica that lacks it fails at its first call. */
+  /** True if only some lab parts need the method. A replica that lacks the method fails when it is first called. */
   isOptional: boolean;
 }
 
-/** Every protocol's replica has these methods. Its handlers have whatever names they are called by. */
+/** The methods that every protocol's replica has. RPC handlers aren't listed, because each program names its own. */
 export const REPLICA_METHODS = {
-  /** The event `started` is the answer. */
+  /** The return value is recorded as a `started` event. */
   start: { takes: [["command", "Json"]], returns: "StartResult", isOptional: false },
-  /** A realm calls it after each event. The event `state` is the answer, if that has changed. */
+  /** The realm calls this after each event, and records a `state` event if the result has changed. */
   getState: { takes: [], returns: "RaftState", isOptional: false },
-  /** It goes to the service's server, if there is one. */
+  /** If the replica runs under a service, the call goes to the service's server. */
   kill: { takes: [], returns: "void", isOptional: false },
-  /** The tester, as the service above Raft, hands a snapshot down: all entries up to and including `index`. */
+  /** The tester, acting as the service, gives Raft a snapshot of all entries up to and including `index`. */
   snapshot: {
     takes: [
       ["index", "number"],
@@ -44,7 +44,7 @@ export const REPLICA_METHODS = {
   },
 } as const satisfies Readonly<Record<string, ReplicaMethod>>;
 
-/** The methods that the tester calls as events of their own. Each is a kind of event, in a trace and in the mailbox. */
+/** The methods whose calls are events. Each name is also an event kind in traces and in the mailbox. */
 export type CalledMethod = Exclude<keyof typeof REPLICA_METHODS, "getState">;
 
 type Forms<Takes extends readonly MethodParameter[]> = { -readonly [I in keyof Takes]: ArgumentForms[Takes[I][1]] };

@@ -1,9 +1,9 @@
-/** For tests: the first event of a trace. */
+/** Creates the first event of a trace, for tests. */
 import { TRACE_FORMAT, type Happening } from "./event";
 
 type Run = Extract<Happening, { kind: "run" }>;
 
-/** The event of a run of three servers that speak Raft, but for `fields`. */
+/** Returns a `run` event for three Raft servers. `fields` overrides the defaults. */
 export function runEvent(fields: Partial<Run> = {}): Run {
   return {
     kind: "run",

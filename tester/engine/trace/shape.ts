@@ -1,18 +1,18 @@
-/** Checks the shape of an event, so that a trace's reader can rely on it, whoever wrote the trace. */
+/** Validates the shape of an event, so that readers can rely on it even if the trace is untrusted. */
 import { DEMAND_NAMES, FAULT_VERBS, TRACE_FORMAT, type Happening } from "./event";
 import { parametersOf, perMethod } from "./method-calls";
 import type { ArgumentForms } from "./replica-methods";
 
 type Fits = (value: unknown) => boolean;
 
-/** No run has nodes with larger numbers. Readers draw a column for each. */
+/** The largest valid node number. It is limited because viewers draw a column for each node. */
 const NODE_MAX = 9_999;
 
 const text: Fits = (value) => typeof value === "string";
 const flag: Fits = (value) => typeof value === "boolean";
 const count: Fits = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
 const serial: Fits = (value) => count(value) && value !== 0;
-/** −1 where a server gave no integer. */
+/** A count, or −1 if the server didn't return an integer. */
 const answered: Fits = (value) => value === -1 || count(value);
 const node: Fits = (value) => count(value) && (value as number) <= NODE_MAX;
 const optional =
@@ -50,7 +50,7 @@ const owns: Fits = (value) => fieldsFit(value, {}) && Object.values(value as obj
 const verb = oneOf(...FAULT_VERBS);
 const ARGUMENTS: Record<keyof ArgumentForms, Fits> = { number: count, string: text, boolean: flag, Json: text };
 
-/** The fields of each kind. Further fields are ignored. */
+/** The fields of each kind of event. Extra fields are ignored. */
 const FIELDS: { readonly [K in Happening["kind"]]: Readonly<Record<string, Fits>> } = {
   run: {
     format: oneOf(TRACE_FORMAT),
@@ -118,13 +118,13 @@ export const EVENT_KINDS = Object.keys(FIELDS) as readonly Happening["kind"][];
 
 const STAMP = { n: count, atUs: count };
 
-/** Returns the complaint about a trace from a newer version, to follow "line 1 …", or undefined for any other trace. */
+/** Returns an error message (to follow "line 1 …") if the trace's format is too new, and undefined otherwise. */
 export function objectionToFormat({ format }: { format?: unknown }): string | undefined {
   if (typeof format !== "number" || format <= TRACE_FORMAT) return undefined;
   return `begins a trace of format ${format}, and this version of raftlab reads formats up to ${TRACE_FORMAT}: use a newer one`;
 }
 
-/** True for what can be an event of a trace: its kind is known, and each field is of its type and within its range. */
+/** Whether `value` is a valid trace event: its kind is known, and each field has the right type and range. */
 export function isEvent(value: unknown): boolean {
   if (!fieldsFit(value, STAMP)) return false;
   const { kind } = value as { kind?: unknown };

@@ -1,4 +1,6 @@
-/** Describes events in words, at three lengths. Reports choose which events to show, and take the words from here. */
+/**
+ * Describes events in words, as a label, a log line or a sentence. Reports choose which events to show, and get the text here.
+ */
 import { counted } from "../../base/text/counted";
 import { brief } from "./brief";
 import {
@@ -16,15 +18,15 @@ import { OF_THE_INTERFACE, type Numbers } from "./numbers";
 import { argumentsOf, tellCall, tellResult } from "./operations";
 import type { MethodCalled } from "./replica-methods";
 
-/** Whether a fault concerns nobody: `release 0 requests from S2`, `disconnect `. */
+/** Whether a fault affects no node or message, such as `release 0 requests from S2`. */
 export function isIdle(fault: Fault): boolean {
   if ("count" in fault) return fault.count === 0;
   return "nodes" in fault ? fault.nodes.length === 0 : "sides" in fault && fault.sides.length === 0;
 }
 
 /**
- * A protocol's descriptions of its messages, which `who` sends to `whom`. Each returns undefined for an unknown
- * message.
+ * A protocol's descriptions of its messages. `who` is the sender and `whom` the receiver. Each method returns undefined for a
+ * message that it doesn't recognize.
  */
 export interface MessageWords {
   /** The protocol's names for term and index, if they differ. */
@@ -35,13 +37,13 @@ export interface MessageWords {
   state?(state: EventOf<"state">, who: string): string;
 }
 
-/** The words for one kind of event. If a length is missing, such events aren't shown there. */
+/** The descriptions of one kind of event. If a form is missing, views that use that form don't show the event. */
 interface Words<Event> {
-  /** Beside a node's lane in a picture, where there is little room: `= index 4`. */
+  /** A short label next to a node's lane in a diagram, such as `= index 4`. */
   label?: (event: Event, teller: Teller) => string;
-  /** In a node's column of a log: all that the event holds, without the node's name. */
+  /** A line in the node's column of a log. It has the event's full content, but not the node's name. */
   line: (event: Event, teller: Teller) => string;
-  /** In a story, which stands alone: `S0 takes a command at index 4 in term 1`. */
+  /** A self-contained sentence, such as `S0 accepts a command at index 4 in term 1`. */
   sentence?: (event: Event, teller: Teller) => string | undefined;
 }
 
@@ -53,7 +55,7 @@ const TESTERS = {
   sentence: ({ text }: { text: string }) => `tester: ${text}`,
 };
 
-/** The words for a call of a replica's method that has none of its own. */
+/** The default descriptions for a call to a replica's method. */
 const METHOD_CALL: Words<MethodCalled> = {
   label: (event) => brief(tellMethodCall(event), 32),
   line: tellMethodCall,
@@ -207,9 +209,9 @@ function listOf(args: readonly unknown[]): string {
   return args.map((each) => JSON.stringify(each)).join(", ");
 }
 
-/** Tells the events of one run. */
+/** Describes the events of one run. */
 export class Teller {
-  /** The requests of all calls, by number. */
+  /** The request of each RPC, by call number. */
   readonly sent = new Map<number, EventOf<"send">>();
 
   /** @param words the protocol's descriptions of its messages */
@@ -226,13 +228,13 @@ export class Teller {
     return this.words.numbers ?? OF_THE_INTERFACE;
   }
 
-  /** The method of a call, without its class. */
+  /** Returns the name of an RPC's method, without the class. */
   method(call: number): string {
     const send = this.sent.get(call);
     return send === undefined ? "call" : methodName(send.method);
   }
 
-  /** A request or a reply on its way. */
+  /** Describes a request or reply in transit. */
   message({ call, part, to }: EventOf<"lose" | "held">): string {
     const what = part === "request" ? this.method(call) : `reply to ${this.method(call)}`;
     return `${what} #${call} to ${this.name(to)}`;

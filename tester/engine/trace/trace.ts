@@ -6,19 +6,19 @@ import { frequentEvent } from "./frequent";
 import { upToDate } from "./older-formats";
 import { isEvent, objectionToFormat } from "./shape";
 
-/** Appends what happens now to the trace of the run under way. */
+/** Appends an event to the current run's trace, at the current time. */
 export type Recorder = (happening: Happening) => void;
 
-/** So many characters are hashed at once. V8 joins a text quickly only while it fits the processor's cache. */
+/** The chunk size for hashing, in characters. V8 flattens a string quickly only if it fits in the CPU cache. */
 const HASHED_AT_ONCE = 16_384;
 
-/** The record of one run: all that verdicts, messages, timelines and statistics are computed from. */
+/** The record of one run. Verdicts, messages, timelines and statistics are all computed from it. */
 export class Trace {
   readonly events: TraceEvent[] = [];
-  /** Whether it was read from a text in an older format. Then its hash is not the hash of that text. */
+  /** Whether the trace was upgraded from an older format. If so, its hash differs from the hash of the original text. */
   isMigrated = false;
 
-  /** Appends what happened, under the next number. */
+  /** Appends an event, and gives it the next number. */
   record(atUs: number, happening: Happening): TraceEvent {
     const n = this.events.length;
     const event = frequentEvent(n, atUs, happening) ?? { n, atUs, ...happening };
@@ -26,7 +26,7 @@ export class Trace {
     return event;
   }
 
-  /** The whole trace, an event a line, each with its new line. */
+  /** Returns the whole trace as JSON Lines, with a newline after each event. */
   jsonl(): string {
     let text = "";
     for (const event of this.events) text += encode(event) + "\n";
@@ -40,7 +40,7 @@ export class Trace {
     return text;
   }
 
-  /** SHA-256 of {@link jsonl}, hex: two runs were the same exactly when these are. */
+  /** Returns the SHA-256 of {@link jsonl} in hex. Two runs are identical if and only if their hashes are equal. */
   hash(): string {
     return sha256(this.chunks());
   }
@@ -57,9 +57,9 @@ export class Trace {
   }
 
   /**
-   * Reads a trace, which may be untrusted. It checks that each event has a valid shape and that time never goes back. A
-   * trace of an older format is brought up to date.
-   * @throws Error that names the line which isn't an event
+   * Parses a trace, which may be untrusted. Checks that each event has a valid shape and that time never goes backward, and
+   * upgrades older formats.
+   * @throws Error that names the first invalid line
    */
   static parse(jsonl: string): Trace {
     const trace = new Trace();
@@ -91,7 +91,7 @@ function tryDecode(line: string): TraceEvent | undefined {
   }
 }
 
-/** The first event in which two traces differ, as their lines (`undefined` where one has ended), or `undefined`. */
+/** Returns the first event at which two traces differ, or undefined if they are equal. A line is undefined past a trace's end. */
 export function firstDifference(
   a: Trace,
   b: Trace,

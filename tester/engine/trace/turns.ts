@@ -1,8 +1,10 @@
-/** Cuts a trace into turns: what a node was handed, and what it did then. Every reader of a trace cuts it here. */
+/**
+ * Splits a trace into turns. A turn is one input to a node, plus the effects that it caused. All trace readers share this code.
+ */
 import type { EventOf, Happening, NodeId, TraceEvent } from "./event";
 import { perMethod } from "./method-calls";
 
-/** The part that each kind of event plays in a turn: it begins one, it is done in one, it ends one early, or neither. */
+/** The role of each kind of event: a trigger starts a turn, an effect happens during one, and an error ends one early. */
 const PARTS = {
   boot: "trigger",
   deliver: "trigger",
@@ -42,20 +44,18 @@ export function partOf({ kind }: TraceEvent): (typeof PARTS)[keyof typeof PARTS]
 
 type KindsWith<Part> = { [K in keyof typeof PARTS]: (typeof PARTS)[K] extends Part ? K : never }[keyof typeof PARTS];
 
-/** What begins a turn of a server. */
+/** An event that starts a turn. */
 export type Trigger = EventOf<KindsWith<"trigger">>;
 
-/**
- * One event that a server was handed, with all its effects. The trace doesn't show how its state changed between them.
- */
+/** One input to a server, with all of its effects. The trace doesn't show how the server's state changed between effects. */
 export interface Turn {
   server: NodeId;
   trigger: Trigger;
-  /** In the order in which they were done. */
+  /** The effects, in the order in which they happened. */
   effects: TraceEvent[];
-  /** For a `resume`: what arrived during the pause. The trace doesn't show which effect belongs to which of these. */
+  /** For a `resume`, the inputs that arrived during the pause. The trace doesn't show which input caused which effect. */
   waited: Trigger[];
-  /** A crash or the end of the run interrupted the turn, so later effects are unknown. */
+  /** True if a crash or the end of the run interrupted the turn, so later effects are unknown. */
   isCut: boolean;
 }
 
@@ -67,7 +67,7 @@ export function isTurn(item: Turn | TraceEvent): item is Turn {
   return "trigger" in item;
 }
 
-/** The trace as turns of servers and clerks, and what happened between them, in order. */
+/** Groups the events into turns of servers and clerks. Events outside any turn stay in the list, in order. */
 export function turnsOf(events: readonly TraceEvent[]): (Turn | TraceEvent)[] {
   const items: (Turn | TraceEvent)[] = [];
   const open = new Map<NodeId, Turn>();
@@ -95,7 +95,7 @@ export function turnsOf(events: readonly TraceEvent[]): (Turn | TraceEvent)[] {
   return items;
 }
 
-/** An error, or a crash in the middle of a turn. */
+/** Whether the event is an error, or a crash in the middle of a turn. */
 function isInterruption(event: TraceEvent): boolean {
   return event.kind === "throw" || (event.kind === "crash" && event.cut > 0);
 }
@@ -105,7 +105,7 @@ function isEndedBy({ effects }: Turn, last: TraceEvent | undefined): boolean {
   return effects.length > 0 && effects.at(-1) === last && last?.kind !== "state";
 }
 
-/** Returns the turn that `trigger` begins. At a paused server there is none, and the trigger waits for the `resume`. */
+/** Returns the turn that `trigger` starts. If the server is paused, queues the trigger for the `resume` and returns undefined. */
 function begin(trigger: Trigger, paused: Map<NodeId, Trigger[]>): Turn | undefined {
   const { server, kind } = trigger;
   const waited = paused.get(server);
@@ -117,25 +117,25 @@ function begin(trigger: Trigger, paused: Map<NodeId, Trigger[]>): Turn | undefin
   return { server, trigger, effects: [], waited: waited ?? [], isCut: false };
 }
 
-/** Stands for the whole cluster where a node is named. */
+/** A pseudo-node that represents the whole cluster. */
 export const ALL: NodeId = -1;
 
-/** The node in whose lane an event stands: {@link ALL} for the tester's own words and faults. */
+/** Returns the node whose lane shows the event, or {@link ALL} for the tester's steps and faults. */
 export function nodeOf(event: TraceEvent): NodeId {
   if ("server" in event) return event.server;
   return "to" in event ? event.to : ALL;
 }
 
-/** Events of one node at one instant that stand side by side in the trace: a row of a picture. */
+/** Consecutive events of one node at the same time. A diagram shows them as one row. */
 export interface Span {
   node: NodeId;
   atUs: number;
-  /** Its events, by their places in the list. */
+  /** The indexes of the span's first and last events. */
   first: number;
   last: number;
 }
 
-/** All events, each in one span. A turn is one; it is several where other nodes' events came in between. */
+/** Partitions the events into spans. A turn is one span, unless other nodes' events split it into several. */
 export function spansOf(events: readonly TraceEvent[]): Span[] {
   const spans: Span[] = [];
   let now: Span | undefined;
