@@ -1,18 +1,18 @@
 /**
- * The rule for code inside a realm: once the submission has run, it may have patched every built-in that it can reach, so
- * the kit's own code there uses what inside/builtins.ts captured before, and no syntax that looks built-ins up.
+ * A static check for the kit's code inside a realm. Once the submission has run, it may have patched any built-in. So the kit's
+ * code must use only the built-ins that inside/builtins.ts captured earlier, and no syntax that looks up a built-in implicitly.
  *
- * Code at the top of a module runs before the submission, and so do functions whose names begin with `install` or
- * `capture`; what is nested in those doesn't. All other code is called late here.
+ * "Early" code runs before the submission: the top level of a module, and functions whose names start with `install` or `capture`
+ * (but not functions nested in them). All other code is "late".
  *
- * The rule goes by types, so a cast can hide a built-in from it. Objects of the submission's own are cast to what is hoped
- * of them, `(error as { name?: unknown }).name`: what they do there is theirs.
+ * The check relies on types, so a cast can hide a built-in from it. The submission's own objects are cast to the expected shape,
+ * as in `(error as { name?: unknown }).name`, because their behavior is the submission's responsibility.
  */
 import { relative } from "node:path";
 import ts from "typescript";
 import { parseOnce } from "../../submission/type-check/parsed-once";
 
-/** A place that goes through a built-in as the submission may have left it. */
+/** A place in the code that uses a built-in that the submission may have patched. */
 export interface Uncaptured {
   file: string;
   line: number;
@@ -21,15 +21,18 @@ export interface Uncaptured {
 
 const { SyntaxKind, TypeFlags } = ts;
 
-/** Bindings that nobody can change. */
+/** Globals that can't be reassigned. */
 const FIXED = new Set(["undefined", "NaN", "Infinity"]);
 const EARLY = /^(install|capture)/;
 
-/** The one function that may await (inside/builtins.ts), and the one library (inside/console.ts); both say why. */
+/**
+ * The only function that may await (inside/builtins.ts), and the only allowed library (inside/console.ts). Both files explain
+ * why.
+ */
 const AWAITER = "follow";
 const LIBRARY = "object-inspect";
 
-/** Every object has these, whatever its type says. */
+/** Members that every object has, regardless of its type. */
 const OF_EVERY_OBJECT = new Set([
   "constructor",
   "toString",
@@ -41,7 +44,7 @@ const OF_EVERY_OBJECT = new Set([
   "__proto__",
 ]);
 
-/** Methods that look others up, so capturing them is of no use: a symbol's, a species', `exec`, a setter. */
+/** Methods that aren't safe even when captured, because they look up a symbol, a species, `exec` or a setter. */
 const DELEGATES = new Set([
   "split",
   "replace",
@@ -81,7 +84,7 @@ const DELEGATES = new Set([
   "copyWithin",
 ]);
 
-/** Functions to which an object goes whose fields they read, by the place of that argument. */
+/** Functions that read the fields of an object argument, with the index of that argument. */
 const READERS = new Map([
   ["defineProperty", 2],
   ["create", 1],
@@ -99,7 +102,7 @@ const PRIMITIVE =
   TypeFlags.Null |
   TypeFlags.Void;
 
-/** Operators that make a text or a number of an object. */
+/** Operators that coerce an object to a string or a number. */
 const COERCING = new Set([
   SyntaxKind.PlusToken,
   SyntaxKind.MinusToken,
@@ -116,7 +119,7 @@ const COERCING = new Set([
   SyntaxKind.ExclamationEqualsToken,
 ]);
 
-/** Syntax that iterates. */
+/** Returns a finding if the node is syntax that iterates. */
 function iterationOf(node: ts.Node): string | undefined {
   if (ts.isForOfStatement(node)) return "for … of iterates";
   if (ts.isForInStatement(node)) return "for … in lists what is inherited";
@@ -126,7 +129,7 @@ function iterationOf(node: ts.Node): string | undefined {
   return undefined;
 }
 
-/** Other syntax that calls what it finds on a prototype, and what it calls. */
+/** Returns a finding if the node is other syntax that looks something up on a prototype. */
 function lookUpOf(node: ts.Node): string | undefined {
   if (ts.isRegularExpressionLiteral(node)) return "a pattern is made of RegExp's prototype: make it at the top";
   if (ts.isAwaitExpression(node) && !isWithinAwaiter(node)) return "await looks up a promise's constructor: use follow";
@@ -141,7 +144,7 @@ function lookUpOf(node: ts.Node): string | undefined {
   return undefined;
 }
 
-/** What running a function goes through, wherever it is written. */
+/** Returns a finding for a generator or an async function, which is unsafe in both early and late code. */
 function kindOf(node: ts.Node): string | undefined {
   if (!isFunction(node)) return undefined;
   if (node.asteriskToken !== undefined) return "a generator's prototype can be patched";
@@ -166,12 +169,12 @@ function nameOf(node: ts.SignatureDeclaration): string {
   return node.name !== undefined && ts.isIdentifier(node.name) ? node.name.text : "";
 }
 
-/** What makes instances runs whenever one is made. */
+/** Whether the node is an instance field. Its initializer runs with each construction, so it is late code. */
 function isFieldOfInstances(node: ts.Node): boolean {
   return ts.isPropertyDeclaration(node) && !hasModifier(node, SyntaxKind.StaticKeyword);
 }
 
-/** True for a literal that is assigned to. */
+/** Whether the literal is the target of a destructuring assignment. */
 function isTarget(node: ts.Node): boolean {
   const { parent } = node;
   if (ts.isBinaryExpression(parent)) {
@@ -182,7 +185,7 @@ function isTarget(node: ts.Node): boolean {
   return (isPart || ts.isParenthesizedExpression(parent)) && isTarget(parent);
 }
 
-/** What is assigned to, as `x` in `x = 1`, `x += 1` and `x++`. */
+/** Returns the target of an assignment, such as `x` in `x = 1`, `x += 1` and `x++`. */
 function assignedBy(node: ts.Node): ts.Expression | undefined {
   if (ts.isBinaryExpression(node)) {
     const { kind } = node.operatorToken;
@@ -197,7 +200,7 @@ function isIncrement(operator: ts.PrefixUnaryOperator): boolean {
   return operator === SyntaxKind.PlusPlusToken || operator === SyntaxKind.MinusMinusToken;
 }
 
-/** The expressions of which a node makes texts or numbers. */
+/** Returns the expressions that the node coerces to strings or numbers. */
 function coercedBy(node: ts.Node): readonly ts.Expression[] {
   if (ts.isTemplateSpan(node)) return [node.expression];
   if (ts.isBinaryExpression(node)) return COERCING.has(node.operatorToken.kind) ? [node.left, node.right] : [];
@@ -223,14 +226,14 @@ function hasNullPrototype(node: ts.Expression): boolean {
   );
 }
 
-/** Whether a name is that of a member or a binding, which isn't looked up. */
+/** Whether the identifier names a member or a binding, rather than referring to a variable. */
 function isMembersName(node: ts.Identifier): boolean {
   const { parent } = node;
   if (ts.isBindingElement(parent)) return parent.name === node || parent.propertyName === node;
   return (ts.isPropertyAccessExpression(parent) || ts.isPropertyAssignment(parent)) && parent.name === node;
 }
 
-/** Judges the sources of one program. */
+/** Checks the source files of one program. */
 class Judge {
   readonly found: Uncaptured[] = [];
   private readonly checker: ts.TypeChecker;
@@ -271,7 +274,7 @@ class Judge {
     if (!isType && !isOwn) this.add(moduleSpecifier, "a library can't keep the rule");
   }
 
-  /** What is captured in vain. */
+  /** Reports early code that captures a method that is unsafe even when captured. */
   private lookEarly(node: ts.Node): void {
     if (ts.isCallExpression(node) && ts.isIdentifier(node.expression) && node.expression.text === "uncurry") {
       const [method] = node.arguments.map(withoutCast);
@@ -304,7 +307,7 @@ class Judge {
     }
   }
 
-  /** A global name: it is looked up when the code runs. */
+  /** Reports a use of a global, which is looked up at run time. */
   private lookAtName(node: ts.Identifier): void {
     const { parent } = node;
     if (isMembersName(node)) return;
@@ -317,7 +320,7 @@ class Judge {
     } else if (EARLY.test(node.text) && parent !== symbol?.valueDeclaration) this.add(node, `${node.text} runs late`);
   }
 
-  /** `holder.name`, `holder["name"]`, and `name` in a pattern that takes a `holder` apart. */
+  /** Checks `holder.name`, `holder["name"]`, or `name` in a pattern that destructures `holder`. */
   private lookAtMember(node: ts.Node, holder: ts.Node, name: string): void {
     const type = this.checker.getTypeAtLocation(holder);
     const symbol = this.memberOf(holder, name);
@@ -358,7 +361,7 @@ class Judge {
     }
   }
 
-  /** An object that a built-in reads must inherit nothing. */
+  /** Checks that an object whose fields a built-in reads has a null prototype. */
   private lookAtCall(node: ts.CallExpression | ts.NewExpression): void {
     const callee = node.expression;
     const at = ts.isIdentifier(callee) ? READERS.get(callee.text) : undefined;
@@ -367,7 +370,7 @@ class Judge {
       this.add(read, "an object that is read inherits: __proto__: null");
   }
 
-  /** The literal itself, or the one that a constant holds. */
+  /** Returns the expression, or its initializer if it names a variable. */
   private literalOf(node: ts.Expression): ts.Expression {
     const expression = withoutCast(node);
     const declared = this.checker.getSymbolAtLocation(expression)?.valueDeclaration;
@@ -376,7 +379,7 @@ class Judge {
     return isConstant ? withoutCast(declared.initializer!) : expression;
   }
 
-  /** A setter on a prototype catches an assignment to an element that isn't there yet. */
+  /** Reports an assignment to an element. If the element doesn't exist yet, a setter on a prototype could intercept it. */
   private lookAtAssignment(node: ts.Node): void {
     const target = assignedBy(node);
     if (target === undefined || !ts.isElementAccessExpression(target)) return;
@@ -390,7 +393,7 @@ class Judge {
     return this.checker.getPropertyOfType(this.checker.getApparentType(type), name);
   }
 
-  /** Types whose own `length` is no accessor of a prototype. */
+  /** Whether the type's `length` is an own property, rather than an accessor on a prototype. */
   private hasOwnLength(type: ts.Type): boolean {
     const { checker } = this;
     const whole = checker.getNonNullableType(type);
@@ -403,7 +406,7 @@ class Judge {
     return /^(Big)?(Int|Uint|Float)\d+(Clamped)?Array$/.test(type.getSymbol()?.name ?? "");
   }
 
-  /** A field that an interface of the kit's own lets be left out. */
+  /** Whether the symbol is an optional field of one of the kit's interfaces. */
   private mayBeMissing(symbol: ts.Symbol): boolean {
     const isOptional = (symbol.flags & ts.SymbolFlags.Optional) !== 0;
     return isOptional && (symbol.declarations ?? []).some(({ parent }) => ts.isInterfaceDeclaration(parent));
@@ -424,26 +427,26 @@ class Judge {
   }
 }
 
-/** True for a type, or a union of types, with these flags. */
+/** Whether the type, or each member of a union, has one of these flags. */
 function isOnly(type: ts.Type, flags: ts.TypeFlags): boolean {
   if (type.isUnion()) return type.types.every((each) => isOnly(each, flags));
   const constraint = (type.flags & TypeFlags.TypeParameter) !== 0 ? type.getConstraint() : undefined;
   return constraint !== undefined ? isOnly(constraint, flags) : (type.flags & flags) !== 0;
 }
 
-/** A type that has all its members by an index, as `Record<string, string>` does. */
+/** Whether the type has a string index signature, like `Record<string, string>`. */
 function isRecord(type: ts.Type): boolean {
   return type.getStringIndexType() !== undefined;
 }
 
-/** `require` of the one library: the bundler replaces it. */
+/** Whether this is the `require` of the allowed library, which the bundler replaces. */
 function isLibrary({ text, parent }: ts.Identifier): boolean {
   if (text !== "require" || !ts.isCallExpression(parent)) return false;
   const [name] = parent.arguments;
   return name !== undefined && ts.isStringLiteral(name) && name.text === LIBRARY;
 }
 
-/** What in these sources goes through a built-in that a submission can patch. */
+/** Returns every place in these files that uses a built-in that a submission could patch. */
 export function uncapturedIn(files: readonly string[], root: string): Uncaptured[] {
   const options: ts.CompilerOptions = {
     target: ts.ScriptTarget.ES2022,

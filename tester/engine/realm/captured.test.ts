@@ -7,7 +7,7 @@ import { withFolder } from "./lone-server.fixture";
 
 const INSIDE = "tester/engine/realm/inside";
 
-/** The kit's script as the build makes it: what each source has contributed. */
+/** Bundles the kit's script as the build does, and returns each source file's part of it. */
 function bundledSources(): Map<string, string> {
   const { outputFiles } = buildSync({
     absWorkingDir: kitRoot(),
@@ -22,7 +22,7 @@ function bundledSources(): Map<string, string> {
   return new Map(parts.flatMap((name, i) => (i % 2 === 0 ? [[name, parts[i + 1]!] as const] : [])));
 }
 
-/** The kit's own sources that have code in the script, not only constants. */
+/** Returns the kit's source files that contribute code to the script, and not just constants. */
 function ownSources(): string[] {
   const withCode = [...bundledSources()].filter(([, text]) => /=>|\bfunction\b|\bclass\b/.test(text));
   return withCode.map(([name]) => name).filter((name) => !name.includes("node_modules/"));
@@ -50,7 +50,7 @@ test("code inside uses captured built-ins alone once the submission has run", ()
   expect(uncapturedIn(files, kitRoot())).toEqual([]);
 });
 
-/** What the fixtures speak of: parameters of a function that runs late. */
+/** The variables that the fixtures use, declared as parameters of a late function. */
 const PARAMETERS = `
   list: unknown[], text: string, map: Map<string, number>, error: Error, bytes: Uint8Array, any: any,
   record: Record<string, string>, object: object, boot: Boot, promise: Promise<number>, key: "push",
@@ -69,7 +69,7 @@ const TOP = `
 
 const lateFixture = (code: string): string => `${TOP}\nexport function late(${PARAMETERS}) {\n${code}\n}`;
 
-/** What is found in each fixture. One program for all of them, as making one takes seconds. */
+/** Returns the findings for each fixture. All fixtures share one TypeScript program, because creating one takes seconds. */
 async function foundIn(fixtures: readonly string[]): Promise<string[][]> {
   const names = fixtures.map((_, i) => `fixture${i}.ts`);
   const files = Object.fromEntries(names.map((name, i) => [name, fixtures[i]!]));
@@ -82,7 +82,7 @@ async function foundIn(fixtures: readonly string[]): Promise<string[][]> {
   });
 }
 
-/** Code that runs late, and the one thing in it that is found. */
+/** Snippets of late code, each with its single expected finding. */
 const LATE_FAULTS: readonly [code: string, found: string | RegExp][] = [
   ["return Object;", "the global Object"],
   ["return globalThis;", "the global globalThis"],
@@ -146,7 +146,7 @@ const LATE_FAULTS: readonly [code: string, found: string | RegExp][] = [
   [`return require("csv-parse");`, "the global require"],
 ];
 
-/** Whole modules, and what is found in them. */
+/** Whole modules, each with its expected finding. */
 const MODULE_FAULTS: readonly [code: string, found: string][] = [
   [`export class Box { items = [1].concat(2); }`, "the built-in member concat"],
   [`export class Box { get first() { return [1].at(0); } }`, "the built-in member at"],
@@ -160,7 +160,7 @@ const MODULE_FAULTS: readonly [code: string, found: string][] = [
   [`export const { assign } = Object;`, "assign looks others up, captured or not"],
 ];
 
-/** What late code may do. */
+/** Snippets that are allowed in late code. */
 const GOOD: readonly string[] = [
   "for (let i = 0; i < list.length; i++) any = list[i];",
   "return text.length + count + text[count];",

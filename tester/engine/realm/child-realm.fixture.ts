@@ -1,4 +1,4 @@
-/** For tests: what one realm does in a process of its own (lone-child.ts). */
+/** A test helper that runs one realm in a child process (lone-child.fixture.ts). */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
@@ -11,7 +11,7 @@ import type { Effect } from "./mailbox";
 
 let built: string | undefined;
 
-/** The child's program, as one text: it goes in by standard input, so that no file is left behind. */
+/** Returns the child's bundled program. It is passed on standard input, so that no file is left behind. */
 function childProgram(): string {
   const entryPoints = [join(__dirname, "lone-child.fixture.ts")];
   const options = { bundle: true, write: false, platform: "node" } as const;
@@ -19,7 +19,7 @@ function childProgram(): string {
   return built;
 }
 
-/** The effects of the boot and of each event, in a child with these variables in its environment. */
+/** Returns the effects of the boot and of each event, from a child process with the given environment variables. */
 export async function effectsInChild(
   members: string,
   events: ChildInput["events"] = [],
@@ -36,7 +36,7 @@ export async function effectsInChild(
   return (JSON.parse(printed) as unknown[][]).map((told) => new EffectChecker("Raft").check(told, told.length));
 }
 
-/** What an expression is worth in a child's realm, as JSON carries it. */
+/** Evaluates an expression in a child's realm, and returns its value after a round trip through JSON. */
 export async function worthInChild(expression: string, environment: Record<string, string> = {}): Promise<unknown> {
   const members = `requestVote() { return [${expression}]; }`;
   const [, effects] = await effectsInChild(members, [["request", 1, "Raft.requestVote", "null"]], environment);

@@ -6,7 +6,7 @@ import { EffectChecker } from "./effects";
 import { misuse, type Effect } from "./mailbox";
 import { Positions } from "./source-map";
 
-/** Reads what comes out of one program's realms, whatever engine runs them. */
+/** Reads the output of one program's realms, independently of the JavaScript engine. */
 export class EffectReader {
   private readonly positions: Positions;
   private readonly checker: EffectChecker;
@@ -17,7 +17,7 @@ export class EffectReader {
     this.checker = new EffectChecker(replica.className, servers);
   }
 
-  /** Returns the first effects of an outbox. If they make no sense, they end in a failure of the submission's. */
+  /** Returns the first `count` effects of an outbox. If they are malformed, the list ends with a failure of the submission. */
   read(outbox: Readonly<Record<number, unknown>>, count: unknown): Effect[] {
     if (typeof count !== "number") return [misuse("its effects can't be read")];
     const effects = this.checker.check(outbox, count);
@@ -25,24 +25,24 @@ export class EffectReader {
     return effects;
   }
 
-  /** The same for a list of effects in JSON. */
+  /** Like {@link read}, for a list of effects in JSON. */
   readJson(text: string): Effect[] {
     const list = parseJson(text);
     return Array.isArray(list) ? this.read(list, list.length) : this.read([], undefined);
   }
 
-  /** The frames in a text of lines, with the student's own files and lines; `""` has none. */
+  /** Maps stack frames, one per line, to the student's files and lines. An empty string has no frames. */
   frames(text: string): string[] {
     return text === "" ? [] : this.positions.rewriteFrames(text.split("\n"));
   }
 
-  /** `raft.ts:12:3` for each frame in a text of lines; "" for one that isn't the student's. */
+  /** Returns a position such as `raft.ts:12:3` for each frame in `text`, or "" for a frame outside the student's code. */
   places(text: string): string[] {
     const lines = text.split("\n").slice(0, -1);
     return lines.map((line) => placeIn(this.frames(line)) ?? "");
   }
 
-  /** Puts the student's own files and lines into what was thrown and logged. */
+  /** Rewrites the positions in an error or a log line to the student's files and lines. */
   private rewrite(effect: Effect): Effect {
     const { positions } = this;
     if (effect[0] === "log") return ["log", effect[1], positions.rewriteText(effect[2])];

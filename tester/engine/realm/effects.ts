@@ -1,8 +1,8 @@
 /**
- * Checks what comes out of a realm, as a stranger's: each field is held against its type and its range, and copied. What a
- * server may do is held against its rights in engine/cluster/allowed-effects.ts.
+ * Validates the untrusted output of a realm. Each field is checked for type and range, and then copied. Whether a server may
+ * cause an effect is checked separately, in engine/cluster/allowed-effects.ts.
  *
- * JSON that crosses must be JSON, and stand on one line: the trace writes it into its own lines as it is.
+ * JSON fields must be valid and fit on one line, because the trace embeds them verbatim.
  */
 import { JSON_DEPTH_MAX } from "../trace/json-depth";
 import { isJson } from "../trace/json-text";
@@ -11,7 +11,7 @@ import { EFFECTS_MAX, isMethod, THROWN_TEXT_MAX, TIMER_MAX_MS, USUAL_SERVER } fr
 
 const FRAMES_MAX = 50;
 
-/** Says what is wrong with an effect, as the end of a sentence that begins with "its effects". */
+/** Describes a malformed effect. The text completes a sentence that starts with "its effects". */
 class Malformed {
   constructor(readonly text: string) {}
 }
@@ -34,14 +34,14 @@ function text(field: unknown): string {
   return field;
 }
 
-/** JSON writes a text that is left out as null. */
+/** Reads an optional string. JSON encodes a missing array element as null. */
 function optional(field: unknown): string | undefined {
   return field === undefined || field === null ? undefined : text(field);
 }
 
 function json(field: unknown): string {
   const told = text(field);
-  // JSON has line breaks between its parts alone, where no realm of ours writes any.
+  // Valid JSON may contain line breaks between tokens, but the kit's realms never write any.
   if (!isJson(told) || told.includes("\n")) {
     throw new Malformed("hold a text that isn't JSON, or is nested more than " + JSON_DEPTH_MAX + " deep");
   }
@@ -64,14 +64,14 @@ function thrown(told: readonly unknown[]): Effect {
   return ["throw", how, said, frames, optional(told[4]), optional(told[5])];
 }
 
-/** So many names of methods are remembered as valid. */
+/** The maximum number of validated method names to cache. */
 const METHODS_KEPT = 64;
 
 /** Checks the effects of one program's realms. */
 export class EffectChecker {
   private readonly methods = new Set<string>();
 
-  /** `replica` and `servers` name the classes that can be called. A program with messages of its own may call "any". */
+  /** `replica` and `servers` name the classes that may be called. `servers` is "any" if the program designs its own messages. */
   constructor(
     private readonly replica: string,
     private readonly servers: readonly string[] | "any" = [USUAL_SERVER],
@@ -94,7 +94,7 @@ export class EffectChecker {
     return effects;
   }
 
-  /** It reads fields by index, because an iterator or a method of the list would be the submission's. */
+  /** Validates one effect. Fields are read by index, because the submission controls the array's iterator and methods. */
   private effectOf(list: unknown): Effect {
     if (!Array.isArray(list)) throw new Malformed("can't be read");
     const told: readonly unknown[] = list;

@@ -1,25 +1,27 @@
-/** Where a submission begins, and what its protocol demands there. */
+/** A submission's entry points: the files and classes that its protocol and its service require. */
 
 export type { Role } from "../trace/event";
 
-/** The class of which every server runs one, as its protocol demands it: plain data, which crosses into a realm. */
+/** Describes the replica class that every server runs. It is plain data, so that it can be passed into a realm. */
 export interface ReplicaClass {
-  /** `raft.ts` */
+  /** The file that exports the class, such as `raft.ts`. */
   file: string;
-  /** `Raft`; its methods are called as `Raft.x`. */
+  /** The class's name, such as `Raft`. RPCs name its methods as `Raft.x`. */
   className: string;
-  /** The field of a service's server that holds it. */
+  /** The field in which a service's server stores its replica. */
   field: string;
-  /** Fields that are told where somebody inspects a run, and the one that holds the log. */
+  /** The fields to report when a run is inspected, and the field that holds the log. */
   fields: readonly string[];
   log: string;
-  /** Handlers that most programs have, under the papers' names. */
+  /** The RPC handlers that most programs have, named as in the paper. */
   handlers: readonly string[];
-  /** Other protocols by their handlers: a class that has all of these, and none of its own, solves another lab. */
+  /**
+   * The handlers of other protocols. A class with all handlers of another protocol, and none of this one, is for the wrong lab.
+   */
   others: Readonly<Record<string, readonly string[]>>;
 }
 
-/** A protocol, as far as a submission has to meet it. */
+/** The parts of a protocol that a submission must implement. */
 export interface ProtocolInterface {
   name: string;
   replica: ReplicaClass;
@@ -27,19 +29,19 @@ export interface ProtocolInterface {
 
 /** A class that a submission must export. */
 export interface ExportedClass {
-  /** The file, from the top of the submission: `server.ts`, `queue/server.ts`. */
+  /** The file's path relative to the submission's root, such as `server.ts` or `queue/server.ts`. */
   file: string;
-  /** The name under which the file exports it. */
+  /** The name under which the file exports the class. */
   className: string;
 }
 
 /** The class of a service's server. */
 export interface ServerClass extends ExportedClass {
-  /** The server holds no replica, and needs no `kill`. */
+  /** True if the server has no replica. Such a server doesn't need `kill`. */
   isPlain?: true | undefined;
 }
 
-/** The class of a client, and what it can be asked. */
+/** A client class and its operations. */
 export interface ClientClass extends ExportedClass {
   operations: Readonly<Record<string, OperationSignature>>;
 }
@@ -50,13 +52,17 @@ export interface OperationSignature {
   takes: Readonly<Record<string, string>>;
   /** The type of the result, without `Promise`. The default is `void`. */
   returns: string;
-  /** The operation changes the state, so its answer must wait until a majority has it and a server has applied it. */
+  /**
+   * True if the operation changes the state. Its reply must then wait until a majority has stored it and a server has applied it.
+   */
   isWrite: boolean;
 }
 
-/** What a submission must export for a service. It is plain data, which crosses into other processes and realms. */
+/**
+ * The classes that a submission must export for a service. It is plain data, so it can be passed to other processes and realms.
+ */
 export interface ServiceInterface {
-  /** The service's name, which is the role of its runs. */
+  /** The service's name, which is also the `role` of its runs. */
   name: string;
   /** The server's class. */
   server: ServerClass;
@@ -64,7 +70,7 @@ export interface ServiceInterface {
   clerk: ExportedClass;
   /** The clerk's methods. */
   operations: Readonly<Record<string, OperationSignature>>;
-  /** These and the following are as in the service's definition (course/service.ts). */
+  /** This field and the following ones are copied from the service's definition (course/service.ts). */
   otherServers?: Readonly<Record<string, ServerClass>> | undefined;
   otherClients?: Readonly<Record<string, ClientClass>> | undefined;
   hasGroups?: true | undefined;
@@ -73,7 +79,7 @@ export interface ServiceInterface {
   languages?: Readonly<Record<string, unknown>> | undefined;
 }
 
-/** The classes of a service's servers, by the names under which a compiled submission exports their modules. */
+/** Returns a service's server classes, each with the name under which a compiled submission exports its module. */
 export function serversOf({ server, otherServers = {} }: ServiceInterface): [module: string, ServerClass][] {
   return [
     ["server", server],
@@ -81,7 +87,7 @@ export function serversOf({ server, otherServers = {} }: ServiceInterface): [mod
   ];
 }
 
-/** The same for its clients. */
+/** Returns a service's client classes, each with the name under which a compiled submission exports its module. */
 export function clientsOf({ clerk, operations, otherClients = {} }: ServiceInterface): [module: string, ClientClass][] {
   return [
     ["client", { ...clerk, operations }],
@@ -89,33 +95,35 @@ export function clientsOf({ clerk, operations, otherClients = {} }: ServiceInter
   ];
 }
 
-/** The files from which a service is loaded. */
+/** Returns the files from which a service is loaded. */
 export function filesOf(service: ServiceInterface): string[] {
   return [...new Set([...serversOf(service), ...clientsOf(service)].map(([, { file }]) => file))];
 }
 
-/** What a role demands: the replica alone, or a service on it. */
+/** The code that a role requires: the replica alone, or a service on top of it. */
 export type RoleInterface = "raft" | ServiceInterface;
 
-/** The files in which a submission begins. */
+/** Returns the submission's entry files for a role. */
 export function entriesOf(role: RoleInterface, { file }: ReplicaClass): readonly string[] {
   return role === "raft" ? [file] : filesOf(role);
 }
 
-/** The answer of a student who hunts a bug: where it lies beside a program, the tester explains no failure of that. */
+/** The file with a student's answer to a bug hunt. If a program has this file, the tester doesn't explain its failures. */
 export const HUNT_FILE = "hunt.ts";
 
-/** Namespace of the submission's own files: its paths are relative to its folder, so no path of the host gets in. */
+/** The namespace of the submission's files. Their paths are relative to its folder, so that no host path leaks in. */
 export const OWN = "submission";
 
 /** The prefix of the submission's own files in the source map. */
 export const OWN_SOURCE = `${OWN}:`;
 
-/** Names under which the scripts run. inside/stack.ts keeps the frames of the submission's alone. */
+/** The file names under which the scripts run. inside/stack.ts keeps only the frames of the submission's script. */
 export const SUBMISSION_NAME = "submission.js";
 export const INSIDE_NAME = "inside.js";
 
-/** Runs between the two scripts: it takes what the kit's has left for the host, so that the submission can't. */
+/**
+ * Runs between the two scripts. It removes the kit's entry points from the global object before the submission can reach them.
+ */
 export const TAKE_DOORS = `(() => {
   "use strict";
   const key = Symbol.for("raftlab.inside");

@@ -1,15 +1,15 @@
 /**
- * For tests: one realm in a process of its own, without a test runner around it.
+ * A test helper that runs one realm in its own process, outside the test runner. It reads `{program, boot, events}` as JSON from
+ * its first argument, and prints the effects of each event.
  *
- * jest keeps a `process` of its own, on which Node emits no `unhandledRejection`, and its async storage hangs host objects
- * on every promise. Reads `{program, boot, events}` as JSON from the first argument, prints the effects of each event.
+ * This is needed because Jest replaces `process`, so Node emits no `unhandledRejection` on it, and because Jest's async storage
+ * attaches host objects to every promise.
  */
 import { chooseStackWriters } from "../../base/platform/stack-writer";
 import { LoneServer } from "./lone-server.fixture";
 import type { Program } from "./program";
 import type { Boot, Effect, EventIn } from "./mailbox";
 
-/** What is asked of the child. */
 export interface ChildInput {
   program: Program;
   boot: Partial<Boot>;

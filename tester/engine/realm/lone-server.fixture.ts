@@ -1,4 +1,4 @@
-/** For tests: a submission given as text, and one realm of it with nothing around. */
+/** Test helpers that compile a submission from source text, and run a single realm without a cluster. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -13,7 +13,7 @@ import { thrownOf } from "./thrown";
 import { endOfEvent } from "../../base/platform/end-of-event";
 import keyValue from "../../../labs/shared/key-value";
 
-/** A protocol as the starter has it. */
+/** The protocol interface that the starter implements. */
 export const DEMANDING: ProtocolInterface = {
   name: "raft",
   replica: {
@@ -27,10 +27,10 @@ export const DEMANDING: ProtocolInterface = {
   },
 };
 
-/** The service of the starter. */
+/** The starter's key/value service. */
 export const KEY_VALUE = keyValue.interface;
 
-/** Writes files into a fresh folder, and takes it away again when `use` is done. */
+/** Writes files to a temporary folder, calls `use`, and then deletes the folder. */
 export async function withFolder<T>(files: Record<string, string>, use: (dir: string) => T | Promise<T>): Promise<T> {
   const dir = mkdtempSync(join(tmpdir(), "submission-"));
   try {
@@ -48,17 +48,14 @@ export function compileFiles(files: Record<string, string>, role: Role = "raft")
   return withFolder(files, (dir) => compile(dir, role === "raft" ? role : KEY_VALUE, DEMANDING));
 }
 
-/** Compiles what must compile. */
+/** Compiles the files, and throws if they have errors. */
 export async function programOf(files: Record<string, string>, role: Role = "raft"): Promise<Program> {
   const compiled = await compileFiles(files, role);
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
   return compiled.program;
 }
 
-/**
- * A raft.ts that keeps the contract and does nothing. `members` come after its own, and so before them in force;
- * `begin()` is called at the end of the constructor.
- */
+/** Returns a minimal valid raft.ts. `members` override the default members, and the constructor ends by calling `begin()`. */
 export function raftWith(members: string, top = ""): string {
   return `import * as raftlab from "raftlab";
 ${top}
@@ -76,10 +73,10 @@ export class Raft {
 }`;
 }
 
-/** Some server's dice. */
+/** An arbitrary random source. */
 const DICE = new Randomness(1).dice(0, 1);
 
-/** One realm, and the clock that its events carry. */
+/** One realm, with a clock that the test controls. */
 export class LoneServer {
   private readonly realm: Realm;
   nowUs = 0;
@@ -88,7 +85,7 @@ export class LoneServer {
     this.realm = new Realm(program instanceof LoadedProgram ? program : new LoadedProgram(program));
   }
 
-  /** Hands in one event, and returns what it caused. */
+  /** Delivers one event, and returns its effects. */
   async event(...event: EventIn): Promise<Effect[]> {
     this.realm.deliver(this.nowUs, event);
     await endOfEvent();
@@ -100,30 +97,30 @@ export class LoneServer {
     return this.event("boot", JSON.stringify(whole));
   }
 
-  /** The fields of its Raft that have changed. */
+  /** Returns the Raft fields that have changed. */
   inspect(): string {
     return this.realm.inspect();
   }
 
-  /** The lines that kept it busy last. */
+  /** Returns the stack frames that most recently kept the server busy. */
   busyFrames(): string[] {
     return this.realm.busyFrames();
   }
 
-  /** A request to `method`; the effects. */
+  /** Delivers a request for `method`, and returns the effects. */
   request(method: string, args: unknown = null): Promise<Effect[]> {
     return this.event("request", 1, method, JSON.stringify(args));
   }
 }
 
-/** A booted server whose Raft has these members; its first effects are dropped. */
+/** Boots a server whose Raft class has these members, and discards the effects of the boot. */
 export async function serverWith(members: string, boot: Partial<Boot> = {}, top = ""): Promise<LoneServer> {
   const server = new LoneServer(await programOf({ "raft.ts": raftWith(members, top) }));
   await server.boot(boot);
   return server;
 }
 
-/** What an expression is worth inside a realm, as JSON carries it: `this` is the Raft. */
+/** Evaluates an expression in a realm, with the Raft as `this`. Returns its value after a round trip through JSON. */
 export async function worthOf(expression: string, boot: Partial<Boot> = {}): Promise<unknown> {
   const server = await serverWith(`requestVote() { return [(${expression}) ?? null]; }`, boot);
   const effects = await server.request("Raft.requestVote");
@@ -135,7 +132,7 @@ export async function worthOf(expression: string, boot: Partial<Boot> = {}): Pro
 /** The fields of an effect, after its kind. */
 type FieldsOf<E> = E extends readonly [unknown, ...infer F] ? F : never;
 
-/** The fields of the effects of one kind. */
+/** Returns the fields of each effect of the given kind. */
 export function ofKind<K extends Effect[0]>(
   effects: readonly Effect[],
   kind: K,
@@ -143,7 +140,7 @@ export function ofKind<K extends Effect[0]>(
   return effects.filter(([found]) => found === kind).map(([, ...fields]) => fields) as never;
 }
 
-/** What was thrown. */
+/** Returns the errors among the effects. */
 export function throwsIn(effects: readonly Effect[]): Thrown[] {
   return effects.filter((effect) => effect[0] === "throw").map(thrownOf);
 }

@@ -1,142 +1,151 @@
 /**
- * The seam between a submission and whatever world runs it.
+ * The boundary between a submission and the host that runs it.
  *
- * The host hands in one event; the realm runs and drains its microtasks; the host then collects the ordered list of
- * effects. Their fields are numbers, texts and flags. No object crosses.
+ * The host delivers one event, the realm runs until its microtasks are done, and the host collects the ordered list of effects.
+ * All fields are numbers, strings or booleans. No object crosses the boundary.
  */
 
 import type { Dice } from "../sim/random";
 import type { Group, JsonText, Thrown } from "../trace/event";
 import type { MethodCall } from "../trace/replica-methods";
 
-/** What a fresh realm is told when it boots (as JSON, field of the `boot` event). */
+/** The parameters of a new realm, passed as JSON in the `boot` event. */
 export interface Boot {
-  /** `raft` runs the replica alone, `clerk` the service's clerk, and the service's name its server. */
+  /** `raft` runs the replica alone, `clerk` runs the service's clerk, and a service's name runs that service's server. */
   role: string;
   /** Number of servers in the cluster. */
   servers: number;
-  /** This server's number; −1 for a clerk. */
+  /** This server's number, or −1 for a clerk. */
   me: number;
-  /** In a run with groups: the server's own group, and for a clerk the first one. `first` is the number of its first server. */
+  /**
+   * The server's group, if the run has groups. A clerk gets the first group. `first` is the number of the group's first server.
+   */
   group?: { name: string; first: number; size: number } | undefined;
   /** A clerk's number among the clerks. */
   client?: number | undefined;
   /** All groups of the run. */
   groups?: readonly Group[] | undefined;
-  /** Which of the service's other servers or other clients this is. */
+  /** The entry of the service's `otherServers` or `otherClients` that this node runs. */
   runs?: string | undefined;
-  /** What `Math.random` and `crypto` draw from: a function of (seed, node, incarnation). */
+  /** The source for `Math.random` and `crypto`. It depends only on the seed, the node and the incarnation. */
   dice: Dice;
-  /** `maxRaftState` of lab 3; −1: no bound. */
+  /** The `maxRaftState` of Lab 3, or −1 for no limit. */
   maxRaftState: number;
-  /** Somebody will look at its fields: {@link Mailbox.inspect}. Changes nothing else. */
+  /** True if the host will call {@link Mailbox.inspect}. This doesn't affect the run. */
   isInspected?: true | undefined;
-  /** The tester's service hands a snapshot down at each multiple of this. */
+  /** The tester's service gives Raft a snapshot at every index that is a multiple of this number. */
   snapshotEvery?: number | undefined;
-  /** What the disk holds. */
+  /** The contents of the server's disk. */
   state?: string | undefined;
   snapshot?: string | undefined;
 }
 
 /**
- * Events.
+ * The events that a host delivers to a realm.
  *
- * A request for a method that the submission hasn't is a `throw` of how "misuse" whose text lacks its subject, as only
- * the host knows the caller: `called "Raft.x", but class Raft has no public method x`.
+ * A request for a method that the submission lacks causes a `throw` effect of type "misuse". Its text has no subject, because
+ * only the host knows the caller: `called "Raft.x", but class Raft has no public method x`.
  */
 export type EventIn =
   | [kind: "boot", boot: JsonText]
   /** `id` is chosen by the host, and unique in the run. */
   | [kind: "request", id: number, method: string, args: JsonText]
-  /** `call` is the number that the realm gave to its call. */
+  /** `call` is the number that the realm assigned to the RPC. */
   | [kind: "reply", call: number, reply: JsonText]
   | [kind: "noreply", call: number]
   | [kind: "fire", timer: number]
   | MethodCall
-  /** Comes before each event while the service is slow, and is no turn of its own. The service reads on after this time. */
+  /** Precedes each event while the service is slow, and isn't a separate turn. The service resumes reading after `leftUs`. */
   | [kind: "slow", leftUs: number]
   /** The two forms of a clerk's operation (trace/operations.ts). */
   | [kind: "operation", id: number, op: string, key: string, value: string | undefined]
   | [kind: "ask", id: number, op: string, args: JsonText, isWrite: boolean];
 
-/** How an error came about. */
+/** The kind of a submission's error. */
 export type ThrownHow = Thrown["how"];
 
-/** Effects, in the order in which they were done. */
+/** The effects that a realm reports, in the order in which they happened. */
 export type Effect =
   /** `call` and `timer` count from 1 within a realm. */
   | [kind: "send", call: number, to: number, method: string, args: JsonText]
   | [kind: "answer", request: number, reply: JsonText]
   | [kind: "arm", timer: number, delayUs: number]
   | [kind: "disarm", timer: number]
-  /** Without a snapshot the one saved before stays. */
+  /** If `snapshot` is undefined, the previous snapshot is kept. */
   | [kind: "save", state: string, snapshot: string | undefined]
   | [kind: "apply", index: number, command: JsonText]
   | [kind: "applySnapshot", index: number, term: number, snapshot: string]
-  /** Index and term count only when `isLeader`; −1 where they are no integers. */
+  /** `index` and `term` matter only if `isLeader` is true. They are −1 if the server didn't return integers. */
   | [kind: "started", index: number, term: number, isLeader: boolean]
   | [kind: "state", term: number, isLeader: boolean]
   | [kind: "log", level: "log" | "info" | "warn" | "error" | "debug", text: string]
-  /** `frames` are lines; `lab` and `what` are a todo's. */
+  /** `frames` has one frame per line. `lab` and `what` are set only for a todo. */
   | [kind: "throw", how: ThrownHow, text: string, frames: string, lab: string | undefined, what: string | undefined]
-  /** A clerk's operation has returned; `value` is its result, which is JSON after `ask`. */
+  /** A clerk's operation has returned. `value` is its result, as JSON if an `ask` event started the operation. */
   | [kind: "done", operation: number, value: string | undefined];
 
 /** One booted realm, as its host sees it. */
 export interface Mailbox {
-  /** Its microtasks have all run when `deliver` returns, so the host needn't wait for them. */
+  /** True if all microtasks have run when `deliver` returns, so the host doesn't need to wait for them. */
   readonly hasOwnMicrotasks?: true;
-  /** Hands in one event. Returns at once; the realm's microtasks run before the next {@link collect} (see base/platform/end-of-event.ts). */
+  /**
+   * Delivers one event, and returns immediately. The realm's microtasks run before {@link collect}
+   * (base/platform/end-of-event.ts).
+   */
   deliver(nowUs: number, event: EventIn): void;
-  /** The effects since the last collection, in order. Asks `getState` and adds `state` when it changed. */
+  /**
+   * Returns the effects since the last call, in order. Also calls `getState`, and appends a `state` effect if the result changed.
+   */
   collect(): Effect[];
   /**
-   * Its replica's own data fields, those that its protocol names, that have changed since the last call, as JSON; `""` for none. Runs
-   * none of the submission's code. Beside the list of effects: no run depends on it.
+   * Returns the replica's fields that changed since the last call, as JSON, or "" if none did. Only data fields that the protocol
+   * lists are included. This runs none of the submission's code, and doesn't affect the run.
    */
   inspect?(): string;
-  /** Of a realm that is inspected: where each line was printed since the last call, `raft.ts:12:3`, or "". */
+  /** In an inspected realm, returns the position of each print since the last call: `raft.ts:12:3`, or "" if unknown. */
   printedAt?(): string[];
-  /** Where the submission set a timer or sent a call in its last busy second, innermost first; none if there was no such second. */
+  /** Returns the stack of a timer or RPC from the submission's last busy second, innermost first. Empty if it was never busy. */
   busyFrames?(): string[];
-  /** The branches that have run so far, and when each first did, µs: `,7,1500,9,2100`. Runs none of the submission's code. */
+  /**
+   * Returns each branch that has run, with the time of its first run in µs: `,7,1500,9,2100`. Runs none of the submission's code.
+   */
   branches?(): string;
-  /** Of a realm that is inspected: the branches that have run since the last call, each once and in order: `,7,9,8`. */
+  /** In an inspected realm, returns the branches that have run since the last call, in order and without repeats: `,7,9,8`. */
   ran?(): string;
-  /** The host calls it when the realm's server crashes, and then lets go of the realm. */
+  /** Called when the realm's server crashes, just before the host discards the realm. */
   ended?: (() => void) | undefined;
-  /** Its `start` may wait, and be answered in a later event. */
+  /** True if `start` may block and return in a later event. */
   readonly mayWait?: true;
-  /** It leaves out the prints that are too many, so they count against no budget. */
+  /** True if the realm drops excess output itself, so prints don't count against a budget. */
   readonly limitsPrints?: true;
-  /** Its run is over, so another realm may have what it holds. */
+  /** Called when the run is over, so that another realm can reuse this one's resources. */
   release?(): void;
-  /** How many bytes a text that it saved counts against a limit, if not those of its UTF-8. */
+  /** Returns the size in bytes that saved data counts against a limit. The default is its size in UTF-8. */
   readonly sizeOf?: ((saved: string) => number) | undefined;
 }
 
-/** A submission's program, as an engine has loaded it for the realms of many runs. */
+/** A program that an engine has loaded, and from which it creates the realms of many runs. */
 export interface Bootable {
   readonly program: {
-    /** Name of the protocol that it was compiled for. */
+    /** The name of the protocol that the program was compiled for. */
     readonly protocol: string;
-    /** It is an exercise in finding a bug: nobody explains its failures. */
+    /** True for a bug hunt, whose failures the kit must not explain. */
     readonly isHunt?: true | undefined;
-    /** As in `Program`. */
+    /** See `Program`. */
     readonly hasOwnMessages?: true | undefined;
-    /** The branches that its realms note. */
+    /** The branches whose execution the realms record. */
     readonly branches?: readonly unknown[] | undefined;
   };
-  /** A fresh realm with the program in it, not yet booted. */
+  /** Creates a realm that contains the program but hasn't booted yet. */
   realm(): Mailbox;
 }
 
-/** An effect that others or the disk can see: a crash before it, and before any other, comes to something else. */
+/** Whether the effect is visible to another node, the service or the disk. Only these effects make distinct crash points. */
 export function isDeed([kind]: Effect): boolean {
   return kind === "send" || kind === "save" || kind === "answer" || kind === "apply" || kind === "applySnapshot";
 }
 
-/** An effect that the interface doesn't know is the submission's own failure. */
+/** Returns an effect that reports a misuse of the interface, which fails the submission. */
 export function misuse(text: string): Effect {
   return ["throw", "misuse", text, "", undefined, undefined];
 }

@@ -1,10 +1,10 @@
-/** Finds the name that somebody most likely meant. Runs on both sides of the mailbox, like wire.ts. */
+/** Suggests the name that was most likely meant. Like wire.ts, this runs both in the host and inside realms. */
 import { charCodeAt } from "./inside/builtins";
 
 const EDITS_MAX = 2;
-/** A name must be so many times longer than the letters that differ: `put` isn't meant to be `get`. */
+/** The minimum number of letters per edit, so that `get` isn't suggested for `put`. */
 const LETTERS_AN_EDIT = 3;
-/** Sets a letter's bit for small letters. */
+/** The bit that makes an ASCII letter lowercase. */
 const SMALL = 32;
 
 function differsBy(edits: number, a: string, b: string, i = 0, j = 0): boolean {
@@ -18,7 +18,7 @@ function differsBy(edits: number, a: string, b: string, i = 0, j = 0): boolean {
   return differsBy(left, a, b, i + 1, j) || differsBy(left, a, b, i, j + 1) || differsBy(left, a, b, i + 1, j + 1);
 }
 
-/** `". Did you mean requestVote?"`, the end of a sentence: the first name that differs by the fewest letters, two at most; `""` for none. */
+/** Returns a suffix such as `". Did you mean requestVote?"` for the closest name within two edits (the first in a tie), or "". */
 export function didYouMean(name: string, names: readonly string[]): string {
   for (let edits = 0; edits <= EDITS_MAX && edits * LETTERS_AN_EDIT <= name.length; edits++) {
     for (let i = 0; i < names.length; i++) {

@@ -1,8 +1,8 @@
 import { writeSync } from "node:fs";
 
 /**
- * The first thing that a child does. Until here nobody ends it when its parent is gone: a sandbox ties the two together on
- * its way. So it looks for itself: a blank line to whoever reads its standard error fails where that is nobody.
+ * Exits if the parent process is already gone. A child must call this first, because a sandbox ties it to its parent only during
+ * startup. The check writes a blank line to standard error, which fails if there is no reader.
  */
 export function endIfOrphaned(): void {
   try {

@@ -3,53 +3,57 @@ import type { ReplicaClass, Role, ServiceInterface } from "./entries";
 /** A part of the submission's code that may or may not run. */
 export interface Branch {
   /**
-   * A `block` belongs to an `if`, an `else`, a `case`, a `catch` or a loop. An `operand` belongs to `?:`, `&&`, `||` or `??`.
-   * `no else` stands for the false condition of an `if` without an `else`. The `rest` of a block follows a statement
-   * that may leave the block or wait.
+   * A `block` belongs to an `if`, an `else`, a `case`, a `catch` or a loop. An `operand` belongs to `?:`, `&&`, `||` or `??`. `no
+   * else` is the false case of an `if` without an `else`. `rest` is the part of a block after a statement that may exit the block
+   * or await.
    */
   kind: "function" | "block" | "operand" | "no else" | "rest";
   /** A function's name, if it has one. */
   name?: string | undefined;
   file: string;
-  /** The lines at which it begins, and at which its statement or expression does. */
+  /** The line on which the branch starts, and the line on which the statement or expression that selects it starts. */
   line: number;
   decidedAt: number;
-  /** The lines of its statements, without those of the branches inside it. */
+  /** The lines of the branch's own statements, excluding nested branches. */
   lines: number[];
-  /** Its other lines: those on which a statement goes on, and that of the `await` which it follows. */
+  /** The branch's other lines: continuation lines of its statements, and the line of the `await` that it follows. */
   moreLines?: number[] | undefined;
-  /** The test that leads to it, and with which outcome. The branches of one test have the same `id`. */
+  /** The condition that selects this branch, and its outcome. Branches of the same condition share an `id`. */
   test?: { id: number; isTrue: boolean } | undefined;
-  /** The number of the branch around it. */
+  /** The number of the enclosing branch. */
   within?: number | undefined;
 }
 
-/** What it takes to show which lines of a program ran. */
+/** The data needed to show which lines of a program ran. */
 export interface Code {
-  /** The branches that the script notes, by their numbers. A debugger's script and an older recording's have none. */
+  /** The branches that the script records, by number. Absent in a debugger's script and in older recordings. */
   branches?: Branch[] | undefined;
-  /** The text of each file that may be quoted. A file that the course has lent or given isn't here, and a hunt has none. */
+  /**
+   * The source of each file that may be quoted. Files that the course provides are excluded, and so are all files of a bug hunt.
+   */
   texts?: Record<string, string> | undefined;
 }
 
-/** A compiled submission: plain data, to be sent to the children that run it. Another language adds a part under its id. */
+/**
+ * A compiled submission. It is plain data, so it can be sent to child processes. Other languages add a field named by their id.
+ */
 export interface Program extends Code {
   role: Role;
-  /** Name of the protocol that it was compiled for, and what that demands. */
+  /** The name of the protocol that the program was compiled for, and the replica class that the protocol requires. */
   protocol: string;
   replica: ReplicaClass;
-  /** What its role demands, unless that is the replica alone. */
+  /** The service that the program implements. Absent if it is only a replica. */
   service?: ServiceInterface | undefined;
-  /** One statement, which hands the submission's modules to the code inside the realm. */
+  /** A single statement that passes the submission's modules to the kit's code inside the realm. */
   script: string;
-  /** JSON of the script's source map; its sources are named as the compiler's `sourceName` does. */
+  /** The script's source map, as JSON. Its sources are named by the compiler's `sourceName`. */
   map: string;
   /** The submission's own files, relative to its folder, sorted. */
   files: string[];
-  /** SHA-256 of these files, names and contents, hex. */
+  /** The SHA-256 of the files' names and contents, in hex. */
   hash: string;
-  /** Its clients and servers may talk in ways that the lab's handout doesn't fix. */
+  /** True if the program's clients and servers may exchange messages that the lab's handout doesn't specify. */
   hasOwnMessages?: true | undefined;
-  /** Its student hunts the bug in it. */
+  /** True if the program is the target of a student's bug hunt. */
   isHunt?: true | undefined;
 }

@@ -1,40 +1,41 @@
 /**
- * QuickJS itself: one instance of WebAssembly with many runtimes in it. Its package is there for those who have the
- * instructor's repository.
+ * The QuickJS engine: one WebAssembly instance that holds many runtimes. Its package comes with the instructor's repository.
  *
- * The package makes an instance for each runtime, and can't do so in the middle of an event. So this file, and no other, calls
- * the functions of the instance that the package keeps to itself.
+ * The package's public API creates an instance per runtime, which isn't possible in the middle of an event. So this file calls
+ * the instance's private functions directly. No other file may do that.
  */
 // @ts-expect-error -- the package is an ES module, which esbuild turns into CommonJS with this file
 import { JSValueHandle, QuickJS, type QuickJSOptions } from "quickjs-wasi";
 
-/** Memory of one server, bytes. */
+/** The memory limit of one server, in bytes. */
 const MEMORY_MAX = 256 * 1_048_576;
 
-/** What one server's calls may fill: WebAssembly's own calls lie on the host's stack, which has about a megabyte. */
+/** The stack limit of one server, in bytes. WebAssembly calls use the host's stack, which is about one megabyte. */
 const STACK_MAX = 192 * 1_024;
 
 /**
- * The allocator gets so much at the start, bytes. Pages cost nothing until they are used, and those that it takes later are
- * lost to it with each {@link QuickJSEngine.restore}.
+ * The number of bytes reserved for the allocator at startup. Pages cost nothing until they are used, whereas pages that are added
+ * later leak on each {@link QuickJSEngine.restore}.
  */
 const RESERVED = 128 * 1_048_576;
 
-/** QuickJS asks this often in one event whether it shall go on. What has no counted steps ends here: a pattern, a sort. */
+/**
+ * The maximum number of interrupt checks per event. This stops runaways that have no counted steps, such as a regex or a sort.
+ */
 const ASKED_MAX = 2_000;
 
-/** One isolated world, by its addresses. */
+/** The addresses of an isolated QuickJS runtime and its context. */
 export type Runtime = readonly [runtime: number, context: number];
 
 export class QuickJSEngine {
-  /** Works in the runtime that was entered last. */
+  /** The package's API. It operates on the most recently entered runtime. */
   vm!: QuickJS;
-  /** The reasons of rejected promises that have no handler, by promise. Holding a promise keeps its number its own. */
+  /** The unhandled rejections, by promise id. Holding on to the promise keeps its id from being reused. */
   private readonly rejections = new Map<number, { promise: JSValueHandle; reason: JSValueHandle }>();
   private asked = 0;
   private image = new Uint8Array();
 
-  /** @param wasm the package's `quickjs.wasm`, or what a browser has compiled of it */
+  /** @param wasm the package's `quickjs.wasm`, as bytes or as a module that a browser has compiled */
   static async load(wasm: QuickJSOptions["wasm"]): Promise<QuickJSEngine> {
     const engine = new QuickJSEngine();
     engine.vm = await QuickJS.create({
@@ -43,14 +44,14 @@ export class QuickJSEngine {
       interruptHandler: () => ++engine.asked > ASKED_MAX,
       onUnhandledRejection: (promise, reason, isHandled) => engine.note(promise, reason, isHandled),
     });
-    // The package makes this handle when it is first needed, and keeps it: it has to be in every image.
+    // The package creates this handle lazily and caches it, so it must exist before any memory image is saved.
     void engine.vm.undefined;
     engine.exports.free(engine.exports.malloc(RESERVED));
     engine.keep();
     return engine;
   }
 
-  /** Makes a runtime, and enters it. */
+  /** Creates a runtime, and enters it. */
   newRuntime(): Runtime {
     const { exports } = this;
     this.enter([0, 0]);
@@ -67,7 +68,10 @@ export class QuickJSEngine {
     this.exports.qjs_set_runtime_and_context(runtime, context);
   }
 
-  /** A text in the runtime that was entered last. In a browser, encoding it takes longer than most events do. */
+  /**
+   * Creates a string in the current runtime. ASCII is copied directly, because in a browser encoding takes longer than most
+   * events.
+   */
   newString(text: string): JSValueHandle {
     if (/[^ -~]/.test(text)) return this.vm.newString(text);
     const { exports } = this;
@@ -79,7 +83,7 @@ export class QuickJSEngine {
     return made;
   }
 
-  /** The reasons of promises that were rejected since the last call, and still have no handler. */
+  /** Returns the reasons of the promises that were rejected since the last call and still have no handler. */
   takeRejections(): JSValueHandle[] {
     if (this.rejections.size === 0) return [];
     const reasons = [...this.rejections.values()].map(({ reason }) => reason);
@@ -87,16 +91,16 @@ export class QuickJSEngine {
     return reasons;
   }
 
-  /** Remembers all runtimes as they are now. */
+  /** Saves a memory image of all runtimes. */
   keep(): void {
     const { exports } = this;
-    // A block of this size fits only after everything that is in use.
+    // A block this large fits only after all used memory, so its address marks the end.
     const end = exports.malloc(RESERVED / 8);
     exports.free(end);
     this.image = new Uint8Array(exports.memory.buffer.slice(0, end));
   }
 
-  /** Undoes everything since {@link keep}: later runtimes are gone. */
+  /** Restores the image that {@link keep} saved. Runtimes created since then are destroyed. */
   restore(): void {
     new Uint8Array(this.exports.memory.buffer).set(this.image);
   }

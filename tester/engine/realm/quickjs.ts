@@ -1,8 +1,8 @@
 /**
- * A second engine: the kit's own script and the submission's, in QuickJS.
+ * A second JavaScript engine, which runs the kit's script and the submission's script in QuickJS.
  *
- * It shares nothing with V8, so a trace that is the same in both depends on neither. Nothing here needs Node: the caller
- * hands in the engine's code.
+ * QuickJS shares no code with V8, so a trace that is identical in both doesn't depend on either. This file doesn't need Node,
+ * because the caller supplies the engine's code.
  */
 // @ts-expect-error -- the package is an ES module, which esbuild turns into CommonJS with this file
 import { JSException, type JSValueHandle, type QuickJSOptions } from "quickjs-wasi";
@@ -13,17 +13,17 @@ import { misuse, type Bootable, type Effect, type EventIn, type Mailbox } from "
 import { QuickJSEngine, type Runtime } from "./quickjs-engine";
 
 /**
- * Realms that are kept loaded from run to run. Copying their memory back takes a few milliseconds, and each one's scripts took
- * as long to load.
+ * The maximum number of realms kept loaded between runs. Restoring all of them takes a few milliseconds, about as long as loading
+ * the scripts of one.
  */
 const KEPT_MAX = 24;
 
-/** A program for QuickJS. Its realms take memory until {@link QuickJSProgram.end}. */
+/** A program loaded in QuickJS. Its realms use memory until {@link QuickJSProgram.end} is called. */
 export class QuickJSProgram implements Bootable {
   private readonly reader: EffectReader;
   /** The kit's script and the submission's, compiled once. */
   private readonly scripts: Scripts;
-  /** Loaded before the run. */
+  /** The realms that were loaded before the run. */
   private readonly kept: QuickJSRealm[] = [];
   private used = 0;
 
@@ -46,7 +46,7 @@ export class QuickJSProgram implements Bootable {
     return this.kept[this.used++] ?? this.newRealm();
   }
 
-  /** The run is over. */
+  /** Resets the engine at the end of a run, and preloads realms for the next one. */
   end(): void {
     this.engine.restore();
     const wanted = Math.min(this.used, KEPT_MAX);
@@ -63,7 +63,7 @@ export class QuickJSProgram implements Bootable {
 
 type Scripts = readonly [inside: Uint8Array, submission: Uint8Array];
 
-/** The functions that the code inside leaves for its host (inside/main.ts). */
+/** The entry points that the code inside the realm exposes to its host (inside/main.ts). */
 const DOORS = [
   "deliverJson",
   "collectJson",
@@ -76,12 +76,12 @@ const DOORS = [
 ] as const;
 type Door = (typeof DOORS)[number];
 
-/** One server's world: a runtime of its own. */
+/** One server's realm, which has its own QuickJS runtime. */
 class QuickJSRealm implements Mailbox {
   readonly hasOwnMicrotasks = true;
   private readonly runtime: Runtime;
   private readonly doors: ReadonlyMap<Door, JSValueHandle>;
-  /** What ended the event, where QuickJS or its limits did. */
+  /** The error message, if QuickJS or one of its limits aborted the event. */
   private breakdown: string | undefined;
 
   constructor(
@@ -134,7 +134,7 @@ class QuickJSRealm implements Mailbox {
     return this.ask("ran");
   }
 
-  /** Calls one of the doors, and does all that this leaves to promises; "" where it gives no text. */
+  /** Calls an entry point, and runs the microtasks that it queued. Returns "" if the result isn't a string. */
   private ask(door: Door, text?: string): string {
     const { engine } = this;
     engine.enter(this.runtime);
@@ -149,7 +149,7 @@ class QuickJSRealm implements Mailbox {
       this.breakdown ??= `QuickJS ended the event: ${error.name}: ${error.message}`;
       return "";
     } finally {
-      // What is left belongs to this runtime, and must not reach another.
+      // Discard this runtime's remaining rejections, so that they don't reach another runtime.
       engine.takeRejections();
     }
   }

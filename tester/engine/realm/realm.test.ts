@@ -2,7 +2,7 @@ import { programOf, raftWith } from "./lone-server.fixture";
 import { misuse } from "./mailbox";
 import { LoadedProgram, Realm } from "./realm";
 
-/** What the host gets of a realm whose own doors hand out this, as one that has been tampered with may. */
+/** Returns what the host reads from a tampered realm that exposes this outbox and count. */
 async function collected(outbox: unknown[], count: unknown): Promise<unknown> {
   const realm = new Realm(new LoadedProgram(await programOf({ "raft.ts": raftWith("") })));
   Object.assign(realm, { doors: { outbox, collect: () => count } });

@@ -1,4 +1,4 @@
-/** One isolated world for one boot of one server, or for one clerk. */
+/** A realm is an isolated JavaScript context for one boot of one server, or for one clerk. */
 import { builtPath } from "../../base/outputs";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -12,7 +12,7 @@ import { kitRoot } from "../../base/kit-root";
 import type { Bootable, Effect, EventIn, Mailbox } from "./mailbox";
 import type { Field } from "./wire";
 
-/** The functions that the code inside leaves for its host (inside/main.ts). Only primitives go in. */
+/** The entry points that the code inside the realm exposes to its host (inside/main.ts). The host passes only primitives. */
 interface Doors {
   deliver(nowUs: number, kind: Field, a: Field, b: Field, c: Field, d: Field): void;
   /** Returns the number of effects in the outbox. */
@@ -27,7 +27,7 @@ interface Doors {
   writeStack: StackWriter;
 }
 
-/** The kit's own scripts are the same for all programs of a process. */
+/** The kit's own scripts, which all programs in a process share. */
 let kitScripts: { inside: Script; takeDoors: Script } | undefined;
 
 function loadKitScripts(): { inside: Script; takeDoors: Script } {
@@ -38,7 +38,7 @@ function loadKitScripts(): { inside: Script; takeDoors: Script } {
   return kitScripts;
 }
 
-/** A program ready to be run in many realms: parsed once, and what V8 compiles on the way is shared among them. */
+/** A program that is parsed once and runs in many realms, which share the code that V8 compiles. */
 export class LoadedProgram implements Bootable {
   readonly script: Script;
   readonly reader: EffectReader;
@@ -55,17 +55,17 @@ export class LoadedProgram implements Bootable {
 }
 
 /**
- * A fresh vanilla context with the submission's script in it, not yet booted: `boot` is its first event.
+ * A new `node:vm` context that contains the submission's script. Its first event must be `boot`.
  *
- * No object of the host's enters it. Out of it come copies of primitives; a rejection's reason passes through the host's hands
- * (base/platform/end-of-event.ts) and straight back, unseen.
+ * No host object enters the context, and only copies of primitives leave it. The one exception is the reason of a rejected
+ * promise, which the host passes straight back without inspecting it (base/platform/end-of-event.ts).
  */
 export class Realm implements Mailbox {
   private readonly doors: Doors;
 
   constructor(private readonly loaded: LoadedProgram) {
     const { inside, takeDoors } = loadKitScripts();
-    // @types/node declares neither the constant nor its use before its version 22.
+    // @types/node doesn't declare this constant or its use before version 22.
     const vanilla = (constants as unknown as { DONT_CONTEXTIFY: object }).DONT_CONTEXTIFY;
     const context = createContext(vanilla as never, { codeGeneration: { strings: false, wasm: false } });
     inside.runInContext(context);
@@ -77,7 +77,7 @@ export class Realm implements Mailbox {
   /** @inheritdoc */
   deliver(nowUs: number, event: EventIn): void {
     own(this.doors.rejected);
-    // Until `collect`: what the event left to promises runs after this function has returned.
+    // The stack writer stays installed until `collect`, because the event's microtasks run after this function returns.
     lendStackWriter(this.doors.writeStack);
     const { deliver } = this.doors;
     const fields: readonly Field[] = event;
@@ -89,7 +89,7 @@ export class Realm implements Mailbox {
     return this.loaded.reader.read(this.doors.outbox, this.asking(this.doors.collect));
   }
 
-  /** Reads effects that are written as JSON, whatever the text is. The fuzzer hands in its own. */
+  /** Parses effects from untrusted JSON. The fuzzer calls this with its own input. */
   readJson(text: string): Effect[] {
     return this.loaded.reader.readJson(text);
   }
@@ -119,7 +119,7 @@ export class Realm implements Mailbox {
     return this.doors.ran();
   }
 
-  /** Calls a door. The submission's code may run meanwhile. */
+  /** Calls an entry point with the realm's stack writer installed, since the submission's code may run. */
   private asking<Answer>(door: () => Answer): Answer {
     lendStackWriter(this.doors.writeStack);
     try {

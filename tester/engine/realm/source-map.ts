@@ -1,31 +1,31 @@
-/** From positions in the compiled script back to the student's own. */
+/** Maps positions in the compiled script back to the student's source files. */
 import { SourceMap, type SourceMapping, type SourceMapPayload } from "node:module";
 import { OWN_SOURCE } from "./entries";
 
-/** What positions in the script look like, in texts: `submission.js:12:3`. */
+/** The prefix of a position in the compiled script, such as `submission.js:12:3`. */
 const MARK = "submission.js:";
 const POSITION = /submission\.js:(\d+):(\d+)/g;
-/** A line of a stack. */
+/** Matches one frame of a stack trace. */
 const FRAME = /^\s*at .*submission\.js:\d+:\d+\)?$/;
 
-/** For each line of a script, from 1: at which columns characters were put in after its map was made, and how many. */
+/** The insertions made in a script after its source map was built: for each line (from 1), the column and length of each. */
 export type Shifts = Record<number, [column: number, characters: number][]>;
 
 type ShiftedMap = SourceMapPayload & { x_raftlab_shifts?: Shifts };
 
-/** The map of a script into which texts were put, as {@link Positions} reads it. */
+/** Adds the insertions to a source map, in the form that {@link Positions} reads. */
 export function withShifts(map: string, shifts: Shifts): string {
   return JSON.stringify({ ...(JSON.parse(map) as SourceMapPayload), x_raftlab_shifts: shifts } satisfies ShiftedMap);
 }
 
-/** Rewrites texts that come out of one program's realms. */
+/** Rewrites script positions in the output of one program's realms. */
 export class Positions {
   private parsed: { map: SourceMap; shifts: Shifts } | undefined;
 
-  /** `map` is JSON; it is read at the first need. */
+  /** `map` is a source map as JSON. It is parsed on first use. */
   constructor(private readonly map: string) {}
 
-  /** The mapping at or before a position, if it leads into one of the submission's own files. */
+  /** Returns the mapping at or before a position, if it points into one of the submission's files. */
   private mappingAt(line: number, column: number): SourceMapping | undefined {
     if (this.parsed === undefined) {
       const payload = JSON.parse(this.map) as ShiftedMap;
@@ -38,21 +38,21 @@ export class Positions {
     return "originalSource" in entry && entry.originalSource?.startsWith(OWN_SOURCE) ? entry : undefined;
   }
 
-  /** `raft.ts:12:3`; `undefined` where no line of the submission's own lies behind the position. */
+  /** Returns the source position, such as `raft.ts:12:3`, or undefined if it isn't in the submission's code. */
   private originOf(line: number, column: number): string | undefined {
     const entry = this.mappingAt(line, column);
     if (entry === undefined) return undefined;
     return `${entry.originalSource.slice(OWN_SOURCE.length)}:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
   }
 
-  /** The student's line behind a position; `undefined` also in a line that the compiler has added. */
+  /** Returns the student's file and line for a position. Returns undefined for any other code, including generated lines. */
   exactly(line: number, column: number): { file: string; line: number } | undefined {
     const entry = this.mappingAt(line, column);
     if (entry?.generatedLine !== line - 1) return undefined;
     return { file: entry.originalSource.slice(OWN_SOURCE.length), line: entry.originalLine + 1 };
   }
 
-  /** One line, rewritten; `undefined` for a frame of the kit's own. */
+  /** Rewrites one line. Returns undefined for a stack frame in the kit's own code. */
   private rewriteLine(line: string): string | undefined {
     let isForeign = false;
     const rewritten = line.replace(POSITION, (position, row: string, column: string) => {
@@ -63,7 +63,7 @@ export class Positions {
     return isForeign && FRAME.test(line) ? undefined : rewritten;
   }
 
-  /** A text of many lines, such as a stack that was logged. */
+  /** Rewrites a multi-line string, such as a logged stack trace. */
   rewriteText(text: string): string {
     if (!text.includes(MARK)) return text;
     return text
@@ -73,7 +73,7 @@ export class Positions {
       .join("\n");
   }
 
-  /** The frames of a throw. */
+  /** Rewrites an error's stack frames, and drops the kit's own. */
   rewriteFrames(frames: readonly string[]): string[] {
     return frames.map((frame) => this.rewriteLine(frame)).filter((frame) => frame !== undefined);
   }

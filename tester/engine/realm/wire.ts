@@ -1,23 +1,25 @@
 /**
- * The limits and names of what crosses between host and realm.
+ * The limits and names that the host and the realms share.
  *
- * Both sides import this, so it calls built-ins through inside/builtins.ts alone.
+ * Realms import this file, so it may call built-ins only through inside/builtins.ts.
  */
 import { execOf, indexOf, slice } from "./inside/builtins";
 
-/** Characters that the effects of one event may take. No honest event comes near; a string beyond V8's own limit throws. */
+/** The maximum size of one event's effects, in characters. No legitimate event comes close, and it is below V8's string limit. */
 export const EFFECTS_MAX = 64 * 1024 * 1024;
 
-/** Effects that one server may cause in a second of virtual time, and so in one event (engine/cluster/budget.ts). */
+/**
+ * The maximum number of effects per server in one second of virtual time, and therefore in one event (engine/cluster/budget.ts).
+ */
 export const EFFECT_COUNT_MAX = 100_000;
 
 /**
- * Steps that one event may take: turns of loops and calls of functions. The busiest event of a right program was seen to take
- * 700, and an endless loop does these in 0.01 to 1 s.
+ * The maximum number of steps (loop iterations and function calls) in one event. The busiest event measured in a correct program
+ * took 700 steps. An endless loop reaches the limit in 0.01 to 1 s.
  */
 export const STEPS_MAX = 5_000_000;
 
-/** Characters of an error's text. A longer one is cut: it is there to be read. */
+/** The maximum length of an error's text. Longer text is truncated to keep it readable. */
 export const THROWN_TEXT_MAX = 10_000;
 
 /** The longest timer, as in Node: 2^31 − 1 ms. */
@@ -25,13 +27,13 @@ export const TIMER_MAX_MS = 2_147_483_647;
 
 const METHOD_MAX = 200;
 const METHOD = /^[^\s.\p{C}]+$/u;
-/** The server's class that api.ts names. A replica that runs alone may name it too, and is told that there is none. */
+/** The server class that api.ts declares. A standalone replica may call it too, and gets an error that says it doesn't exist. */
 export const USUAL_SERVER = "KVServer";
 
-/** What a field of an event or an effect may be. */
+/** The allowed types for a field of an event or an effect. */
 export type Field = string | number | boolean | undefined;
 
-/** True for what `call` takes as a method: `"Raft.x"`, where `Raft` is the class of the replica or of one of the service's servers. */
+/** Whether `method` is a valid RPC name such as `"Raft.x"`, whose class is the replica or one of the service's servers. */
 export function isMethod(method: string, replica: string, servers: readonly string[]): boolean {
   const dot = indexOf(method, ".");
   const owner = dot < 0 ? "" : slice(method, 0, dot);

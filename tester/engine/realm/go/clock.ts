@@ -1,49 +1,49 @@
-/** The clock of one Go server. Go keeps its own timers, so the host only has to wake the server when the first one is due. */
+/** The clock of one Go server. Go manages its own timers, so the host only needs to wake the server when the first one is due. */
 import { TIMER_MAX_MS, type Field } from "../wire";
 
 const NS_A_US = 1_000;
 const TIMER_MIN_NS = 1_000_000;
 
-/** `dueNs` is late by the readings between Go's look at its timers and its wait. */
+/** A margin for `dueNs`, which is slightly late because Go reads the clock between checking its timers and going to sleep. */
 const DUE_MARGIN_NS = 100;
 
 export class GoClock {
-  /** From the start of the run. It starts at 1, because Go takes 0 for a broken clock. */
+  /** The time since the start of the run. It starts at 1, because Go treats 0 as a broken clock. */
   private nowNs = 1;
-  /** How far it is ahead of the run, because an edit has fired a timer early. */
+  /** How far this clock is ahead of the run's clock, such as after an edit has fired a timer early. */
   private aheadNs = 0;
-  /** When Go's first timer is due. */
+  /** The time at which Go's earliest timer is due. */
   private dueNs = Infinity;
-  /** When each timer of the host is due, by its number. None is ever cleared: a needless one finds nothing to do. */
+  /** The due time of each host timer, by number. Timers are never canceled: an obsolete one just finds nothing to do. */
   private readonly armed = new Map<number, number>();
   private lastTimer = 0;
-  /** While timers are held, no reading is later than this. */
+  /** The latest time that `read` may return while timers are held. */
   private latestNs = Infinity;
 
-  /** Each reading takes a nanosecond, so that no two are equal. */
+  /** Returns the time. Each read advances the clock by a nanosecond, so that no two reads are equal. */
   read(): number {
     return Math.min(this.nowNs++, this.latestNs);
   }
 
-  /** Keeps Go's timers from coming due, so that no other goroutine runs while the kit has opened the locks. */
+  /** Keeps Go's timers from expiring, so that no other goroutine runs while the kit has unlocked the submission's locks. */
   holdTimers(isHeld: boolean): void {
     this.latestNs = isHeld ? this.dueNs - DUE_MARGIN_NS : Infinity;
   }
 
-  /** Moves to the time of an event. @returns the nanoseconds that have passed */
+  /** Advances the clock to an event's time, and returns the elapsed nanoseconds. */
   advanceTo(nowUs: number): number {
     const passedNs = Math.max(0, nowUs * NS_A_US + this.aheadNs - this.nowNs);
     this.nowNs += passedNs;
     return passedNs;
   }
 
-  /** Runs ahead of the run's time. */
+  /** Moves this clock ahead of the run's clock. */
   skip(delayNs: number): void {
     this.nowNs += delayNs;
     this.aheadNs += delayNs;
   }
 
-  /** Takes note that a timer has fired. @returns whether one of Go's is due */
+  /** Records that a host timer has fired, and returns whether one of Go's timers is due. */
   fired(timer: number): boolean {
     const earlyNs = (this.armed.get(timer) ?? 0) - this.nowNs;
     this.armed.delete(timer);
@@ -52,12 +52,14 @@ export class GoClock {
     return this.dueNs <= this.nowNs;
   }
 
-  /** Takes note of the time until Go's first timer. */
+  /** Records the time until Go's earliest timer. */
   idle(delayNs: number): void {
     this.dueNs = this.nowNs + delayNs;
   }
 
-  /** Returns the effect that wakes the server in time, and after `withinNs` at the latest, unless a timer already does. */
+  /**
+   * Returns an `arm` effect that wakes the server for its next timer, or within `withinNs`. Returns undefined if none is needed.
+   */
   arm(withinNs: number): Field[] | undefined {
     const delayNs = Math.max(TIMER_MIN_NS, Math.min(this.dueNs - this.nowNs, withinNs));
     if (delayNs > TIMER_MAX_MS * TIMER_MIN_NS) return undefined;

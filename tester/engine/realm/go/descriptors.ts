@@ -1,10 +1,10 @@
-/** The open files of one life of a Go server. */
+/** The open files of a Go server, from one boot until it crashes. */
 import { fail, FileSystem, type FileNode } from "./file-system";
 
-/** Go finds the root under this descriptor, and opens every path from there. Those below it are the standard streams. */
+/** The descriptor of the root folder, from which Go opens every path. Lower descriptors are the standard streams. */
 export const ROOT = 3;
 
-/** A program may open its log for each line, and leave it to the garbage collector to close it. */
+/** The limit on open files. It is high because a program may reopen its log for each line, and rely on the GC to close it. */
 const OPEN_MAX = 65_536;
 
 /** The flags of `open`. */
@@ -48,12 +48,12 @@ export class Descriptors {
     return this.last;
   }
 
-  /** The standard streams and the root stay open. */
+  /** Closes a file. The standard streams and the root always stay open. */
   close(descriptor: number): void {
     if (descriptor > ROOT && !this.files.delete(descriptor)) fail("badDescriptor");
   }
 
-  /** Reads at the file's position, unless another one is given. */
+  /** Reads at `position`, or by default at the file's current position. */
   read(descriptor: number, length: number, position?: number): Buffer {
     const file = this.get(descriptor);
     if (file.node.kind === "folder") fail("isFolder");
@@ -70,7 +70,7 @@ export class Descriptors {
     if (position === undefined) file.position = from + bytes.length;
   }
 
-  /** `whence` is 0 for the start, 1 for the present position, and 2 for the end. @returns the new position */
+  /** Sets and returns the position. `whence` is 0 for the start, 1 for the current position, and 2 for the end. */
   seek(descriptor: number, offset: number, whence: number): number {
     const file = this.get(descriptor);
     const position = [0, file.position, file.node.size][whence] + offset;

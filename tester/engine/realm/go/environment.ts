@@ -1,4 +1,4 @@
-/** The environment of a Go server. It is the same on every machine, unless a replay adds to it. */
+/** The environment variables of a Go server. They are the same on every machine, though a replay can add more. */
 
 export const ENVIRONMENT = {
   HOME: "/home/student",
@@ -7,7 +7,7 @@ export const ENVIRONMENT = {
   USER: "student",
 } as const;
 
-/** Values by their names. */
+/** Environment variables by name. */
 export type Variables = Readonly<Record<string, string>>;
 
 /** Returns `NAME=value` for each variable. */

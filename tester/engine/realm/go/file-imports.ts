@@ -1,16 +1,16 @@
-/** The functions of WASI for files (https://github.com/WebAssembly/WASI, preview 1). Each returns 0, or an error's number. */
+/** WASI's file functions (https://github.com/WebAssembly/WASI, preview 1). Each returns 0 or an error number. */
 import { posix } from "node:path";
 import { ROOT, type Descriptors } from "./descriptors";
 import { fail, FileError, type FileNode } from "./file-system";
 
-/** The instance that the functions serve. */
+/** The WebAssembly instance that calls these functions. */
 export interface FileUser {
   readonly bytes: Buffer;
   readonly world: {
     readonly files: Descriptors;
-    /** Descriptor 2 is the runtime's own, and 1 takes all that the submission prints. */
+    /** Writes to the console. Descriptor 2 is reserved for Go's runtime, and all of the submission's output goes to 1. */
     write(descriptor: number, bytes: Buffer): void;
-    /** The submission has written this to a file. */
+    /** Called with the bytes that the submission writes to a file. */
     logged(bytes: Buffer): void;
   };
 }
@@ -21,7 +21,7 @@ const [STAT_BYTES, ENTRY_BYTES] = [64, 24];
 
 type Calls = Record<string, (...args: never[]) => unknown>;
 
-/** Returns the pieces of memory that a list of pointers and lengths names. */
+/** Returns the memory regions of an iovec list, which consists of pointers and lengths. */
 function piecesAt({ bytes }: FileUser, listAt: number, count: number): Buffer[] {
   return Array.from({ length: count }, (_, i) => {
     const at = bytes.readUInt32LE(listAt + 8 * i);
@@ -64,7 +64,7 @@ function contents(user: FileUser): Calls {
   };
 }
 
-/** The entries of a folder from the one at `first` on. Each names the position of the next. */
+/** Encodes a folder's entries, starting at index `first`. Each entry contains the index of the next one. */
 function entriesOf({ system }: Descriptors, folder: string, first: number): Buffer {
   const entries = system.list(folder).map((path, i) => {
     const [name, { kind, number }] = [Buffer.from(posix.basename(path)), system.get(path)];
@@ -126,7 +126,7 @@ function paths(user: FileUser): Calls {
     path_unlink_file: (fd: number, at: number, length: number) => system().remove(pathOf(fd, at, length), false),
     path_rename: (fd: number, at: number, length: number, toFd: number, toAt: number, toLength: number) =>
       system().rename(pathOf(fd, at, length), pathOf(toFd, toAt, toLength)),
-    // There are no links.
+    // The file system has no symbolic links.
     path_readlink: () => fail("invalid"),
   };
 }

@@ -1,10 +1,10 @@
 /**
- * The files of one life of a Go server, so that it can keep a log as it does on a laptop. They are in memory: they reach nothing
- * real, no other server sees them, and a crash loses them. Paths are absolute and clean.
+ * An in-memory file system for a Go server, so that the program can write a log file as it would on a laptop. It never touches
+ * real files, other servers can't see it, and a crash erases it. Paths must be absolute and normalized.
  */
 import { ENVIRONMENT } from "./environment";
 
-/** WASI's numbers for errors. */
+/** WASI's error numbers. */
 const ERRORS = {
   badDescriptor: 8,
   exists: 20,
@@ -18,7 +18,9 @@ const ERRORS = {
   notEmpty: 55,
 } as const;
 
-/** A call that fails, as it would on a real system. It has no stack, because a program may cause one in each event. */
+/**
+ * A failed system call. It doesn't extend Error, because a stack trace is expensive and a program may fail a call in every event.
+ */
 export class FileError {
   constructor(readonly code: number) {}
 }
@@ -27,17 +29,17 @@ export function fail(error: keyof typeof ERRORS): never {
   throw new FileError(ERRORS[error]);
 }
 
-/** All files together keep so many bytes. Later writes still succeed, because a long log must fail no run. */
+/** The total number of bytes stored for all files. Writes beyond it still succeed, because a long log must not fail a run. */
 export const KEPT_BYTES_MAX = 2 * 1_048_576;
 
-/** There are at most so many files and folders. */
+/** The maximum number of files and folders. */
 export const NAMES_MAX = 4_096;
 
 const PATH_MAX = 1_024;
 
 /** A file or a folder. */
 export class FileNode {
-  /** A file's length, which may be more than is kept of it. */
+  /** The file's length, which may exceed the number of bytes stored. */
   size = 0;
   kept: Buffer = Buffer.alloc(0);
 
@@ -56,13 +58,13 @@ function parentOf(path: string): string {
 export class FileSystem {
   private readonly nodes = new Map([["/", new FileNode("folder", 1)]]);
   private lastNumber = 1;
-  /** The sum of the files' buffers. */
+  /** The total size of all file buffers. */
   private keptBytes = 0;
 
   constructor() {
     for (const path of [ENVIRONMENT.PWD, ENVIRONMENT.TMPDIR]) this.create(path, "folder");
     for (const [path, kind] of Object.entries(DEVICES)) this.create(path, kind);
-    // Go's network in WebAssembly stays inside the module. With this, a program can listen there for pprof.
+    // In WebAssembly, Go's network never leaves the module. This file lets a program listen on localhost for pprof.
     this.write(this.create("/etc/hosts", "file"), 0, Buffer.from("127.0.0.1 localhost\n"));
   }
 
@@ -74,7 +76,9 @@ export class FileSystem {
     return this.find(path) ?? fail("notFound");
   }
 
-  /** It also makes the folders above, because a program may count on those of its author's laptop. */
+  /**
+   * Creates a file or folder, and any missing parent folders, because a program may rely on the folders of its author's laptop.
+   */
   create(path: string, kind: FileNode["kind"]): FileNode {
     if (this.nodes.has(path)) fail("exists");
     this.makeRoomFor(path);
@@ -90,7 +94,7 @@ export class FileSystem {
     if (this.nodes.size >= NAMES_MAX) fail("noSpace");
   }
 
-  /** Returns the paths of what lies in a folder, oldest first. */
+  /** Returns the paths of a folder's entries, oldest first. */
   list(folder: string): string[] {
     return [...this.nodes.keys()].filter((path) => path !== "/" && parentOf(path) === folder);
   }
@@ -117,7 +121,7 @@ export class FileSystem {
     }
   }
 
-  /** A file ends for a reader where the rest wasn't kept. */
+  /** Reads from a file. A reader sees the end of the file where the stored bytes end. */
   read(file: FileNode, position: number, length: number): Buffer {
     return file.kept.subarray(position, Math.min(position + length, file.size));
   }

@@ -1,6 +1,6 @@
 /**
- * Makes a WebAssembly module note which of its functions run. Each sets one bit of a new global when it begins or resumes.
- * Go's memory, its addresses and its code stay as they are, so no run changes.
+ * Instruments a WebAssembly module to record which functions run. Each function sets one bit in a new global when it starts or
+ * resumes. Go's memory, addresses and logic are unchanged, so runs aren't affected.
  *
  * The binary format: https://webassembly.github.io/spec/core/binary/modules.html
  */
@@ -17,14 +17,14 @@ class Reader {
 
   constructor(private readonly bytes: Buffer) {}
 
-  /** Unsigned LEB128. */
+  /** Reads an unsigned LEB128 integer. */
   number(): number {
     let [value, scale] = [0, 1];
     for (; this.bytes[this.at] >= 0x80; scale *= 0x80) value += (this.bytes[this.at++] - 0x80) * scale;
     return value + this.bytes[this.at++] * scale;
   }
 
-  /** Bytes that follow their number. */
+  /** Reads a length-prefixed byte sequence. */
   sized(): Buffer {
     const size = this.number();
     return this.bytes.subarray(this.at, (this.at += size));
@@ -59,7 +59,7 @@ function appended(section: Buffer, items: readonly number[][]): Buffer {
   ]);
 }
 
-/** The names of the functions by their indices, if this custom section holds them. */
+/** Returns the function indexes and names if this is the `name` section, and an empty list otherwise. */
 function namesIn(custom: Buffer): [number, string][] {
   const section = new Reader(custom);
   const parts = section.sized().toString() === "name" ? section.sections() : [];
@@ -77,8 +77,9 @@ function withNote(body: Buffer, global: number, bit: number): Buffer {
 }
 
 /**
- * @param module as Go's linker writes it: it imports only functions
- * @param numberOf gives the number, below `count`, under which a function of that name is noted, if it is
+ * Returns the instrumented module.
+ * @param module the output of Go's linker, which imports only functions
+ * @param numberOf maps a function's name to its number, below `count`, or to undefined if it shouldn't be recorded
  */
 export function withFunctionNotes(
   module: Buffer,

@@ -1,6 +1,6 @@
 /**
- * All that a Go module can reach: a clock, dice, somewhere to print, files in memory, a fixed environment, and the mailbox.
- * The functions of WASI are those that Go's runtime needs (https://github.com/WebAssembly/WASI, preview 1).
+ * Everything that a Go module can access: a clock, random bytes, the console, in-memory files, a fixed environment, and the
+ * mailbox. Only the WASI functions that Go's runtime needs are implemented (https://github.com/WebAssembly/WASI, preview 1).
  */
 import { ROOT, type Descriptors } from "./descriptors";
 import { fileImports } from "./file-imports";
@@ -8,38 +8,38 @@ import { gobSize } from "./gob-size";
 import type { Told } from "./protocol";
 import { wasm, type Imports, type Module } from "./web-assembly";
 
-/** What stands behind the imports during one life of a server. */
+/** The state behind the imports, for one boot of a server. */
 export interface World {
-  /** The texts of the present event. */
+  /** The string arguments of the current event. */
   texts: readonly string[];
   /** Reads the clock, in nanoseconds from the start of the run. */
   readClockNs(): number;
-  /** How far its date is ahead of the run's, in nanoseconds. */
+  /** How far the server's wall clock is ahead of the run's, in nanoseconds. */
   readonly skewNs: number;
   draw(bytes: number): Uint8Array;
-  /** Descriptor 2 is the runtime's own, and 1 takes all that the submission prints. */
+  /** Writes to the console. Descriptor 2 is reserved for Go's runtime, and all of the submission's output goes to 1. */
   write(descriptor: number, bytes: Buffer): void;
   readonly files: Descriptors;
-  /** The submission has written this to a file. */
+  /** Called with the bytes that the submission writes to a file. */
   logged(bytes: Buffer): void;
   /** `NAME=value` for each variable. */
   readonly environment: readonly string[];
-  /** All goroutines wait. The next timer is due after `delayNs`, which is Infinity if there is none. */
+  /** Called when all goroutines are blocked. The next timer is due after `delayNs`, which is Infinity if there is none. */
   idle(delayNs: number): void;
-  /** The module sleeps outside of an event, as it does in an `init` that waits. */
+  /** Called when the module sleeps outside an event, such as in an `init` function. */
   sleep(delayNs: number): void;
   effect(kind: number, told: Told): void;
 }
 
-/** The instance that the imports serve. */
+/** The WebAssembly instance that calls the imports. */
 export interface Served {
   readonly world: World;
-  /** Its memory. It is another buffer after each growth. */
+  /** The instance's memory. The buffer is replaced whenever the memory grows. */
   readonly bytes: Buffer;
   readonly words: DataView;
 }
 
-/** Ends an event in which the program exits. */
+/** Thrown to end the event when the program exits. */
 export class Exit extends Error {
   constructor(readonly code: number) {
     super(`exit status ${code}`);
@@ -50,14 +50,17 @@ const [OK, AGAIN, NOT_SUPPORTED] = [0, 6, 52];
 const [REAL_TIME, CHARACTER_DEVICE, FILE, NON_BLOCKING, CLOCK_EVENT, READ_EVENT] = [0, 2, 4, 4, 0, 1];
 const [SUBSCRIPTION_BYTES, EVENT_BYTES, STAT_BYTES] = [48, 32, 24];
 const WORD = 2 ** 32;
-/** 2020-01-01T00:00Z, as for TypeScript. It is kept in two words, because Go reads the clock too often for a BigInt. */
+/**
+ * The start date, 2020-01-01T00:00Z, as in TypeScript. It is split into two words, because BigInt is too slow for every clock
+ * read.
+ */
 const ORIGIN_NS = 1_577_836_800n * 1_000_000_000n;
 const [ORIGIN_HIGH, ORIGIN_LOW] = [Number(ORIGIN_NS / BigInt(WORD)), Number(ORIGIN_NS % BigInt(WORD))];
 const PROGRAM_NAME = "raft";
 
 type Functions = Record<string, (...args: never[]) => number | void>;
 
-/** Pointers come as signed numbers, so a module that outgrows 2 GB gets a RangeError, which ends its run. */
+/** Pointers arrive as signed integers, so a module that grows beyond 2 GB gets a RangeError, which ends the run. */
 function clockAndDice(served: Served): Functions {
   return {
     clock_time_get(clock: number, _precision: bigint, at: number) {
@@ -101,7 +104,10 @@ function process(served: Served): Functions {
   };
 }
 
-/** The module's `step` reads descriptor 0, which has a byte as soon as the runtime is about to sleep (inside/host/host.go). */
+/**
+ * Detects an idle module. Its `step` reads descriptor 0, which gets a byte when the runtime is about to sleep
+ * (inside/host/host.go).
+ */
 function idling(served: Served, files: Functions): Functions {
   let isIdle = false;
   return {
@@ -118,7 +124,7 @@ function idling(served: Served, files: Functions): Functions {
     },
     poll_oneoff(firstAt: number, eventAt: number, count: number, countAt: number) {
       const { bytes, words, world } = served;
-      // Go puts its clock first, if it has a timer.
+      // If Go has a timer, the clock is its first subscription.
       const hasTimer = bytes[firstAt + 8] === CLOCK_EVENT;
       const delayNs = hasTimer
         ? words.getUint32(firstAt + 24, true) + WORD * words.getUint32(firstAt + 28, true)
@@ -159,7 +165,7 @@ function mailbox(served: Served): Functions {
   };
 }
 
-/** Returns the imports of one instance. Any other function of WASI answers that it isn't supported. */
+/** Returns the imports for one instance. All other WASI functions return "not supported". */
 export function importsFor(module: Module, served: Served): Imports {
   const refused = wasm.Module.imports(module).map(({ name }) => [name, () => NOT_SUPPORTED] as const);
   const files = fileImports(served);

@@ -6,14 +6,14 @@ const LOG = { kind: "slice", size: 24, elem: { kind: "pointer", size: 8, elem: E
 const RAFT = JSON.stringify({ kind: "struct", size: 24, fields: [["logs", 0, LOG]] });
 const [ARRAY_AT, ENTRIES_AT] = [64, 100_000];
 
-/** A Raft whose log is a `[]*Entry`, in a memory that counts how often an entry is read. */
+/** Fake memory for a Raft whose log is a `[]*Entry`. It counts the reads of entries. */
 class Memory {
   readonly bytes = Buffer.alloc(4_000_000);
   readonly reads = jest.spyOn(this.bytes, "readBigInt64LE");
   private readonly inspection = new Inspection([0, 0, 0, RAFT], { fields: [], log: "log" } as unknown as ReplicaClass);
   private free = ENTRIES_AT;
 
-  /** Cuts the log at `from`, and appends new entries. @returns what the inspection then tells */
+  /** Truncates the log at `from`, appends new entries, and returns what the inspection reports. */
   replace(from: number, terms: readonly number[]): string {
     for (const [i, term] of terms.entries()) {
       this.bytes.writeUInt32LE(term, (this.free += 8));

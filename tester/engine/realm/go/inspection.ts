@@ -1,7 +1,7 @@
-/** Reads the fields of a Go Raft from its memory, for the picture of a run. No Go code runs for it, so the run stays the same. */
+/** Reads a Go Raft's fields from its memory, for the visualization of a run. No Go code executes, so the run isn't affected. */
 import type { ReplicaClass } from "../entries";
 
-/** A type, as inside/realm/layout.go describes it. */
+/** A Go type, as described by inside/realm/layout.go. */
 interface Shape {
   kind: string;
   size: number;
@@ -9,7 +9,7 @@ interface Shape {
   fields?: [name: string, offset: number, shape: Shape][];
 }
 
-/** Where a Raft lies, and the words by which an interface says that it holds a string or an int. */
+/** A Raft's address, the type pointers that identify a string and an int inside an interface, and the Raft's shape. */
 export type Layout = [address: number, stringType: number, intType: number, shape: string];
 
 /** A value in memory. */
@@ -20,23 +20,23 @@ interface Place {
 
 type Named = [name: string, place: Place];
 
-/** Where the fields and the log of a Raft lie, and the pointers that were followed to find them. */
+/** The locations of a Raft's fields and log, and the pointers that were followed to find them. */
 interface Places {
   fields: Named[];
   log: Place | undefined;
   pointers: [at: number, target: number][];
 }
 
-/** The longest text that is told whole, the longest list in a field or an entry, and the longest log. */
+/** The maximum reported length of a string, of a list in a field or an entry, and of the log. */
 const [TEXT_MAX, ITEMS_MAX, ENTRIES_MAX] = [120, 64, 100_000];
 
 /**
- * Reading must cost far less than the run. So an inspection may read so many values at first, and so many more for each
- * event. Beyond that it skips events, and later tells what has changed meanwhile.
+ * The inspection's budget, which keeps it much cheaper than the run: an initial number of values to read, and a number that is
+ * added per event. When the budget is used up, the inspection skips events, and reports the accumulated changes later.
  */
 const [VALUES_AT_FIRST, VALUES_AN_EVENT] = [20_000, 80];
 
-/** The last entries behind pointers are read again in each event, because they may be changed in place. */
+/** The number of trailing entries to reread on every event if entries are pointers, because they may be modified in place. */
 const REREAD = 2;
 
 const LOG = /^(raft)?(logs?|(log)?entries)$/i;
@@ -50,7 +50,7 @@ export class Inspection {
   private readonly told = new Map<string, string>();
   private toldLog: string[] | undefined;
   private bytes: Buffer = Buffer.alloc(0);
-  /** The log's array when it was read last. */
+  /** A copy of the log's array from the last read. */
   private logBytes: Buffer = Buffer.alloc(0);
   private valuesLeft = VALUES_AT_FIRST;
   private known: Places | undefined;
@@ -70,12 +70,12 @@ export class Inspection {
       const changed = [...this.changedFields(fields), ...this.changedLog(log)];
       return changed.length === 0 ? "" : `{${changed.join(",")}}`;
     } catch {
-      // The layout and the memory are the submission's, and may be anything.
+      // The submission controls the layout and the memory, so they may be invalid.
       return "";
     }
   }
 
-  /** The fields stay where they are until a pointer on the way to them changes. */
+  /** Returns the locations of the fields, which are cached until a pointer on the path to them changes. */
   private places(): Places {
     if (this.known?.pointers.every(([at, target]) => this.word(at) === target)) return this.known;
     const pointers: Places["pointers"] = [];
@@ -97,7 +97,7 @@ export class Inspection {
     });
   }
 
-  /** Reads only the entries whose bytes have changed. To compare bytes is far quicker than to read them. */
+  /** Decodes only the entries whose bytes have changed, because comparing bytes is much faster than decoding them. */
   private changedLog(log: Place | undefined): string[] {
     const elem = log?.shape.elem;
     if (log === undefined || elem === undefined || elem.size === 0) return [];
@@ -112,7 +112,7 @@ export class Inspection {
     return this.tellLog(same, later);
   }
 
-  /** The log keeps its first `same` entries, and these follow them. */
+  /** Reports the change to the log, given that its first `same` entries are unchanged and `later` follows them. */
   private tellLog(same: number, later: readonly string[]): string[] {
     const isFirst = this.toldLog === undefined;
     const told = (this.toldLog ??= []);
@@ -125,7 +125,7 @@ export class Inspection {
     return [`"${this.replica.log}":[${[kept, ...added].join(",")}]`];
   }
 
-  /** The fields of a struct, and then those of the structs in it. It notes the pointers to structs that it meets. */
+  /** Returns a struct's fields, followed by those of nested structs. Adds each pointer to a struct to `pointers`. */
   private fieldsOf({ at, shape }: Place, pointers: Places["pointers"]): Named[] {
     if (shape.kind === "pointer" && shape.elem?.fields !== undefined) {
       pointers.push([at, this.word(at)]);
@@ -139,7 +139,7 @@ export class Inspection {
     return this.bytes.readUInt32LE(at);
   }
 
-  /** Returns undefined for what can't be shown. */
+  /** Decodes a value, or returns undefined if its type can't be shown. */
   private valueAt({ at, shape: { kind, size, elem, fields } }: Place): unknown {
     this.valuesLeft--;
     if (kind === "bool") return this.bytes[at] !== 0;
@@ -164,7 +164,7 @@ export class Inspection {
     return shape && this.valueAt({ at: this.word(at + 8), shape });
   }
 
-  /** Names begin with a small letter, as the picture expects. A number of sync/atomic stands for itself. */
+  /** Decodes a struct, lowercasing the first letter of each name for the viewer. A sync/atomic type is shown as its value. */
   private structAt(at: number, fields: NonNullable<Shape["fields"]>): unknown {
     const values = fields.map(([name, offset, shape]) => {
       return [name[0].toLowerCase() + name.slice(1), this.valueAt({ at: at + offset, shape })] as const;
@@ -173,7 +173,7 @@ export class Inspection {
   }
 }
 
-/** Returns how many bytes at the start of two buffers are equal. */
+/** Returns the length of the common prefix of two buffers. */
 function commonLength(a: Buffer, b: Buffer): number {
   let [same, most] = [0, Math.min(a.length, b.length)];
   for (let end = most; same < most; end = Math.ceil((same + most) / 2)) {

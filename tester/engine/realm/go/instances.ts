@@ -1,13 +1,13 @@
-/** The instances of one Go module. One that a server has left is wiped and used again, which costs far less than a new one. */
+/** A pool of instances of one Go module. Resetting a used instance is much faster than creating a new one. */
 import { takeNotes } from "./function-notes";
 import { importsFor, type Served, type World } from "./imports";
 import type { Step } from "./protocol";
 import { wasm, type Module } from "./web-assembly";
 
-/** An instance that has grown beyond this isn't worth wiping. */
+/** An instance whose memory has grown beyond this size isn't worth resetting. */
 const KEPT_BYTES_MAX = 24 * 1_048_576;
 
-/** So many wait to be used again: enough for seven servers and their clerks. */
+/** The maximum size of the pool, which is enough for seven servers and their clerks. */
 const KEPT_MAX = 24;
 
 interface Exports {
@@ -46,17 +46,17 @@ export class Instance implements Served {
     this.wordView = new DataView(this.view.buffer);
   }
 
-  /** Starts Go's runtime with this life's dice, and runs the `init` of each package. */
+  /** Starts Go's runtime with this boot's random seed, and runs each package's `init`. */
   initialize(): void {
     this.exports._initialize();
   }
 
-  /** As {@link takeNotes}. */
+  /** See {@link takeNotes}. */
   ran(): string {
     return takeNotes(this.exports);
   }
 
-  /** Returns the number of the oldest call of the tester's that is still waiting, or 0. */
+  /** Delivers one event. Returns the number of the tester's oldest call that is still blocked, or 0. */
   step({ kind, numbers, texts }: Step): number {
     this.world.texts = texts;
     return this.exports.step(kind, numbers[0] ?? 0, numbers[1] ?? 0, numbers[2] ?? 0);
@@ -65,12 +65,12 @@ export class Instance implements Served {
 
 export class Instances {
   private readonly free: Instance[] = [];
-  /** The memory of an instance in which nothing has run. */
+  /** The memory of an instance that has never run. */
   private pristine: Buffer | undefined;
 
   constructor(private readonly module: Module) {}
 
-  /** Returns an instance that isn't initialized. Go's addresses don't depend on how large its memory already is. */
+  /** Returns an uninitialized instance. Reuse is safe, because Go's addresses don't depend on the initial size of its memory. */
   take(world: World): Instance {
     const used = this.free.pop();
     if (used === undefined) {
@@ -84,7 +84,7 @@ export class Instances {
     return used;
   }
 
-  /** Takes back an instance whose last call has returned. */
+  /** Returns an instance to the pool. Its last call must have returned. */
   giveBack(instance: Instance): void {
     if (this.free.length < KEPT_MAX && instance.bytes.length <= KEPT_BYTES_MAX) this.free.push(instance);
   }

@@ -1,8 +1,8 @@
-/** The course lets a program print as much as it likes. So what the tester can't keep is left out, and fails no run. */
+/** Limits a Go server's output. The course allows unlimited printing, so excess output is dropped and never fails a run. */
 import { isUtf8 } from "node:buffer";
 import { BUDGETS } from "../../cluster/budget";
 
-/** One life of a server keeps this share of what a server in TypeScript may print. */
+/** The fraction of a TypeScript server's print budget that is kept for each boot of a Go server. */
 const SHARE = 0.9;
 
 const LEFT_OUT = "… (more was printed in this second than the tester keeps)";
@@ -12,7 +12,9 @@ export class PrintAllowance {
   private lines = 0;
   private characters = 0;
 
-  /** Returns the line, once in a second a note in its place, or undefined. */
+  /**
+   * Returns the line if it is within this second's limit. Returns a note for the first line over the limit, and then undefined.
+   */
   take(line: string, nowUs: number): string | undefined {
     const second = Math.floor(nowUs / 1_000_000);
     if (second !== this.second) [this.second, this.lines, this.characters] = [second, 0, 0];
@@ -27,21 +29,21 @@ export class PrintAllowance {
   }
 }
 
-/** A line of a log file is cut to so many characters. */
+/** The maximum length of a line from a log file. Longer lines are truncated. */
 const LOGGED_LINE_MAX = 2_000;
 
-/** Nobody can open a server's log file afterwards, so its lines show in the run as prints do. */
+/** Shows the lines of a server's log files as printed output, because the files can't be opened after the run. */
 export class LoggedLines {
   private last: { bytes: Buffer; to: "console" | "file" } | undefined;
 
-  /** Whether these bytes have just gone the other way, as `io.MultiWriter` sends them. */
+  /** Whether the same bytes were just written to the other destination, as happens with `io.MultiWriter`. */
   repeats(bytes: Buffer, to: "console" | "file"): boolean {
     const isRepeated = this.last !== undefined && this.last.to !== to && this.last.bytes.equals(bytes);
     this.last = isRepeated ? undefined : { bytes, to };
     return isRepeated;
   }
 
-  /** Returns the lines of one write to a file. Data that is no text has none. */
+  /** Returns the lines of one write to a file, or none for binary data. */
   linesOf(bytes: Buffer): string[] {
     if (this.repeats(bytes, "file") || bytes.includes(0) || !isUtf8(bytes)) return [];
     const lines = bytes.toString().split("\n");

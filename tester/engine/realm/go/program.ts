@@ -3,15 +3,15 @@ import type { Branch, Program } from "../program";
 
 export interface GoProgram extends Program {
   go: {
-    /** The version of Go that built it. */
+    /** The version of Go that built the program. */
     version: string;
-    /** The functions that its module notes, by their numbers. */
+    /** The functions whose execution the module records, by number. */
     functions?: Branch[] | undefined;
-    /** The first line of each loop, by its place. */
+    /** The first source line of each loop, keyed by its position. */
     loops: Record<string, string>;
-    /** It is of the edition of 2020, whose Raft takes no snapshots from the tester. */
+    /** True for the 2020 edition of the labs, whose Raft doesn't accept snapshots from the tester. */
     lacksSnapshots?: boolean | undefined;
-    /** The variables that a replay adds to its environment. */
+    /** The environment variables that a replay adds. */
     environment?: Readonly<Record<string, string>> | undefined;
   };
 }

@@ -1,11 +1,14 @@
-/** What crosses between the host and a Go module: a kind, up to three numbers, and some texts. inside/ has the other side. */
+/**
+ * The messages between the host and a Go module. Each has a kind, up to three numbers, and some strings. The Go side is in
+ * inside/.
+ */
 import { parametersOf } from "../../trace/method-calls";
 import type { MethodCall } from "../../trace/replica-methods";
 import type { ServerClass, ServiceInterface } from "../entries";
 import type { Boot, EventIn } from "../mailbox";
 import type { Field } from "../wire";
 
-/** The kinds of events, in the order of inside/realm/realm.go. */
+/** The event kinds, in the same order as in inside/realm/realm.go. */
 const EVENTS = [
   "server",
   "clerk",
@@ -52,7 +55,7 @@ export function bootStep({
   return step("server", [servers, me, role === "raft" ? snapshotEvery : maxRaftState], state, snapshot);
 }
 
-/** Boots a server or a client of a service that has a table. Its last text is a `Node` of inside/service/service.go. */
+/** Returns the boot step for a node of a table-defined service. The last string is a `Node` from inside/service/service.go. */
 export function nodeStep(boot: Boot, service: ServiceInterface): Step {
   const { me, runs, maxRaftState, state = "", snapshot = "" } = boot;
   const serverOf = (name: string | undefined): ServerClass => service.otherServers?.[name ?? ""] ?? service.server;
@@ -94,7 +97,9 @@ export function stepOf(event: Exclude<EventIn, ["boot", ...unknown[]]>): Step {
   }
 }
 
-/** Calls a method that the course's tester doesn't know. Its name begins with a capital, and each argument crosses as JSON. */
+/**
+ * Returns the step for a method that the Go labs' tester doesn't have. The name is capitalized, and arguments are passed as JSON.
+ */
 function methodStep([name, ...args]: MethodCall): Step {
   const texts = parametersOf(name).map(([, type], i) => (type === "Json" ? `${args[i]}` : JSON.stringify(args[i])));
   return step("method", [texts.length], exported(name), ...texts);
@@ -104,10 +109,10 @@ function exported(name: string): string {
   return name[0].toUpperCase() + name.slice(1);
 }
 
-/** An effect as the module tells it. Nothing of it is checked yet. */
+/** The raw, unvalidated arguments of an effect from the module. */
 export type Told = [a: number, b: number, c: number, first: string, second: string];
 
-/** The effects in the order of inside/host/host.go, as the fields of an effect. The last three are for the realm alone. */
+/** Decoders for the effects, in the same order as in inside/host/host.go. The realm handles the last three itself. */
 export const EFFECTS: readonly ((...told: Told) => Field[])[] = [
   (call, to, _, method, args) => ["send", call, to, method, args],
   (request, _b, _c, reply) => ["answer", request, reply],
@@ -128,7 +133,7 @@ export const EFFECTS: readonly ((...told: Told) => Field[])[] = [
 ];
 
 /**
- * The course's loops look at `killed()` only between two waits, and its tester ignores a killed server's calls and saves. So
- * they don't count for this long, which leaves time for one last timeout.
+ * The grace period in which a killed server's calls and saves are ignored, as in the course's own tester. Loops in the course
+ * check `killed()` only between waits, so this leaves time for one last timeout.
  */
 export const LAST_ROUND_US = 2_500_000;

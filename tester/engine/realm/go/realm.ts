@@ -1,4 +1,4 @@
-/** A realm for a submission in Go: an instance of its WebAssembly module, with our clock and our dice. */
+/** A realm for a Go submission: an instance of its WebAssembly module, with a virtual clock and seeded randomness. */
 import { createHash } from "node:crypto";
 import { StringDecoder } from "node:string_decoder";
 import { EffectChecker } from "../effects";
@@ -17,22 +17,22 @@ import { bootStep, DUMP, EFFECTS, LAST_ROUND_US, nodeStep, stepOf, type Step, ty
 import { crashOf, deadlockOf, stackOverflow } from "./stacks";
 import { wasm } from "./web-assembly";
 
-/** A call of the tester's that waits for so long is a deadlock. A demand takes longer, so this is found first. */
+/** A tester call that blocks for this long counts as a deadlock. Time limits are longer, so the deadlock is reported first. */
 const DEADLOCK_S = 2;
 
-/** While a call waits, the server is looked at so often. A longer gap was a pause, and doesn't count. */
+/** How often the server is checked while a call is blocked. A longer gap must have been a pause, so the excess doesn't count. */
 const LOOK_NS = 500_000_000;
 
-/** The dates of two servers differ by up to this, so that `rand.NewSource(time.Now().UnixNano())` gives each its own dice. */
+/** The maximum skew between servers' wall clocks, which gives each a different `rand.NewSource(time.Now().UnixNano())`. */
 const SKEW_MAX_NS = 1_000_000;
 
-/** Characters that are kept of what the runtime prints in one event. */
+/** The maximum number of characters kept from the runtime's output in one event. */
 const REPORT_MAX = 65_536;
 
-/** Ends an event that does more than any budget allows. */
+/** Thrown to end an event that exceeds every budget. */
 class Flood extends Error {}
 
-/** A Go program that is ready for the realms of many runs. */
+/** A compiled Go module, shared by the realms of many runs. */
 export class LoadedGo implements Bootable {
   readonly instances: Instances;
   readonly checker: EffectChecker;
@@ -68,20 +68,20 @@ class GoRealm implements Mailbox, World {
   private inspection: Inspection | undefined;
   private diceKey = "";
   private draws = 0;
-  /** The effects of this event before they are checked, and their characters. The state comes last, so it stands apart. */
+  /** The current event's unvalidated effects, and their size in characters. The state is kept apart because it must come last. */
   private effects: Field[][] = [];
   private size = 0;
   private state: Field[] | undefined;
   private failure: Effect | undefined;
-  /** The last line that the submission has printed, if it has no end yet. */
+  /** These two fields buffer the submission's output until a line is complete. */
   private readonly decoder = new StringDecoder();
   private line = "";
   private readonly allowance = new PrintAllowance();
   private readonly loggedLines = new LoggedLines();
   private nowUs = 0;
-  /** What the runtime has printed in this event. */
+  /** The output of Go's runtime in the current event. */
   private report = "";
-  /** The oldest call of the tester's that hasn't returned, or 0, and how long it has waited. */
+  /** The number of the tester's oldest blocked call (or 0), and how long it has been blocked. */
   private waiting = 0;
   private waitedNs = 0;
   private killedAtUs = -Infinity;
@@ -107,7 +107,7 @@ class GoRealm implements Mailbox, World {
 
   collect(): Effect[] {
     const { effects: told, state, failure } = this;
-    // The builtin println prints as the runtime does.
+    // The builtin println writes to the runtime's descriptor, so its output is in `report`.
     if (this.line !== "" || this.report !== "")
       told.push(...this.prints([this.line, ...this.report.split("\n")].filter((line) => line !== "")));
     const timer = this.instance && this.clock.arm(this.waiting === 0 ? Infinity : LOOK_NS);
@@ -151,7 +151,7 @@ class GoRealm implements Mailbox, World {
     this.waiting = waiting;
   }
 
-  /** @throws the error itself, unless the module has caused it */
+  /** Converts an error caused by the module to a failure, and rethrows any other error. */
   private failureOf(error: unknown): Effect {
     const { report } = this;
     this.report = "";

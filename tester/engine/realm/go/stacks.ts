@@ -1,20 +1,20 @@
-/** Turns what Go's runtime prints about its goroutines into a failure with the student's own files and lines. */
+/** Converts the Go runtime's goroutine dumps to failures that cite the student's files and lines. */
 import type { Effect, ThrownHow } from "../mailbox";
 import { THROWN_TEXT_MAX } from "../wire";
 
-/** Most frames of one goroutine, and most lines about a deadlock. */
+/** The maximum number of frames per goroutine, and of lines in a deadlock report. */
 const [FRAMES_MAX, LINES_MAX] = [10, 40];
 
 interface Goroutine {
-  /** What it waits for, in Go's words: `chan send`. */
+  /** The wait reason that Go reports, such as `chan send`. */
   status: string;
-  /** Its whole stack. */
+  /** The full stack trace. */
   text: string;
   /** The student's frames, innermost first: `Raft.ticker (raft/raft.go:12)`. */
   frames: string[];
 }
 
-/** A function of the submission, and its file and line. The build's own files are called raftlab.go. */
+/** Matches a frame in the submission, with its function, file and line. Generated files (raftlab.go) are excluded. */
 const FRAME = /^submission\/\S*?[\w-]\.(\S+)\(.*\)\n\t(?!\S*raftlab\.go)(.+\.go:\d+)/gm;
 
 function goroutinesIn(printed: string): Goroutine[] {
@@ -26,7 +26,7 @@ function goroutinesIn(printed: string): Goroutine[] {
   }));
 }
 
-/** `Raft.ticker` of `(*Raft).ticker`. */
+/** Converts `(*Raft).ticker` to `Raft.ticker`. */
 function plainName(name: string): string {
   return name.replace(/[(*)]/g, "");
 }
@@ -39,7 +39,7 @@ function stackOf(goroutine: Goroutine | undefined): string[] {
   return (goroutine?.frames ?? []).map((frame) => `at ${frame}`);
 }
 
-/** The first line of each loop, by its place: `raft/raft.go:12`. */
+/** The first source line of each loop, keyed by its position, such as `raft/raft.go:12`. */
 export type Loops = Readonly<Record<string, string | undefined>>;
 
 function endless(goroutine: Goroutine, loops: Loops): Effect {
@@ -47,25 +47,27 @@ function endless(goroutine: Goroutine, loops: Loops): Effect {
   return failure("endless", loops[place] ?? "", stackOf(goroutine));
 }
 
-/** Go's own words. The engine's stack may overflow before Go's does, and then the failure reads the same. */
+/** Go's own message. It is also used if the JavaScript engine's stack overflows first, so both cases look the same. */
 const OVERFLOW = "fatal error: stack overflow";
 
 export function stackOverflow(): Effect {
   return failure("throw", OVERFLOW, []);
 }
 
-/** Returns the failure of a program that has ended. `printed` is what the runtime said, and `how` what the engine says. */
+/**
+ * Returns the failure for a program that has terminated. `printed` is the Go runtime's output, and `how` is the engine's error.
+ */
 export function crashOf(printed: string, how: string, loops: Loops): Effect {
   const goroutine = goroutinesIn(printed).at(0);
   if (goroutine?.text.includes("raftlab/realm.endless(")) return endless(goroutine, loops);
-  // Addresses say nothing to a student, and differ between versions of Go.
+  // Hide addresses, which don't help a student and differ between Go versions.
   const cause = /^(panic|fatal error): .*/m.exec(printed)?.[0].replace(/\b0x[0-9a-f]+/g, "0x…");
   if (cause === undefined)
     return failure("misuse", `this server ends its process (${how}), as log.Fatal and os.Exit do`, []);
   return failure("throw", cause, stackOf(goroutine));
 }
 
-/** What a goroutine waits for. One that holds the lock is more likely near the top. */
+/** Descriptions of wait reasons. Reasons that are more likely for the lock's holder come first. */
 const WAITS: readonly (readonly [RegExp, string])[] = [
   [/^chan send/, "waits to send on a channel"],
   [/labrpc\.\(\*ClientEnd\)\.Call\(/, "waits for a reply"],
@@ -78,7 +80,7 @@ const WAITS: readonly (readonly [RegExp, string])[] = [
   [/^/, "waits"],
 ];
 
-/** Returns the failure of a server that hasn't answered the tester for `seconds`. `printed` has all its goroutines. */
+/** Returns the failure for a server that has blocked a tester call for `seconds`. `printed` is the dump of all its goroutines. */
 export function deadlockOf(printed: string, seconds: number, loops: Loops): Effect {
   const goroutines = goroutinesIn(printed).filter(({ frames }) => frames.length > 0);
   const spinning = goroutines.find(({ text }) => text.includes("raftlab/realm.preempted("));

@@ -1,15 +1,15 @@
-/** What a failure says only of a program in Go. */
+/** Adds Go-specific details to a failure message. */
 import type { TraceEvent } from "../../trace/event";
 import { LAST_ROUND_US } from "./protocol";
 
-/** Most warnings in one message. */
+/** The maximum number of warnings in one message. */
 const WARNINGS_MAX = 3;
 
 const AFTER_KILL = `no applied entries later than 1 s after Kill, and no calls or saves later than ${LAST_ROUND_US / 1e6} s`;
 
 /**
- * Gob fails in silence: a field is lost, or a value isn't written. If that happened in a failed run, its message says so. A Go
- * program's own prints never have the level `warn`.
+ * Adds a failed run's gob warnings to its message, because gob silently drops fields and values. Only the kit logs at the level
+ * `warn` in Go, so the program's own output is never included.
  */
 export function withGoWarnings<T extends { law: string; what: string; expected: string }>(
   violation: T,

@@ -1,4 +1,6 @@
-/** The part of WebAssembly that a realm uses. Node's types lack it, and students' own tests are checked without a browser's. */
+/**
+ * Types for the part of the WebAssembly API that realms use. Node's types lack it, and students' tests don't load the DOM types.
+ */
 export type Module = object;
 
 export type Imports = Record<string, Record<string, unknown>>;

@@ -1,4 +1,4 @@
-/** Hands up what a Raft applies. */
+/** Reports the entries and snapshots that Raft applies. */
 import { isSafeInteger } from "./builtins";
 import { nowIsUs } from "./clock";
 import { toJson } from "./json";
@@ -11,7 +11,7 @@ export function slowDown(leftUs: number): void {
   slowUntilUs = nowIsUs() + leftUs;
 }
 
-/** A message enters an ApplyChannel. Returns how long its reader must wait, in ms. */
+/** Called when a message is sent to an ApplyChannel. Returns how long the channel's reader must wait, in ms. */
 export function onChannel(msg: unknown): number {
   onApply(msg);
   return (slowUntilUs - nowIsUs()) / 1000;
@@ -31,7 +31,7 @@ function applySnapshot(snapshot: unknown, index: unknown, term: unknown): void {
   emit("applySnapshot", index as number, term as number, snapshot);
 }
 
-/** Raft hands an ApplyMsg up: an effect, with exactly the fields of the interface. */
+/** Validates an ApplyMsg from Raft, and emits it as an effect. Fields that the interface doesn't define are ignored. */
 export function onApply(msg: unknown): void {
   if (typeof msg !== "object" || msg === null) {
     throw misuse(`applyCh.send needs an ApplyMsg, but got ${show(msg)}`);

@@ -1,6 +1,6 @@
 /**
- * `ArrayBuffer` without buffers that can grow. Each of those sets aside all the addresses that it may ever need, at no cost,
- * and the addresses of a process end at some point: one server could tell what another one has set aside.
+ * Replaces `ArrayBuffer` with a version that can't create resizable buffers. A resizable buffer reserves address space for its
+ * maximum size at no cost. Address space is finite, so one server could detect how much another had reserved.
  */
 import { construct, install, ProxyBuiltin, realm } from "./builtins";
 

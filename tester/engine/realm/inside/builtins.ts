@@ -1,19 +1,18 @@
 /**
- * The language's built-ins as they were before the submission ran.
+ * The language's built-ins, captured before the submission runs.
  *
- * A submission may patch whatever it finds (`Array.prototype.push = …`); the kit's own steps must not go through what it
- * patched. So inside code calls no method of a built-in directly once the submission has run: it calls these. captured.ts
- * checks that.
+ * A submission may patch any built-in (`Array.prototype.push = …`), and the kit must not be affected. So once the submission has
+ * run, code inside the realm uses these captured versions instead of calling built-ins directly. captured.test.ts enforces this.
  *
- * No method stands here that looks others up, as `split` does with `Symbol.split` and `then` with `Symbol.species`.
+ * Methods that look up other methods can't be captured safely, such as `split` (`Symbol.split`) and `then` (`Symbol.species`).
  */
 
 type Method = (this: never, ...args: never[]) => unknown;
 
-/** A method as a function whose first argument is the object. */
+/** Converts a method to a function that takes `this` as its first argument. */
 export const uncurry = Function.prototype.bind.bind(Function.prototype.call as Method) as <F>(method: Method) => F;
 
-/** The getter of a property as a function of the object. Before the submission runs. */
+/** Converts a property's getter to a function that takes the object. Call it only before the submission runs. */
 export function captureGetter<F>(prototype: object, name: PropertyKey): F {
   return uncurry<F>(Object.getOwnPropertyDescriptor(prototype, name)!.get as Method);
 }
@@ -22,7 +21,7 @@ export const indexOf = uncurry<(text: string, what: string, from?: number) => nu
 export const slice = uncurry<(text: string, from: number, to?: number) => string>(String.prototype.slice);
 export const charCodeAt = uncurry<(text: string, at: number) => number>(String.prototype.charCodeAt);
 
-/** Runs a pattern on a text; a submission can patch `test` and `exec`, but not what this calls. */
+/** The original `RegExp.prototype.exec`, which keeps working if a submission patches `test` or `exec`. */
 export const execOf = uncurry<(pattern: RegExp, text: string) => RegExpExecArray | null>(RegExp.prototype.exec);
 
 export const mapGet = uncurry<<K, V>(map: Map<K, V>, key: K) => V | undefined>(Map.prototype.get);
@@ -48,34 +47,34 @@ export const TypeErrorBuiltin = TypeError;
 export const ProxyBuiltin = Proxy;
 export const PromiseBuiltin = Promise;
 export const ObjectPrototype = Object.prototype;
-/** The global object: its own name for itself can be given to another. */
+/** The global object. It is captured because a submission can reassign `globalThis`. */
 export const realm = globalThis;
 
 const toStringOf = uncurry<(value: unknown) => string>(Object.prototype.toString);
-/** What a built-in object is called: `Map`, `Date`, `Uint8Array`; `Object` for anything plain. An object can lie. */
+/** Returns an object's built-in tag, such as `Map`, `Date` or `Object`. An object can fake its tag. */
 export const kindOf = (value: object): string => slice(toStringOf(value), 8, -1);
 
-/** True where `prototype` is among the value's prototypes, as `instanceof` says of a class that nobody has patched. */
+/** Whether `prototype` is in the value's prototype chain. Unlike `instanceof`, this can't be patched. */
 export function inherits(value: object, prototype: object): boolean {
   let above = getPrototypeOf(value) as object | null;
   while (above !== null && above !== prototype) above = getPrototypeOf(above) as object | null;
   return above === prototype;
 }
 
-/** What a field holds, `undefined` where it is missing: reading that plainly would ask `Object.prototype`. */
+/** Returns an own property, or undefined if it is missing. A plain read would fall back to `Object.prototype`. */
 export function own<T extends object, K extends keyof T>(holder: T, key: K): T[K] | undefined {
   return hasOwn(holder, key) ? holder[key] : undefined;
 }
 
 /**
- * Adds a member, in no list of members like those of the built-ins. Before the submission runs. What is only replaced is
- * assigned to: that keeps it so, and takes half the time.
+ * Defines a non-enumerable property, like those of the built-ins. Call it only before the submission runs. To replace an existing
+ * property, assign to it instead, which keeps its attributes and is twice as fast.
  */
 export function install(holder: object, key: string | symbol, value: unknown): void {
   defineProperty(holder, key, { value, writable: true, enumerable: false, configurable: true });
 }
 
-/** Elements without a prototype. No setter can catch an assignment to one, so they need no {@link put}, which is slow. */
+/** An array-like object without a prototype. No setter can intercept its assignments, so it doesn't need the slow {@link put}. */
 export interface Bare<T> {
   [at: number]: T | undefined;
 }
@@ -87,14 +86,14 @@ export function bare<T>(): Bare<T> {
 const listed = { __proto__: null, value: undefined as unknown, writable: true, enumerable: true, configurable: true };
 const hidden = { __proto__: null, value: undefined as unknown, writable: true, enumerable: false, configurable: true };
 
-/** Gives an object a member or an array an element. An assignment would go to a setter further up, where there is one. */
+/** Defines a property or an array element. A plain assignment could trigger a setter on a prototype. */
 export function put(holder: object, key: string | number, value: unknown): void {
   listed.value = value;
   defineProperty(holder, key, listed as PropertyDescriptor);
   listed.value = undefined;
 }
 
-/** As {@link put}, for a member that is in no list of members. */
+/** Like {@link put}, but the property isn't enumerable. */
 export function hide(holder: object, key: string, value: unknown): void {
   hidden.value = value;
   defineProperty(holder, key, hidden as PropertyDescriptor);
@@ -102,10 +101,10 @@ export function hide(holder: object, key: string, value: unknown): void {
 }
 
 /**
- * Calls one of two functions when a value has settled, promise or not.
+ * Awaits a value, which may or may not be a promise, and calls `fulfilled` or `rejected` with the outcome.
  *
- * `await` asks a promise for its `constructor` and a thenable for its `then`, here always of the submission's own objects.
- * The method `then` would ask for a species as well.
+ * `await` looks up a promise's `constructor` or a thenable's `then`, but here only on the submission's own objects. Calling
+ * `then` would also look up `Symbol.species`.
  */
 export async function follow(
   value: unknown,

@@ -1,11 +1,11 @@
-/** Remembers which line of the submission's sets the timers and sends the calls of a busy second. */
+/** Records which line of the submission sets the timers or sends the RPCs during a busy second. */
 import { ErrorBuiltin, floor } from "./builtins";
 import { nowIsUs } from "./clock";
 import { framesOf } from "./thrown";
 
-/** The timer or call of a second of virtual time that is looked at: one with a hundred of them is in no hurry yet. */
+/** Sampling starts at this timer or RPC within a second of virtual time. Seconds with fewer don't need a sample. */
 const LOOKED_AT = 100;
-/** Those after it are looked at too, until one has a line: an interval that goes on by itself has none. */
+/** The number of further timers and RPCs to sample until one has a stack. An interval that rearms itself has none. */
 const TRIED = 20;
 
 let secondEndsUs = 0;
@@ -13,7 +13,7 @@ let count = 0;
 let frames = "";
 let isFound = false;
 
-/** The frames of the submission's, innermost first. A stack costs some microseconds, so there is one a second at most. */
+/** Counts a timer or RPC, and samples the submission's stack. Stacks take microseconds, so at most one is kept per second. */
 export function noteDeed(known = ""): void {
   if (nowIsUs() >= secondEndsUs) {
     secondEndsUs = (floor(nowIsUs() / 1_000_000) + 1) * 1_000_000;
@@ -27,7 +27,7 @@ export function noteDeed(known = ""): void {
   isFound = true;
 }
 
-/** Of the last busy second; "" for none. */
+/** Returns the stack sampled in the last busy second, or "" if there was none. */
 export function busyFrames(): string {
   return frames;
 }

@@ -1,4 +1,4 @@
-/** `structuredClone`, which a bare realm lacks: the built-ins of the language, cycles included. */
+/** Implements `structuredClone`, which a bare realm lacks. It supports the language's built-in types and cyclic references. */
 import { ErrorBuiltin, hasOwn, hide, install, isArray, keys, kindOf, mapGet, mapSet, put, realm } from "./builtins";
 import { setAdd, StringBuiltin, timeOf, uncurry } from "./builtins";
 import { BytesBuiltin, elementsOf, isView, shownBy, sizeOfBuffer, typedArrayName } from "./views";
@@ -20,7 +20,7 @@ type Unbox = (box: object) => unknown;
 type NewError = new (message: string) => Error;
 type NewView = new (buffer: ArrayBuffer, offset: number, elements: number) => ArrayBufferView;
 
-// Names and, in the same order, what they stand for: lists cost a fresh realm a quarter of what an object costs.
+// These tables are parallel arrays, because a new realm creates arrays four times as fast as objects.
 const BOX_NAMES = ["Number", "String", "Boolean", "BigInt"];
 const UNBOXED: readonly Unbox[] = [
   uncurry(Number.prototype.valueOf),
@@ -56,7 +56,7 @@ const VIEWS: readonly (NewView | undefined)[] = [
   Float64Array,
   BigInt64Array,
   BigUint64Array,
-  (globalThis as { Float16Array?: NewView }).Float16Array, // a later Node brings it
+  (globalThis as { Float16Array?: NewView }).Float16Array, // only in newer Node versions
 ];
 
 function named<T>(name: unknown, names: readonly string[], things: readonly T[]): T | undefined {
@@ -92,7 +92,7 @@ function cloneArray(from: unknown[], copies: Copies): unknown[] {
   return to;
 }
 
-/** Keys and values are listed first: a getter of the submission's may run at each copy. */
+/** Collects the keys and values before cloning them, because cloning may run the submission's getters. */
 function cloneMap(from: object, copies: Copies): Map<unknown, unknown> {
   const to = remember(copies, from, new MapBuiltin<unknown, unknown>());
   const found: unknown[] = [];
@@ -175,7 +175,7 @@ function clone(value: unknown, copies: Copies): unknown {
   }
   if (typeof value === "symbol") refuse(StringBuiltin(value));
   if (typeof value !== "object" || value === null) return value;
-  // No copy is `undefined`.
+  // A copy is never `undefined`, so `??` is safe here.
   return mapGet(copies, value) ?? cloneObject(value, copies);
 }
 

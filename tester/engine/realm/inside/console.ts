@@ -1,4 +1,4 @@
-/** `console`: every line is a `log` effect, as readable as Node's. */
+/** Implements `console`. Each line becomes a `log` effect, formatted much as Node would format it. */
 import { ErrorBuiltin, install, indexOf, inherits, mapDelete, mapGet, mapSet, NumberBuiltin, realm } from "./builtins";
 import { slice, StringBuiltin, stringify, timeOf, uncurry } from "./builtins";
 import { sinceBootMs } from "./clock";
@@ -8,22 +8,22 @@ import { framesOf } from "./thrown";
 type Inspect = typeof import("object-inspect");
 let inspect: Inspect | undefined;
 
-/** The bundler puts the package in this call's place. */
+/** The bundler replaces this call with the package. */
 declare const require: (name: "object-inspect") => Inspect;
 
-/** Loaded at the first need: it is half of what this script costs, and most realms print nothing. */
+/** Loads the package on first use. It accounts for half of this script's load time, and most realms never print. */
 function loadInspect(): Inspect {
   return (inspect ??= require("object-inspect"));
 }
 
-/** A line beyond this is cut, in characters: a log is for reading. */
+/** The maximum length of a line, in characters. Longer lines are truncated to keep the log readable. */
 const LINE_LIMIT = 10_000;
 
 type Level = "log" | "info" | "warn" | "error" | "debug";
 
 let indent = "";
 
-/** Every line of a text begins with the indent. */
+/** Indents every line of `text` to the current `console.group` level. */
 function indented(text: string): string {
   if (indent === "") return text;
   let lines = indent;
@@ -42,7 +42,9 @@ function log(level: Level, text: string): void {
   if (places !== undefined) places += firstFrame() + "\n";
 }
 
-/** Where each line was printed since {@link takePlaces}; `undefined` if nobody will ask, as a stack takes time. */
+/**
+ * The position of each print since the last {@link takePlaces}. Undefined unless the realm is inspected, because stacks are slow.
+ */
 let places: string | undefined;
 
 function firstFrame(): string {
@@ -54,7 +56,7 @@ export function notePlaces(): void {
   places = "";
 }
 
-/** A frame for each line that was printed since the last call, each with a line break after it. */
+/** Returns one newline-terminated stack frame for each print since the last call. */
 export function takePlaces(): string {
   const taken = places ?? "";
   if (places !== undefined) places = "";
@@ -67,7 +69,7 @@ const toISOString = uncurry<(date: object) => string>(Date.prototype.toISOString
 const parseIntBuiltin = parseInt;
 const parseFloatBuiltin = parseFloat;
 
-/** `undefined` for what isn't a date, whatever its prototype. */
+/** Formats a date. Returns undefined if the value isn't a real Date, whatever its prototype. */
 function dateText(value: object): string | undefined {
   try {
     const ms = timeOf(value);
@@ -78,10 +80,10 @@ function dateText(value: object): string | undefined {
 }
 
 /**
- * An object, a function or a quoted text.
+ * Formats an object, a function or a quoted string.
  *
- * object-inspect looks built-ins up as the submission has left them: a library can't keep the rule of captured.ts. It only
- * writes the submission's own values for the submission's own log, and what it returns counts only if it is a text.
+ * object-inspect uses built-ins that the submission may have patched, unlike the rest of this folder (see builtins.ts). That is
+ * safe, because it only formats the submission's values for the submission's log, and its result is used only if it is a string.
  */
 function inspectedByLibrary(value: unknown, depth: number): string {
   const options = { __proto__: null, depth, quoteStyle: "single", customInspect: false } as const;
@@ -120,7 +122,7 @@ function shown(value: unknown): string {
 
 const DIRECTIVES = "sdifjoOc%";
 
-/** One `%x` of a format. */
+/** Formats a value for one directive, such as `%d`. */
 function formatted(directive: string, value: unknown): string {
   switch (directive) {
     case "%s":
@@ -140,7 +142,7 @@ function formatted(directive: string, value: unknown): string {
   }
 }
 
-/** The arguments of `console.log` as one text. */
+/** Formats the arguments of `console.log` as one string. */
 function format(args: readonly unknown[]): string {
   const pattern = args.length > 0 ? args[0] : undefined;
   let next = 0;
@@ -168,7 +170,7 @@ function format(args: readonly unknown[]): string {
 
 const FRAME = "\n    at ";
 
-/** The frames of whoever called, each on a line of its own. */
+/** Returns the caller's stack frames, one per line. */
 function framesHere(): string {
   const { stack } = new ErrorBuiltin() as { stack?: unknown };
   if (typeof stack !== "string") return "";

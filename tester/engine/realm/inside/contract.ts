@@ -1,9 +1,11 @@
-/** What the tester demands of a submission's classes, once they run; typecheck.ts says it earlier and better. */
+/**
+ * Run-time checks that a submission exports the required classes and methods. The type check reports the same problems earlier.
+ */
 
 import { REPLICA_METHODS } from "../../trace/replica-methods";
 import type { ReplicaClass } from "../entries";
 
-/** A class that a submission exports: from which file, and what its instances must have. */
+/** A class that a submission must export, with its file and its required methods. */
 export interface RequiredClass {
   file: string;
   className: string;
@@ -13,20 +15,20 @@ export interface RequiredClass {
 const REQUIRED_METHODS: string[] = [];
 for (const [name, { isOptional }] of Object.entries(REPLICA_METHODS)) if (!isOptional) REQUIRED_METHODS.push(name);
 
-/** Returns what the tester demands of a protocol's replica when it boots. */
+/** Returns the requirements that a protocol's replica must meet when it boots. */
 export function requiredClass({ file, className }: ReplicaClass): RequiredClass {
   return { file, className, methods: REQUIRED_METHODS };
 }
 
-/** A breach of the contract, as one sentence. */
+/** A violation of these requirements, described in one sentence. */
 export interface Breach {
   readonly text: string;
 }
 
-/** The latest, so that nothing of the submission's can pass for one. */
+/** The most recent violation. Violations are recognized by identity, so that the submission can't forge one. */
 let latest: Breach | undefined;
 
-/** To be thrown. */
+/** Creates a violation for the caller to throw. */
 export function newBreach(text: string): Breach {
   return (latest = { text });
 }
@@ -35,7 +37,7 @@ export function isBreach(error: unknown): error is Breach {
   return error !== undefined && error === latest;
 }
 
-/** The class, or the sentence that it is missing. */
+/** Returns the exported class, or throws a violation if it is missing. */
 export function requireClass(
   exports: Record<string, unknown>,
   demand: RequiredClass,
@@ -45,7 +47,7 @@ export function requireClass(
   return found as new (...args: unknown[]) => object;
 }
 
-/** Checks that an instance has every method: own or inherited. */
+/** Throws a violation unless the instance has or inherits every required method. */
 export function requireMethods(instance: object, { className, methods }: RequiredClass): void {
   for (let i = 0; i < methods.length; i++) {
     const name = methods[i]!;

@@ -1,4 +1,4 @@
-/** `Math.random` and `crypto`, drawn from the seed: integers only, so that every machine draws the same. */
+/** Implements `Math.random` and `crypto` from the seed. It uses only integer arithmetic, so all machines get the same values. */
 import { BLOCK_WORDS, drawBlock, KEY_WORDS } from "../../sim/chacha";
 import type { Dice } from "../../sim/random";
 import { charCodeAt, ErrorBuiltin, install, put, realm, setHas, TypeErrorBuiltin } from "./builtins";
@@ -6,11 +6,11 @@ import { BytesBuiltin, isView, shownBy, typedArrayName } from "./views";
 
 const key = new Int32Array(KEY_WORDS);
 const block = new Int32Array(BLOCK_WORDS);
-/** Words that the host has drawn already, two units each, and how many words have been taken altogether. */
+/** The words that the host precomputed, as two UTF-16 units each, and the total number of words consumed. */
 let ready = "";
 let drawn = 0;
 
-/** What a hexadecimal digit is worth, by its code. */
+/** Returns the value of a hex digit, given its character code. */
 function digitOf(code: number): number {
   return code < 58 ? code - 48 : code - 87;
 }
@@ -19,7 +19,7 @@ function byteAt(hex: string, at: number): number {
   return (digitOf(charCodeAt(hex, at)) << 4) | digitOf(charCodeAt(hex, at + 1));
 }
 
-/** Begins the realm's stream. */
+/** Seeds the realm's random stream. */
 export function seedDice(dice: Dice): void {
   ready = dice.words;
   drawn = 0;
@@ -43,7 +43,7 @@ function uint32(): number {
   return block[at]! >>> 0;
 }
 
-/** 53 bits, as `Math.random` has them: in [0, 1). */
+/** Returns a number in [0, 1) with 53 random bits, like `Math.random`. */
 function random(): number {
   return ((uint32() >>> 5) * 67_108_864 + (uint32() >>> 6)) / 9_007_199_254_740_992;
 }
@@ -79,7 +79,7 @@ function getRandomValues<T extends ArrayBufferView>(array: T): T {
 
 const HEX = "0123456789abcdef";
 
-/** A UUID of version 4. */
+/** Returns a version 4 UUID. */
 function randomUUID(): string {
   let text = "";
   for (let i = 0; i < 32; i++) {

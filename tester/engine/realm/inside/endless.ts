@@ -1,25 +1,25 @@
-/** Finds the loop that an event is stuck in, once it has taken more steps than an event may. */
+/** Finds the loop that an event is stuck in, after the event has exceeded its step limit. */
 import { charCodeAt, ErrorBuiltin, mapGet, mapSet } from "./builtins";
 import { clockReadings } from "./clock";
 import { areStepsOver, endSteps } from "./steps";
 import { framesOf, tellEndless } from "./thrown";
 
-/** Steps beyond the limit that are watched. */
+/** The number of steps to observe after the limit is exceeded. */
 const WATCHED_STEPS = 100_000;
 const NEWLINE = 10;
 
-/** A loop or a function that went on beyond the limit. */
+/** A loop or a function that was still running after the limit. */
 interface Place {
-  /** Its number in the script: an outer one comes before those inside it. */
+  /** The place's number in the script. An outer place has a lower number than those nested in it. */
   number: number;
-  /** `while (votes < 2)`; "" for a function. */
+  /** The loop's header, such as `while (votes < 2)`, or "" for a function. */
   header: string;
-  /** The stack when it was seen first, and how deep that was. */
+  /** The stack when the place was first observed, and the depth of that stack. */
   frames: string;
   depth: number;
-  /** The last of the watched steps that it took. */
+  /** The last observed step that ran in this place. */
   last: number;
-  /** Seen before it. */
+  /** The previously observed place, which makes the places a linked list. */
   before: Place | undefined;
 }
 
@@ -41,7 +41,7 @@ function newPlace(number: number, header: string): Place {
   return latest;
 }
 
-/** The place in which all others lie, or from which they are called: it is what goes on. */
+/** Returns the place that contains or calls all the others, which is the one that never ends. */
 function outermostPlace(): Place {
   let found = latest!;
   for (let place = latest; place !== undefined; place = place.before) {
@@ -52,7 +52,9 @@ function outermostPlace(): Place {
   return found;
 }
 
-/** Hears of each step beyond the limit. Once it has told, it throws at every step: catching that helps nobody. */
+/**
+ * Called for each step beyond the limit. After reporting the loop it throws on every step, so catching the error doesn't help.
+ */
 export function stepOver(number: number, header: string): void {
   if (!areStepsOver()) watch(number, header);
   if (areStepsOver()) throw new ErrorBuiltin("this event has taken too many steps");

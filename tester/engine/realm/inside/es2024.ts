@@ -1,4 +1,4 @@
-/** The parts of ES2024 that a submission may use, for a Node that lacks them: Node 20. Later ones keep their own. */
+/** Polyfills for the ES2024 features that a submission may use. They are installed only where they are missing, as in Node 20. */
 import { apply, create, get, install, mapGet, mapSet, PromiseBuiltin, put, TypeErrorBuiltin } from "./builtins";
 
 type KeyOf = (item: unknown, index: number) => unknown;
@@ -21,10 +21,10 @@ function callOn(owner: object, method: string | symbol): object {
   return apply(get(owner, method) as () => object, owner, []) as object;
 }
 
-/** Adds each item to the list that `groupOf` has for its key. */
+/** Adds each item to the list that `groupOf` returns for its key. */
 function group(items: Iterable<unknown>, keyOf: KeyOf, groupOf: (key: unknown) => unknown[]): void {
   if (typeof keyOf !== "function") throw new TypeErrorBuiltin("groupBy takes a function");
-  // The items are the submission's own, so their iterator is asked, as the language's groupBy does.
+  // The items belong to the submission, so use their iterator, as the built-in groupBy does.
   const iterator = callOn(ObjectBuiltin(items) as object, ITERATOR);
   for (let index = 0; ; index++) {
     const step = callOn(iterator, "next");

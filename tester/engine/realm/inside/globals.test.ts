@@ -1,7 +1,7 @@
 import { effectsInChild } from "../child-realm.fixture";
 import { throwsIn, serverWith, worthOf } from "../lone-server.fixture";
 
-/** docs/students/interface.md#globals. */
+/** The globals listed in docs/students/interface.md#globals. */
 const PRESENT = [
   "setTimeout",
   "setInterval",
@@ -117,7 +117,7 @@ test("the global object holds nothing beyond the language and these", async () =
     "unescape",
     "isFinite",
     "isNaN",
-    // Later Node majors bring these built-ins of the language.
+    // These built-ins exist only in newer Node versions.
     "Iterator",
     "Float16Array",
     "SuppressedError",
@@ -137,7 +137,7 @@ test.each(["new Function('return 1')()", "Reflect.construct((async () => {}).con
 );
 
 test("nothing of the host's can be reached from what is there", async () => {
-  // A host's function would have the host's Function as its constructor, in which code from text is allowed.
+  // A host function's constructor would be the host's Function, which can compile code from strings.
   const code = `(() => {
     const seen = new Set(), foreign = [];
     const look = (value, path) => {

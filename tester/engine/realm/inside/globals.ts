@@ -1,4 +1,4 @@
-/** What a submission finds on its global object: the interface's «Globals», and nothing else. */
+/** Installs the globals that a submission may use (docs/students/interface.md#globals), and removes all others. */
 import { install, realm } from "./builtins";
 import { installBuffers } from "./buffers";
 import { installClone } from "./clone";
@@ -11,7 +11,7 @@ import { installStacks } from "./stack";
 import { installTextEncoding } from "./text-encoding";
 import { clearTimer, queueMicrotask, setImmediate, setInterval, setTimeout } from "./timers";
 
-/** Built-ins that let the host's clock, collector, locale or threads in, or code that wasn't compiled with the rest. */
+/** Built-ins that expose the host's clock, garbage collector, locale or threads, or that run code the kit didn't compile. */
 const ABSENT = [
   "Atomics",
   "FinalizationRegistry",
@@ -39,7 +39,7 @@ function installTimers(): void {
 export function installGlobals(): void {
   installStacks();
   installEs2024();
-  installLocale(); // before Date is replaced and Intl goes
+  installLocale(); // must run before Date is replaced and Intl is removed
   installDate();
   installDice();
   installTimers();

@@ -47,7 +47,7 @@ test("nothing is told unless somebody said that he would ask", async () => {
 });
 
 describe("no code of the submission's runs", () => {
-  /** How often its own code ran, asked for after an inspection. */
+  /** Inspects a server, and returns the result and how often the submission's code ran. */
   async function callsOf(members: string): Promise<{ told: string; calls: unknown }> {
     const server = await inspected(`${members} requestVote() { return [globalThis.calls ?? 0]; }`);
     const told = server.inspect();

@@ -1,34 +1,33 @@
 /**
- * Tells what a replica remembers, for a picture of its run: own data fields under the names that its protocol gives, as JSON
- * text.
+ * Reports a replica's state as JSON, for the visualization of a run. It reads the own data fields that the protocol lists.
  *
- * No code of the submission's runs for it: no getter, no `toJSON`, no trap of a proxy. So the run stays what it is.
+ * It never runs the submission's code, such as a getter, `toJSON` or a proxy trap, so inspection doesn't change the run.
  */
 import type { ReplicaClass } from "../entries";
 import { construct, get, getOwnPropertyDescriptor, getOwnPropertyNames, hasOwn, hide, isArray } from "./builtins";
 import { isFinite, mapGet, mapSet, ProxyBuiltin, put, realm, slice, stringify, weakAdd, weakHas } from "./builtins";
 
-/** What is told: the protocol's fields, and the one that holds the log. */
+/** The fields to report, and the field that holds the log. */
 let looked: Pick<ReplicaClass, "fields" | "log"> = { fields: [], log: "" };
 
-/** Before the submission's modules are run. */
+/** Sets the fields to report. Call it before the submission's modules run. */
 export function lookAt(replica: ReplicaClass): void {
   looked = replica;
 }
 
-/** Longest text that is told whole, longest JSON of a field or an entry, and deepest nesting. */
+/** The maximum reported length of a string and of a field's or entry's JSON, and the maximum nesting depth. */
 const TEXT_MAX = 120;
 const JSON_MAX = 2_000;
 const DEPTH_MAX = 6;
-/** So many fields of a log's own class are looked at. */
+/** The maximum number of fields to read from a log that has its own class. */
 const SIZES_MAX = 12;
 
-/** Proxies can't be told from what they stand for, so those that are made are remembered. */
+/** All proxies that the submission has created. There is no other way to distinguish a proxy from its target. */
 const proxies = new WeakSet<object>();
 
 const { revocable: newRevocable } = Proxy;
 
-/** From now on; before the submission's modules are run. */
+/** Starts recording new proxies. Call it before the submission's modules run. */
 export function watchProxies(): void {
   const remembered = (made: object): object => {
     weakAdd(proxies, made);
@@ -47,13 +46,13 @@ export function watchProxies(): void {
   hide(realm, "Proxy", watched);
 }
 
-/** An own data property; `undefined` for none, and for what only a getter knows. */
+/** Returns an own data property, or undefined if the property is missing or is an accessor. */
 function dataOf(holder: object, name: string | number): { value: unknown } | undefined {
   const found = getOwnPropertyDescriptor(holder, name);
   return found !== undefined && hasOwn(found, "value") ? (found as { value: unknown }) : undefined;
 }
 
-/** JSON of plain data; "" for what isn't. */
+/** Returns the JSON of plain data, and "" for any other value. */
 function plain(value: unknown, depth: number): string {
   switch (typeof value) {
     case "string":
@@ -83,7 +82,7 @@ function plainArray(items: unknown[], depth: number): string {
   return "[" + json + "]";
 }
 
-/** A Map or a Set has no properties: nothing is said of it. */
+/** Serializes an object's own data properties. Returns "" if it has none, as is the case for a Map or a Set. */
 function plainObject(value: object, depth: number): string {
   const names = getOwnPropertyNames(value);
   let json = "";
@@ -95,7 +94,7 @@ function plainObject(value: object, depth: number): string {
   return json === "" ? "" : "{" + json + "}";
 }
 
-/** An entry that was told: entries hardly ever change, so the same object with the same term is taken for the same. */
+/** An entry that has been reported. Entries rarely change, so the same object with the same term is assumed to be unchanged. */
 interface CachedEntry {
   entry: unknown;
   term: unknown;
@@ -105,7 +104,7 @@ interface CachedEntry {
 const isObject = (value: unknown): value is object =>
   typeof value === "object" && value !== null && !weakHas(proxies, value);
 
-/** Term, index and command of an entry, whatever else is in it; the entry itself where it isn't an object. */
+/** Returns an entry's JSON. An oversized entry is reduced to its term, and one that can't be shown becomes null. */
 function entryJson(entry: unknown): string {
   const whole = plain(entry, 0);
   if (whole.length <= JSON_MAX || !isObject(entry)) return whole === "" || whole.length > JSON_MAX ? "null" : whole;
@@ -113,18 +112,18 @@ function entryJson(entry: unknown): string {
   return '{"term":' + (term === "" ? "null" : term) + "}";
 }
 
-/** What was told last, by field; the log's entries apart, `undefined` before the first log. */
+/** The last reported value of each field, and the last reported log, which is undefined before the first report. */
 const told = new Map<string, string>();
 let toldLog: CachedEntry[] | undefined;
 
-/** What was told of an entry, where it is still the same, or what is to be told now. */
+/** Returns `last` if the entry hasn't changed, and a new cache record otherwise. */
 function cached(entry: unknown, last: CachedEntry | undefined): CachedEntry {
   const term = isObject(entry) ? dataOf(entry, "term")?.value : undefined;
   if (last !== undefined && last.entry === entry && last.term === term) return last;
   return { entry, term, json: entryJson(entry) };
 }
 
-/** `[kept, …later]`: how many of the entries told before stay, and what follows them; "" where all is as it was. */
+/** Returns `[kept, …later]`: the number of unchanged entries, followed by the new ones. Returns "" if nothing changed. */
 function logJson(log: unknown): string {
   if (!isArray(log) || weakHas(proxies, log)) return "";
   const before = toldLog ?? [];
@@ -143,7 +142,7 @@ function logJson(log: unknown): string {
   return isAsBefore ? "" : "[" + kept + later + "]";
 }
 
-/** Of a log in a class of its own: its numbers, and the length of each list, as `{"base":4,"ops":[2]}`. */
+/** Summarizes a log that has its own class by its numeric fields and array lengths, such as `{"base":4,"ops":[2]}`. */
 function sizesJson(log: unknown): string {
   if (!isObject(log) || isArray(log)) return "";
   const names = getOwnPropertyNames(log);
@@ -158,8 +157,8 @@ function sizesJson(log: unknown): string {
 }
 
 /**
- * The fields that have changed since the last call, `{"currentTerm":2,"log":[1,{"term":2}]}`; "" when none has.
- * The log comes as the number of entries that stay, and those that follow them.
+ * Returns the fields that changed since the last call, such as `{"currentTerm":2,"log":[1,{"term":2}]}`, or "" if none did. The
+ * log is given as the number of unchanged entries, followed by the new ones.
  */
 export function inspect(replica: object): string {
   if (weakHas(proxies, replica)) return "";

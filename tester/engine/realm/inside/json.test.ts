@@ -1,6 +1,6 @@
 import { ofKind, serverWith, throwsIn } from "../lone-server.fixture";
 
-/** Makes one call with `args`, catching what it throws; its effects. */
+/** Sends one RPC with `args`, catches any error, and returns the outcome. */
 async function callWith(args: string): Promise<{ sent?: unknown; told: string[]; caught: unknown }> {
   const server = await serverWith(`requestVote() {
     class Plain { constructor() { this.x = 1; } method() {} }

@@ -1,4 +1,4 @@
-/** What may leave a realm: JSON, and the path to what isn't. */
+/** Serializes values that leave a realm. If a value isn't valid JSON, the error gives the path to the offending part. */
 import { execOf, getPrototypeOf, indexOf, isArray, isFinite, keys, kindOf } from "./builtins";
 import { ObjectPrototype, slice, stringify } from "./builtins";
 import { JSON_DEPTH_MAX } from "../../trace/json-depth";
@@ -6,7 +6,7 @@ import { misuse } from "./thrown";
 
 const ArrayPrototype = Array.prototype;
 
-/** Quick yes: no path is kept. A `false` means «look again», with {@link whyNot}. */
+/** The fast check, which tracks no path. True means that the value is valid JSON, and false that {@link whyNot} must decide. */
 function crosses(value: unknown, depth: number): boolean {
   switch (typeof value) {
     case "string":
@@ -30,11 +30,11 @@ function membersCross(value: object, depth: number): boolean {
   }
   if (prototype !== ObjectPrototype && prototype !== null && kindOf(value) !== "Object") return false;
   if ((value as { toJSON?: unknown }).toJSON !== undefined) return false;
-  // Quicker than «for … in», which looks at all that is inherited, too.
+  // This is faster than `for … in`, which also visits inherited properties.
   const names = keys(value);
   for (let i = 0; i < names.length; i++) {
     const member = (value as Record<string, unknown>)[names[i]];
-    // Most members are texts and integers: those are told without a call. What minus itself is 0 is finite.
+    // Most members are strings or numbers, so accept those without a call. `x - x === 0` holds only for finite numbers.
     if (typeof member === "string" || (typeof member === "number" && member - member === 0)) continue;
     if (member !== undefined && !crosses(member, depth)) return false;
   }
@@ -43,19 +43,19 @@ function membersCross(value: object, depth: number): boolean {
 
 const IDENTIFIER = /^[\p{L}_$][\p{L}\p{N}_$]*$/u;
 
-/** `.when`, or `["a b"]` where the name is no identifier. */
+/** Formats one step of a path: `.when`, or `["a b"]` if the key isn't an identifier. */
 function step(key: string): string {
   return execOf(IDENTIFIER, key) !== null ? "." + key : "[" + stringify(key) + "]";
 }
 
-/** `an Error`, `a Map`, `a Uint8Array`. */
+/** Adds the indefinite article: `an Error`, `a Map`, `a Uint8Array`. */
 function article(noun: string): string {
   const isVowel = noun !== "" && indexOf("AEIOU", slice(noun, 0, 1)) >= 0;
   const soundsLikeYou = slice(noun, 0, 4) === "Uint" || slice(noun, 0, 3) === "Uni";
   return (isVowel && !soundsLikeYou ? "an " : "a ") + noun;
 }
 
-/** The fault of a value itself, or "" where only its members could have one. */
+/** Describes why the value itself isn't JSON, or returns "" if it is fine. Its members aren't checked. */
 function faultOf(value: unknown): string {
   switch (typeof value) {
     case "number":
@@ -79,14 +79,14 @@ function faultOf(value: unknown): string {
   }
 }
 
-/** An object, the objects around it, and how many these are. */
+/** An object, the chain of objects that contain it, and its nesting depth. */
 interface Nest {
   value: object;
   above: Nest | undefined;
   depth: number;
 }
 
-/** The first thing in `value` that can't cross, in the order of its keys: `args.entries[2].when is a Date`. */
+/** Describes the first part of `value` that isn't JSON, in key order: `args.entries[2].when is a Date`. */
 function whyNot(value: unknown, path: string, above: Nest | undefined): string | undefined {
   const fault = faultOf(value);
   if (fault !== "") return path + " is " + fault;
@@ -113,14 +113,15 @@ function whyNot(value: unknown, path: string, above: Nest | undefined): string |
   return undefined;
 }
 
-/** What is too long for a sentence, shortened in its middle. */
+/** Shortens a long path by removing its middle. */
 function shortened(path: string): string {
   return path.length <= 160 ? path : slice(path, 0, 80) + "…" + slice(path, -60);
 }
 
 /**
- * `value` as JSON text. `what` and `name` begin the sentence and its path: `RPC argument of "Raft.x"`, `args`.
- * @throws TypeError, told as a misuse, if JSON can't carry it
+ * Serializes `value` as JSON. For the error message, `what` describes the value (`RPC argument of "Raft.x"`), and `name` is the
+ * root of its path (`args`).
+ * @throws TypeError if JSON can't represent the value. The error is also reported as a misuse.
  */
 export function toJson(value: unknown, what: string, name: string): string {
   if (!crosses(value, 0)) {

@@ -1,6 +1,6 @@
 import { worthInChild } from "../child-realm.fixture";
 
-/** Expressions, and what they are worth everywhere. */
+/** Expressions, and the value that each must have in every locale. */
 const WORTH: readonly [expression: string, value: unknown][] = [
   ["(1234567.5).toLocaleString()", "1,234,567.5"],
   ["1234567n.toLocaleString()", "1,234,567"],

@@ -1,4 +1,4 @@
-/** Locale-dependent built-ins, which would take the host's locale and zone where none is named: here en-US and UTC. */
+/** Makes locale-dependent built-ins default to en-US and UTC, instead of the host's locale and time zone. */
 import { apply, put } from "./builtins";
 
 const LOCALE = "en-US";
@@ -6,7 +6,7 @@ const ZONE = "UTC";
 
 type Method = (this: unknown, ...args: unknown[]) => unknown;
 
-/** Replaces `prototype[name]` by itself with its arguments filled in by `completed`. */
+/** Wraps `prototype[name]` so that `completed` fills in its missing arguments. */
 function installCompleted(prototype: object, name: string, completed: (args: unknown[]) => unknown[]): void {
   const members = prototype as Record<string, Method>;
   const original = members[name]!;
@@ -18,7 +18,7 @@ function installCompleted(prototype: object, name: string, completed: (args: unk
   members[name] = replacement!;
 }
 
-/** The arguments with `fallback` at the place `at`, unless something stands there. */
+/** Sets `args[at]` to `fallback` if it is missing, and returns `args`. */
 function filledIn(args: unknown[], at: number, fallback: unknown): unknown[] {
   while (args.length < at) put(args, args.length, undefined);
   if (args.length === at || args[at] === undefined) put(args, at, fallback);

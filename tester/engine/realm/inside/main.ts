@@ -1,9 +1,9 @@
 /**
- * What runs inside a realm: the submission's side of the mailbox.
+ * The kit's code inside a realm, which is the submission's side of the mailbox.
  *
- * Bundled into one script, which is run first in every fresh context and leaves a few functions for the host. Only
- * primitives go in and out of them, except for a rejection's reason, which the host hands back unseen, and an error whose
- * stack is read, which comes from V8. The host copies the fields of the effects from the outbox.
+ * It is bundled into one script that runs first in every new context and exposes a few entry points to the host. They take and
+ * return only primitives, with two exceptions: a rejection's reason, which the host passes back without inspecting it, and an
+ * error whose stack is being formatted, which comes from V8. The host copies the effects' fields out of the outbox.
  */
 import type { Boot, EventIn } from "../mailbox";
 import type { Field } from "../wire";
@@ -21,7 +21,7 @@ import { ask, askState, boot, callMethod, inspectReplica, installLoader, kill, o
 import { tell } from "./thrown";
 import { fire } from "./timers";
 
-/** Does what one event says. Its fields stand in the order of {@link EventIn}, and the most frequent kinds come first. */
+/** Handles one event. Its fields are in the order of {@link EventIn}. The most frequent kinds are checked first. */
 function deliver(nowUs: number, kind: EventIn[0], a: Field, b: Field, c: Field, d: Field): void {
   try {
     resetSteps();
@@ -65,24 +65,24 @@ const doors = {
   deliver,
   collect,
   outbox,
-  /** The same two with JSON, for an engine whose values the host can't read directly. */
+  /** JSON versions of `deliver` and `collect`, for an engine whose values the host can't read directly. */
   deliverJson: (text: string): void => void apply(deliver, undefined, parse(text) as Field[]),
   collectJson: (): string => effectsAsJson(collect()),
-  /** As {@link Mailbox.inspect}. */
+  /** See {@link Mailbox.inspect}. */
   inspect: inspectReplica,
-  /** As {@link Mailbox.printedAt}. */
+  /** See {@link Mailbox.printedAt}. */
   printedAt: takePlaces,
-  /** As {@link Mailbox.busyFrames}. */
+  /** See {@link Mailbox.busyFrames}. */
   busyFrames,
-  /** As {@link Mailbox.branches}. */
+  /** See {@link Mailbox.branches}. */
   branches: notedBranches,
-  /** As {@link Mailbox.ran}. */
+  /** See {@link Mailbox.ran}. */
   ran: takeRan,
-  /** A promise was rejected, and at the end of its turn nobody had handled that. */
+  /** Called for a rejected promise that still has no handler at the end of its turn. */
   rejected(reason: unknown): void {
     tell("rejection", reason);
   },
-  /** As base/platform/stack-writer.ts describes it. */
+  /** See base/platform/stack-writer.ts. */
   writeStack(_realm: unknown, error: unknown, sites: readonly CallSite[]): string {
     return writeStack(error, sites);
   },

@@ -1,4 +1,4 @@
-/** The effects of the event under way, as the host will read them. */
+/** Collects the effects of the current event for the host. */
 import { bare, stringify } from "./builtins";
 import type { Effect } from "../mailbox";
 import { EFFECT_COUNT_MAX, EFFECTS_MAX } from "../wire";
@@ -13,10 +13,10 @@ const OVERFULL: Effect = [
   undefined,
 ];
 
-/** Its first {@link count} elements are the effects since the last collection. */
+/** The first {@link count} elements are the effects since the last collection. */
 export const outbox = bare<Effect>();
 let count = 0;
-/** Characters of their texts. */
+/** The total length of the effects' strings. */
 let size = 0;
 
 /** Appends one effect. */
@@ -27,25 +27,25 @@ export function emit(...effect: Effect): void {
     if (typeof field === "string") size += field.length;
   }
   outbox[count++] = size > EFFECTS_MAX ? OVERFULL : effect;
-  // The host stops at fewer: a loop that makes them for ever would only fill the memory.
+  // The host ends the run at this many effects anyway, so stop the loop before it fills the memory.
   if (size > EFFECTS_MAX || count > EFFECT_COUNT_MAX) endSteps();
 }
 
-/** Sets a timer. It is {@link emit} without the work for texts, because most turns of a program that polls do nothing else. */
+/** Emits an `arm` effect. This is a fast path of {@link emit}, because most turns of a program that polls do nothing else. */
 export function emitArm(timer: number, delayUs: number): void {
   if (size > EFFECTS_MAX) return;
   outbox[count++] = ["arm", timer, delayUs];
   if (count > EFFECT_COUNT_MAX) endSteps();
 }
 
-/** Returns the number of effects. They stay in the outbox until the next ones take their places. */
+/** Returns the number of effects, and resets the count. The effects stay in the outbox until they are overwritten. */
 export function takeEffects(): number {
   const taken = count;
   count = size = 0;
   return taken;
 }
 
-/** Returns the first effects as JSON. `stringify` would ask a list for a `toJSON`, which the submission may have added. */
+/** Serializes the first `taken` effects. `stringify` on an array would call any `toJSON` that the submission has added. */
 export function effectsAsJson(taken: number): string {
   let text = "";
   for (let i = 0; i < taken; i++) {
@@ -57,7 +57,7 @@ export function effectsAsJson(taken: number): string {
   return "[" + text + "]";
 }
 
-/** A place in the outbox to which {@link cutBack} can go back. */
+/** Returns the current position in the outbox, for {@link cutBack}. */
 export function markEffects(): number {
   return count;
 }

@@ -1,4 +1,4 @@
-/** Submissions that patch what they can reach, and the kit's own code in the same realm, which mustn't notice. */
+/** Tests that the kit's code inside a realm is unaffected by a submission that patches everything it can reach. */
 import { builtPath } from "../../../base/outputs";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,8 +8,8 @@ import { ofKind, serverWith, throwsIn } from "../lone-server.fixture";
 import type { Effect, EventIn } from "../mailbox";
 
 /**
- * Every word of the kit's own code inside: a submission can give `Object.prototype` an accessor of each name. Without those
- * that are looked for in any object, whose it is.
+ * Returns every identifier in the kit's realm code, since a submission could add an accessor of that name to `Object.prototype`.
+ * Names that are looked up on any object, including the submission's own, are excluded.
  */
 function kitWords(): string[] {
   const script = readFileSync(join(kitRoot(), builtPath("inside.js")), "utf8");
@@ -19,8 +19,8 @@ function kitWords(): string[] {
 }
 
 /**
- * What a submission needs to watch the kit: `own` is 0 while the kit's code runs. From `patch` on, every function and every
- * accessor that can be reached and replaced says when the kit calls it, unless all that it sees is the submission's own.
+ * Helpers with which a submission spies on the kit. `own` is 0 while the kit's code runs. After `patch`, every replaceable
+ * function and accessor reports when the kit calls it, unless the call involves only the submission's own values.
  */
 const TOOLS = `
   static tools = (() => {
@@ -122,7 +122,7 @@ const TOOLS = `
     return { apply, kit, mine, own, patch, state, tell: (...texts) => kit(() => apply(log, console, texts)) };
   })();`;
 
-/** What a submission does with the whole interface, a scene for each of the methods that a request can name. */
+/** Submission code that exercises the whole interface, with one scene per RPC method. */
 const SCENES = `
   static scenes = (() => {
     const { apply, kit, mine, own, state, tell } = Raft.tools;
@@ -265,7 +265,7 @@ const SCENES = `
     };
   })();`;
 
-/** The submission; `patch` is what it does at the end of its constructor. */
+/** Returns the submission's members. `patch` runs at the end of its constructor. */
 function membersWith(patch: string): string {
   const own = (parameters: string, body: string): string => `Raft.tools.own((${parameters}) => ${body})`;
   const scenes = /^ {6}(?:async )?(\w+)(?:\(|:)/gm;
@@ -351,7 +351,7 @@ describe("a realm whose built-ins are all patched", () => {
 });
 
 describe("nothing is forged", () => {
-  /** A method whose name has what separates fields. */
+  /** A method whose name contains field separators. */
   const NAMED = '"x;apply;1;2:{}5:Raft"() {}';
   const FORGE = `
     const { test, exec } = RegExp.prototype;

@@ -2,9 +2,9 @@ import { emit } from "./outbox";
 import { show, misuse } from "./thrown";
 import { utf8Length } from "./text-encoding";
 
-/** The disk as the submission sees it. `state` and `snapshot` are what it holds at the boot. */
+/** Creates the submission's persister. `state` and `snapshot` are the disk's contents at boot. */
 export function newPersister(state: string | undefined, snapshot: string | undefined): object {
-  /** UTF-8 bytes of `state`; −1 while nobody has asked. */
+  /** The cached size of `state` in UTF-8 bytes, or −1 if it hasn't been computed. */
   let sizeBytes = -1;
   return {
     save(raftState: unknown, newSnapshot?: unknown): void {

@@ -1,4 +1,4 @@
-/** Calls that go out, and requests that come in. */
+/** Sends the submission's RPCs, and dispatches incoming requests to its handlers. */
 import {
   follow,
   getOwnPropertyDescriptor,
@@ -27,17 +27,17 @@ let lastCall = 0;
 /** Methods that have passed {@link checkMethod}. */
 const known = new Set<string>();
 
-/** Name of the replica's class. */
+/** The name of the replica's class. */
 let className = "";
-/** Names of the classes of the service's servers. */
+/** The names of the service's server classes. */
 let serverNames: readonly string[] = [];
 
 type Targets = Readonly<Record<string, object>>;
 
-/** What can be called here, by the name of its class. What can be called at a peer is of the same class. */
+/** This node's RPC targets, by class name. Peers use the same classes, so outgoing calls can be checked against them. */
 let targets: Targets = {};
 
-/** Before the submission's modules are run. */
+/** Sets the classes that RPCs may name. Call it before the submission's modules run. */
 export function openCallsTo(replica: string, servers: readonly string[] | undefined, callable: Targets): void {
   serverNames = servers ?? [USUAL_SERVER];
   className = replica;
@@ -51,13 +51,13 @@ function checkMethod(method: unknown): void {
   const dot = indexOf(method, ".");
   const owner = slice(method, 0, dot);
   const target = targets[owner];
-  if (target === undefined) return; // a clerk, or a constructor: the peer will say it
+  if (target === undefined) return; // in a clerk or a constructor; the receiver checks the name instead
   const name = slice(method, dot + 1);
   if (handlerOf(target, name) === undefined) throw misuse(`calls "${method}", but ${noMethod(target, owner, name)}`);
   setAdd(known, method);
 }
 
-/** The end of a sentence: `class Raft has no public method requestVotes. Did you mean requestVote?` */
+/** Returns the end of an error message: `class Raft has no public method requestVotes. Did you mean requestVote?` */
 function noMethod(target: object, owner: string, name: string): string {
   const names: string[] = [];
   for (let each = target; each !== ObjectPrototype && each !== null; each = getPrototypeOf(each) as object) {
@@ -86,14 +86,14 @@ function peerAt(to: number): Peer {
   return { call: (method: string, args: unknown) => call(to, method, args) };
 }
 
-/** So many servers from `first` on, as the submission sees them. */
+/** Returns the submission's `peers` array for `servers` servers, starting at server `first`. */
 export function peersOf(servers: number, first = 0): Peer[] {
   const peers: Peer[] = [];
   for (let i = 0; i < servers; i++) put(peers, i, peerAt(first + i));
   return peers;
 }
 
-/** Returns the function with which the submission finds any of so many servers by its name. */
+/** Returns the submission's `connect` function, which looks up a server by its name. */
 export function connectAmong(servers: number): (name: unknown) => Peer {
   return (name) => {
     const to = typeof name === "string" ? +slice(name, 1) : -1;
@@ -102,7 +102,7 @@ export function connectAmong(servers: number): (name: unknown) => Peer {
   };
 }
 
-/** A call of this realm's settles: with the reply, as JSON, or with `undefined`. */
+/** Resolves one of this realm's calls with the parsed reply, or with undefined if there is none. */
 export function settle(id: number, reply: string | undefined): void {
   const resolve = mapGet(waiting, id);
   if (resolve === undefined) return;
@@ -118,12 +118,12 @@ function isPromiseLike(value: unknown): boolean {
   return typeof value === "object" && value !== null && typeof (value as { then?: unknown }).then === "function";
 }
 
-/** What may not be called from outside, though it is a public method. */
+/** Whether the method is public but must not be called as an RPC. */
 function isClosed(name: string): boolean {
   return name === "constructor" || name === "kill";
 }
 
-/** True for what every object inherits. */
+/** Whether the method is inherited from `Object.prototype`. */
 function isOfEveryObject(name: string, found: unknown): boolean {
   return hasOwn(ObjectPrototype, name) && found === own(getOwnPropertyDescriptor(ObjectPrototype, name)!, "value");
 }
@@ -137,8 +137,8 @@ function handlerOf(target: object, name: string): ((args: unknown) => unknown) |
 }
 
 /**
- * A request reaches this server. The sentence about a method that it hasn't lacks its subject, the caller: only the
- * host knows that, and puts its name before.
+ * Dispatches an incoming request. The error for an unknown method has no subject, because only the host knows the caller's name
+ * and can prepend it.
  */
 export function serve(id: number, method: string, args: string): void {
   const dot = indexOf(method, ".");

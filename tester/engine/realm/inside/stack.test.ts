@@ -63,7 +63,7 @@ test("deep recursion is the submission's own RangeError", async () => {
   expect(thrown!.frames.length).toBeLessThanOrEqual(12);
 });
 
-/** Reads stacks from where no stack is left, and on the way back up. Counts the errors by whose they are. */
+/** Reads stack traces at the point of overflow and while unwinding, and counts the errors by the realm that they belong to. */
 const READS_STACKS_NEAR_OVERFLOW = `(() => {
   const found = { own: 0, foreign: 0, accessors: 0 };
   const note = (error) => {

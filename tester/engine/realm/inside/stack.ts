@@ -1,18 +1,18 @@
 /**
- * Stacks: only the submission's own frames, and no object through which it could look into another's.
+ * Formats stack traces so that they show only the submission's frames, and expose no object from outside the realm.
  *
- * `Error.prepareStackTrace` is looked up by Node on the global `Error` of the realm in which the error was made. Left
- * alone, a submission could set it and be handed V8's call sites; the host's would show the host's paths. So it is ours
- * and both bindings are fixed.
+ * Node looks up `Error.prepareStackTrace` on the global `Error` of the realm that created the error. If a submission could set
+ * it, it would receive V8's call sites, and the host's formatter would reveal host paths. So the kit installs its own formatter,
+ * and makes both `Error` and `prepareStackTrace` read-only.
  */
 import { charCodeAt, defineProperty, slice } from "./builtins";
 
-/** The name under which the host runs the submission's script; the host rewrites its positions. */
+/** The file name under which the host runs the submission's script. The host maps its positions to the source files. */
 export const SCRIPT_NAME = "submission.js";
 
-/** Frames that V8 records. Above what is kept, as the kit's own frames and the host's are among them. */
+/** The number of frames that V8 records. It exceeds the number kept, because the kit's and the host's frames are dropped. */
 const RECORDED_FRAMES = 50;
-/** Frames that are kept. */
+/** The maximum number of frames in a formatted stack. */
 const KEPT_FRAMES = 12;
 
 /** The part of V8's call sites that is used here. */
@@ -27,7 +27,7 @@ export interface CallSite {
   isAsync(): boolean;
 }
 
-/** `TypeError: x is not a function`, whatever was done to the error; `undefined` if it isn't one. */
+/** Returns an error's first line, such as `TypeError: x is not a function`, or undefined for a non-error. Never throws. */
 export function headOf(error: unknown): string | undefined {
   try {
     if (typeof error !== "object" || error === null) return undefined;
@@ -46,7 +46,7 @@ function nameOf(site: CallSite): string {
   const name = site.getFunctionName() ?? "";
   if (site.isConstructor()) return "new " + (name === "" ? "(anonymous)" : name);
   if (name === "" || site.isToplevel()) return name;
-  // esbuild calls a class that mentions itself _Raft, and V8 knows its objects by that name.
+  // esbuild renames a class that refers to itself to _Raft, and V8 reports that name.
   const told = site.getTypeName() ?? "";
   const type = charCodeAt(told, 0) === UNDERSCORE ? slice(told, 1) : told;
   return type === "" || type === "Object" || name === type ? name : type + "." + name;
@@ -59,7 +59,7 @@ function frameOf(site: CallSite): string {
   return name === "" ? prefix + at : prefix + name + " (" + at + ")";
 }
 
-/** The text of a stack: the submission's frames alone. */
+/** Formats a stack trace with only the submission's frames. */
 export function writeStack(error: unknown, sites: readonly CallSite[]): string {
   let text = headOf(error) ?? "Error";
   let kept = 0;
@@ -72,7 +72,7 @@ export function writeStack(error: unknown, sites: readonly CallSite[]): string {
   return text;
 }
 
-/** Fixes how stacks are written. */
+/** Installs the stack formatter, and prevents the submission from replacing it. */
 export function installStacks(): void {
   const fixed = { writable: false, enumerable: false, configurable: false };
   defineProperty(Error, "prepareStackTrace", { ...fixed, value: writeStack });

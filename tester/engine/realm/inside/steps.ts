@@ -1,4 +1,4 @@
-/** The count of steps and the notes of branches that the submission's script keeps (instrument.ts), seen from the kit. */
+/** The kit's side of the step counter and the branch coverage that instrument.ts adds to the submission's script. */
 
 import { STEPS_MAX } from "../wire";
 import { bare } from "./builtins";
@@ -8,33 +8,33 @@ type SetSteps = (steps: number) => void;
 let set: SetSteps = () => undefined;
 let isOver = false;
 let branches = "";
-/** The branches that have run in this turn, and the turn in which each branch ran last. */
+/** The branches that have run in this turn, and the last turn in which each branch ran. */
 let ran = "";
 let turn = 0;
 const lastTurns = bare<number>();
 
-/** Takes the setter of the count. */
+/** Stores the script's setter for the step counter. */
 export function takeSteps(setSteps: SetSteps): void {
   set = setSteps;
 }
 
-/** An event begins. */
+/** Resets the step counter at the start of an event. */
 export function resetSteps(): void {
   if (!isOver) set(0);
 }
 
-/** The event has had all its steps: those to come are watched. */
+/** Moves the step counter to its limit, so that the following steps are checked for an endless loop. */
 export function exhaustSteps(): void {
   set(STEPS_MAX);
 }
 
-/** From now on each step of the submission's ends in a throw: nothing that it does counts any more. */
+/** Makes every further step of the submission throw. Nothing that it does afterward counts. */
 export function endSteps(): void {
   isOver = true;
   set(Infinity);
 }
 
-/** A branch runs. A realm that isn't inspected hears only of the first time. */
+/** Records that a branch ran. Unless the realm is inspected, the script calls this only for a branch's first run. */
 export function noteBranch(branch: number, atUs: number): void {
   if (lastTurns[branch] === turn) return;
   if (lastTurns[branch] === undefined) branches += "," + branch + "," + atUs;
@@ -42,7 +42,7 @@ export function noteBranch(branch: number, atUs: number): void {
   ran += "," + branch;
 }
 
-/** As {@link Mailbox.ran}. */
+/** See {@link Mailbox.ran}. */
 export function takeRan(): string {
   const taken = ran;
   ran = "";
@@ -50,7 +50,7 @@ export function takeRan(): string {
   return taken;
 }
 
-/** As {@link Mailbox.branches}. */
+/** See {@link Mailbox.branches}. */
 export function notedBranches(): string {
   return branches;
 }

@@ -1,7 +1,7 @@
 import { LoneServer, ofKind, programOf, raftWith, serverWith, throwsIn } from "../lone-server.fixture";
 import type { Boot, Effect } from "../mailbox";
 
-/** The effects of booting these files. */
+/** Boots these files, and returns the effects. */
 async function boot(files: Record<string, string>, options: Partial<Boot> = {}): Promise<Effect[]> {
   const role = options.role === undefined || options.role === "raft" ? "raft" : "kv";
   return new LoneServer(await programOf(files, role)).boot(options);
@@ -190,7 +190,7 @@ test("an endless flood of effects is a misuse, and takes no more memory than its
   const effects = await server.request("Raft.requestVote");
   expect(effects.map(([kind]) => kind)).toEqual([...Array<string>(6).fill("save"), "throw"]);
   expect(throwsIn(effects)[0]?.text).toMatch(/^the effects of one event came to more than 64 million characters/);
-  // What it does afterwards doesn't count: the run has ended.
+  // The run has ended, so later events have no effects.
   expect(await server.request("Raft.appendEntries")).toEqual([]);
 });
 

@@ -1,4 +1,4 @@
-/** UTF-8, which a bare realm lacks: `TextEncoder` and `TextDecoder`, and the length of a text in bytes. */
+/** Implements `TextEncoder` and `TextDecoder`, which a bare realm lacks, and measures strings in UTF-8. */
 import { charCodeAt, execOf, install, realm, TypeErrorBuiltin } from "./builtins";
 import { BytesBuiltin, elementsOf, isView, shownBy, sizeOfBuffer } from "./views";
 
@@ -8,9 +8,9 @@ const LABEL = /^\s*(utf-?8|unicode-1-1-utf-8)\s*$/i;
 const BEYOND_ASCII = /[\u0080-\uffff]/;
 const REPLACEMENT = 0xfffd;
 
-/** UTF-8 bytes of a text; a lone surrogate counts as U+FFFD, 3 bytes. */
+/** Returns a string's length in UTF-8 bytes. A lone surrogate counts as U+FFFD, which has 3 bytes. */
 export function utf8Length(text: string): number {
-  // A service asks for the size of its state after each entry, and a new realm runs the loop slowly.
+  // Fast path: a service checks the size of its state after each entry, and the loop below is slow in a new realm.
   if (execOf(BEYOND_ASCII, text) === null) return text.length;
   let bytes = text.length;
   for (let i = 0; i < text.length; i++) {
@@ -39,7 +39,7 @@ function pointAt(text: string, at: number): number {
   return isPair(text, at) ? 0x10000 + ((unit - 0xd800) << 10) + (charCodeAt(text, at + 1) - 0xdc00) : REPLACEMENT;
 }
 
-/** Writes one code point; returns where the next goes. */
+/** Writes one code point, and returns the offset after it. */
 function writePoint(bytes: Uint8Array, at: number, point: number): number {
   if (point < 0x80) {
     bytes[at] = point;
@@ -84,19 +84,19 @@ class TextEncoder {
   }
 }
 
-/** One code point as read: its value, or −1 where the bytes are none, and how many bytes that took. */
+/** A decoded code point, or −1 for invalid bytes, and the number of bytes consumed. */
 interface ReadPoint {
   point: number;
   size: number;
 }
 
-/** How many bytes follow a first one; 0 for one that begins nothing. */
+/** Returns the number of continuation bytes after a lead byte, or 0 if it isn't a valid lead byte. */
 function followers(lead: number): number {
   if (lead < 0xc2 || lead >= 0xf5) return 0;
   return lead < 0xe0 ? 1 : lead < 0xf0 ? 2 : 3;
 }
 
-/** The second byte's range is narrower after some leads: no overlong forms, surrogates or points above U+10FFFF. */
+/** Whether `next` may follow `lead`. This excludes overlong forms, surrogates, and code points above U+10FFFF. */
 function isSecond(lead: number, next: number): boolean {
   const low = lead === 0xe0 ? 0xa0 : lead === 0xf0 ? 0x90 : 0x80;
   const high = lead === 0xed ? 0x9f : lead === 0xf4 ? 0x8f : 0xbf;

@@ -1,4 +1,4 @@
-/** The submission's errors, as effects. */
+/** Reports the submission's errors as effects. */
 import { THROWN_TEXT_MAX } from "../wire";
 import type { ThrownHow } from "../mailbox";
 import { indexOf, slice, stringify, TypeErrorBuiltin, weakAdd, weakHas } from "./builtins";
@@ -6,11 +6,11 @@ import { emit } from "./outbox";
 import { areStepsOver } from "./steps";
 import { headOf, SCRIPT_NAME } from "./stack";
 
-/** Errors that have been told already: a misuse is told where it happens, and then travels on as a TypeError. */
+/** The errors that have been reported. A misuse is reported where it happens, and then propagates as a TypeError. */
 const told = new WeakSet<object>();
 let anyThrown = false;
 
-/** True once this realm has thrown: its run has failed, and nothing more is asked of it. */
+/** Whether this realm has reported an error. If so, the run has failed, and the tester stops querying the submission. */
 export function hasThrown(): boolean {
   return anyThrown;
 }
@@ -25,11 +25,11 @@ function emitThrow(how: ThrownHow, text: string, frames: string, todo?: { lab: s
   emit("throw", how, cut(text), frames, todo && cut(todo.lab), todo && cut(todo.what));
 }
 
-/** Frames that are kept of an error's stack, whatever a submission has put there, and characters of each. */
+/** The maximum number and length of the frames kept from an error's stack, which the submission may have overwritten. */
 const KEPT_FRAMES = 12;
 const FRAME_MAX = 500;
 
-/** The frames of an error's stack, a line each; "" where the submission has put something else there. */
+/** Returns the submission's frames from an error's stack, one per line, or "" if the stack has none. */
 export function framesOf(error: unknown): string {
   let frames = "";
   try {
@@ -61,7 +61,7 @@ function todoOf(error: unknown): { lab: string; what: string } | undefined {
   }
 }
 
-/** A value in a few words: `"abc"`, `-1`, `a Date`, `an object`. */
+/** Describes a value briefly, such as `"abc"`, `-1`, `a function` or `an object`. */
 export function show(value: unknown): string {
   switch (typeof value) {
     case "string":
@@ -86,9 +86,9 @@ function textOf(error: unknown): string {
   return headOf(error) ?? show(error) + ", which is not an Error";
 }
 
-/** Tells of an error that left the submission's code, once. */
+/** Reports an error that escaped from the submission's code, unless it has already been reported. */
 export function tell(how: "throw" | "rejection", error: unknown): void {
-  if (areStepsOver()) return; // what it threw on its way out
+  if (areStepsOver()) return; // ignore errors thrown while the stopped code unwinds
   const isObject = (typeof error === "object" && error !== null) || typeof error === "function";
   if (!isObject) return emitThrow(how, textOf(error), "");
   if (weakHas(told, error)) return;
@@ -97,12 +97,12 @@ export function tell(how: "throw" | "rejection", error: unknown): void {
   emitThrow(todo === undefined ? how : "todo", textOf(error), framesOf(error), todo);
 }
 
-/** Tells of a breach of the contract: a sentence, with nowhere in the submission to point at. */
+/** Reports a contract violation, which has no stack because no single line causes it. */
 export function breach(text: string): void {
   emitThrow("contract", text, "");
 }
 
-/** Tells of a misuse of the interface, and returns the error to throw at whoever did it: catching that hides nothing. */
+/** Reports a misuse of the interface, and returns an error to throw. The run fails even if the submission catches the error. */
 export function misuse(text: string): TypeError {
   const error = new TypeErrorBuiltin(text);
   weakAdd(told, error);
@@ -110,12 +110,12 @@ export function misuse(text: string): TypeError {
   return error;
 }
 
-/** Tells of an event that never ends. */
+/** Reports an endless loop. */
 export function tellEndless(how: "endless" | "busy-wait", loop: string, frames: string): void {
   emitThrow(how, loop, frames);
 }
 
-/** As {@link misuse}, where there is nobody to throw at. */
+/** Like {@link misuse}, for cases in which there is no caller to throw to. */
 export function tellMisuse(text: string): void {
   emitThrow("misuse", text, "");
 }

@@ -1,4 +1,4 @@
-/** Timers in virtual time, as a submission finds them on its global object. */
+/** Implements `setTimeout` and the other global timer functions in virtual time. */
 import {
   apply,
   bare,
@@ -19,24 +19,24 @@ import { framesOf, tell } from "./thrown";
 type Callback = (...args: unknown[]) => void;
 
 interface Timer {
-  /** What `setTimeout` returned: the number under which it was armed first. */
+  /** The handle returned to the submission, which is the number under which the timer was first armed. */
   handle: number;
-  /** The number under which it is armed now; 0 while it isn't. An interval gets a new one each time. */
+  /** The number under which the timer is currently armed, or 0. An interval gets a new number for each repetition. */
   armed: number;
   callback: Callback;
   args: unknown[];
   delayUs: number;
   repeats: boolean;
-  /** Where a quick interval was started: when it goes on, no line of the submission's is at work. */
+  /** For a fast interval, the stack that created it. No submission code is on the stack when the interval rearms. */
   frames: string;
 }
 
-/** As in Node: what is out of range counts as the least delay. */
+/** The minimum delay. As in Node, it replaces any delay that is out of range. */
 const LEAST_DELAY_MS = 1;
-/** An interval that is as quick as this may come to a thousand timers in a second. */
+/** An interval with this delay or less counts as fast. It may fire up to a thousand times per second. */
 const QUICK_US = 5_000;
 
-/** By their numbers. A Map would be rebuilt after every few timers. */
+/** The armed timers, by number. This isn't a Map, because V8 would rehash a Map after every few timers. */
 const armed = bare<Timer>();
 const intervals = new Map<number, Timer>();
 let lastArmed = 0;
@@ -77,7 +77,7 @@ export function setInterval(callback: Callback, delayMs?: number, ...args: unkno
   return timer.handle;
 }
 
-/** Clears a timeout, an interval or an immediate; anything else is let be, as everywhere. */
+/** Clears a timeout, an interval or an immediate. As in Node, any other argument is ignored. */
 export function clearTimer(handle?: unknown): void {
   if (typeof handle !== "number") return;
   const timer = mapGet(intervals, handle) ?? armed[handle];
@@ -90,7 +90,7 @@ export function clearTimer(handle?: unknown): void {
   timer.armed = 0;
 }
 
-/** A timer has come due. An interval is armed again after its callback, unless that cleared it. */
+/** Runs an expired timer. An interval is rearmed after its callback, unless the callback cleared it. */
 export function fire(id: number): void {
   const timer = armed[id];
   if (timer === undefined) return;

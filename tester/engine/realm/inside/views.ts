@@ -1,4 +1,4 @@
-/** Buffers and views of them, past whatever a submission has made of their getters. */
+/** Reads buffers and typed arrays through captured getters, since the submission may have patched the originals. */
 import { captureGetter } from "./builtins";
 
 const TypedArray = Object.getPrototypeOf(Uint8Array.prototype) as object;
@@ -7,9 +7,9 @@ const DataViewPrototype = DataView.prototype;
 export const { isView } = ArrayBuffer;
 export const BytesBuiltin = Uint8Array;
 
-/** `Uint8Array` and so on; `undefined` for anything else. */
+/** Returns a typed array's class name, such as `Uint8Array`, or undefined for any other value. */
 export const typedArrayName = captureGetter<(value: unknown) => string | undefined>(TypedArray, Symbol.toStringTag);
-/** Elements of a typed array. @throws TypeError for anything else */
+/** Returns a typed array's length. @throws TypeError for any other value */
 export const elementsOf = captureGetter<(array: ArrayBufferView) => number>(TypedArray, "length");
 
 type OfView<T> = (view: ArrayBufferView) => T;
@@ -21,21 +21,21 @@ const offsetOfData = captureGetter<OfView<number>>(DataViewPrototype, "byteOffse
 const bytesOfData = captureGetter<OfView<number>>(DataViewPrototype, "byteLength");
 const bytesOfBuffer = captureGetter<(buffer: unknown) => number>(ArrayBuffer.prototype, "byteLength");
 
-/** What a view shows: bytes of a buffer. */
+/** The byte range of a buffer that a view covers. */
 export interface Shown {
   buffer: ArrayBuffer;
   offset: number;
   bytes: number;
 }
 
-/** What a typed array or a DataView shows. */
+/** Returns the byte range of a typed array or a DataView. */
 export function shownBy(view: ArrayBufferView): Shown {
   return typedArrayName(view) === undefined
     ? { buffer: bufferOfData(view), offset: offsetOfData(view), bytes: bytesOfData(view) }
     : { buffer: bufferOfArray(view), offset: offsetOfArray(view), bytes: bytesOfArray(view) };
 }
 
-/** Bytes of a buffer; `undefined` for what is none. */
+/** Returns an ArrayBuffer's size in bytes, or undefined for any other value. */
 export function sizeOfBuffer(value: unknown): number | undefined {
   try {
     return bytesOfBuffer(value);

@@ -1,13 +1,13 @@
 /**
- * Reads a date from a text. The built-in would ask the host for its zone, so this follows V8's grammar (src/date/dateparser-inl.h)
- * with UTC as the local zone.
+ * Parses date strings. The built-in parser depends on the host's time zone, so this one follows V8's grammar
+ * (src/date/dateparser-inl.h) with UTC as the local zone.
  */
 import { execOf, floor, indexOf, NumberBuiltin, slice, uncurry } from "../builtins";
 
 const { UTC } = Date;
 const lowerCaseOf = uncurry<(text: string) => string>(String.prototype.toLowerCase);
 
-/** The standard's form, as far as a text keeps to it. Nothing may follow a time. */
+/** The ISO 8601 format. A date may match only partly, but nothing may follow a time. */
 const ISO_DAY = /^(\d{4}|(?!-0{6})[+-]\d{6})(?!\d)(?:-(0[1-9]|1[0-2])(?!\d)(?:-(0[1-9]|[12]\d|3[01])(?!\d)|-)?|-)?/;
 const ISO_TIME = /^t(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?(?:z|([+-])([01]\d|2[0-3]):?([0-5]\d))?$/;
 
@@ -17,16 +17,16 @@ const AFTER_TIME = /^(?:$|[\s+-]|z(?!(?!\s)[A-\uffff]))/;
 const ZONE = /^(?:z|utc?|gmt|([ecmp])([sd])t)$/;
 const MONTHS = " jan feb mar apr may jun jul aug sep oct nov dec";
 
-/** A text, and the parts of a date that it has given so far. A part that is missing is -1. */
+/** The remaining input, and the parts of the date parsed so far. A missing part is -1. */
 class Reader {
-  /** The numbers of the day, in the text's order. */
+  /** The numbers of the calendar date, in the order in which they appear. */
   first = 1;
   second = 1;
   third = 1;
   numbers = 0;
   namedMonth = -1;
   isIso = false;
-  /** The time of day, and how many of its four parts are settled. */
+  /** The time of day, and how many of its four parts have been parsed. */
   timeMs = 0;
   hour = 0;
   timeParts = 0;
@@ -121,7 +121,7 @@ function readNumber(reader: Reader, n: number): void {
   }
 }
 
-/** Unknown words may only come first, as the name of a weekday does. */
+/** Reads a word. Unknown words, such as the name of a weekday, are allowed only before the first number. */
 function readWord(reader: Reader, word: string): void {
   const month = word.length < 3 ? -1 : indexOf(MONTHS, " " + slice(word, 0, 3));
   const zone = execOf(ZONE, word);
@@ -158,7 +158,7 @@ function readToken(reader: Reader): void {
   else if (token === "(") skipComment(reader);
 }
 
-/** Parentheses hold a comment, and they nest. */
+/** Skips a comment in parentheses, which may be nested. */
 function skipComment(reader: Reader): void {
   for (let depth = 1; depth > 0 && reader.rest !== "";) {
     const token = reader.take(TOKEN)![0];
@@ -166,7 +166,7 @@ function skipComment(reader: Reader): void {
   }
 }
 
-/** A first number that can't be a day is the year. Otherwise the order is the American one. */
+/** Returns the date's midnight. If the first number can't be a day, it is the year. Otherwise the order is month, day, year. */
 function dayMs({ first, second, third, namedMonth, isIso }: Reader): number {
   if (isIso) return midnightMs(first, second, third);
   const isYearFirst = first < 1 || first > 31;
@@ -192,7 +192,7 @@ function timeOfDayMs({ hour, timeMs, halfDayHours }: Reader): number {
   return hour < 24 || (hour === 24 && timeMs === 0) ? hour * 3_600_000 + timeMs : NaN;
 }
 
-/** Returns the milliseconds since 1970, or NaN if the text is no date. */
+/** Returns the milliseconds since 1970, or NaN if the string isn't a valid date. */
 export function parseDate(text: string): number {
   const reader = new Reader(lowerCaseOf(text));
   readIso(reader);

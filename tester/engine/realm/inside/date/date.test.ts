@@ -42,7 +42,7 @@ test.each([
 });
 
 test("a text without a zone is in UTC, whatever the host's zone", async () => {
-  // New York's clocks skip this time.
+  // This local time doesn't exist in New York, because daylight saving time starts.
   const local = ["2020-03-08T02:30", "Mar 8 2020 2:30", "02:30 2020-03-08", "2:30 2020 8 Mar"];
   const texts = [...local, "2020-03-08T03:30+01:00", "2020-03-07T21:30-05:00", "Mar 7 2020 21:30 EST"];
   const code = `[...${JSON.stringify(texts)}.flatMap((text) => [Date.parse(text), +new Date(text)]), new Date().getYear()]`;

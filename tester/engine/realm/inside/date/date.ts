@@ -1,4 +1,4 @@
-/** `Date` and `performance` on the virtual clock, in UTC and en-US whatever the host's zone and locale. */
+/** Implements `Date` and `performance` on the virtual clock. They use UTC and en-US, regardless of the host's settings. */
 import {
   apply,
   construct,
@@ -22,12 +22,12 @@ const toUTCString = uncurry<(date: Date) => string>(Date.prototype.toUTCString);
 const yearOf = uncurry<(date: Date) => number>(Date.prototype.getUTCFullYear);
 const setYearOf = uncurry<(date: Date, year: number) => number>(Date.prototype.setUTCFullYear);
 
-/** Milliseconds of `new Date(year, month, …)`, whose parts are local time: here UTC. */
+/** Returns the time value of `new Date(year, month, …)`, with UTC as the local zone. */
 function utcOf(parts: unknown[]): number {
   return apply(UTC, RealDate, parts) as number;
 }
 
-/** Converts the argument of `new Date(value)` as the built-in does, because an object can stand for a text. */
+/** Converts the argument of `new Date(value)` to a primitive as the built-in does, because an object may convert to a string. */
 function primitiveOf(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   try {
@@ -42,7 +42,7 @@ function primitiveOf(value: unknown): unknown {
   }
 }
 
-/** Callable without `new`, like the built-in: then it is a text. */
+/** The replacement for `Date`. Like the built-in, it returns a string if it is called without `new`. */
 function VirtualDate(this: unknown, ...args: unknown[]): unknown {
   if (new.target === undefined) return textOf(new RealDate(dateNowMs()));
   const given = args.length === 0 ? [dateNowMs()] : args.length === 1 ? args : [utcOf(args)];
@@ -71,7 +71,7 @@ function installUtcParts(prototype: Record<string, unknown>): void {
 
 const UTC_TEXT = /^(\w+), (\d+) (\w+) (-?\d+) (.*) GMT$/;
 
-/** `Wed, 01 Jan 2020 00:00:00 GMT` in two parts: `Wed Jan 01 2020` and `00:00:00 GMT+0000 (…)`. */
+/** The two halves of `toString`'s result, such as `Wed Jan 01 2020` and `00:00:00 GMT+0000 (…)`. */
 interface Texts {
   day: string;
   time: string;
@@ -80,7 +80,7 @@ interface Texts {
 const ZONE = "GMT+0000 (Coordinated Universal Time)";
 const INVALID = "Invalid Date";
 
-/** `undefined` for an invalid date. @throws TypeError for what is no date */
+/** Returns undefined for an invalid date. @throws TypeError if the value isn't a Date */
 function textsOf(date: Date): Texts | undefined {
   const ms = timeOf(date);
   if (ms !== ms) return undefined;

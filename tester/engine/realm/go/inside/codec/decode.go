@@ -8,8 +8,8 @@ import (
 	"raftlab/host"
 )
 
-// Decode reads JSON into what a pointer points to. Without a target, it drops the value.
-// It fails if the shape of the value that was written doesn't fit the target. The shape may be "" if nobody knows it.
+// Decode decodes JSON into the value that target points to. If target is the zero Value, it discards the data.
+// It fails if the encoded value's shape doesn't fit the target. An empty shape means that the shape is unknown.
 func Decode(json, shape string, target reflect.Value) (err error) {
 	defer catch(&err)
 	if !target.IsValid() {
@@ -36,7 +36,7 @@ func Decode(json, shape string, target reflect.Value) (err error) {
 	return nil
 }
 
-// allocated follows pointers, and fills those that are nil.
+// allocated dereferences v, allocating any nil pointers on the way.
 func allocated(v reflect.Value) reflect.Value {
 	for ; v.Kind() == reflect.Pointer; v = v.Elem() {
 		if v.IsNil() {
@@ -134,14 +134,14 @@ func (p *plan) decodeFields(s *scanner, v reflect.Value) (count, matched int) {
 	return count, matched
 }
 
-// fieldAt reads a field's name. Both sides nearly always have the same type, so it tries the same position first.
+// fieldAt reads a field's name and finds the field. It tries the same position first, since both sides usually share a type.
 func (p *plan) fieldAt(s *scanner, position int, v reflect.Value) (*field, reflect.Value) {
 	if position < len(p.fields) && s.take(p.fields[position].label) {
 		return &p.fields[position], v.Field(p.fields[position].index)
 	}
 	name := s.text()
 	s.expect(':')
-	// It may be a field of an embedded struct.
+	// FieldByName also finds the fields of embedded structs.
 	found, is := p.typ.FieldByName(name)
 	if !is || !found.IsExported() {
 		return nil, v
@@ -164,7 +164,7 @@ func (p *plan) decodeField(s *scanner, each *field, v reflect.Value) {
 	}
 }
 
-// takeUnsent reads a value that gob wouldn't have sent for a field of this type.
+// takeUnsent consumes the next value if gob would have omitted it for a field of this type, and reports whether it did.
 func (p *plan) takeUnsent(s *scanner) bool {
 	if p.isOwn || p.kind == reflect.Interface || p.kind == reflect.Map || p.kind == reflect.Array {
 		return s.take("null")
@@ -172,7 +172,7 @@ func (p *plan) takeUnsent(s *scanner) bool {
 	return s.takeZero()
 }
 
-// decodeList uses the room that a slice has, without clearing it, as gob does.
+// decodeList reuses a slice's capacity without clearing it, as gob does.
 func (p *plan) decodeList(s *scanner, v reflect.Value) {
 	if p.isBytes() {
 		v.SetBytes(append(v.Bytes()[:0], BytesOf(s.text())...))

@@ -29,13 +29,13 @@ func Encode(out []byte, value reflect.Value) (_ []byte, err error) {
 	return p.encode(out, addressOf(value)), nil
 }
 
-// EncodeAny appends a command, or whatever else stands in an interface.
+// EncodeAny appends the value of an interface, such as a command.
 func EncodeAny(out []byte, value any) (_ []byte, err error) {
 	defer catch(&err)
 	return encodeDynamic(out, value), nil
 }
 
-// checkCopy fails for a value that gob can write only through a pointer.
+// checkCopy fails if gob can encode this type only through a pointer.
 func (p *plan) checkCopy() {
 	if p.needsAddress {
 		fail("unaddressable value of type *%s", p.typ)
@@ -48,7 +48,7 @@ func addressOf(value reflect.Value) unsafe.Pointer {
 	return copied.UnsafePointer()
 }
 
-// encode reads the usual kinds directly from memory. Every save writes the whole log, and reflect would double the cost.
+// encode reads common kinds directly from memory. Every save encodes the whole log, and reflect would double the cost.
 func (p *plan) encode(out []byte, at unsafe.Pointer) []byte {
 	switch {
 	case p.isOwn:
@@ -110,7 +110,7 @@ func encodeFloat(out []byte, number float64) []byte {
 	return strconv.AppendFloat(out, number, 'g', -1, 64)
 }
 
-// encodeString has a short way for ASCII that needs no escape and has no marker.
+// encodeString has a fast path for ASCII strings that need no escaping and don't start with the base64 marker.
 func encodeString(out []byte, text string) []byte {
 	for i := 0; i < len(text); i++ {
 		if c := text[i]; c < ' ' || c > '~' || c == '"' || c == '\\' || c == ':' && i == len(marker)-1 {
@@ -178,7 +178,7 @@ func (p *plan) encodeList(out []byte, first unsafe.Pointer, length int) []byte {
 func (p *plan) encodeElement(out []byte, at unsafe.Pointer) []byte {
 	for ; p.kind == reflect.Pointer; p = p.elem {
 		if at = *(*unsafe.Pointer)(at); at == nil && p.elem.isOwn {
-			// Gob leaves a nil pointer to the method.
+			// Gob passes a nil pointer on to the type's own method.
 			return encodeOwn(out, reflect.Zero(p.typ).Interface())
 		} else if at == nil {
 			fail("encodeArray: nil element")
@@ -187,7 +187,7 @@ func (p *plan) encodeElement(out []byte, at unsafe.Pointer) []byte {
 	return p.encode(out, at)
 }
 
-// encodeMap sorts the entries, so that equal maps have equal texts.
+// encodeMap sorts the entries, so that equal maps have equal encodings.
 func (p *plan) encodeMap(out []byte, v reflect.Value) []byte {
 	entries := make([][]byte, 0, v.Len())
 	key, value := reflect.New(p.key.typ), reflect.New(p.elem.typ)
@@ -222,7 +222,7 @@ func (p *plan) encodeEntry(key, value unsafe.Pointer) []byte {
 
 const typeLabel, valueLabel = `{"$type":`, `"$value":`
 
-// held is a type that stood in an interface, and room for one of its values.
+// held caches what is needed to encode one type inside an interface, including a scratch value.
 type held struct {
 	typ   reflect.Type
 	plan  *plan
@@ -230,10 +230,10 @@ type held struct {
 	room  reflect.Value
 }
 
-// The last such type, unless it is in use. All commands of a log usually have the same.
+// lastHeld is the most recently used held, or nil while it is in use. The commands of a log usually share one type.
 var lastHeld *held
 
-// encodeDynamic writes what an interface holds: a string or an int as it is, and anything else with the name of its type.
+// encodeDynamic encodes an interface's value. Strings and ints are written directly, and other values with their type's name.
 func encodeDynamic(out []byte, value any) []byte {
 	switch simple := value.(type) {
 	case nil:

@@ -7,21 +7,21 @@ import (
 	"unsafe"
 )
 
-// In the course, all servers and clerks of a test share one registry, so it outlives a restart. Here each boot has its own
-// memory. It learns what the others have registered in two ways: from the source (Expect), and from data (typeNamed).
+// In the course, all servers and clerks of a test share one registry, which survives restarts. Here each boot has its own memory,
+// so it learns what other nodes registered in two ways: from the source code (Expect), and from the data (typeNamed).
 
 var (
-	// What Register was told in this life. Only the checks for duplicates use it.
+	// The arguments of Register since this boot. They are used only to detect duplicates.
 	registeredNames = map[reflect.Type]string{}
 	registeredTypes = map[string]reflect.Type{}
-	// The names that stand in JSON: those that Go prints, whatever name was registered.
+	// The type names used in JSON. They are the names that Go prints, regardless of the registered name.
 	names  = map[reflect.Type]string{}
 	byName = map[string]reflect.Type{}
 
 	stringPlan, intPlan = planOf(reflect.TypeFor[string]()), planOf(reflect.TypeFor[int]())
 )
 
-// Gob registers these itself.
+// basics holds the types that gob registers by default.
 var basics = []any{
 	0, int8(0), int16(0), int32(0), int64(0), uint(0), uint8(0), uint16(0), uint32(0), uint64(0), uintptr(0),
 	float32(0), float64(0), complex64(0), complex128(0), false, "", []byte{}, []int{}, []int8{}, []int16{}, []int32{}, []int64{},
@@ -29,7 +29,7 @@ var basics = []any{
 	[]string{},
 }
 
-// Register allows values of a type in interfaces. Like gob, it panics unless types and names go one to one.
+// Register allows values of a type in interfaces. Like gob, it panics unless types and names map one to one.
 func Register(name string, typ reflect.Type) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -46,7 +46,7 @@ func Register(name string, typ reflect.Type) {
 	learn(typ)
 }
 
-// Expect allows a type that the source registers somewhere, perhaps only in a clerk or only in a server.
+// Expect allows a type that the source code registers somewhere, possibly only in a clerk or only in a server.
 func Expect(value any) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -64,7 +64,7 @@ func learn(typ reflect.Type) {
 	names[base(typ)], byName[name], lastHeld = name, typ, nil
 }
 
-// WasHeld reports whether a value of this type has been written or read in an interface, as each command of a log has.
+// WasHeld reports whether a value of this type has been encoded or decoded inside an interface, as every log command has.
 func WasHeld(typ reflect.Type) bool {
 	return planOf(typ).target().wasHeld
 }
@@ -82,7 +82,7 @@ func nameOf(typ reflect.Type) string {
 	return base(typ).String()
 }
 
-// typeNamed knows every name that was written: some server or clerk had registered the type then.
+// typeNamed returns the type with this name. Any name in the data is valid, because the node that wrote it had registered it.
 func typeNamed(name string) reflect.Type {
 	mu.Lock()
 	defer mu.Unlock()
@@ -114,7 +114,7 @@ func basicNamed(name string) reflect.Type {
 	return nil
 }
 
-// linkedTypes returns the types of this program that print as a name. The linker lists a named type only by its pointer type.
+// linkedTypes returns the program's types that have this name. The linker lists a named type only through its pointer type.
 func linkedTypes(name string) (types []reflect.Type) {
 	for _, each := range typesByString(name) {
 		types = append(types, toType(each))
@@ -125,7 +125,8 @@ func linkedTypes(name string) (types []reflect.Type) {
 	return types
 }
 
-// Go promises to keep these two: see go.dev/issue/67401.
+// Go promises to keep these two internal functions: see go.dev/issue/67401.
+//
 
 //go:linkname typesByString reflect.typesByString
 func typesByString(name string) []unsafe.Pointer

@@ -1,6 +1,6 @@
 package codec
 
-// Renamed returns the JSON of a struct with other names for its own fields. Their values stay as they are.
+// Renamed returns a struct's JSON with its top-level fields renamed. The values are unchanged.
 func Renamed(json string, nameOf func(string) string) string {
 	s := scanner{json}
 	if !s.take("{") {

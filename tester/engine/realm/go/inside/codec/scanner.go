@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// scanner reads JSON as this package or JavaScript writes it: without blanks.
+// scanner reads compact JSON, without whitespace, as this package and JavaScript write it.
 type scanner struct{ rest string }
 
-// take reads a prefix, if it comes next.
+// take consumes prefix if it comes next, and reports whether it did.
 func (s *scanner) take(prefix string) bool {
 	if !strings.HasPrefix(s.rest, prefix) {
 		return false
@@ -31,7 +31,7 @@ func (s *scanner) expect(sign byte) {
 	s.rest = s.rest[1:]
 }
 
-// more reports whether a list or an object goes on, and reads the comma or the end.
+// more reports whether a list or an object has another member. It consumes the comma or the closing bracket.
 func (s *scanner) more(end byte) bool {
 	sign := s.next()
 	if sign == end || sign == ',' {
@@ -51,7 +51,7 @@ func (s *scanner) word() string {
 	return word
 }
 
-// text reads a string. It may share its bytes with the source.
+// text reads a string. The result may share memory with the input.
 func (s *scanner) text() string {
 	source := s.rest
 	s.expect('"')
@@ -86,7 +86,7 @@ func (s *scanner) skip() {
 	case '"':
 		s.text()
 	case '[', '{':
-		// In ASCII, each closing bracket comes two after the opening one.
+		// In ASCII, a closing bracket's code is that of the opening bracket plus 2.
 		for s.expect(open); s.more(open + 2); {
 			if s.skip(); s.take(":") {
 				s.skip()
@@ -99,7 +99,7 @@ func (s *scanner) skip() {
 	}
 }
 
-// takeZero reads 0, false, null, an empty string or an empty list.
+// takeZero consumes 0, false, null, an empty string or an empty list, and reports whether it did.
 func (s *scanner) takeZero() bool {
 	switch s.next() {
 	case '0':

@@ -7,10 +7,10 @@ import (
 	"strings"
 )
 
-// A shape is what gob knows of a type: `[]{Term int;Command any}`. It has no pointers, sizes of numbers or names of types.
-// `^2` stands for the second of the shapes that enclose it, counted from the outside.
+// A shape is the part of a type that matters to gob, such as `[]{Term int;Command any}`. It omits pointers, number sizes and type
+// names. In a recursive type, `^2` refers to the second enclosing shape, counted from the outside.
 
-// ShapeOf returns the shape of a value's type, or "" if gob can't write that type.
+// ShapeOf returns the shape of a value's type, or "" if gob can't encode that type.
 func ShapeOf(value reflect.Value) (shape string) {
 	if !value.IsValid() {
 		return ""
@@ -19,7 +19,7 @@ func ShapeOf(value reflect.Value) (shape string) {
 	return planOf(value.Type()).shapeOf()
 }
 
-// shapeOf fails for a type that gob can't write, whatever its value is.
+// shapeOf returns the type's shape. It fails if gob can't encode the type, regardless of the value.
 func (p *plan) shapeOf() string {
 	if p.shape == "" {
 		p.shape = p.shapeIn(nil)
@@ -57,7 +57,7 @@ func (p *plan) shapeIn(enclosing []*plan) string {
 	return ""
 }
 
-// wordOf returns the shape of a type without parts, and "" for any other. `own` says how the type writes or reads itself.
+// wordOf returns the shape of a non-composite type, and "" for other types. own names the type's custom encoding, if any.
 func wordOf(typ reflect.Type, own string) string {
 	switch kind := typ.Kind(); {
 	case own != "":
@@ -80,10 +80,10 @@ func wordOf(typ reflect.Type, own string) string {
 	return ""
 }
 
-// parsed is a shape as a tree. Its head is a word, `[]`, `[3]`, `map` or `{`.
+// parsed is a shape's syntax tree. Its head is a word, `[]`, `[3]`, `map` or `{`.
 type parsed struct {
 	head string
-	// The key and the element, or the fields with their names.
+	// The key and element shapes, or a struct's field shapes and field names.
 	parts []*parsed
 	names []string
 }
@@ -119,7 +119,7 @@ func (s *scanner) shape(enclosing []*parsed) *parsed {
 	return shape
 }
 
-// until reads up to one of some signs, or to the end.
+// until reads up to the first of the given characters, or to the end of the input.
 func (s *scanner) until(signs string) (read string) {
 	end := strings.IndexAny(s.rest, signs)
 	if end < 0 {
@@ -140,7 +140,7 @@ func (p *plan) checkFit(shape string) {
 	p.fitting = strings.Clone(shape)
 }
 
-// fitting holds the pairs that were compared already, so that a recursive type comes to an end.
+// fitting holds the pairs that have already been compared, so that comparing a recursive type terminates.
 type fitting map[pair]bool
 
 type pair struct {

@@ -1,7 +1,7 @@
-// Package codec copies values as encoding/gob does, and writes them as JSON, so that people can read a trace.
+// Package codec encodes values with the semantics of encoding/gob, but as JSON, so that traces are readable.
 //
-// Like gob it leaves out fields with lower-case names, needs the types in interfaces registered, follows pointers, and leaves
-// a field of the target alone where the source has a zero.
+// Like gob, it omits unexported fields, requires types in interfaces to be registered, follows pointers, and leaves a target
+// field unchanged if the source field is zero.
 package codec
 
 import (
@@ -10,15 +10,15 @@ import (
 	"unicode/utf8"
 )
 
-// Bytes that are no UTF-8 stand after this, in base64.
+// marker precedes the base64 form of bytes that aren't valid UTF-8.
 const marker = "base64:"
 
-// An Encoder of labgob writes `"name":value` and this for each value.
+// Separator follows each `"name":value` pair that a labgob encoder writes.
 const Separator = ",\n"
 
 const objectEnd = "\n}"
 
-// TextOf returns the text that stands for bytes in a trace. The values that labgob wrote become one JSON object.
+// TextOf returns the string that represents these bytes in a trace. The output of labgob becomes a single JSON object.
 func TextOf(bytes string) string {
 	if isObject(bytes) {
 		return marked(bytes)
@@ -29,7 +29,7 @@ func TextOf(bytes string) string {
 	return plain(bytes)
 }
 
-// BytesOf undoes TextOf. It returns nil for no bytes.
+// BytesOf is the inverse of TextOf. It returns nil for an empty string.
 func BytesOf(text string) []byte {
 	if text == "" {
 		return nil
@@ -64,7 +64,7 @@ func unmarked(text string) string {
 	return text
 }
 
-// Quote appends a text in UTF-8 as JavaScript's JSON.stringify writes it.
+// Quote appends a UTF-8 string, quoted as JavaScript's JSON.stringify would quote it.
 func Quote(out []byte, text string) []byte {
 	const special, letters, digits = "\"\\\b\f\n\r\t", `"\bfnrt`, "0123456789abcdef"
 	out = append(out, '"')

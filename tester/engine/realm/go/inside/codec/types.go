@@ -7,29 +7,29 @@ import (
 	"sync"
 )
 
-// plan says how the values of one type are written and read.
+// plan describes how to encode and decode the values of one type.
 type plan struct {
 	kind reflect.Kind
 	typ  reflect.Type
-	// The elements of a pointer, a slice, an array or a map, and the keys of a map.
+	// The plans for the element of a pointer, slice, array or map, and for the key of a map.
 	elem, key *plan
-	// The fields of a struct that cross, and those that don't because of their names.
+	// A struct's encoded fields, and the fields that are lost because they are unexported.
 	fields, lost []field
-	// The type has a method that writes it, as time.Time does.
+	// The type has its own encoding method, as time.Time does.
 	isOwn bool
-	// That method, or one of a part of the value, needs a pointer. Gob has none for a value that it gets as a copy.
+	// The encoding method of the type, or of one of its parts, has a pointer receiver. Gob can't call it on a copy.
 	needsAddress bool
-	// What shapeOf has returned, and the last shape that was found to fit this type.
+	// The cached result of shapeOf, and the last shape that was found to fit this type.
 	shape, fitting string
-	// A value of this type has been written or read in an interface.
+	// A value of this type has been encoded or decoded inside an interface.
 	wasHeld bool
-	// It is an interface without methods.
+	// The type is an empty interface.
 	isAny bool
 }
 
 type field struct {
 	name string
-	// `"Name":`
+	// The field's JSON prefix, such as `"Name":`.
 	label  string
 	index  int
 	offset uintptr
@@ -40,7 +40,7 @@ type gobEncoder interface{ GobEncode() ([]byte, error) }
 type gobDecoder interface{ GobDecode([]byte) error }
 
 var (
-	// The garbage collector may stop a goroutine at any call.
+	// The lock is needed even with one thread, because the garbage collector may preempt a goroutine at any call.
 	mu    sync.Mutex
 	plans = map[reflect.Type]*plan{}
 )
@@ -73,7 +73,7 @@ func planned(typ reflect.Type) *plan {
 	return p
 }
 
-// writerOf returns "gob" or "binary" for a type that writes itself, and "" for any other.
+// writerOf returns "gob" or "binary" for a type with its own encoding method, and "" for other types.
 func writerOf(typ reflect.Type) string {
 	return writerAmong(reflect.PointerTo(typ))
 }
@@ -82,7 +82,7 @@ func writerAmong(methods reflect.Type) string {
 	return either[gobEncoder, encoding.BinaryMarshaler](methods)
 }
 
-// readerOf is writerOf for the methods that read.
+// readerOf is like writerOf, for decoding methods.
 func readerOf(typ reflect.Type) string {
 	return either[gobDecoder, encoding.BinaryUnmarshaler](reflect.PointerTo(typ))
 }
@@ -115,12 +115,12 @@ func (p *plan) isBytes() bool {
 	return p.kind == reflect.Slice && p.elem.kind == reflect.Uint8
 }
 
-// hasNames reports whether a map is written as an object. Any other is a list of pairs.
+// hasNames reports whether a map is encoded as a JSON object. Other maps are encoded as lists of pairs.
 func (p *plan) hasNames() bool {
 	return !p.key.isOwn && (p.key.kind == reflect.String || reflect.Int <= p.key.kind && p.key.kind <= reflect.Uintptr)
 }
 
-// target returns the plan of what the pointers of this type lead to.
+// target returns the plan of the type after dereferencing all pointers.
 func (p *plan) target() *plan {
 	for p.kind == reflect.Pointer {
 		p = p.elem
@@ -135,7 +135,7 @@ func base(typ reflect.Type) reflect.Type {
 	return typ
 }
 
-// failure ends a call of Encode or Decode, which returns it as an error.
+// failure is a panic value that aborts Encode or Decode, which then returns it as an error.
 type failure struct{ error }
 
 func fail(format string, args ...any) {

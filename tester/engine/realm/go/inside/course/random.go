@@ -1,9 +1,9 @@
-// Package course has what several of the course's packages declare, each under a name of its own.
+// Package course holds helpers that several of the course's packages declare under different names.
 package course
 
 import "math/rand/v2"
 
-// RandomText returns so many characters that are safe in a URL.
+// RandomText returns a random URL-safe string of the given length.
 func RandomText(length int) string {
 	const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
 	text := make([]byte, length)
@@ -13,7 +13,7 @@ func RandomText(length int) string {
 	return string(text)
 }
 
-// RandomSeed returns a number from 0 to below 2 to the 62.
+// RandomSeed returns a random number in [0, 1<<62).
 func RandomSeed() int64 { return rand.Int64N(1 << 62) }
 
 // Shuffled returns a copy of a list in a random order.

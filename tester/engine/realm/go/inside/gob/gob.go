@@ -1,4 +1,4 @@
-// Package gob stands in for encoding/gob. The course's labgob only wraps that package, so both have one format and one registry.
+// Package gob replaces encoding/gob. The course's labgob is a thin wrapper around gob, so the two share a format and a registry.
 package gob
 
 import (
@@ -13,10 +13,10 @@ type Encoder = labgob.LabEncoder
 // Decoder reads values from a stream.
 type Decoder = labgob.LabDecoder
 
-// GobEncoder is a type that writes itself.
+// GobEncoder is implemented by types that encode themselves.
 type GobEncoder interface{ GobEncode() ([]byte, error) }
 
-// GobDecoder is a type that reads itself.
+// GobDecoder is implemented by types that decode themselves.
 type GobDecoder interface{ GobDecode([]byte) error }
 
 // NewEncoder returns an encoder that writes to w.
@@ -28,5 +28,5 @@ func NewDecoder(r io.Reader) *Decoder { return labgob.NewDecoder(r) }
 // Register allows values of this type in interfaces.
 func Register(value any) { labgob.Register(value) }
 
-// RegisterName is Register with a name of the caller's choice.
+// RegisterName is like Register, but uses the given name.
 func RegisterName(name string, value any) { labgob.RegisterName(name, value) }

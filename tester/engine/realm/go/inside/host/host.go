@@ -1,4 +1,4 @@
-// Package host is the way out of a server's module. It has the few functions that ../../imports.ts provides.
+// Package host connects a server's module to the host. It wraps the functions that ../../imports.ts provides.
 package host
 
 import (
@@ -7,7 +7,7 @@ import (
 	"unsafe"
 )
 
-// Kind is the kind of an effect. ../../protocol.ts has the same list, and says what the numbers and texts of each mean.
+// Kind is the kind of an effect. ../../protocol.ts has the same list, and defines the arguments of each kind.
 type Kind int32
 
 const (
@@ -47,30 +47,30 @@ func gobSize(text string) int32
 // Emitted counts the effects so far.
 var Emitted int
 
-// Emit tells the host one effect.
+// Emit sends one effect to the host.
 func Emit(kind Kind, a, b, c int, first, second string) {
 	Emitted++
 	effect(int32(kind), float64(a), float64(b), float64(c), first, second)
 }
 
-// Tell tells the host an effect that is only a text.
+// Tell emits an effect whose only argument is a string.
 func Tell(kind Kind, text string) {
 	Emit(kind, 0, 0, 0, text, "")
 }
 
-// Text returns one of the texts of the present event.
+// Text returns a string argument of the current event.
 func Text(position int) string {
 	bytes := make([]byte, textSize(int32(position)))
 	readText(int32(position), unsafe.Pointer(unsafe.SliceData(bytes)))
 	return View(bytes)
 }
 
-// View returns bytes as a string without a copy. Nobody may change them while the string is in use.
+// View returns bytes as a string without copying them. They must not be modified while the string is in use.
 func View(bytes []byte) string {
 	return unsafe.String(unsafe.SliceData(bytes), len(bytes))
 }
 
-// GobSize returns how many bytes gob would need for what the text of a save holds.
+// GobSize returns the size that the saved data would have in gob, in bytes.
 func GobSize(text string) int {
 	return int(gobSize(text))
 }
@@ -81,7 +81,7 @@ var (
 	signal [1]byte
 )
 
-// Warn tells a warning, once in a server's life.
+// Warn emits a warning. Each distinct warning is emitted once per boot.
 func Warn(text string) {
 	if !warned[text] {
 		warned[text] = true
@@ -90,13 +90,13 @@ func Warn(text string) {
 }
 
 func init() {
-	// From here on only the runtime writes to descriptor 2, so the host can tell a panic from a print.
+	// From now on only the runtime writes to descriptor 2, so the host can distinguish a panic from a print.
 	*os.Stderr = *os.Stdout
 	syscall.SetNonblock(0, true)
 	idle = os.NewFile(0, "idle")
 }
 
-// Idle lets all other goroutines run until each of them waits. The host answers this read when the runtime is about to sleep.
+// Idle returns once all other goroutines are blocked. The host completes this read when the runtime is about to sleep.
 func Idle() {
 	idle.Read(signal[:])
 }

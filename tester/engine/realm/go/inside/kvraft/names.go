@@ -1,5 +1,5 @@
-// Package kvraft has the names that the course's tester and tests declare in the student's package of that name.
-// The build adds each one that a submission uses and doesn't declare.
+// Package kvraft holds the names that the course's tester and tests declare in the student's package kvraft.
+// The build adds each one that a submission uses but doesn't declare.
 package kvraft
 
 import (

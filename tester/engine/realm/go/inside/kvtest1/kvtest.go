@@ -1,5 +1,5 @@
-// Package kvtest stands in for the course's package kvtest1. It has the parts that a solution may use. The build compiles it
-// with the submission, whose package rpc it needs.
+// Package kvtest replaces the course's package kvtest1, and has the parts that a solution may use. The build compiles it with the
+// submission, because it needs the submission's package rpc.
 package kvtest
 
 import (
@@ -20,13 +20,13 @@ type IKVClerk interface {
 	Put(key, value string, version rpc.Tversion) rpc.Err
 }
 
-// TestClerk is the clerk that a lock gets.
+// TestClerk is the clerk that the tester passes to a lock.
 type TestClerk struct {
 	IKVClerk
 	Clnt *tester.Clnt
 }
 
-// RandValue returns so many random letters.
+// RandValue returns a string of random letters with the given length.
 func RandValue(length int) string {
 	letters := make([]byte, length)
 	for i := range letters {

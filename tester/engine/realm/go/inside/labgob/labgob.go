@@ -1,7 +1,8 @@
-// Package labgob stands in for the course's package of that name. It writes one line for each value: its name, and JSON.
+// Package labgob replaces the course's labgob. It writes each value on its own line, as a name followed by JSON.
 //
-// Gob refuses to decode a value into another type. So unless the value is an int, a string or a bool, the line has the name
-// twice, first with the value's shape. A reader of JSON keeps only the second: `"log":"[]{Term int}","log":[{"Term":1}],`.
+// Gob refuses to decode a value into an incompatible type. To check that, a line starts with an extra pair that holds the value's
+// shape, unless the value is an int, a string or a bool. Both pairs have the same name, so a JSON parser keeps only the second:
+// `"log":"[]{Term int}","log":[{"Term":1}],`.
 package labgob
 
 import (
@@ -19,7 +20,7 @@ import (
 // LabEncoder writes values to a stream.
 type LabEncoder struct {
 	to io.Writer
-	// How often each name was used.
+	// The number of times that each name has been used.
 	uses map[string]int
 }
 
@@ -38,12 +39,12 @@ func (e *LabEncoder) EncodeValue(value reflect.Value) error {
 	return e.write("value", value)
 }
 
-// EncodeAs writes one value under a name, which is only for the readers of a trace. The build turns calls of Encode into this.
+// EncodeAs writes one value under a name, which only makes traces easier to read. The build rewrites Encode calls to use it.
 func (e *LabEncoder) EncodeAs(name string, value any) error {
 	return e.write(name, reflect.ValueOf(value))
 }
 
-// The room of the last line is used again, because every save writes the whole log.
+// spare is the previous line's buffer. It is reused because every save encodes the whole log.
 var spare []byte
 
 func (e *LabEncoder) write(name string, value reflect.Value) error {
@@ -84,7 +85,7 @@ func NewDecoder(r io.Reader) *LabDecoder {
 	return &LabDecoder{bufio.NewReader(r)}
 }
 
-// byteByByte reads no further than the end of a line, because the caller may read the rest itself.
+// byteByByte never reads past the end of a line, because the caller may read the rest of the stream itself.
 type byteByByte struct{ io.ByteReader }
 
 func (r byteByByte) ReadString(end byte) (string, error) {
@@ -100,15 +101,15 @@ func (r byteByByte) ReadString(end byte) (string, error) {
 	}
 }
 
-// Decode reads the next value into what the pointer points to.
+// Decode reads the next value, and stores it through the pointer.
 func (d *LabDecoder) Decode(pointer any) error {
 	return d.DecodeValue(reflect.ValueOf(pointer))
 }
 
-// DecodeValue is Decode for a reflect.Value.
+// DecodeValue is like Decode, but takes a reflect.Value.
 func (d *LabDecoder) DecodeValue(target reflect.Value) error {
 	if target.IsValid() && !target.CanSet() && (target.Kind() != reflect.Pointer || target.IsNil()) {
-		// The error comes before anything is read.
+		// Return the error for an invalid target before consuming any input.
 		return codec.Decode("", "", target)
 	}
 	line, err := d.from.ReadString('\n')
@@ -127,13 +128,13 @@ func (d *LabDecoder) DecodeValue(target reflect.Value) error {
 	return codec.Decode(json, shape, target)
 }
 
-// withoutShape splits what follows the first name of a line.
+// withoutShape splits the rest of a line, after its first name, into the shape and the value.
 func withoutShape(name, rest string) (shape, json string) {
 	switch rest[0] {
 	case 't', 'f':
 		return "bool", rest
 	case '"':
-		// No string holds this, because its quotes are escaped.
+		// This can't match inside a string value, where quotes are escaped.
 		if shape, json, is := strings.Cut(rest[1:], `",`+name+`":`); is {
 			return shape, json
 		}
@@ -152,7 +153,7 @@ func Register(value any) {
 	}
 }
 
-// RegisterName is Register with a name of the caller's choice.
+// RegisterName is like Register, but uses the given name.
 func RegisterName(name string, value any) {
 	codec.Register(name, reflect.TypeOf(value))
 }

@@ -1,4 +1,4 @@
-// Package labrpc stands in for the course's package of that name. Its calls go through the simulator's network.
+// Package labrpc replaces the course's labrpc. It sends calls through the simulated network.
 package labrpc
 
 import (
@@ -19,13 +19,13 @@ const (
 	MAXDELAY   = LONGDELAY + 100
 )
 
-// ClientEnd is one server, as another server or a clerk sees it.
+// ClientEnd is the endpoint through which a server or a clerk calls one server.
 type ClientEnd struct{ to int }
 
-// GroupSizes has the number of servers in each group of the run.
+// GroupSizes holds the number of servers in each group of the run.
 var GroupSizes []int
 
-// EndOf returns a server of a group, or nil if the run has no such server.
+// EndOf returns the endpoint of a group's server, or nil if the run has no such server.
 func EndOf(group, server int) *ClientEnd {
 	if group < 0 || group >= len(GroupSizes) || server < 0 || server >= GroupSizes[group] {
 		return nil
@@ -36,7 +36,7 @@ func EndOf(group, server int) *ClientEnd {
 	return &ClientEnd{server}
 }
 
-// Ends returns the ends of a cluster.
+// Ends returns an endpoint for each server of a cluster.
 func Ends(servers int) []*ClientEnd {
 	ends := make([]*ClientEnd, servers)
 	for i := range ends {
@@ -48,11 +48,11 @@ func Ends(servers int) []*ClientEnd {
 var (
 	mu       sync.Mutex
 	lastCall int
-	// The calls under way, by number. Each gets its reply, or "" for none.
+	// The pending calls, by number. Each channel receives the reply, or "" if there is none.
 	open = map[int]chan string{}
 )
 
-// Call sends a request and waits. It returns false if no reply comes.
+// Call sends a request and waits for the reply. It returns false if no reply arrives.
 func (e *ClientEnd) Call(method string, args any, reply any) bool {
 	request := encoded(reflect.ValueOf(args))
 	method, isListed := toLab(method, e.to)
@@ -76,7 +76,7 @@ func (e *ClientEnd) Call(method string, args any, reply any) bool {
 	return true
 }
 
-// Settle ends a call with its reply, or with "" for none.
+// Settle completes a call with its reply, or with "" if there is none.
 func Settle(call int, reply string) {
 	mu.Lock()
 	settled := open[call]
@@ -85,10 +85,10 @@ func Settle(call int, reply string) {
 	settled <- reply
 }
 
-// The handlers of this server, by names such as Raft.RequestVote.
+// handlers caches this server's RPC handlers, by names such as Raft.RequestVote.
 var handlers = map[string]reflect.Value{}
 
-// Offer lets others call the methods of a receiver that look like handlers.
+// Offer exposes a receiver's methods as RPCs, if they have the signature of a handler.
 func Offer(class string, receiver any) {
 	receivers[class] = reflect.ValueOf(receiver)
 }
@@ -115,7 +115,7 @@ func handlerOf(method string) (handler reflect.Value, is bool) {
 	return handler, true
 }
 
-// Serve handles one request, and answers it when the handler returns.
+// Serve handles one request, and sends the reply when the handler returns.
 func Serve(request int, method, json string) {
 	method, isListed := fromLab(method)
 	handler, is := handlerOf(method)
@@ -136,14 +136,14 @@ func Serve(request int, method, json string) {
 	host.Emit(host.Answer, request, 0, 0, json, "")
 }
 
-// Marshall returns a value as labgob writes it.
+// Marshall encodes a value with labgob.
 func Marshall(value any) []byte {
 	var written bytes.Buffer
 	must(labgob.NewEncoder(&written).Encode(value))
 	return written.Bytes()
 }
 
-// Unmarshall undoes Marshall.
+// Unmarshall decodes the output of Marshall.
 func Unmarshall(written []byte, pointer any) {
 	must(labgob.NewDecoder(bytes.NewBuffer(written)).Decode(pointer))
 }

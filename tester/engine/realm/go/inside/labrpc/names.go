@@ -8,7 +8,7 @@ import (
 	"raftlab/codec"
 )
 
-// Pairs lists names of the submission's, each with the lab's name for the same thing.
+// Pairs maps the submission's names to the lab's names for the same things.
 type Pairs [][2]string
 
 const submission, lab = 0, 1
@@ -22,13 +22,13 @@ func (pairs Pairs) other(side int, name string) (string, bool) {
 	return name, false
 }
 
-// Names says how a service's messages stand in a trace, so that the lab's scenarios and laws can read them.
-// A call that it doesn't list, and a field that it doesn't list, keep the submission's names.
+// Names defines how a service's messages are renamed in a trace, so that the lab's scenarios and laws can read them.
+// Methods and fields that aren't listed keep the submission's names.
 var Names struct {
 	// The type of the submission's servers, such as KVServer.
 	Receiver        string
 	Methods, Fields Pairs
-	// The lab's name for the class of each server of the run.
+	// The lab's class name for each server of the run.
 	Classes []string
 }
 
@@ -46,7 +46,7 @@ func toLab(method string, to int) (string, bool) {
 	return method, false
 }
 
-// fromLab undoes toLab. The lab's names start with a lower-case letter, which no handler's does.
+// fromLab is the inverse of toLab. The lab's names start with a lowercase letter, so they can't collide with a handler's name.
 func fromLab(method string) (string, bool) {
 	_, name, _ := strings.Cut(method, ".")
 	if name, is := Names.Methods.other(lab, name); is {
@@ -55,7 +55,7 @@ func fromLab(method string) (string, bool) {
 	return method, false
 }
 
-// translated renames the fields of a message from one side's names to the other's. The keys of a map are data, and stay.
+// translated converts a message's field names from one side's names to the other's. Map keys are data, so they are unchanged.
 func translated(json string, typ reflect.Type, from int) string {
 	for typ != nil && typ.Kind() == reflect.Pointer {
 		typ = typ.Elem()

@@ -1,5 +1,5 @@
-// Package raft has the names that the course's persister, tester and tests declare in the student's package of that name.
-// The build adds each one that a submission uses and doesn't declare.
+// Package raft holds the names that the course's persister, tester and tests declare in the student's package raft.
+// The build adds each one that a submission uses but doesn't declare.
 package raft
 
 import (
@@ -24,7 +24,7 @@ func clone(bytes []byte) []byte    { return append([]byte{}, bytes...)[:len(byte
 func randstring(length int) string { return raftlabCourse.RandomText(length) }
 func makeSeed() int64              { return raftlabCourse.RandomSeed() }
 
-// The tester of 2026 reaches GetState and Start through calls with these types.
+// The 2026 tester calls GetState and Start through RPCs with these types.
 type (
 	GetStateArgs  struct{}
 	GetStateReply struct {

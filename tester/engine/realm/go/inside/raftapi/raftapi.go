@@ -1,7 +1,7 @@
-// Package raftapi stands in for the course's package of that name, where a submission lacks it.
+// Package raftapi replaces the course's raftapi if a submission doesn't include it.
 package raftapi
 
-// Raft is what the service and the tester ask of a Raft. Kill is optional, as it is from 2026 on.
+// Raft is the interface through which the service and the tester use a Raft. Kill is optional, as in the 2026 edition.
 type Raft interface {
 	Start(command any) (int, int, bool)
 	GetState() (int, bool)

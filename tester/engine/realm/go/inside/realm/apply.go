@@ -9,7 +9,7 @@ import (
 	"raftlab/host"
 )
 
-// applyMsg is what a message on applyCh says in the course's own fields. Its type is the submission's.
+// applyMsg is a message from applyCh, converted from the submission's own type to the course's standard fields.
 type applyMsg struct {
 	isCommand, isSnapshot bool
 	command               any
@@ -19,7 +19,7 @@ type applyMsg struct {
 	snapshotIndex, term int
 }
 
-// reader finds fields by their names. It has the position of each, also in an embedded struct.
+// reader maps each standard field name to its index path in the submission's type, which may include embedded structs.
 type reader map[string][]int
 
 func readerOf(typ reflect.Type) reader {
@@ -27,7 +27,7 @@ func readerOf(typ reflect.Type) reader {
 	for _, each := range reflect.VisibleFields(typ) {
 		name, zero := strings.ToLower(each.Name), reflect.Zero(each.Type)
 		isOfSnapshot := (zero.CanInt() || zero.CanUint()) && (strings.Contains(name, "snap") || strings.Contains(name, "includ"))
-		// In 2020 students named the fields of a snapshot themselves, and gave the later names other types.
+		// In 2020, students named the snapshot fields themselves, and sometimes used today's names with other types.
 		role := ""
 		switch {
 		case isBytes(each.Type):
@@ -50,7 +50,7 @@ func isBytes(typ reflect.Type) bool {
 	return typ.Kind() == reflect.Slice && typ.Elem().Kind() == reflect.Uint8
 }
 
-// hasSnapshots reports whether the messages have the form that the course has given them since 2021.
+// hasSnapshots reports whether the messages have the snapshot fields that the course introduced in 2021.
 func (r reader) hasSnapshots() bool {
 	return r["SnapshotValid"] != nil
 }
@@ -79,7 +79,7 @@ func intOf(number reflect.Value) int {
 	return int(number.Int())
 }
 
-// The highest index that was applied, and the highest that came by a snapshot.
+// The highest index applied, and the highest index restored from a snapshot.
 var applied, restored int
 
 func tellCommand(m applyMsg) {

@@ -7,15 +7,15 @@ import (
 	"raftlab/host"
 )
 
-// disk ties the two fields of one persister to the host's disk. Any other persister is only memory.
+// disk connects the two fields of one persister to the host's disk. Any other persister exists only in memory.
 var disk struct {
-	// What the host's disk held at the boot, as the trace has it.
+	// The contents of the host's disk at boot, in the form that the trace uses.
 	bootState, bootSnapshot string
 	state, snapshot         *[]byte
-	// What the host was told last.
+	// The state length and the snapshot that were last reported to the host.
 	stateLength  int
 	toldSnapshot string
-	// The sizes that were asked for since then, by the address of the bytes.
+	// The sizes computed since the last save, keyed by the address of the bytes.
 	sizes map[*byte]int
 }
 
@@ -26,13 +26,13 @@ func Mount(state, snapshot *[]byte) {
 	disk.stateLength, disk.toldSnapshot = len(*state), string(*snapshot)
 }
 
-// Saved tells the host what a persister holds now. The build calls it at the end of each method that sets one of the fields.
+// Saved reports a persister's contents to the host. The build calls it at the end of each method that sets one of the fields.
 func Saved(state *[]byte, setsSnapshot bool) {
 	if state != disk.state {
 		return
 	}
 	snapshot := host.View(*disk.snapshot)
-	// Most saves repeat the snapshot, and the trace leaves it out then. But a new one may equal the old, when the log is cut.
+	// Most saves repeat the snapshot, so the trace omits it. But if the log was trimmed, an equal snapshot counts as a new one.
 	isCut := setsSnapshot && snapshot != "" && len(*state) < disk.stateLength
 	kind, text := host.Save, ""
 	if isCut || snapshot != disk.toldSnapshot {
@@ -44,7 +44,7 @@ func Saved(state *[]byte, setsSnapshot bool) {
 	host.Emit(kind, 0, 0, 0, codec.TextOf(host.View(*state)), text)
 }
 
-// SizeOf returns the size that saved bytes would have in gob. The build puts it in place of len in a persister's RaftStateSize.
+// SizeOf returns the size that saved bytes would have in gob. The build substitutes it for len in a persister's RaftStateSize.
 func SizeOf(bytes []byte) int {
 	at := unsafe.SliceData(bytes)
 	size, isKnown := disk.sizes[at]

@@ -17,7 +17,7 @@ type Clerk interface {
 
 var (
 	clerk Clerk
-	// The service was given a maxraftstate, so it takes snapshots.
+	// hasLimit is true if the service has a maxraftstate, and therefore takes snapshots.
 	hasLimit bool
 )
 
@@ -35,7 +35,7 @@ func operate(number int, op, key, value string) {
 	host.Emit(host.Done, number, 0, 0, "", "")
 }
 
-// KVServer lets others call a server of Lab 3, and its Raft.
+// KVServer exposes a Lab 3 server and its Raft to RPCs.
 func KVServer(made any) any {
 	if found := raftIn(reflect.Indirect(reflect.ValueOf(made))); found != nil && isWatching {
 		adopt(found)
@@ -46,7 +46,7 @@ func KVServer(made any) any {
 	return made
 }
 
-// raftIn returns the field rf, as the course's tester does. If there is none, any field that holds a Raft will do.
+// raftIn returns the field rf, as the course's tester does. If there is none, it returns any field that holds a Raft.
 func raftIn(server reflect.Value) (found any) {
 	if server.Kind() != reflect.Struct || !server.CanAddr() {
 		return nil
@@ -66,7 +66,7 @@ func raftIn(server reflect.Value) (found any) {
 
 var isWatching bool
 
-// Watch takes a pointer to a constructor's applyCh, and puts a channel there that shows the host each message and passes it on.
+// Watch replaces a constructor's applyCh, given by pointer, with a channel that reports each message to the host and forwards it.
 func Watch(pointer any) {
 	// One constructor may call another.
 	if isWatching {
@@ -75,7 +75,7 @@ func Watch(pointer any) {
 	isWatching = true
 	parameter := reflect.ValueOf(pointer).Elem()
 	applyCh, message := reflect.ValueOf(parameter.Interface()), parameter.Type().Elem()
-	// A send that the service's buffer would take must not wait here either.
+	// Use the same capacity, so that a send that wouldn't block on the service's channel doesn't block here.
 	watched := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, message), applyCh.Cap())
 	parameter.Set(watched)
 	go func() {

@@ -8,11 +8,11 @@ import (
 	"raftlab/host"
 )
 
-// Fields are described down to this depth: a log in a struct, its entries, and their fields.
+// layoutDepth is how deep fields are described. It is enough for a log inside a struct, its entries, and their fields.
 const layoutDepth = 5
 
-// tellLayout says where the fields of a Raft lie. The host reads them from memory, so a run that is inspected stays the same.
-// ../../inspection.ts has the form.
+// reportLayout reports the memory layout of a Raft. The host reads the fields directly, so inspection doesn't change the run.
+// ../../inspection.ts defines the format.
 func tellLayout(made any) {
 	pointer := reflect.ValueOf(made)
 	if pointer.Kind() != reflect.Pointer {
@@ -22,7 +22,7 @@ func tellLayout(made any) {
 	host.Emit(host.Layout, int(pointer.Pointer()), addressOf(""), addressOf(0), host.View(out), "")
 }
 
-// addressOf returns the word by which an interface says that it holds a value of this type.
+// addressOf returns the type pointer that an interface stores for this value.
 func addressOf(value any) int {
 	return int(reflect.ValueOf(reflect.TypeOf(value)).Pointer())
 }

@@ -6,18 +6,18 @@ import (
 	"os"
 )
 
-// The build puts these in place of functions of Go's library that would never let an event end, or that need `go test`.
+// The build substitutes these for standard library functions that would keep an event from ending, or that need `go test`.
 
-// Notify stands for signal.Notify. No signal ever comes.
+// Notify replaces signal.Notify. No signal is ever delivered.
 func Notify(chan<- os.Signal, ...os.Signal) {}
 
-// NotifyContext stands for signal.NotifyContext.
+// NotifyContext replaces signal.NotifyContext.
 func NotifyContext(parent context.Context, _ ...os.Signal) (context.Context, context.CancelFunc) {
 	return context.WithCancel(parent)
 }
 
-// StartProfile stands for pprof.StartCPUProfile and trace.Start. It records nothing.
+// StartProfile replaces pprof.StartCPUProfile and trace.Start. It records nothing.
 func StartProfile(io.Writer) error { return nil }
 
-// NoFlag stands for testing.Verbose and testing.Short.
+// NoFlag replaces testing.Verbose and testing.Short.
 func NoFlag() bool { return false }

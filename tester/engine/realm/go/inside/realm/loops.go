@@ -5,58 +5,58 @@ import (
 	"time"
 )
 
-// There is one thread and no preemption, so the build puts a call of Turn, Compute or Poll into every loop of the submission.
-// Turns take no virtual time, until a loop has made so many that it must be waiting for the clock or for another goroutine.
+// There is one thread and no preemption, so the build inserts a call to Turn, Compute or Poll into every loop of the submission.
+// Iterations take no virtual time, until a loop has run so long that it must be waiting for the clock or another goroutine.
 const (
-	// One event may take so many turns of loops.
+	// The maximum number of loop iterations in one event.
 	turnsMax = 5_000_000
-	// After so many of them, any loop without a counter is taken to wait.
+	// After this many iterations in one event, any loop without a counter is treated as waiting.
 	computingMax = 4_000_000
-	// A loop that looks at the clock, a lock, a channel or an atomic is taken to wait after so many turns in one event.
+	// A loop that checks the clock, a lock, a channel or an atomic is treated as waiting after this many iterations in one event.
 	pollingMax = 100_000
-	// Before that, it lets other goroutines go first at each multiple of this.
+	// Until then, a polling loop yields to other goroutines at this interval.
 	yieldEvery = 1_000
-	// A loop that was once taken to wait gets so many turns when it starts again,
+	// A loop that has waited before gets this many iterations when it starts again.
 	spinsAtFirst = 2_000
-	// and so many in each event while it waits.
+	// A waiting loop gets this many iterations in each event.
 	spinsLater = 50
-	// It goes on at the next event, or after this time. Go's own scheduler may keep a goroutine waiting for twice as long.
+	// A waiting loop resumes at the next event, or after this time. Go's real scheduler may delay a goroutine for twice as long.
 	spinPause = 5 * time.Millisecond
 )
 
 var (
-	// The number of the present event, and its turns so far.
+	// The number of the current event, and its loop iterations so far.
 	events, turns int
-	// Closed at the next event; nil while no loop waits for that.
+	// nextEvent is closed when the next event starts. It is nil while no loop is waiting.
 	nextEvent chan struct{}
 )
 
-// Loop counts the turns of one loop in one event.
+// Loop counts the iterations of one loop in one event.
 type Loop struct {
 	event, turns int
 	hasWaited    bool
 }
 
-// Turn counts a turn of a loop, and ends the run if the event takes too many.
+// Turn counts one loop iteration, and ends the run if the event has too many.
 func Turn() {
 	if turns++; turns == turnsMax {
 		endless()
 	}
 }
 
-// endless shows in the stack, and so tells the host which goroutine it is.
+// endless is a separate function so that it appears in the stack trace, where it identifies the looping goroutine to the host.
 //
 //go:noinline
 func endless() {
 	panic("raftlab: endless")
 }
 
-// Compute counts a turn of a loop that has no counter, and shows no sign of waiting. It may still spin on a plain variable.
+// Compute counts an iteration of a loop that has no counter and no sign of waiting. It might still spin on a plain variable.
 func Compute(loop *Loop) {
 	loop.count(computingMax)
 }
 
-// Poll counts a turn of a loop that may wait for another goroutine or the clock. It lets them go on, as preemption would.
+// Poll counts an iteration of a loop that may be waiting for another goroutine or the clock. It yields, as preemption would.
 func Poll(loop *Loop) {
 	if loop.count(pollingMax); loop.turns%yieldEvery == 0 {
 		runtime.Gosched()
@@ -74,7 +74,7 @@ func (loop *Loop) count(patience int) {
 	if loop.turns++; loop.turns < patience && turns < computingMax {
 		return
 	}
-	// The turns of a loop that waits aren't held against the others.
+	// The iterations of a waiting loop don't count against other loops.
 	if !loop.hasWaited || turns >= computingMax {
 		turns = 0
 	}
@@ -83,7 +83,7 @@ func (loop *Loop) count(patience int) {
 	loop.event, loop.turns = events, spinsAtFirst-spinsLater
 }
 
-// preempted shows in the stack, too.
+// preempted blocks until the next event or a short timeout. Like endless, it must appear in the stack trace.
 //
 //go:noinline
 func preempted() {

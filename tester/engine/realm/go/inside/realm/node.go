@@ -6,9 +6,9 @@ import (
 	"raftlab/host"
 )
 
-// The package service sets these two, in a program whose lab has a table.
+// Package service sets these two functions if the lab defines its service in a table.
 var (
-	// BootNode makes a server or a client, and returns what Kill goes to.
+	// BootNode creates a server or a client, and returns the receiver of Kill.
 	BootNode func(told string) any
 	// Ask runs a client's operation.
 	Ask func(name, args string) string
@@ -23,20 +23,20 @@ func answer(number int, name, args string) {
 	}
 }
 
-// The globals from which clients take their ids.
+// counters holds pointers to the global counters from which clients take their ids.
 var counters []any
 
-// Counter takes a pointer to such a global. The build calls it when the program starts.
+// Counter registers a pointer to a global id counter. The build calls it when the program starts.
 func Counter(pointer any) {
 	counters = append(counters, pointer)
 }
 
-// SpreadCounters gives the client of this number a million ids of its own.
+// SpreadCounters offsets the counters, so that each client has its own range of a million ids.
 func SpreadCounters(client int) {
 	for _, pointer := range counters {
 		counter := reflect.ValueOf(pointer).Elem()
 		if counter.Type().PkgPath() == "sync/atomic" {
-			// Its last field holds the number.
+			// An atomic type stores its value in its last field.
 			field := counter.Field(counter.NumField() - 1)
 			counter = reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem()
 		}
@@ -54,7 +54,7 @@ func IsRaft(value any) bool {
 	return is
 }
 
-// Hold takes the Raft below a service.
+// Hold registers the Raft that a service runs on.
 func Hold(made any) {
 	if made == nil || !isWatching {
 		host.Tell(host.Breach, "the server's constructor must call raft.Make, and return that Raft among its services")

@@ -5,8 +5,8 @@ import (
 	"runtime"
 )
 
-// Begin lets other goroutines go first, or not, as the seed says. The build puts it at the top of each function that a go
-// statement names. In WebAssembly, Go would always start goroutines in the order of their statements.
+// Begin randomly yields to other goroutines, depending on the seed. The build inserts it at the top of each function that a go
+// statement starts. Otherwise, Go on WebAssembly would always start goroutines in the same order.
 func Begin() {
 	for rand.Uint32()%2 == 0 {
 		runtime.Gosched()

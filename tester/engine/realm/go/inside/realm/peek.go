@@ -8,13 +8,13 @@ import (
 	"raftlab/host"
 )
 
-// A goroutine may wait while it holds the lock, say for votes. GetState then waits too, but the laws must know at once that the
-// term has risen or that a leader has stepped down. So peek opens the Raft's locks for one call of GetState.
+// A goroutine may block while it holds the lock, for example to wait for votes. GetState then blocks too, but the laws need to
+// know immediately if the term rose or a leader stepped down. So peek unlocks the Raft's locks for one call to GetState.
 
-// The locks of the Raft; none once a look has failed.
+// locks holds the Raft's locks. It is cleared once a peek has failed.
 var locks []reflect.Value
 
-// Locks are looked for in the Raft and in the structs that it holds or points to.
+// lockDepth is how deep to search for locks in the Raft and in the structs that it contains or points to.
 const lockDepth = 4
 
 func findLocks(v reflect.Value, depth int) {
@@ -31,7 +31,7 @@ func findLocks(v reflect.Value, depth int) {
 	}
 }
 
-// peek believes only "not the leader", because the holder of the lock may be halfway through a change.
+// peek trusts only the answer "not the leader", because the lock's holder may be in the middle of an update.
 func peek() {
 	restore := openLocks()
 	if restore == nil {
@@ -53,12 +53,12 @@ func peek() {
 	}
 }
 
-// A goroutine that woke up while the locks are open would run beside their holder.
+// holdTimers stops or resumes timers. A goroutine that woke up during a peek could enter a critical section that is occupied.
 func holdTimers(isHeld bool) {
 	host.Emit(host.HoldTimers, flag(isHeld), 0, 0, "", "")
 }
 
-// openLocks returns the function that closes them again, or nil if none is held.
+// openLocks unlocks all held locks. It returns a function that restores them, or nil if none was held.
 func openLocks() (restore func()) {
 	var held, copies []reflect.Value
 	for _, lock := range locks {

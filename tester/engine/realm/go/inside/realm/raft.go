@@ -10,7 +10,7 @@ import (
 	"raftlab/labrpc"
 )
 
-// What a Raft has in every edition.
+// peer holds the methods that a Raft has in every edition of the course.
 type peer interface {
 	Start(command any) (int, int, bool)
 	GetState() (int, bool)
@@ -23,9 +23,9 @@ type state struct {
 
 var (
 	raft peer
-	// What GetState said last, and what the host knows.
+	// The latest result of GetState, and the latest result reported to the host.
 	said, told = state{term: -1}, state{term: -1}
-	// The number of the call of GetState that is under way, or 0.
+	// The number of the pending call to GetState, or 0.
 	asking int32
 	asks   = make(chan struct{}, 1)
 )
@@ -55,11 +55,11 @@ func adopt(made any) {
 	}()
 }
 
-// A timer may come due while GetState is asked, because each reading of the clock takes time. If that has effects, the answer
-// may be out of date, and GetState is asked again, up to so many times.
+// asksMax is the maximum number of calls to GetState after one event. Reading the clock advances it, so a timer may fire during a
+// call. If that causes effects, the result may be stale, and GetState is called again.
 const asksMax = 4
 
-// tellState asks GetState after an event.
+// reportState calls GetState after an event, and reports the result if it has changed.
 func tellState() {
 	for tries, emitted := 0, -1; asking == 0 && emitted != host.Emitted && tries < asksMax; tries++ {
 		emitted, asking = host.Emitted, begin()
@@ -75,7 +75,7 @@ func tellState() {
 	}
 }
 
-// startCommand calls Start. The host waits for one answer before it starts the next command.
+// startCommand calls Start. The host waits for the result before it submits the next command.
 func startCommand(json string) {
 	spawn(func() {
 		<-ready
@@ -87,7 +87,7 @@ func startCommand(json string) {
 	})
 }
 
-// callMethod calls a method of the Raft that has no answer. The event's texts are its name, and the JSON of each argument.
+// callMethod calls a Raft method that has no result. The event's strings are the method's name and the JSON of each argument.
 func callMethod(count int) {
 	name, texts := host.Text(0), make([]string, count)
 	for i := range texts {
@@ -118,7 +118,7 @@ func argumentsFor(function reflect.Value, texts []string) (args []reflect.Value,
 	return args, true
 }
 
-// The course's commands are ints and strings. Any other JSON becomes a string after this.
+// The course's commands are ints and strings. Any other JSON value is passed as a string with this prefix.
 const otherJSON = "json:"
 
 func commandOf(json string) any {

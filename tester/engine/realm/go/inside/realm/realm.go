@@ -1,4 +1,4 @@
-// Package realm runs one server or clerk: it takes the host's events, and calls the submission as the course's tester would.
+// Package realm runs one server or clerk. It receives the host's events, and calls the submission as the course's tester would.
 package realm
 
 import (
@@ -12,7 +12,7 @@ import (
 	"raftlab/labrpc"
 )
 
-// The kinds of events. ../../protocol.ts has the same list, and says what the numbers and texts of each mean.
+// The event kinds. ../../protocol.ts has the same list, and defines the arguments of each kind.
 const (
 	bootServer = iota
 	bootClerk
@@ -30,26 +30,26 @@ const (
 	ask
 )
 
-// An endless recursion ends at this size, in bytes.
+// stackMax is the stack size at which endless recursion is stopped, in bytes.
 const stackMax = 1 << 19
 
-// Growing the stack of each new goroutine took a tenth of a run, so goroutines start with this many bytes.
+// stackAtFirst is the initial stack size of a goroutine. With Go's default, growing stacks takes a tenth of a run's time.
 const stackAtFirst = 8 << 10
 
-// If a later Go drops this variable, runs only get slower.
+// If a later Go version removes this variable, runs get slower but still work.
 //
 //go:linkname startingStackSize runtime.startingStackSize
 var startingStackSize uint32
 
-// Boot is what a server is told when it starts.
+// Boot holds a server's startup parameters.
 type Boot struct {
 	Peers []*labrpc.ClientEnd
 	Me    int
-	// The maxraftstate of Lab 3. In Lab 2, the tester's service takes a snapshot at each multiple of this, unless it is 0.
+	// In Lab 3, the maxraftstate. In Lab 2, the number of entries between the tester's snapshots, or 0 for none.
 	Limit int
 }
 
-// NewServer and NewClerk are set by the package main that the build writes.
+// NewServer and NewClerk are set by the main package that the build generates.
 var (
 	NewServer func(Boot) any
 	NewClerk  func([]*labrpc.ClientEnd) Clerk
@@ -58,25 +58,25 @@ var (
 var (
 	// Closed when the submission's constructor has returned.
 	ready = make(chan struct{})
-	// What Kill goes to: the k/v server, or else the Raft.
+	// The receiver of Kill: the key/value server if there is one, and otherwise the Raft.
 	server any
 	// The numbers of the tester's calls that haven't returned, oldest first.
 	pending  []int32
 	lastCall int32
 	isKilled bool
-	// The server was killed, and has no Kill. From 2026 on the course ends its process.
+	// True if the server was killed but has no Kill method. Since 2026, the course terminates the process instead.
 	isGone bool
 )
 
-// Expect announces types that the source registers somewhere. The build calls it when the program starts.
+// Expect declares the types that the source code registers anywhere. The build calls it when the program starts.
 func Expect(values []any) {
 	for _, each := range values {
 		codec.Expect(each)
 	}
 }
 
-// step handles one event, and runs until every goroutine waits.
-// It returns the number of the oldest call of the tester's that hasn't returned, or 0.
+// step handles one event, and runs until every goroutine is blocked.
+// It returns the number of the tester's oldest pending call, or 0.
 //
 //go:wasmexport step
 func step(kind int32, a, b, c float64) int32 {
@@ -151,7 +151,7 @@ func killServer() {
 	}
 }
 
-// spawn makes a call that must return soon, in a goroutine of its own.
+// spawn runs a tester call in its own goroutine, and tracks it as pending so that a deadlock can be detected.
 func spawn(call func()) {
 	number := begin()
 	go func() {

@@ -10,13 +10,13 @@ import (
 	"raftlab/labrpc"
 )
 
-// The host hands a snapshot down within 5 ms of its last entry, unless it has paused the server.
+// The host supplies a snapshot within 5 ms after its last entry is applied, unless it has paused the server.
 const snapshotWithin = 6 * time.Millisecond
 
-// The snapshots that the host has handed down, for the goroutine that reads applyCh.
+// dueSnapshots passes the host's snapshots to the goroutine that reads applyCh.
 var handedDown = make(chan applyMsg, 64)
 
-// Raft makes a Raft, and plays the service of Lab 2 above it.
+// Raft creates a Raft, and runs the Lab 2 service on top of it.
 func Raft[Persister, Msg any, Channel ~chan Msg | ~chan<- Msg, Made any](
 	construct func([]*labrpc.ClientEnd, int, Persister, Channel) Made, persister Persister, boot Boot,
 ) any {
@@ -52,7 +52,7 @@ func serve[Msg any](applyCh chan Msg, every int) {
 	}
 }
 
-// The interface of 2021 and 2022: the service asks Raft before it installs a snapshot.
+// condInstaller is the interface of 2021 and 2022, in which the service asks Raft before it installs a snapshot.
 type asksFirst interface {
 	CondInstallSnapshot(term, index int, snapshot []byte) bool
 }
@@ -67,7 +67,7 @@ func receive(m applyMsg, every int) {
 	if m.isSnapshot || !m.isCommand {
 		return
 	}
-	// In those years the course's service ignores entries that were on their way while it installed a snapshot.
+	// In the editions with CondInstallSnapshot, the service ignores entries that were in transit while it installed a snapshot.
 	if _, is := raft.(asksFirst); is && 0 < m.index && m.index <= restored {
 		return
 	}
@@ -96,7 +96,7 @@ func install(m applyMsg) {
 			host.Warn("CondInstallSnapshot has returned true for a snapshot that is older than what was applied.")
 		}
 	}
-	// A snapshot of just what was applied changes nothing, and the course's service takes it.
+	// A snapshot that ends at the last applied index changes nothing, and the course's service accepts it.
 	if m.snapshotIndex != applied {
 		tellSnapshot(m)
 	}
@@ -106,7 +106,7 @@ func handDown(index int, text string) {
 	go func() { handedDown <- applyMsg{index: index, snapshot: codec.BytesOf(text)} }()
 }
 
-// The index of the last call of Snapshot. The course's service calls it with a higher one each time.
+// snapshotted is the index of the last call to Snapshot. The course's service passes a higher index each time.
 var snapshotted int
 
 func takeSnapshot(due applyMsg) {

@@ -2,14 +2,14 @@ package realm
 
 import "time"
 
-// The reader of applyCh is slow until then. It is zero otherwise, because each reading of the clock takes time.
+// The reader of applyCh is slow until this time. Otherwise it is zero, which avoids a clock read that would advance the time.
 var slowUntil time.Time
 
 func slowDown(leftUs int) {
 	slowUntil = time.Now().Add(time.Duration(leftUs) * time.Microsecond)
 }
 
-// dawdle keeps the reader of applyCh from its next message while it is slow, and reports whether it was.
+// waitIfSlow blocks the reader of applyCh while the service is slow, and reports whether it was slow.
 func dawdle() bool {
 	if slowUntil.IsZero() {
 		return false

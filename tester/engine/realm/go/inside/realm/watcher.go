@@ -7,14 +7,14 @@ import (
 	"raftlab/codec"
 )
 
-// watcher tells the host what goes through applyCh in Lab 3. There Raft and the service may agree on messages of their own,
-// and in 2020 they had to, for snapshots. So it tells the commands, and takes a gap between two for a snapshot if one may have
-// gone by. It leaves old snapshots to the service: the clerks' answers show what it did with them.
+// watcher reports the messages on applyCh to the host in Lab 3. In that lab, Raft and the service may define their own messages,
+// and in 2020 they had to for snapshots. So the watcher reports commands, and treats a gap between two commands as a snapshot if
+// one may have passed. It ignores stale snapshots, because the clerks' results show how the service handled them.
 type watcher struct {
 	fields reader
-	// The last message since the last command that may have been a snapshot.
+	// The latest message after the last command that may have been a snapshot.
 	unplaced *applyMsg
-	// The indices of the empty messages since then, which may have stood for no-ops.
+	// The indexes of the empty messages after the last command, which may be no-ops.
 	skipped map[int]bool
 }
 
@@ -45,7 +45,8 @@ func (w *watcher) command(m applyMsg) {
 	for first-1 > applied && w.skipped[first-1] {
 		first--
 	}
-	// In 2020 a snapshot may also take another way to the service. The host believes the first index after a boot over one.
+	// In 2020, a snapshot may reach the service without using applyCh. After a boot from a snapshot, the host trusts the first
+	// index.
 	mayBeUnseen := !w.fields.hasSnapshots() && disk.toldSnapshot != "" && (applied > 0 || disk.bootSnapshot == "")
 	if first-1 > applied && (w.unplaced != nil || mayBeUnseen) {
 		tellSnapshot(applyMsg{snapshotIndex: first - 1, snapshot: w.snapshot()})
@@ -58,7 +59,7 @@ func (w *watcher) command(m applyMsg) {
 	tellCommand(m)
 }
 
-// isRepeating reports whether a home-made snapshot may have taken the service back, so that it needs entries again.
+// isRepeating reports whether a custom snapshot message may have rolled the service back, so that it needs entries again.
 func (w *watcher) isRepeating() bool {
 	return w.unplaced != nil && !w.fields.hasSnapshots()
 }
@@ -70,7 +71,7 @@ func (w *watcher) snapshot() []byte {
 	return []byte(disk.toldSnapshot)
 }
 
-// isCommand sorts out the snapshots that have CommandValid set.
+// isCommand reports whether a message is a command. It excludes snapshots that have CommandValid set.
 func isCommand(m applyMsg, message reflect.Value) bool {
 	if m.isSnapshot || !m.isCommand || !hasLimit {
 		return m.isCommand && !m.isSnapshot
@@ -78,13 +79,13 @@ func isCommand(m applyMsg, message reflect.Value) bool {
 	typ := reflect.TypeOf(m.command)
 	switch {
 	case typ == nil:
-		// A leader's no-op has the next index, and nothing else to say.
+		// A leader's no-op has the next index and no other content.
 		return !hasMark(message, true) && (m.index == applied+1 || applied == 0 && disk.bootSnapshot != "" && m.index > 0)
 	case !codec.WasHeld(typ):
-		// Each command of the log has been saved or received.
+		// This isn't a command, because every command in the log has been saved or received.
 		return false
 	case typ.Kind() == reflect.String || isBytes(typ):
-		// A service may encode its commands itself. Then a snapshot can have the same type.
+		// A service may encode its commands itself, in which case a snapshot can have the same type.
 		return !hasMark(message, false) && !isSaved(reflect.ValueOf(m.command))
 	}
 	return true
@@ -94,8 +95,8 @@ func isSaved(command reflect.Value) bool {
 	return command.Kind() == reflect.Slice && command.Len() > 0 && string(command.Bytes()) == disk.toldSnapshot
 }
 
-// hasMark reports whether a field other than the command says that a message is a snapshot.
-// A number for the kind of message means nothing without its constants, so it counts only if the message has no command.
+// hasMark reports whether a field other than the command marks the message as a snapshot.
+// A numeric message kind can't be interpreted without its constants, so it counts only if the message has no command.
 func hasMark(message reflect.Value, isEmpty bool) bool {
 	for i := range message.NumField() {
 		field, name := message.Field(i), strings.ToLower(message.Type().Field(i).Name)

@@ -1,8 +1,8 @@
-// Package rsm has the names that the course's tester declares in the student's package of that name.
-// The build adds each one that a submission uses and doesn't declare.
+// Package rsm holds the names that the course's tester declares in the student's package rsm.
+// The build adds each one that a submission uses but doesn't declare.
 package rsm
 
-// The sizes of the course's tests, and the number of their only group.
+// The sizes that the course's tests use, and the id of their only group.
 const (
 	NSRV = 3
 	NSEC = 10

@@ -1,5 +1,5 @@
-// Package service runs the servers and clients of a lab's service. The lab's table says which ones there are, and the build
-// writes it into the package main (submission/go/main-package.ts).
+// Package service runs the servers and clients of a lab's service. The lab lists them in a table, which the build writes into the
+// main package (submission/go/main-package.ts).
 package service
 
 import (
@@ -13,36 +13,36 @@ import (
 	"raftlab/realm"
 )
 
-// Node is what a server or a client knows of its run. ../../protocol.ts writes it.
+// Node holds the startup parameters of a server or a client. ../../protocol.ts creates it.
 type Node struct {
-	// The lab's name for its class.
+	// The lab's name for the node's class.
 	Class string
-	// All servers of the run, in their order. A run without groups has one.
+	// All groups of the run, in order. If the scenario has no groups, one group holds all servers.
 	Groups []Group
-	// A server's group, its number there, and its maxraftstate. A client's number is -1.
+	// A server's group, its number within the group, and its maxraftstate. Me is -1 for a client.
 	Group, Me, Limit int
 	// A client's number among the clients.
 	Client int
 }
 
-// Group is a row of servers of one class.
+// Group is a set of consecutive servers of one class.
 type Group struct {
 	Name, Class string
 	Size        int
-	// Its servers hold no Raft.
+	// True if the group's servers have no Raft.
 	IsPlain bool
 }
 
-// Self is the node that runs here.
+// Self describes the node that this instance runs.
 var Self Node
 
-// Constructor is the function that makes the nodes of a class.
+// Constructor pairs a class with the function that creates its nodes.
 type Constructor struct {
 	Class    string
 	Function any
 }
 
-// Run makes the realm boot these classes. A server's constructor chooses its arguments among the given ones.
+// Run registers these classes with the realm. A server's constructor gets the matching values from serverArguments.
 func Run(constructors []Constructor, serverArguments func(Node) []any) {
 	realm.Ask = ask
 	realm.BootNode = func(told string) any {
@@ -78,8 +78,8 @@ func Peers() []*labrpc.ClientEnd {
 	return ends
 }
 
-// Call calls a function of the submission, and returns its first result. Editions differ in the order and the number of the
-// parameters, so each one takes the first unused value of its type, or else a zero.
+// Call calls a function of the submission, and returns its first result. The parameters differ between editions, so each
+// parameter gets the first unused value of its type, or the zero value if there is none.
 func Call(function any, values ...any) any {
 	callee := reflect.ValueOf(function)
 	count := callee.Type().NumIn()
@@ -106,7 +106,7 @@ func take(values []any, typ reflect.Type) reflect.Value {
 	return reflect.Zero(typ)
 }
 
-// receivers are the parts of one server. Kill goes to each part that has it.
+// receivers holds the parts of one server that have a Kill method.
 type receivers []interface{ Kill() }
 
 func (all receivers) Kill() {
@@ -115,7 +115,7 @@ func (all receivers) Kill() {
 	}
 }
 
-// offer takes the list that a server's constructor returns, and lets others call each of its values by the name of its type.
+// offer exposes each value that a server's constructor returned to RPCs, under the name of its type.
 func offer(made any) any {
 	var mortal receivers
 	var raft any
@@ -132,7 +132,7 @@ func offer(made any) any {
 	if !Self.Groups[Self.Group].IsPlain {
 		realm.Hold(raft)
 	}
-	// Since 2026 the course kills a server by ending its process.
+	// Since 2026, the course kills a server by terminating its process.
 	if _, is := raft.(interface{ Kill() }); !is {
 		return nil
 	}
@@ -154,7 +154,7 @@ func elementsOf(made any) (elements []any) {
 
 var client reflect.Value
 
-// ask calls the client's method of this name with a list of arguments in JSON, and returns its result in JSON, or "" for none.
+// ask calls the named client method with a JSON list of arguments. It returns the result as JSON, or "" if there is none.
 func ask(name, list string) string {
 	method := client.MethodByName(name)
 	if !method.IsValid() {

@@ -5,50 +5,50 @@ import (
 	"time"
 )
 
-// Annotate marks a moment in the course's picture of a run. Here it prints, so the timeline shows it.
+// Annotate adds a note to the course's visualization of a run. Here it prints the note, so that the timeline shows it.
 func Annotate(tag, summary, details string) {
 	fmt.Println(tag+":", summary, details)
 }
 
-// AnnotatePoint is Annotate.
+// AnnotatePoint calls Annotate.
 func AnnotatePoint(tag, summary, details string) { Annotate(tag, summary, details) }
 
-// AnnotatePointColor is Annotate.
+// AnnotatePointColor calls Annotate, and ignores the color.
 func AnnotatePointColor(tag, summary, details, _ string) { Annotate(tag, summary, details) }
 
-// AnnotateContinuous is Annotate.
+// AnnotateContinuous calls Annotate.
 func AnnotateContinuous(tag, summary, details string) { Annotate(tag, summary, details) }
 
-// AnnotateContinuousEnd prints that what AnnotateContinuous began has ended.
+// AnnotateContinuousEnd prints the end of an annotation that AnnotateContinuous started.
 func AnnotateContinuousEnd(tag string) { Annotate(tag, "ends", "") }
 
-// AnnotateInterval is Annotate.
+// AnnotateInterval calls Annotate, and ignores the start time.
 func AnnotateInterval(tag string, _ int64, summary, details string) { Annotate(tag, summary, details) }
 
-// AnnotateInfo is Annotate.
+// AnnotateInfo calls Annotate with the tag "info".
 func AnnotateInfo(summary, details string) { Annotate("info", summary, details) }
 
-// AnnotateInfoInterval is Annotate.
+// AnnotateInfoInterval calls AnnotateInfo, and ignores the start time.
 func AnnotateInfoInterval(_ int64, summary, details string) { AnnotateInfo(summary, details) }
 
-// GetAnnotateTimestamp returns the start of an interval.
+// GetAnnotateTimestamp returns the current time, for use as the start of an interval.
 func GetAnnotateTimestamp() int64 { return time.Now().UnixNano() }
 
-// AnnotateContinuousColor is Annotate.
+// AnnotateContinuousColor calls Annotate, and ignores the color.
 func AnnotateContinuousColor(tag, summary, details, _ string) { Annotate(tag, summary, details) }
 
-// AnnotateIntervalColor is Annotate.
+// AnnotateIntervalColor calls Annotate, and ignores the start time and the color.
 func AnnotateIntervalColor(tag string, _ int64, summary, details, _ string) {
 	Annotate(tag, summary, details)
 }
 
-// GetAnnotatorTimestamp is the name of GetAnnotateTimestamp in a server of 2026.
+// GetAnnotatorTimestamp is the 2026 name of GetAnnotateTimestamp.
 func GetAnnotatorTimestamp() int64 { return GetAnnotateTimestamp() }
 
-// PostAnnotatorInfoInterval is the name of AnnotateInfoInterval in a server of 2026.
+// PostAnnotatorInfoInterval is the 2026 name of AnnotateInfoInterval.
 func PostAnnotatorInfoInterval(_ int64, summary, details string) { AnnotateInfo(summary, details) }
 
-// The course's tester marks its checks and faults with these. A server's calls of them print.
+// The course's tester annotates its checks and faults with these functions. If a server calls one, it prints the note.
 
 func AnnotateCheckerBegin(details string)            { Annotate(TAG_CHECKER, details, "") }
 func AnnotateCheckerEnd(summary, details, _ string)  { Annotate(TAG_CHECKER, summary, details) }
@@ -73,13 +73,13 @@ func annotateFault(summary string, details ...any) {
 
 var isAnnotationFinalized bool
 
-// SetAnnotationFinalized says that the picture is complete.
+// SetAnnotationFinalized marks the visualization as complete.
 func SetAnnotationFinalized() { isAnnotationFinalized = true }
 
 // GetAnnotationFinalized reports whether SetAnnotationFinalized was called.
 func GetAnnotationFinalized() bool { return isAnnotationFinalized }
 
-// The colors and the rows of the course's picture.
+// The colors and row tags of the course's visualization.
 const (
 	COLOR_INFO    string = "#FAFAFA"
 	COLOR_NEUTRAL string = "#FFECB3"

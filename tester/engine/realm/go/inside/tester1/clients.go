@@ -10,16 +10,16 @@ import (
 	"raftlab/labrpc"
 )
 
-// Clnt is a client's way to the servers.
+// Clnt is a client's connection to the servers.
 type Clnt struct {
 	// The number of ErrWrongGroup replies since the last result.
 	refusals int
 }
 
-// TesterClnt is a server's way to the tester of 2026. Only the course's own code uses it.
+// TesterClnt is a server's connection to the 2026 tester. Only the course's own code uses it.
 type TesterClnt struct{}
 
-// Call sends a request to the server of a name, and waits. It returns false if no reply comes.
+// Call sends a request to the named server and waits for the reply. It returns false if no reply arrives.
 func (clnt *Clnt) Call(server, method string, args any, reply any) bool {
 	if end := labrpc.EndOf(raftlabPlaceOf(server)); end != nil {
 		isAnswered := end.Call(method, args, reply)
@@ -28,17 +28,17 @@ func (clnt *Clnt) Call(server, method string, args any, reply any) bool {
 		}
 		return isAnswered
 	}
-	// In the course, a name that no server has is like a server that is down.
+	// In the course, an unknown name behaves like a server that is down.
 	host.Warn(fmt.Sprintf("A client calls %q, which is no server of the course's setup.", server))
 	time.Sleep(time.Duration(1+rand.IntN(100)) * time.Millisecond)
 	return false
 }
 
-// After so many refusals in a row, each reply takes a millisecond longer than the one before, up to the second number.
+// The number of consecutive refusals before throttling starts, and the maximum delay in ms. Each further refusal adds 1 ms.
 const raftlabQuickRefusals, raftlabDelayMax = 20, 100
 
-// raftlabPace slows down a clerk that asks for a frozen shard without a pause. Each of its requests adds an entry to a log, and
-// a trace holds every save of that log, so a wait of some seconds would fill the tester's memory.
+// raftlabPace throttles a clerk that retries a frozen shard without a delay. Each request adds a log entry, and the trace stores
+// every save of that log, so a few seconds of retries would exhaust the tester's memory.
 func (clnt *Clnt) raftlabPace(reply any) {
 	fields := reflect.Indirect(reflect.ValueOf(reply))
 	if fields.Kind() != reflect.Struct {
@@ -53,7 +53,7 @@ func (clnt *Clnt) raftlabPace(reply any) {
 	}
 }
 
-// RaftlabNameOf returns a server's name in the trace, such as S4. It returns any other text as it is.
+// RaftlabNameOf returns a server's name in the trace, such as S4. It returns an unknown name unchanged.
 func RaftlabNameOf(server string) string {
 	if end := labrpc.EndOf(raftlabPlaceOf(server)); end != nil {
 		return labrpc.NameOf(end)

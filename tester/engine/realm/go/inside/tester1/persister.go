@@ -1,10 +1,10 @@
-// Package tester stands in for the course's package tester1. The build compiles it with the submission, and ties the persister
-// to the disk as it ties a student's own copy (submission/go/persister.ts). Before 2025 this file was in the package raft.
+// Package tester replaces the course's package tester1. The build compiles it with the submission, and connects this persister to
+// the disk just as it would a student's own copy (submission/go/persister.ts). Before 2025, this file was in package raft.
 package tester
 
 import "sync"
 
-// The persister of 2020 keeps and returns the caller's own slices, and nil. The build sets this for that edition.
+// The 2020 persister stores and returns the caller's slices, even nil, without copying. The build sets this for that edition.
 const raftlabShares = false
 
 func raftlabCopy(bytes []byte) []byte {
@@ -14,14 +14,14 @@ func raftlabCopy(bytes []byte) []byte {
 	return append([]byte{}, bytes...)[:len(bytes):len(bytes)]
 }
 
-// Persister is what outlives a crash. A student's own methods may use its fields, so they have the course's names.
+// Persister holds the state that survives a crash. Its fields have the course's names, because a student's methods may use them.
 type Persister struct {
 	mu        sync.Mutex
 	raftstate []byte
 	snapshot  []byte
 }
 
-// MakePersister returns an empty persister, which is only memory.
+// MakePersister returns an empty in-memory persister.
 func MakePersister() *Persister {
 	return new(Persister)
 }
@@ -33,12 +33,12 @@ func (ps *Persister) Copy() *Persister {
 	return &Persister{raftstate: ps.raftstate, snapshot: ps.snapshot}
 }
 
-// Checkpoint is the name of Copy from 2026 on.
+// Checkpoint is the name of Copy since 2026.
 func (ps *Persister) Checkpoint() *Persister {
 	return ps.Copy()
 }
 
-// Save saves both atomically. Without a snapshot, it erases the one saved before.
+// Save saves the state and the snapshot atomically. An empty snapshot erases the previous one.
 func (ps *Persister) Save(state, snapshot []byte) {
 	ps.raftlabSave(state, snapshot)
 }
@@ -48,7 +48,7 @@ func (ps *Persister) SaveStateAndSnapshot(state, snapshot []byte) {
 	ps.raftlabSave(state, snapshot)
 }
 
-// A student may declare one of those two, and call the other from it.
+// raftlabSave implements both Save and SaveStateAndSnapshot, because a student may define one of them in terms of the other.
 func (ps *Persister) raftlabSave(state, snapshot []byte) {
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
@@ -62,12 +62,12 @@ func (ps *Persister) SaveRaftState(state []byte) {
 	ps.raftstate = raftlabCopy(state)
 }
 
-// ReadRaftState returns the state saved last.
+// ReadRaftState returns the most recently saved state.
 func (ps *Persister) ReadRaftState() []byte {
 	return raftlabCopy(ps.raftstate)
 }
 
-// ReadSnapshot returns the snapshot saved last.
+// ReadSnapshot returns the most recently saved snapshot.
 func (ps *Persister) ReadSnapshot() []byte {
 	return raftlabCopy(ps.snapshot)
 }

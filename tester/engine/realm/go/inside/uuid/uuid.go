@@ -1,4 +1,4 @@
-// Package uuid stands in for github.com/google/uuid, from which many solutions take their ids. It makes only random ids.
+// Package uuid replaces github.com/google/uuid, which many solutions use for ids. It creates only random UUIDs.
 package uuid
 
 import (
@@ -9,23 +9,23 @@ import (
 	"strings"
 )
 
-// UUID is an id of RFC 9562.
+// UUID is a 128-bit identifier, as defined in RFC 9562.
 type UUID [16]byte
 
 // Nil is the id whose bits are all zero.
 var Nil UUID
 
-// New returns a random id of version 4.
+// New returns a random (version 4) UUID.
 func New() (id UUID) {
 	rand.Read(id[:])
 	id[6], id[8] = id[6]&0x0f|0x40, id[8]&0x3f|0x80
 	return id
 }
 
-// NewRandom is New with an error, which is always nil.
+// NewRandom is like New, but also returns an error, which is always nil.
 func NewRandom() (UUID, error) { return New(), nil }
 
-// NewUUID is NewRandom here: the real one needs a network card.
+// NewUUID returns a random UUID here, because the real function needs a network interface.
 func NewUUID() (UUID, error) { return NewRandom() }
 
 // NewString returns a random id as text.
@@ -39,7 +39,7 @@ func Must(id UUID, err error) UUID {
 	return id
 }
 
-// Parse undoes String.
+// Parse parses the output of String.
 func Parse(text string) (id UUID, err error) {
 	bytes, err := hex.DecodeString(strings.ReplaceAll(text, "-", ""))
 	if err == nil {
@@ -48,7 +48,7 @@ func Parse(text string) (id UUID, err error) {
 	return id, err
 }
 
-// MustParse is Parse, but panics on an error.
+// MustParse is like Parse, but panics on an error.
 func MustParse(text string) UUID { return Must(Parse(text)) }
 
 func (id UUID) String() string {
@@ -62,7 +62,7 @@ func (id UUID) ID() uint32 { return binary.BigEndian.Uint32(id[:]) }
 // MarshalBinary returns the 16 bytes.
 func (id UUID) MarshalBinary() ([]byte, error) { return id[:], nil }
 
-// UnmarshalBinary undoes MarshalBinary.
+// UnmarshalBinary decodes the output of MarshalBinary.
 func (id *UUID) UnmarshalBinary(bytes []byte) error {
 	if len(bytes) != len(id) {
 		return errors.New("a UUID has 16 bytes")
@@ -74,7 +74,7 @@ func (id *UUID) UnmarshalBinary(bytes []byte) error {
 // MarshalText returns the id as String does.
 func (id UUID) MarshalText() ([]byte, error) { return []byte(id.String()), nil }
 
-// UnmarshalText undoes MarshalText.
+// UnmarshalText parses the output of MarshalText.
 func (id *UUID) UnmarshalText(text []byte) (err error) {
 	*id, err = Parse(string(text))
 	return err

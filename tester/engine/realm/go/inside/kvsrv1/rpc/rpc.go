@@ -1,10 +1,10 @@
-// Package rpc has the messages of the versioned store. The build uses it only for a submission without its own copy.
+// Package rpc defines the messages of the versioned store. The build uses it only if a submission lacks its own copy.
 package rpc
 
 // Err is the outcome of a request.
 type Err string
 
-// The outcomes. Only a clerk says ErrMaybe.
+// The possible outcomes. Only a clerk returns ErrMaybe.
 const (
 	OK             = "OK"
 	ErrMaybe       = "ErrMaybe"

@@ -1,9 +1,9 @@
-// Package raftapi is the edition of 2025, whose Raft also has Kill. The build takes it for a service on such a Raft.
+// Package raftapi is the 2025 edition, in which Raft also has Kill. The build uses it for services on such a Raft.
 package raftapi
 
 import later "raftlab/raftapi"
 
-// Raft is what a service may ask of its Raft.
+// Raft is the interface through which a service uses its Raft.
 type Raft interface {
 	later.Raft
 	Kill()

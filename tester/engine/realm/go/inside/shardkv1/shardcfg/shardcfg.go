@@ -1,5 +1,5 @@
-// Package shardcfg has the configurations of the sharded store. The build uses it only for a submission without its own copy.
-// It leaves out joining, leaving and balancing, which are the tester's work.
+// Package shardcfg defines the configurations of the sharded store. The build uses it only if a submission lacks its own copy.
+// It omits joining, leaving and rebalancing, which the tester performs.
 package shardcfg
 
 import (
@@ -11,7 +11,7 @@ import (
 	tester "raftlab/tester1"
 )
 
-// The numbers of shards and of configurations.
+// A shard number, and a configuration number.
 type (
 	Tshid int
 	Tnum  int
@@ -22,11 +22,11 @@ const (
 	NShards = 12
 	// NumFirst is the number of the first configuration.
 	NumFirst Tnum = 1
-	// Gid1 is the group that has all shards at first.
+	// Gid1 is the group that initially owns all shards.
 	Gid1 tester.Tgid = 1
 )
 
-// ShardConfig says which group has each shard, and which servers each group has.
+// ShardConfig maps each shard to its group, and each group to its servers.
 type ShardConfig struct {
 	Num    Tnum
 	Shards [NShards]tester.Tgid
@@ -51,7 +51,7 @@ func (config *ShardConfig) String() string {
 	return string(text)
 }
 
-// FromString undoes String. Any other text ends the process, as in the course.
+// FromString parses the output of String. As in the course, invalid input terminates the process.
 func FromString(text string) *ShardConfig {
 	config := new(ShardConfig)
 	if err := json.Unmarshal([]byte(text), config); err != nil {
@@ -60,7 +60,7 @@ func FromString(text string) *ShardConfig {
 	return config
 }
 
-// Copy returns a configuration that shares nothing with this one.
+// Copy returns a deep copy of the configuration.
 func (config *ShardConfig) Copy() *ShardConfig {
 	copied := &ShardConfig{config.Num, config.Shards, map[tester.Tgid][]string{}}
 	for group, servers := range config.Groups {
@@ -75,7 +75,7 @@ func (config *ShardConfig) GidServers(shard Tshid) (tester.Tgid, []string, bool)
 	return config.Shards[shard], servers, isListed
 }
 
-// IsMember reports whether a group has a shard.
+// IsMember reports whether a group owns any shard.
 func (config *ShardConfig) IsMember(group tester.Tgid) bool {
 	return slices.Contains(config.Shards[:], group)
 }

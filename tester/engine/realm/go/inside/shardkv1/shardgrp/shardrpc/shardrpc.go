@@ -1,4 +1,4 @@
-// Package shardrpc has the messages that move a shard. The build uses it only for a submission without its own copy.
+// Package shardrpc defines the messages that move a shard. The build uses it only if a submission lacks its own copy.
 package shardrpc
 
 import (
@@ -6,7 +6,7 @@ import (
 	"raftlab/shardkv1/shardcfg"
 )
 
-// The requests and their replies. Num is the number of a configuration, and State holds a shard in the submission's own form.
+// The requests and their replies. Num is a configuration number, and State is a shard in the submission's own encoding.
 type (
 	FreezeShardArgs struct {
 		Shard shardcfg.Tshid
