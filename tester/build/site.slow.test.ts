@@ -246,7 +246,8 @@ else
 
     longTest("bad seeds run nothing, a token repeats its run, and a type error stands above the report", async () => {
       await edit(`${TALKATIVE}\nexport const wrong: boolean = 0;`);
-      expect(await run("", "9..2")).toBe("");
+      await run("", "9..2");
+      expect(await page.isVisible("#results")).toBe(false);
       await run("", "2a/re-election/3");
       await page.waitForSelector("#errors >> text=not assignable to type 'boolean'");
       await page.fill("#seeds", "quick");
