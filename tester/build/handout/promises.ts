@@ -12,7 +12,7 @@ interface Limit {
 export const PROMISES: readonly Limit[] = [
   { file: "labs/2a/README.md", after: /\*\*There is a leader within/, bound: "leaderWithinMs" },
   { file: "labs/2a/README.md", after: /If messages are lost, you have/, bound: "leaderUnderLossWithinMs" },
-  { file: "labs/2a/README.md", after: /at most/, bound: "quietMessagesASecond" },
+  { file: "labs/2a/README.md", after: /between 1 and/, bound: "quietMessagesASecond" },
   { file: "labs/2a/README.md", after: /Several rounds of an election should fit into/, bound: "leaderWithinMs" },
   { file: "labs/2b/README.md", after: /The limit is/, bound: "agreeWithinMs" },
   { file: "labs/px-1/README.md", after: /\*\*There is a leader within/, bound: "leaderWithinMs" },
