@@ -22,7 +22,7 @@ export interface Broken extends Rule {
   /** The event's number and virtual time. */
   n: number;
   atUs: number;
-  /** One sentence, with the message or the state that shows it: `S2 voted for S1 in term 3, but now votes for S0 in the same term`. */
+  /** One sentence that cites the evidence: `S2 voted for S1 in term 3, but now votes for S0 in the same term`. */
   what: string;
   /** Set if this is a guess: it is consistent with how the run ended, but the trace doesn't prove it. */
   isHint?: true | undefined;

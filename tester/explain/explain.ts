@@ -47,7 +47,7 @@ function diagnosisOf(run: RunOutcome, jsonl: string | undefined): Diagnosis | un
   if (violation === undefined || jsonl === undefined || verdict !== "fail") return undefined;
   const { events } = traceOf(run, jsonl);
   const [first] = events;
-  // In a hunt, finding the cause is the student's task.
+  // A hunt is an exercise in which the student must find the bug, so it gets no diagnosis.
   if (first.kind === "run" && first.facts.isHunt) return undefined;
   const explanation = diagnoseSafely(events, violation);
   return { ...explanation, readAgain: readAgainFor(explanation.broken[0]?.rule, protocolIn(events).name) };

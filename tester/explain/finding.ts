@@ -15,7 +15,7 @@ export interface Finding<Rule extends string = string> extends Omit<Broken, "wor
   provenBy?: string;
   /** The number of an earlier event that the finding refers to. */
   earlier?: number;
-  /** The server has already lost what it hadn't saved, so the finding matters without another crash. */
+  /** Set if the server has already lost its unsaved state, so the finding matters even without another crash. */
   isMissed?: true;
 }
 

@@ -8,7 +8,7 @@ import { carriedFrom } from "../course/lab-part";
 export type LawWords = Pick<Law, "title" | "source" | "often">;
 
 /** Requirements on the program itself, which no law can check in a trace. */
-const OF_PROGRAMS: { readonly [name: string]: LawWords } = {
+const PROGRAM_LAWS: { readonly [name: string]: LawWords } = {
   "same-run-same-events": {
     title: "The same run always has the same result",
     source: "",
@@ -19,7 +19,7 @@ const OF_PROGRAMS: { readonly [name: string]: LawWords } = {
 /** The laws of all protocols. If two have the same name, the first protocol's law wins. */
 const everyLaw: readonly Law[] = protocols.flatMap((protocol) => lawsOf(protocol));
 
-const WORDS = new Map<string, LawWords>([...Object.entries(OF_PROGRAMS), ...Object.entries(DEMANDS)]);
+const WORDS = new Map<string, LawWords>([...Object.entries(PROGRAM_LAWS), ...Object.entries(DEMANDS)]);
 
 const UNNAMED: LawWords = { title: "A law was broken", source: "" };
 

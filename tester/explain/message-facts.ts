@@ -8,7 +8,7 @@ import type { RunView } from "./run-view";
 
 const RECENT_US = 2_000_000;
 
-/** The starter's handlers of these requests return nothing. */
+/** The requests whose handlers in the starter return nothing. */
 const UNANSWERED: readonly string[] = ["commit", "startViewChange", "doViewChange"];
 
 export function messageFacts(run: RunView, violation: Violation): Fact[] {

@@ -31,7 +31,7 @@ export function storyOf(
   story.walk(end, 3);
   story.addLeaders(first?.term, first?.n ?? end);
   story.addEntry(first?.index, first?.n ?? end);
-  story.addInjuries([...new Set([...(first?.servers ?? []), ...violation.servers])], end);
+  story.addFaults([...new Set([...(first?.servers ?? []), ...violation.servers])], end);
   return story.lines();
 }
 
@@ -108,14 +108,14 @@ class StoryBuilder {
   }
 
   /** Marks the faults of the network, of the given servers, and of every server whose reply is in the story. */
-  addInjuries(violators: readonly number[], until: number): void {
+  addFaults(violators: readonly number[], until: number): void {
     const told = [...this.marks.keys()].map((n) => this.run.events[n]);
     const servers = [...violators, ...told.flatMap((event) => (event.kind === "answer" ? [event.server] : []))];
     for (const event of this.run.events.slice(0, until + 1)) {
       const isNetwork = event.kind === "fault" && event.verb !== "network" && !isIdle(event);
-      const isInjury = ["crash", "pause", "resume", "kill"].includes(event.kind);
+      const isServerFault = ["crash", "pause", "resume", "kill"].includes(event.kind);
       const isRestart = event.kind === "boot" && event.incarnation > 1;
-      const isTheirs = (isInjury || isRestart) && servers.includes((event as { server: number }).server);
+      const isTheirs = (isServerFault || isRestart) && servers.includes((event as { server: number }).server);
       if (isTheirs) this.mark(event.n, 5);
       else if ((event.kind === "snapshot" || event.kind === "applySnapshot") && violators.includes(event.server))
         this.mark(event.n, 6);

@@ -1,4 +1,6 @@
-/** Tells a student that a failed run is an audit, and what the tester did in it. */
+/**
+ * Tells a student that a failed run was an audit (a passing run that the tester continued with extra faults), and what it did.
+ */
 import { line, listed, shown, type Shown } from "../base/text/shown";
 import { findScenario } from "../course/registry";
 import { parseEdits } from "../engine/trace/edit";

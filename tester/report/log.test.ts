@@ -43,7 +43,7 @@ test("a long text is wrapped into its column, and cut after a few lines", () => 
   expect(lines[3]).toMatch(/y…$/);
 });
 
-/** A vote, a heartbeat, a clerk's operation, and a timer. */
+/** A run with a vote, a heartbeat, a clerk's operation and a timer. */
 const MIXED: Happening[] = [
   { kind: "boot", server: 0, incarnation: 1 },
   { kind: "send", server: 0, to: 1, call: 1, method: "Raft.requestVote", args: "{}" },

@@ -27,7 +27,7 @@ const NAME = 5;
 /** The maximum number of lines for one event. */
 const LINES_MAX = 4;
 /** The width of the time column. */
-const INSTANT = 12;
+const TIME_WIDTH = 12;
 
 export interface LogLayout {
   /** The terminal's width, which all columns share. If absent, each column has a fixed width. */
@@ -39,25 +39,25 @@ export interface LogLayout {
 }
 
 /** The indentation of an event's continuation lines. */
-const GOES_ON = 2;
+const CONTINUATION_INDENT = 2;
 
 /** Wraps a text to `width` columns. If it needs too many lines, the last one ends in an ellipsis. */
 function wrap(text: Shown, width: number): Shown[] {
   const [first, ...others] = linesOf(text);
-  const further = others.map((each) => line`${blanks(GOES_ON)}${each}`);
-  const lines = [first, ...further].flatMap((each) => wrapped(each, width, GOES_ON) as Shown[]);
+  const further = others.map((each) => line`${blanks(CONTINUATION_INDENT)}${each}`);
+  const lines = [first, ...further].flatMap((each) => wrapped(each, width, CONTINUATION_INDENT) as Shown[]);
   if (lines.length <= LINES_MAX) return lines;
   return [...lines.slice(0, LINES_MAX - 1), cutShown(line`${lines[LINES_MAX - 1]}…`, width)];
 }
 
 function instant(us: number): Shown {
-  return padded(aligned(secondsOf(us), INSTANT - 2), INSTANT);
+  return padded(aligned(secondsOf(us), TIME_WIDTH - 2), TIME_WIDTH);
 }
 
 /** Returns the width of a column, or undefined if columns don't fit. */
 function columnOf(nodes: number, width: number | undefined): number | undefined {
   if (width === undefined) return COLUMN;
-  const column = Math.floor((width - INSTANT) / nodes);
+  const column = Math.floor((width - TIME_WIDTH) / nodes);
   return column < COLUMN_MIN ? undefined : column;
 }
 
@@ -86,7 +86,7 @@ export function logText(events: readonly TraceEvent[], verdict: readonly string[
   const names = Array.from({ length: nodes }, (_, id) => nameOf(id, servers));
   const lines = [...verdict.map(shown), line``];
   const heads = column === undefined ? [] : names.map((name) => padded(name, column));
-  if (heads.length > 0) lines.push(line`${blanks(INSTANT)}${joined(heads, "")}`);
+  if (heads.length > 0) lines.push(line`${blanks(TIME_WIDTH)}${joined(heads, "")}`);
   for (const event of events) {
     const topic = topicOfNext(event);
     if (topic !== undefined && !topics.has(topic)) continue;
@@ -96,7 +96,7 @@ export function logText(events: readonly TraceEvent[], verdict: readonly string[
     const told = shown(teller.line(event));
     const placed = column === undefined ? listed(node, names, told, layout.width!) : inColumn(node, told, column);
     placed.forEach(({ indent, text }, i) => {
-      const when = i === 0 ? instant(event.atUs) : blanks(INSTANT);
+      const when = i === 0 ? instant(event.atUs) : blanks(TIME_WIDTH);
       lines.push(text.length === 0 ? when : line`${when}${blanks(indent)}${painted(text)}`);
     });
   }
@@ -114,7 +114,7 @@ type Placed = { indent: number; text: Shown }[];
 function listed(node: NodeId, names: readonly Shown[], text: Shown, width: number): Placed {
   if (node === ALL) return inColumn(node, text, width);
   // Escape each piece again, because a wrapped piece may start with text that CI reads as a command.
-  const pieces = wrap(text, width - INSTANT - NAME).map((each) => trimmed(shownLine(each)));
+  const pieces = wrap(text, width - TIME_WIDTH - NAME).map((each) => trimmed(shownLine(each)));
   return pieces.map((each, i) => ({ indent: 0, text: line`${padded(i === 0 ? names[node] : line``, NAME)}${each}` }));
 }
 

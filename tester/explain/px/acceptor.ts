@@ -9,14 +9,14 @@ interface Moment {
 }
 
 /** A command that a server accepted. A leader reveals this only by deciding the command with one reply short of a majority. */
-export interface Said extends Moment {
+export interface Acceptance extends Moment {
   ballot: number;
   command: JsonText;
   verb: "accepted" | "decided";
 }
 
 /** An accepted command that a promise should have reported. */
-export interface Omission extends Said {
+export interface Omission extends Acceptance {
   slot: number;
 }
 
@@ -25,7 +25,7 @@ export class Acceptor {
   promised = { ballot: -1, incarnation: 0, n: 0 };
   /** The candidate that each ballot was promised to. */
   readonly promisedTo = new Map<number, NodeId>();
-  readonly accepted = new Map<number, Said>();
+  readonly accepted = new Map<number, Acceptance>();
   /** The highest ballot with which this server proposed a command for each slot. It may have accepted that proposal silently. */
   readonly proposed = new Map<number, number>();
 
@@ -33,7 +33,7 @@ export class Acceptor {
     if (ballot > this.promised.ballot) this.promised = { ballot, incarnation, n };
   }
 
-  accepts(ballot: number, proposals: readonly SlotCommand[], how: Omit<Said, "ballot" | "command">): void {
+  accepts(ballot: number, proposals: readonly SlotCommand[], how: Omit<Acceptance, "ballot" | "command">): void {
     this.promises(ballot, how);
     for (const { slot, command } of proposals) {
       if (ballot >= (this.accepted.get(slot)?.ballot ?? 0)) this.accepted.set(slot, { ballot, command, ...how });
@@ -47,7 +47,7 @@ export class Acceptor {
   omittedIn({ accepted, decided, snapshot }: Promised, from: number, before: number): Omission | undefined {
     const told = new Map(accepted.map((each) => [each.slot, each]));
     const isDecided = new Set(decided.map(({ slot }) => slot));
-    const isTold = (slot: number, { ballot, command }: Said): boolean => {
+    const isTold = (slot: number, { ballot, command }: Acceptance): boolean => {
       const known = told.get(slot);
       return isDecided.has(slot) || (known !== undefined && (known.ballot >= ballot || known.command === command));
     };

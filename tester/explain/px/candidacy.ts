@@ -1,6 +1,6 @@
 /** One server's attempt to become leader with one ballot: the promises it received, and what they reported. */
 import type { JsonText, NodeId } from "../../engine/trace/event";
-import type { Acceptor, Said } from "./acceptor";
+import type { Acceptor, Acceptance } from "./acceptor";
 import type { Promised } from "../../protocols/px/message";
 
 export class Candidacy {
@@ -21,7 +21,7 @@ export class Candidacy {
     if (!this.promises.some((each) => each.from === from)) this.promises.push({ from, told });
   }
 
-  /** The number of other servers that have promised. */
+  /** The number of other servers that have promised this ballot. */
   get promisers(): number {
     return this.promises.length;
   }
@@ -44,7 +44,7 @@ export class Candidacy {
   /**
    * Returns the command that the candidate itself accepted for a slot, if its ballot is higher than any that the promises report.
    */
-  ownAt(slot: number): Said | undefined {
+  ownAt(slot: number): Acceptance | undefined {
     const own = this.own.accepted.get(slot);
     if (own === undefined || own.ballot >= this.ballot || this.isVague) return undefined;
     const others = this.promises.flatMap(({ told }) => told.accepted.filter((each) => each.slot === slot));

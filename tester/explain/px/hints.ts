@@ -26,7 +26,7 @@ const LAWS: { readonly [law: string]: RuleName } = {
 };
 
 /** The demands that require a command or an operation to complete. */
-const OF_COMMANDS: readonly string[] = ["agreement", "operation", "longest-wait"];
+const COMMAND_DEMANDS: readonly string[] = ["agreement", "operation", "longest-wait"];
 
 /** The time span at the end of a run that we examine for a stall. */
 const RECENT_US = 2_000_000;
@@ -53,7 +53,7 @@ export function suspicions(run: RunView, violation: Violation, watch: Watch): Fi
   if (leader !== undefined) return stuckUnder(leader, events, watch, violation, hint);
   const prepares = recentPrepares(events, watch, atUs);
   if (prepares.length === 0) {
-    const misled = heedsOldBallots(events, watch, atUs);
+    const misled = followsOldBallots(events, watch, atUs);
     if (misled !== undefined) return hint("accept-at-the-promise-or-above", [misled.server], misled.what);
     return hint("leadership-is-sought", [], "there is no leader, and no server has run for leader recently");
   }
@@ -78,7 +78,7 @@ function recentPrepares(events: readonly TraceEvent[], watch: Watch, untilUs: nu
 }
 
 /** Finds a server that receives only ballots below its promise, but still doesn't run for leader. */
-function heedsOldBallots(
+function followsOldBallots(
   events: readonly TraceEvent[],
   watch: Watch,
   untilUs: number,
@@ -124,7 +124,7 @@ function stuckUnder(
     const words = `${leads}, but was told that an acceptor has promised ballot ${refused.higher}`;
     return hint("pre-empted-leader-steps-down", [server], words);
   }
-  if (!OF_COMMANDS.includes(law)) return [];
+  if (!COMMAND_DEMANDS.includes(law)) return [];
   const next = lastLifeOf(server, events).applied + 1;
   const slots = slotsOf(leader, watch);
   if (slots.includes(next)) {

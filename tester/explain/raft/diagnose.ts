@@ -29,8 +29,8 @@ export function diagnose(events: readonly TraceEvent[], violation: Violation): E
     ...afterKill(world, violation),
     ...serviceHints(world, violation, RULES),
   ];
-  const isOfElections = mayComeOfElections(events, violation);
-  const likely = isOfElections ? found : found.filter(({ rule }) => rule !== OF_ELECTION_TIMES);
+  const isOfElections = mayBeElectionTiming(events, violation);
+  const likely = isOfElections ? found : found.filter(({ rule }) => rule !== ELECTION_TIMING_RULE);
   const broken = ranked(likely, new Past(world, violation));
   // A stall may have several causes, so we report its facts even if one cause is certain.
   const isCause = broken.some(({ isHint }) => isHint !== true);
@@ -49,7 +49,7 @@ export function brokenRules(events: readonly TraceEvent[]): Broken[] {
   const { world, findings } = look(events);
   const certain = findings.all.filter(({ provenBy }) => provenBy === undefined);
   const holding = comparable(certain, certain.length > 0 && hasOwnIndices(world));
-  return holding.filter((finding) => isFelt(finding, events)).map((finding) => brokenFrom(RULES, finding));
+  return holding.filter((finding) => hadEffect(finding, events)).map((finding) => brokenFrom(RULES, finding));
 }
 
 /** Turns the violation of a server that acts after kill() into a finding. The detectors ignore killed servers. */
@@ -60,32 +60,32 @@ function afterKill({ events }: World, { law, n, atUs, servers, what }: Violation
 }
 
 /** The rule that governs when elections start. */
-const OF_ELECTION_TIMES: RuleName = "timer-reset-by-the-right-things";
+const ELECTION_TIMING_RULE: RuleName = "timer-reset-by-the-right-things";
 /** More time than a healthy majority needs to elect a leader. */
 const ELECTION_US = 5_000_000;
 /** The rules that affect only liveness. Breaking them can't violate a safety law. */
-const OF_TIME: readonly RuleName[] = [OF_ELECTION_TIMES, "requests-are-answered"];
+const LIVENESS_RULES: readonly RuleName[] = [ELECTION_TIMING_RULE, "requests-are-answered"];
 
 /** Whether a finding can have led to the violation. */
 function matters(finding: Finding, { events }: World, violation: Violation): boolean {
   const { rule, n, provenBy } = finding;
   if (provenBy !== undefined && (provenBy !== violation.law || n !== violation.n)) return false;
-  if (OF_TIME.includes(rule)) return isAboutProgress(violation) || violation.law === "submission";
+  if (LIVENESS_RULES.includes(rule)) return isAboutProgress(violation) || violation.law === "submission";
   if (rule === "snapshot-saved-with-its-state")
     return events.some((event) => event.kind === "crash" && event.server === finding.servers[0] && event.n > n);
-  return isFelt(finding, events);
+  return hadEffect(finding, events);
 }
 
 /** The laws about a leader's work, as opposed to its election. */
-const OF_LEADERS_WORK: readonly string[] = ["agreement", "operation", "longest-wait", "end"];
+const SERVING_LAWS: readonly string[] = ["agreement", "operation", "longest-wait", "end"];
 
 /**
  * Whether different election timing could have prevented the violation. It can't prevent an error in the code, and it doesn't
  * explain commands that stalled under a stable leader.
  */
-function mayComeOfElections(events: readonly TraceEvent[], violation: Violation): boolean {
+function mayBeElectionTiming(events: readonly TraceEvent[], violation: Violation): boolean {
   const { law } = violation;
-  return law !== "submission" && !(OF_LEADERS_WORK.includes(law) && isSteady(events, violation));
+  return law !== "submission" && !(SERVING_LAWS.includes(law) && isSteady(events, violation));
 }
 
 /** Whether there was a leader, and no server changed its term or role, during the last ELECTION_US before the violation. */
@@ -95,7 +95,7 @@ function isSteady(events: readonly TraceEvent[], { atUs }: Violation): boolean {
 }
 
 /** Whether a finding had an effect. Unsaved state has an effect only if the server crashes. */
-function isFelt({ rule, servers, n, isMissed: isKnown }: Finding, events: readonly TraceEvent[]): boolean {
+function hadEffect({ rule, servers, n, isMissed: isKnown }: Finding, events: readonly TraceEvent[]): boolean {
   return rule !== "saved-before-answered" || isKnown === true || isMissed(events, servers[0], n);
 }
 

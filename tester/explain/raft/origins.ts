@@ -5,7 +5,7 @@ import type { RuleName } from "./rule";
 import type { World } from "./world";
 
 /** Breaking these rules can make a server lose its term or adopt a lower one. */
-const OF_TERMS: readonly RuleName[] = [
+const TERM_RULES: readonly RuleName[] = [
   "terms-only-grow",
   "lower-term-refused",
   "saved-before-answered",
@@ -14,7 +14,7 @@ const OF_TERMS: readonly RuleName[] = [
 ];
 
 /** Rules that keep a server from voting twice in a term. */
-const OF_ONE_VOTE: readonly RuleName[] = ["one-vote-a-term", "vote-kept-in-its-term", "vote-survives-a-crash"];
+const ONE_VOTE_RULES: readonly RuleName[] = ["one-vote-a-term", "vote-kept-in-its-term", "vote-survives-a-crash"];
 
 /**
  * Laws that a second vote can't explain. A second vote does harm only by electing a second leader, which would have ended the run
@@ -29,9 +29,9 @@ const AFTER_ELECTIONS = [
 ];
 
 /** Rules that decide who leads a term. */
-const OF_REIGNS: readonly RuleName[] = [
-  ...OF_TERMS,
-  ...OF_ONE_VOTE,
+const LEADERSHIP_RULES: readonly RuleName[] = [
+  ...TERM_RULES,
+  ...ONE_VOTE_RULES,
   "majority-elects",
   "higher-term-adopted",
   "only-leaders-append",
@@ -42,9 +42,9 @@ const OF_REIGNS: readonly RuleName[] = [
 ];
 
 const ORIGINS: { readonly [law: string]: readonly RuleName[] } = {
-  "terms-never-go-back": OF_TERMS,
-  "one-leader-a-term": OF_REIGNS,
-  "elected-by-a-majority": OF_REIGNS,
+  "terms-never-go-back": TERM_RULES,
+  "one-leader-a-term": LEADERSHIP_RULES,
+  "elected-by-a-majority": LEADERSHIP_RULES,
 };
 
 /**
@@ -53,12 +53,12 @@ const ORIGINS: { readonly [law: string]: readonly RuleName[] } = {
  */
 export function originsOf(found: readonly Finding[], { events }: World, { law, n }: Violation): Finding[] {
   if (AFTER_ELECTIONS.includes(law))
-    return found.filter(({ rule }) => rule !== "no-vote-unasked" && !OF_ONE_VOTE.includes(rule));
-  if (law === "agreement" || law === "operation") return found.filter(({ rule }) => !OF_ONE_VOTE.includes(rule));
+    return found.filter(({ rule }) => rule !== "no-vote-unasked" && !ONE_VOTE_RULES.includes(rule));
+  if (law === "agreement" || law === "operation") return found.filter(({ rule }) => !ONE_VOTE_RULES.includes(rule));
   const rules = ORIGINS[law];
   const possible = rules === undefined ? [...found] : found.filter(({ rule }) => rules.includes(rule));
   const last = events[Math.min(n, events.length - 1)];
-  if (rules !== OF_REIGNS || last.kind !== "state") return possible;
+  if (rules !== LEADERSHIP_RULES || last.kind !== "state") return possible;
   const own = possible.filter(({ term }) => term === last.term);
   // Start from the rule that the program broke earliest in the run, because it may have caused the others.
   const first = [...possible].sort((a, b) => a.n - b.n).find(({ rule }) => own.some((each) => each.rule === rule));

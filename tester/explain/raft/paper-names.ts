@@ -2,10 +2,10 @@
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { Fields } from "./reading/json";
 
-const OF_REQUESTS = ["term", "candidateId", "prevLogIndex", "entries", "leaderCommit"];
-const OF_REPLIES = ["voteGranted", "success"];
-const OF_ENTRIES = ["command", "index"];
-const NAMES = new Map([...OF_REQUESTS, ...OF_REPLIES, ...OF_ENTRIES].map((name) => [name.toLowerCase(), name]));
+const REQUEST_FIELDS = ["term", "candidateId", "prevLogIndex", "entries", "leaderCommit"];
+const REPLY_FIELDS = ["voteGranted", "success"];
+const ENTRY_FIELDS = ["command", "index"];
+const NAMES = new Map([...REQUEST_FIELDS, ...REPLY_FIELDS, ...ENTRY_FIELDS].map((name) => [name.toLowerCase(), name]));
 
 export function withPaperNames(fields: Fields): Fields {
   return Object.fromEntries(

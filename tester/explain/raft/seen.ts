@@ -2,11 +2,11 @@
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { LogEnd, RaftReply, RaftRequest } from "./message";
 import { logEnd, type Saved } from "./saved-state";
-import type { ToldLog } from "./reported-log";
+import type { ReportedLog } from "./reported-log";
 import type { Trigger, Turn } from "../../engine/trace/turns";
 
 /** A server's term, role and saved state at one point in time. */
-export interface Standing {
+export interface ServerSummary {
   /** The term that getState reported. */
   term: number;
   isLeader: boolean;
@@ -37,7 +37,7 @@ export interface SeenCall {
 export interface Delivery {
   at: EventOf<"deliver">;
   incarnation: number;
-  before: Standing;
+  before: ServerSummary;
   isMerged: boolean;
   /** Whether the server's saved log matched its log in memory at that time. */
   isSettled: boolean;
@@ -46,7 +46,7 @@ export interface Delivery {
 }
 
 /** The state of one server or clerk, as far as the trace has revealed it. */
-export interface Seen extends Standing {
+export interface Seen extends ServerSummary {
   id: NodeId;
   incarnation: number;
   /** The number of its last boot event. */
@@ -75,11 +75,11 @@ export interface Seen extends Standing {
   /** Whether it received a message in this incarnation that can't be fully read. If so, its commit index is unknown. */
   hasUnread: boolean;
   /** The last term in which it received an unreadable message as leader. That message may have been an acknowledgment. */
-  unreadReign: number;
+  unreadAsLeader: number;
   /** The last term in which it received an unreadable message while not leader. That message may have been a vote. */
   unreadCandidacy: number;
   /** Its log, as its own messages report it. */
-  told: ToldLog;
+  told: ReportedLog;
   /** The terms in which it was a candidate in this incarnation. */
   stood: Set<number>;
   /** The terms in which it was leader in this incarnation. */

@@ -31,7 +31,7 @@ export interface SavedLog {
 }
 
 /** Bookkeeping for one server, in addition to its displayed state. */
-interface Aside {
+interface Bookkeeping {
   /** The latest inspected fields of its Raft object in this incarnation. */
   fields: Fields;
   entries: Entry[];
@@ -68,12 +68,12 @@ function entryOf(told: unknown): Entry {
 
 /** Replays a Raft run event by event. */
 class RaftServers extends Servers<RaftState> {
-  private readonly asides: Aside[];
+  private readonly asides: Bookkeeping[];
   /** The servers' requests by call number, which we need to interpret the replies. */
   private readonly requests = new Map<number, { method: string; args: JsonText }>();
   constructor(servers: number) {
     super(servers, BLANK);
-    this.asides = Array.from({ length: servers }, newAside);
+    this.asides = Array.from({ length: servers }, newBookkeeping);
   }
 
   protected override ofServer(id: NodeId, event: TraceEvent & { server: NodeId }): void {
@@ -105,7 +105,7 @@ class RaftServers extends Servers<RaftState> {
   protected override boot(id: NodeId, incarnation: number): void {
     const { hasSnapshot, hasDummy, savedLog } = this.asides[id];
     const { isCut, votedFor, log } = this.states[id];
-    this.asides[id] = { ...newAside(), hasSnapshot, hasDummy, savedLog };
+    this.asides[id] = { ...newBookkeeping(), hasSnapshot, hasDummy, savedLog };
     const isFirst = incarnation === 1;
     // The server may have restored what it saved, but its volatile state is gone.
     this.states[id] = {
@@ -272,7 +272,7 @@ function asInferred<T>({ value }: Known<T>): Known<T> {
   return value === undefined ? {} : inferred(value);
 }
 
-function newAside(): Aside {
+function newBookkeeping(): Bookkeeping {
   return { fields: {}, entries: [], hasDummy: undefined, hasSnapshot: false };
 }
 

@@ -6,19 +6,23 @@ import type { RuleName } from "./rule";
 import type { World } from "./world";
 
 /** The rules that a timer can break if it should have been cleared. */
-const OF_TIMERS: readonly RuleName[] = ["leader-leads-on", "silent-when-killed"];
+const TIMER_RULES: readonly RuleName[] = ["leader-leads-on", "silent-when-killed"];
 
 /** The rules that can break when a snapshot leaves the log at the wrong offset. */
-const OF_POSITIONS: readonly RuleName[] = ["append-tells-the-own-log", "one-entry-a-command", "applied-once-in-order"];
+const POSITION_RULES: readonly RuleName[] = [
+  "append-tells-the-own-log",
+  "one-entry-a-command",
+  "applied-once-in-order",
+];
 
 /** A snapshot counts as recent if the server has saved at most this many times since. */
 const SAVES_SINCE_MAX = 2;
 
 export function withSuspectTurns(finding: Finding, world: World): Finding {
   const { rule, n, servers, ranAt = [n] } = finding;
-  if (!OF_TIMERS.includes(rule) && !OF_POSITIONS.includes(rule)) return finding;
+  if (!TIMER_RULES.includes(rule) && !POSITION_RULES.includes(rule)) return finding;
   const turns = world.items.filter(isTurn).filter(({ server, trigger }) => server === servers[0] && trigger.n <= n);
-  const earlier = OF_TIMERS.includes(rule) ? timerSetIn(turns) : recentSnapshotIn(turns, world);
+  const earlier = TIMER_RULES.includes(rule) ? timerSetIn(turns) : recentSnapshotIn(turns, world);
   return earlier === undefined ? finding : { ...finding, ranAt: [ranAt[0], earlier.n, ...ranAt.slice(1)] };
 }
 

@@ -4,9 +4,9 @@ import type { Majority } from "../../engine/trace/majority";
 import { endOf, mayCarryMore, type RaftReply, type RaftRequest } from "./message";
 import { readingsOf, type Readings } from "./reading/readings";
 import { lastIndex, NOTHING, termOfEntry, type Saved } from "./saved-state";
-import { ToldLog } from "./reported-log";
+import { ReportedLog } from "./reported-log";
 import { isTurn, type Trigger, type Turn } from "../../engine/trace/turns";
-import { isOfTurn, isSettled, type Seen, type SeenCall, type Standing } from "./seen";
+import { isOfTurn, isSettled, type Seen, type SeenCall, type ServerSummary } from "./seen";
 import { majorityIn } from "../../protocols/protocols";
 
 /** One turn of one server, as a detector sees it. */
@@ -15,7 +15,7 @@ export interface Scene {
   turn: Turn;
   /** The server's state just before the effect being examined. */
   now: Seen;
-  before: Standing;
+  before: ServerSummary;
   /** The RPC that started the turn, if the trigger is a `deliver`, a `return` or a `noreply`. */
   call: SeenCall | undefined;
 }
@@ -107,17 +107,17 @@ export class World {
 
   server(id: NodeId): Seen {
     const seen = this.seen.get(id) ?? {
-      ...newLife(NOTHING),
+      ...freshState(NOTHING),
       id,
       incarnation: 0,
       bootAt: 0,
       isUp: false,
       disk: NOTHING,
       isKilled: false,
-      unreadReign: -1,
+      unreadAsLeader: -1,
       unreadCandidacy: -1,
       savesNothing: this.readings.savesNothing,
-      told: new ToldLog(),
+      told: new ReportedLog(),
     };
     this.seen.set(id, seen);
     return seen;
@@ -144,12 +144,12 @@ export class World {
     this.takeRequest(trigger, call, now, before, false);
     const scene: Scene = { world: this, turn, now, before, call };
     for (const each of detectors) each.begin?.(scene);
-    for (const waited of turn.waited) this.takeUp(waited, scene, detectors);
+    for (const waited of turn.waited) this.playQueued(waited, scene, detectors);
     for (const effect of turn.effects) {
       for (const each of detectors) each.effect?.(effect, scene);
       this.take(effect, now, turn);
     }
-    this.doubtEntries(turn, now);
+    this.forgetIfUnanswered(turn, now);
     this.markProbes(turn, now);
     for (const each of detectors) each.end?.(scene);
   }
@@ -162,7 +162,7 @@ export class World {
   }
 
   /** Processes a trigger that queued up while the server was paused. */
-  private takeUp(trigger: Trigger, scene: Scene, detectors: readonly Observer[]): void {
+  private playQueued(trigger: Trigger, scene: Scene, detectors: readonly Observer[]): void {
     const call = this.callOf(trigger);
     const { now, before, turn } = scene;
     this.takeRequest(trigger, call, now, before, true);
@@ -173,7 +173,7 @@ export class World {
     trigger: Trigger,
     call: SeenCall | undefined,
     now: Seen,
-    before: Standing,
+    before: ServerSummary,
     isMerged: boolean,
   ): void {
     if (trigger.kind !== "deliver" || call === undefined) return;
@@ -192,7 +192,7 @@ export class World {
   private noteUnknowns({ request, send }: SeenCall, now: Seen): void {
     // A message in the submission's own format may do anything. It may even be a reply sent as a separate message.
     const isUnknown = mayCarryMore(request) && send.server < this.servers;
-    if (isUnknown) now[now.isLeader ? "unreadReign" : "unreadCandidacy"] = now.term;
+    if (isUnknown) now[now.isLeader ? "unreadAsLeader" : "unreadCandidacy"] = now.term;
     const isUnread = isUnknown && this.readings.messages.isOfLeaders(send.call);
     if (isUnread) [now.cutAfter, now.hasUnread] = [-1, true];
     if (isUnread || request?.kind === "install") {
@@ -204,7 +204,7 @@ export class World {
 
   private boot(now: Seen, { incarnation, n }: EventOf<"boot">): void {
     if (incarnation > 1) now.told.forget();
-    Object.assign(now, newLife(now.disk), { incarnation, bootAt: n, isUp: true });
+    Object.assign(now, freshState(now.disk), { incarnation, bootAt: n, isUp: true });
   }
 
   private take(effect: TraceEvent, now: Seen, turn: Turn): void {
@@ -295,7 +295,7 @@ export class World {
   }
 
   /** Forgets the reported log if entries got no reply in their turn, because they may still have changed the log. */
-  private doubtEntries({ trigger, waited }: Turn, { told }: Seen): void {
+  private forgetIfUnanswered({ trigger, waited }: Turn, { told }: Seen): void {
     const calls = [trigger, ...waited].map((each) => (each.kind === "deliver" ? this.calls.get(each.call) : undefined));
     const isOpen = calls.some((call) => {
       return call?.request?.kind === "append" && call.request.entries.length > 0 && call.answer === undefined;
@@ -333,7 +333,7 @@ export class World {
 }
 
 /** Returns the fields of a server that are reset at each boot. */
-function newLife(disk: Saved | undefined) {
+function freshState(disk: Saved | undefined) {
   return {
     term: disk?.term ?? 0,
     isLeader: false,

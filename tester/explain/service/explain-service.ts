@@ -18,7 +18,7 @@ const FAULTS_MAX = 3;
 const ATTEMPTS_MAX = 2;
 
 /** The demands that limit a size or a duration. No single event explains their failure. */
-const OF_AMOUNTS: readonly string[] = ["state-size", "snapshot-size", "no-snapshot", "operation-speed"];
+const LIMIT_DEMANDS: readonly string[] = ["state-size", "snapshot-size", "no-snapshot", "operation-speed"];
 
 /** Explains a failed run, with or without a service on top. */
 export function explainRun(events: readonly TraceEvent[], violation: Violation): Explanation {
@@ -29,9 +29,9 @@ export function explainRun(events: readonly TraceEvent[], violation: Violation):
   const isGuessed = SERVICE_RULES.some((rule) => rule === first?.rule);
   const facts = [...(below.facts ?? []), ...(isGuessed ? [] : serviceFacts(run, violation))];
   const isBelow =
-    isAboutReplicas(events, violation) || (first !== undefined && !isGuessed && !OF_AMOUNTS.includes(violation.law));
+    isAboutReplicas(events, violation) || (first !== undefined && !isGuessed && !LIMIT_DEMANDS.includes(violation.law));
   if (isBelow || violation.frames.length > 0) return { ...below, facts };
-  const story = OF_AMOUNTS.includes(violation.law) ? [] : storyOf(run, violation);
+  const story = LIMIT_DEMANDS.includes(violation.law) ? [] : storyOf(run, violation);
   return { ...below, facts, story, isStoryWhole: true, waiting: isGuessed ? [] : below.waiting };
 }
 

@@ -36,7 +36,7 @@ function textsOf(run: ServiceRun, violation: Violation): Record<string, string |
   return {
     "client-silent": silence(run, subject, violation),
     "request-waits": longestWait(run, subject, violation),
-    "whom-it-asked": whomItAsked(run, subject),
+    "whom-it-asked": serversAsked(run, subject),
   };
 }
 
@@ -97,7 +97,7 @@ function longestWait(run: ServiceRun, { invoke, attempts }: Operation, { atUs }:
 }
 
 /** Reports which servers received an operation's last requests, and what a leader did with them. */
-function whomItAsked(run: ServiceRun, { invoke, attempts }: Operation): string | undefined {
+function serversAsked(run: ServiceRun, { invoke, attempts }: Operation): string | undefined {
   const recent = attempts.slice(Math.floor(attempts.length / 2));
   if (recent.filter(({ send }) => run.hasLog(send.to)).length < 3) return undefined;
   const requests = `last ${recent.length} requests for ${run.name(invoke.server)}'s ${invoke.op}`;

@@ -106,7 +106,7 @@ class Guesses {
     const applied = run
       .turnOf(answer)
       ?.effects.find((each): each is EventOf<"apply"> => each.kind === "apply" && each.n < answer.n);
-    if (applied === undefined && this.isKeptFromLog(write, endedBy))
+    if (applied === undefined && this.bypassesLog(write, endedBy))
       return (
         this.misread(write) ??
         hint("operation-executed-once", answer, `${told} immediately, and never saves or replicates it`)
@@ -118,7 +118,7 @@ class Guesses {
   }
 
   /** Whether a server replies to a write immediately and never saves or sends its value, although it does so for other writes. */
-  private isKeptFromLog(write: Operation, { arrival, answer }: Answered): boolean {
+  private bypassesLog(write: Operation, { arrival, answer }: Answered): boolean {
     const own = this.run.between(answer.server, 0);
     const written = own.flatMap((event) =>
       event.kind === "save" ? event.state : event.kind === "send" ? event.args : [],

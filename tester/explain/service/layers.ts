@@ -10,7 +10,7 @@ import { isAboutProgress } from "../ranking";
 import { leadersAtEnd } from "../run-view";
 
 /** The demands that the replicas must meet without the service's help. */
-const OF_REPLICAS: readonly string[] = ["leader", "same-term", "calm", "agreement"];
+const REPLICA_DEMANDS: readonly string[] = ["leader", "same-term", "calm", "agreement"];
 
 const ABOUT_SERVICE = "Layer: this law is about the service";
 
@@ -63,7 +63,7 @@ function replicasIn(events: readonly TraceEvent[]): Replicas[] {
 }
 
 export function isAboutReplicas(events: readonly TraceEvent[], { law }: Violation): boolean {
-  return isLawOfReplicas(protocolIn(events), law) || OF_REPLICAS.includes(law);
+  return isLawOfReplicas(protocolIn(events), law) || REPLICA_DEMANDS.includes(law);
 }
 
 /** Whether {@link diagnoseLayers} explains this run. */

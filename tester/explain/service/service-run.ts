@@ -122,7 +122,7 @@ export class ServiceRun {
     return own.findLast((event) => event.kind === "state")?.isLeader === true;
   }
 
-  /** Returns the first write that a get's value lacks, though it was applied before the get began. */
+  /** Returns the first write that is missing from a get's result although it was applied before the get started. */
   missedBy({ invoke, ok }: Operation): Operation | undefined {
     const value = ok?.value;
     if (invoke.op !== "get" || value === undefined) return undefined;

@@ -8,10 +8,10 @@ import { canonical } from "../../engine/trace/canonical";
 import { Findings } from "../finding";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { commitNumberIn, messageOf, replyOf, type Message, type Reply } from "../../protocols/vr/message";
-import { begins, executes, type Breach } from "./new-primary";
+import { begins, executes, type Mistake } from "./new-primary";
 import { ReplicaSeen } from "./replica-seen";
 import type { RuleName } from "./rule";
-import type { ToldLog } from "./view-change-logs";
+import type { DescribedLog } from "./view-change-logs";
 
 interface Call {
   send: EventOf<"send">;
@@ -81,8 +81,8 @@ export class Watch {
     this.findings.add(rule, event, [server], `${this.findings.name(server)} ${what}`, { ranAt });
   }
 
-  private note(event: TraceEvent & { server: NodeId }, breach: Breach | undefined): void {
-    if (breach !== undefined) this.add(breach.rule, event, breach.what);
+  private note(event: TraceEvent & { server: NodeId }, mistake: Mistake | undefined): void {
+    if (mistake !== undefined) this.add(mistake.rule, event, mistake.what);
   }
 
   // ---- Messages that a replica sends ----
@@ -107,7 +107,7 @@ export class Watch {
 
   private asks(event: EventOf<"send">, replica: ReplicaSeen, message: Message & { view: number }): void {
     const { name, view } = message;
-    this.takesPart(event, replica, `asks for view ${view}`);
+    this.checkNotRecovering(event, replica, `asks for view ${view}`);
     if (name === "doViewChange") this.sendsLog(event, replica, message);
     if (view > replica.asked.view || replica.asked.incarnation !== replica.incarnation) {
       replica.asked = { view: Math.max(view, replica.asked.view), incarnation: replica.incarnation, n: event.n };
@@ -156,13 +156,13 @@ export class Watch {
   }
 
   /** Reports an action that a recovering replica must not take until its recovery is complete. */
-  private takesPart(event: TraceEvent & { server: NodeId }, replica: ReplicaSeen, deed: string): void {
+  private checkNotRecovering(event: TraceEvent & { server: NodeId }, replica: ReplicaSeen, action: string): void {
     const { isRecovering, helpers } = replica;
     if (!isRecovering) return;
     const lastAnswer = helpers.slice(-1).map(({ n }) => n);
     // Only the primary of a view sends its log.
     if (helpers.every(({ from, view }) => view % this.servers !== from))
-      return this.add("recovering-takes-no-part", event, `${deed}, but no primary has answered its Recovery`, [
+      return this.add("recovering-takes-no-part", event, `${action}, but no primary has answered its Recovery`, [
         event.n,
         ...lastAnswer,
       ]);
@@ -170,7 +170,7 @@ export class Watch {
     this.add(
       "recovery-hears-the-primary",
       event,
-      `${deed}, but only ${answers.join(" and ")} answered its Recovery`,
+      `${action}, but only ${answers.join(" and ")} answered its Recovery`,
       lastAnswer,
     );
   }
@@ -181,8 +181,8 @@ export class Watch {
     if (call === undefined || reply === undefined) return;
     call.answers.push(reply);
     const { name, view } = call.message;
-    if (name === "recovery" && reply.view !== undefined) this.tellsItsState(event, replica);
-    if (name === "other" && reply.opNumber !== undefined) this.tellsItsState(event, replica);
+    if (name === "recovery" && reply.view !== undefined) this.checkStateReply(event, replica);
+    if (name === "other" && reply.opNumber !== undefined) this.checkStateReply(event, replica);
     const isFromPrimary = name === "prepare" || name === "commit" || name === "startView";
     if (!isFromPrimary || view === undefined || reply.view !== view || reply.opNumber === undefined) return;
     if (name === "startView") this.adopts(event, replica, { ...call.message, view }, reply.opNumber);
@@ -190,7 +190,7 @@ export class Watch {
   }
 
   /** Checks a reply to a replica that has lost its state or fallen behind. */
-  private tellsItsState(event: EventOf<"answer">, replica: ReplicaSeen): void {
+  private checkStateReply(event: EventOf<"answer">, replica: ReplicaSeen): void {
     if (replica.mayBeNormal || replica.asked.incarnation !== replica.incarnation) return;
     const what = `asked for view ${replica.asked.view} and hasn't heard that it started, but replies with ${brief(event.reply, 40)}`;
     this.add("answered-in-status-normal", event, what);
@@ -213,7 +213,7 @@ export class Watch {
   /** Checks a PrepareOK. */
   private answersOk(event: EventOf<"answer">, replica: ReplicaSeen, view: number, opNumber: number): void {
     this.hasAnswers = true;
-    this.takesPart(event, replica, `sends PrepareOK in view ${view}`);
+    this.checkNotRecovering(event, replica, `sends PrepareOK in view ${view}`);
     const { asked, incarnation } = replica;
     if (asked.view > view && asked.incarnation < incarnation) {
       const what = `sends PrepareOK in view ${view}, but had asked for view ${asked.view} before it crashed`;
@@ -250,7 +250,7 @@ export class Watch {
     if (name === "startViewChange" || name === "doViewChange") {
       if (view % this.servers === event.server) replica.forming = view;
       replica.starters.set(view, (replica.starters.get(view) ?? new Set<NodeId>()).add(event.from));
-      if (name === "doViewChange") replica.hearLog(view, event.from, toldLog(message));
+      if (name === "doViewChange") replica.hearLog(view, event.from, describedLog(message));
     } else replica.hearPrimary({ ...message, view });
     // These two messages may replace the replica's log, now or soon.
     if (name !== "startView" && name !== "doViewChange") return;
@@ -356,7 +356,7 @@ export class Watch {
   }
 }
 
-function toldLog({ lastNormalView, opNumber, commitNumber }: Message): ToldLog | undefined {
+function describedLog({ lastNormalView, opNumber, commitNumber }: Message): DescribedLog | undefined {
   if (lastNormalView === undefined || opNumber === undefined || commitNumber === undefined) return undefined;
   return { lastNormalView, opNumber, commitNumber };
 }

@@ -1,9 +1,9 @@
 /** Compares a new primary's actions with the DoViewChange messages that it received. */
 import type { ReplicaSeen } from "./replica-seen";
 import type { RuleName } from "./rule";
-import { passedOver, type ToldLogs } from "./view-change-logs";
+import { passedOver, type DescribedLogs } from "./view-change-logs";
 
-export interface Breach {
+export interface Mistake {
   rule: RuleName;
   what: string;
 }
@@ -12,8 +12,8 @@ export interface Breach {
  * Checks a primary whose StartView carries a log that ends at `opNumber`.
  * @param others f, out of 2f + 1 replicas
  */
-export function begins(replica: ReplicaSeen, view: number, opNumber: number, others: number): Breach | undefined {
-  const logs: ToldLogs = replica.logs.get(view) ?? new Map();
+export function begins(replica: ReplicaSeen, view: number, opNumber: number, others: number): Mistake | undefined {
+  const logs: DescribedLogs = replica.logs.get(view) ?? new Map();
   const isOlder = [...logs.values()].every((log) => log !== undefined && log.lastNormalView < replica.normalIn);
   if (isOlder && opNumber > replica.opNumberAtMost) {
     const what = `starts view ${view} with a log that ends at ${opNumber}. Its own log is from view ${replica.normalIn}, and only logs from earlier views were that long`;
@@ -27,7 +27,7 @@ export function begins(replica: ReplicaSeen, view: number, opNumber: number, oth
 }
 
 /** Detects a new primary that executes an operation out of order, starting right after a commit-number that it received. */
-export function executes(replica: ReplicaSeen, index: number): Breach | undefined {
+export function executes(replica: ReplicaSeen, index: number): Mistake | undefined {
   const { applied, isPrimary } = replica;
   const view = replica.forming > 0 ? replica.forming : replica.view;
   if (applied === undefined || index === applied + 1 || !(isPrimary || replica.forming > 0)) return undefined;

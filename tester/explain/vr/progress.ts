@@ -10,7 +10,7 @@ import type { RuleName } from "./rule";
 const STUCK_US = 2_000_000;
 
 /** The demands that require a command or an operation to complete. */
-const OF_OPERATIONS: readonly string[] = ["agreement", "operation", "longest-wait"];
+const OPERATION_DEMANDS: readonly string[] = ["agreement", "operation", "longest-wait"];
 
 type Hint = Omit<Finding<RuleName>, "isHint">;
 
@@ -25,7 +25,7 @@ interface Life {
   isRecovering: boolean;
 }
 
-export class Standstill {
+export class StallHints {
   private readonly lives: readonly Life[];
 
   constructor(
@@ -41,7 +41,7 @@ export class Standstill {
     const named = this.lives.filter(({ id }) => servers.includes(id));
     if (law === "recovery") return named[0] && this.ofRecovery(named[0]);
     if (law === "leader") return this.ofViewChange(named);
-    if (!OF_OPERATIONS.includes(law)) return undefined;
+    if (!OPERATION_DEMANDS.includes(law)) return undefined;
     const heard = this.lives.filter((life) => named.includes(life) || this.isHeard(life));
     const primaries = heard.filter(({ state }) => state?.isLeader === true);
     const [primary] = primaries.sort((a, b) => b.state!.term - a.state!.term);
@@ -51,8 +51,8 @@ export class Standstill {
     return behind.isRecovering ? this.ofRecovery(behind) : this.ofBackup(behind, primary);
   }
 
-  private at({ n, atUs }: TraceEvent, { id }: Life, rule: RuleName, deed: string): Hint {
-    return { rule, n, atUs, servers: [id], what: `${nameOf(id, this.servers)} ${deed}` };
+  private at({ n, atUs }: TraceEvent, { id }: Life, rule: RuleName, action: string): Hint {
+    return { rule, n, atUs, servers: [id], what: `${nameOf(id, this.servers)} ${action}` };
   }
 
   private isLongAgo({ atUs }: TraceEvent): boolean {
@@ -87,10 +87,10 @@ export class Standstill {
   private ofViewChange(lives: readonly Life[]): Hint | undefined {
     const waiting = lives.filter(({ isRecovering, state }) => !isRecovering && state?.isLeader === false);
     const [latest] = waiting.sort((a, b) => b.state!.term - a.state!.term);
-    if (latest === undefined || !this.isLongAgo(latest.state!) || isTryingOn(this.events, this.violation))
+    if (latest === undefined || !this.isLongAgo(latest.state!) || isStillChangingViews(this.events, this.violation))
       return undefined;
-    const deed = `stays in view ${latest.state!.term} from this point on, and doesn't ask for the next one`;
-    return this.at(latest.state!, latest, "silence-changes-the-view", deed);
+    const action = `stays in view ${latest.state!.term} from this point on, and doesn't ask for the next one`;
+    return this.at(latest.state!, latest, "silence-changes-the-view", action);
   }
 
   /** Explains why the primary hasn't executed an operation that it accepted. */
@@ -103,16 +103,16 @@ export class Standstill {
     if (sent === undefined) return undefined;
     if (!this.isLongAgo(sent))
       return heard.map((backup) => this.ofGap(backup, primary, taken.index)).find((hint) => hint);
-    const deed = `sends operation ${taken.index} for the last time, but never commits it`;
-    return this.at(sent, primary, "prepare-sent-again", deed);
+    const action = `sends operation ${taken.index} for the last time, but never commits it`;
+    return this.at(sent, primary, "prepare-sent-again", action);
   }
 
   /** Detects a backup that, at the end of the run, still reports a log shorter than the primary's, which ends at `opNumber`. */
   private ofGap(backup: Life, primary: Life, opNumber: number): Hint | undefined {
     const last = lastAnswer(backup, primary);
     if (last === undefined || this.isLongAgo(last.event) || last.opNumber >= opNumber) return undefined;
-    const deed = `has operations only up to ${last.opNumber}, but ${nameOf(primary.id, this.servers)} has them up to ${opNumber}`;
-    return this.at(last.event, backup, "state-transfer-catches-up", deed);
+    const action = `has operations only up to ${last.opNumber}, but ${nameOf(primary.id, this.servers)} has them up to ${opNumber}`;
+    return this.at(last.event, backup, "state-transfer-catches-up", action);
   }
 
   /** Explains why a backup hasn't executed an operation that the primary has. */
@@ -124,9 +124,9 @@ export class Standstill {
     if (executed === undefined) return undefined;
     const last = lastAnswer(backup, primary);
     if (last !== undefined && !this.isLongAgo(last.event)) {
-      const deed = `has operation ${index}, which ${nameOf(primary.id, this.servers)} has committed, but doesn't execute it`;
+      const action = `has operation ${index}, which ${nameOf(primary.id, this.servers)} has committed, but doesn't execute it`;
       return last.opNumber >= index
-        ? this.at(last.event, backup, "commit-told-to-backups", deed)
+        ? this.at(last.event, backup, "commit-told-to-backups", action)
         : this.ofGap(backup, primary, primary.applied);
     }
     if (this.wasSent(backup, executed.command)) return undefined;
@@ -166,7 +166,7 @@ function lifeOf(id: NodeId, all: readonly TraceEvent[]): Life | undefined {
 }
 
 /** Whether the replicas named in the violation went through several views at the end of the run. */
-function isTryingOn(events: readonly TraceEvent[], { servers, atUs }: Violation): boolean {
+function isStillChangingViews(events: readonly TraceEvent[], { servers, atUs }: Violation): boolean {
   const states = events.filter((event) => event.kind === "state");
   const recent = states.filter((state) => state.atUs > atUs - 3_000_000 && servers.includes(state.server));
   return new Set(recent.map(({ term }) => term)).size > 2;

@@ -1,7 +1,7 @@
 /** The state that one replica has revealed in its messages. */
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { Message } from "../../protocols/vr/message";
-import type { ToldLog } from "./view-change-logs";
+import type { DescribedLog } from "./view-change-logs";
 
 export class ReplicaSeen {
   incarnation = 0;
@@ -52,15 +52,15 @@ export class ReplicaSeen {
   readonly logSentTo = new Map<number, NodeId[]>();
   /** For each view: the replicas whose view change messages it received, and the logs that they sent. */
   readonly starters = new Map<number, Set<NodeId>>();
-  readonly logs = new Map<number, Map<NodeId, ToldLog | undefined>>();
+  readonly logs = new Map<number, Map<NodeId, DescribedLog | undefined>>();
   /** As primary: the highest op-number that each backup has acknowledged, keyed by `view server`. */
   readonly prepared = new Map<string, number>();
   /** The commands that it accepted as primary of `view`. */
   readonly started = new Set<string>();
 
   /** Notes a DoViewChange. If a replica sends two different logs for one view, its log is unknown. */
-  hearLog(view: number, from: NodeId, log: ToldLog | undefined): void {
-    const logs = this.logs.get(view) ?? new Map<NodeId, ToldLog | undefined>();
+  hearLog(view: number, from: NodeId, log: DescribedLog | undefined): void {
+    const logs = this.logs.get(view) ?? new Map<NodeId, DescribedLog | undefined>();
     const before = logs.get(from);
     const isSame = !logs.has(from) || JSON.stringify(before) === JSON.stringify(log);
     this.logs.set(view, logs.set(from, isSame ? log : undefined));

@@ -1,8 +1,8 @@
-import { passedOver, type ToldLog } from "./view-change-logs";
+import { passedOver, type DescribedLog } from "./view-change-logs";
 
-const log = (lastNormalView: number, opNumber: number): ToldLog => ({ lastNormalView, opNumber, commitNumber: 0 });
+const log = (lastNormalView: number, opNumber: number): DescribedLog => ({ lastNormalView, opNumber, commitNumber: 0 });
 
-test.each<[string, ToldLog[], number, number, ToldLog | undefined]>([
+test.each<[string, DescribedLog[], number, number, DescribedLog | undefined]>([
   ["takes the log that it was sent", [log(1, 5)], 0, 5, undefined],
   ["may have had a longer log of the same view", [log(1, 5)], 1, 7, undefined],
   ["begins with a shorter one", [log(1, 5)], 1, 4, log(1, 5)],

@@ -2,17 +2,17 @@
 import type { NodeId } from "../../engine/trace/event";
 
 /** A log as described in a DoViewChange message. */
-export interface ToldLog {
+export interface DescribedLog {
   lastNormalView: number;
   opNumber: number;
   commitNumber: number;
 }
 
 /** The log of each replica. It is undefined if it can't be read, or if the replica sent two different logs for one view. */
-export type ToldLogs = ReadonlyMap<NodeId, ToldLog | undefined>;
+export type DescribedLogs = ReadonlyMap<NodeId, DescribedLog | undefined>;
 
 /** Sorts logs best first: by highest last normal view, then by length (§4.2 step 3). */
-function byRank(a: ToldLog, b: ToldLog): number {
+function byRank(a: DescribedLog, b: DescribedLog): number {
   return b.lastNormalView - a.lastNormalView || b.opNumber - a.opNumber;
 }
 
@@ -23,11 +23,11 @@ function byRank(a: ToldLog, b: ToldLog): number {
  * @param opNumber the end of the log that the primary chose
  */
 export function passedOver(
-  logs: ToldLogs,
+  logs: DescribedLogs,
   others: number,
   normalAtMost: number,
   opNumber: number,
-): (ToldLog & { from: NodeId }) | undefined {
+): (DescribedLog & { from: NodeId }) | undefined {
   const ranked = [...logs].flatMap(([from, log]) => (log === undefined ? [] : { from, ...log })).sort(byRank);
   if (ranked.length < logs.size || ranked.length < others || others === 0) return undefined;
   const worst = ranked[ranked.length - others];

@@ -129,7 +129,7 @@ export class RunLines {
     const [taken, other] = [...branches].sort(
       (a, b) => Number(ran.has(b)) - Number(ran.has(a)) || this.countOf(a) - this.countOf(b),
     ) as [Branch, Branch?];
-    // A loop has a branch only for its body.
+    // A loop has a branch only for its body, so a missing branch means that the condition was false.
     if (!ran.has(taken)) return other === undefined ? { outcome: "false", turns: 0, otherTurns: 0 } : undefined;
     const outcome = other !== undefined && ran.has(other) ? "both" : taken.test!.isTrue ? "true" : "false";
     return { outcome, turns: this.countOf(taken), otherTurns: this.countOf(other) };

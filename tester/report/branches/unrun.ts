@@ -33,7 +33,7 @@ export function unrunText(branches: readonly SourceBranch[], options: UnrunOptio
   const ran = counted.filter(({ count }) => count > 0).length;
   const head = line`The tests ran ${ran} of your ${counted.length} branches: see ${shownLine(lcov)}.`;
   if (waitsFor !== undefined) return fitted(line`${head} Lab ${labName(waitsFor)}'s tests run more.`, width);
-  const unrun = worthALook(branches, options);
+  const unrun = worthListing(branches, options);
   if (unrun.length === 0) return fitted(head, width);
   const listed = unrun.slice(0, LISTED_MAX).sort((a, b) => a.file.localeCompare(b.file, "en") || a.line - b.line);
   const why = isWhole ? line`untested or unnecessary` : line`untested, unnecessary, or for another lab part`;
@@ -45,19 +45,19 @@ export function unrunText(branches: readonly SourceBranch[], options: UnrunOptio
   ]);
 }
 
-function isWorthALook(text: string): boolean {
+function isWorthListing(text: string): boolean {
   return !NOT_MEANT_TO_RUN.test(text) && !isGivenLine(text);
 }
 
 /** Returns the outermost blocks that never ran, largest first. */
-function worthALook(branches: readonly SourceBranch[], { textAt, isWhole }: UnrunOptions): SourceBranch[] {
+function worthListing(branches: readonly SourceBranch[], { textAt, isWhole }: UnrunOptions): SourceBranch[] {
   const linesIn = new Map<SourceBranch, number[]>();
   for (const branch of branches) {
     let outermost = branch;
     while (outermost.within?.count === 0) outermost = outermost.within;
     const { kind, count } = outermost;
     if (count > 0 || !(kind === "block" || (kind === "function" && isWhole))) continue;
-    const meant = branch.lines.filter((number) => isWorthALook(textAt(branch.file, number)));
+    const meant = branch.lines.filter((number) => isWorthListing(textAt(branch.file, number)));
     if (meant.length > 0) linesIn.set(outermost, [...(linesIn.get(outermost) ?? []), ...meant]);
   }
   return [...linesIn].sort(([, a], [, b]) => b.length - a.length).map(([branch]) => branch);

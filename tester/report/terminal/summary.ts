@@ -33,7 +33,7 @@ export interface SummaryOptions {
   first?: ScenarioResult | undefined;
   /** Returns the lab part that follows `lab`, or undefined after the last one. */
   after?: ((lab: string) => string | undefined) | undefined;
-  /** Present if the student follows another course's handout. */
+  /** The lab numbers of the student's course, if it uses a different handout. */
   numbers?: Numbers | undefined;
   /** Returns the points of a lab part's hidden tests, which the handout doesn't include. */
   hiddenPoints?: ((lab: string) => number) | undefined;
@@ -87,7 +87,7 @@ function beyondLines({ scenarios }: SuiteResult, scores: readonly LabScore[], op
   return [line`Not run: ${counted(left.length, "test")} beyond your course (use BEYOND=1 or --beyond)`];
 }
 
-/** Counts the tests that passed although none of their runs reached one of their steps. */
+/** Counts the tests that passed although one of their steps never reached its goal in any run. */
 export function missedLines(
   scenarios: readonly Pick<ScenarioResult, "lab" | "verdict" | "runs">[],
   { mayRename }: Pick<SummaryOptions, "mayRename">,

@@ -54,9 +54,9 @@ export class TerminalReport {
   private readonly told = new Set<string | undefined>();
   /** The number of lab parts that passed. Each uses one row of the screen. */
   private partsPassed = 0;
-  private doubts: readonly Problem[] = [];
+  private heldWarnings: readonly Problem[] = [];
   /** Whether the next text needs no blank line before it. */
-  private hasGap = true;
+  private isAfterBlankLine = true;
 
   constructor(private readonly options: TerminalOptions) {
     this.progressLine = options.progress ?? noProgress;
@@ -75,12 +75,12 @@ export class TerminalReport {
 
   /** Stores warnings, to be printed before the first failure if there is one. */
   warnings(warnings: readonly Problem[]): void {
-    this.doubts = warnings;
+    this.heldWarnings = warnings;
   }
 
   /** Prints a failure as the first to fix, before its test has finished. */
   early(failure: ExplainedResult): void {
-    if (this.first === undefined) this.tellFirst(failure);
+    if (this.first === undefined) this.printFirst(failure);
   }
 
   /** Receives one result. Results must arrive in the order of the tests. */
@@ -167,16 +167,16 @@ export class TerminalReport {
     const counted = this.part.filter(({ lab, scenario }) => !this.options.beyond?.(lab).includes(scenario));
     const mayBeBeyond = isAll || counted.length === 0;
     const first = firstToFix(counted, isAll) ?? (mayBeBeyond ? firstToFix(this.part, isAll) : undefined);
-    if (first !== undefined) this.tellFirst(first);
+    if (first !== undefined) this.printFirst(first);
   }
 
-  private tellFirst(first: ExplainedResult): void {
+  private printFirst(first: ExplainedResult): void {
     const { impl, paint, gapIn } = this.options;
     this.first = first;
     const isGap = first.verdict === "not-started";
     // A `todo` that no run reaches is worth mentioning only if even the most basic test fails.
     const gap = isGap ? first.shown?.violation : first === this.part[0] ? gapIn?.(first.lab) : undefined;
-    const warnings = isGap || this.doubts.length === 0 ? [] : [warningsText(this.doubts, impl, this.width)];
+    const warnings = isGap || this.heldWarnings.length === 0 ? [] : [warningsText(this.heldWarnings, impl, this.width)];
     const gapText = gap === undefined ? [] : [notStartedText(gap, impl, paintFor(false), this.width)];
     const preface = clipped([...gapText, ...warnings], this.isBrief ? PREFACE_ROWS : Infinity, this.width);
     if (preface.length > 0) this.paragraph(paragraph(preface.map(paint.doubt)));
@@ -234,12 +234,12 @@ export class TerminalReport {
 
   /** Prints a text after a blank line, unless it is the first output or a blank line was just printed. */
   private paragraph(text: Shown): void {
-    this.print(this.hasGap ? text : line`\n${text}`);
+    this.print(this.isAfterBlankLine ? text : line`\n${text}`);
   }
 
   private print(text: Shown): void {
     this.progressLine.clear();
     this.options.write(line`${text}\n`);
-    this.hasGap = text.endsWith("\n");
+    this.isAfterBlankLine = text.endsWith("\n");
   }
 }

@@ -26,7 +26,7 @@ export function labName(lab: string): Shown {
 /** The numbers that a student's own course gives to lab parts. */
 export type Numbers = Readonly<Record<string, string | undefined>>;
 
-/** `Lab 2A`, or `Lab 2A (your Lab 3A)`. */
+/** Formats `Lab 2A` or `Lab 2A (your Lab 3A)`. */
 export function labTitle(lab: string, numbers?: Numbers): Shown {
   const number = numbers?.[lab];
   return line`Lab ${labName(lab)}${number === undefined ? "" : line` (your Lab ${shownLine(number)})`}`;

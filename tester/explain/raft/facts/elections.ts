@@ -6,7 +6,7 @@ import type { Fact } from "../../diagnosis";
 import { isBehind } from "../message";
 import { logEnd } from "../saved-state";
 import type { Seen, SeenCall } from "../seen";
-import { AGAIN, fact, LATELY, ms, type Ending } from "./ending";
+import { REPEATS_MIN, fact, LATELY, ms, type Ending } from "./ending";
 import { timersSince } from "./timers";
 
 /** This many elections with identical timing are not a coincidence, even if a coarse ticker measures the timeouts. */
@@ -94,7 +94,7 @@ function sameTerm(end: Ending, lately: readonly SeenCall[]): Fact[] {
   for (const { id } of end.up) {
     const own = lately.filter(({ send, isProbe }) => send.server === id && !isProbe);
     const rounds = new Set(own.map(({ send }) => send.atUs)).size;
-    if (rounds < AGAIN || own.some(({ request }) => request!.term !== own[0].request!.term)) continue;
+    if (rounds < REPEATS_MIN || own.some(({ request }) => request!.term !== own[0].request!.term)) continue;
     return fact(
       "same-term",
       `${end.name(id)} asked for votes ${rounds} times ${LATELY}, always in term ${own[0].request!.term}`,
@@ -110,7 +110,7 @@ function oneByOne(end: Ending, lately: readonly SeenCall[]): Fact[] {
     const send = trigger.kind === "noreply" ? effects.find((each) => requests.has(each)) : undefined;
     return trigger.kind === "noreply" && send?.kind === "send" && send.to !== trigger.to ? [{ send, trigger }] : [];
   });
-  if (delayed.length < AGAIN) return [];
+  if (delayed.length < REPEATS_MIN) return [];
   const [{ send, trigger }] = delayed;
   const text = `${end.name(send.server)} asked ${end.name(send.to)} for its vote only after its RPC to ${end.name(trigger.to)} had failed without a reply`;
   return fact("one-by-one", `${text}. ${delayed.length} requests were delayed like this ${LATELY}`);
@@ -141,9 +141,9 @@ function silence(end: Ending, server: Seen): Fact[] {
 function votes(end: Ending, lately: readonly SeenCall[]): Fact[] {
   const answered = lately.filter(({ reply, isReturned }) => isReturned && reply?.yes !== undefined);
   const got = lately.filter(({ delivery }) => delivery !== undefined);
-  if (got.length >= AGAIN && !end.world.isOneWay && got.every(({ answer }) => answer === undefined))
+  if (got.length >= REPEATS_MIN && !end.world.isOneWay && got.every(({ answer }) => answer === undefined))
     return fact("no-reply", `Servers received ${got.length} vote requests ${LATELY} and replied to none`);
-  if (answered.length < AGAIN) return [];
+  if (answered.length < REPEATS_MIN) return [];
   const granted = answered.filter(({ reply }) => reply!.yes).length;
   const count = `Candidates received ${counted(answered.length, "reply", "replies")} ${LATELY}, and ${granted === 0 ? "none" : granted} granted the vote`;
   const refused = answered.find((call) => isFreeVoteRefused(end, call));

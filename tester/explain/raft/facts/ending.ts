@@ -9,10 +9,10 @@ import type { World } from "../world";
 const TAIL_US = 2_000_000;
 export const LATELY = "in the last 2 s";
 /** This many attempts at the same thing are not a coincidence. */
-export const AGAIN = 3;
+export const REPEATS_MIN = 3;
 
 export class Ending {
-  /** The calls between servers. */
+  /** The RPCs between servers. */
   readonly calls: readonly SeenCall[];
   /** The servers that are up and not paused. */
   readonly up: readonly Seen[];

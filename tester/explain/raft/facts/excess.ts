@@ -5,7 +5,7 @@ import type { Fact } from "../../diagnosis";
 import { endOf } from "../message";
 import { lastIndex } from "../saved-state";
 import type { SeenCall } from "../seen";
-import { AGAIN, fact, LATELY, type Ending } from "./ending";
+import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 import { refusals } from "./refusals";
 import { confirmedBy } from "./replication";
 
@@ -14,7 +14,7 @@ export function trafficFacts(end: Ending): Fact[] {
   const late = end.calls.filter(({ send }) => end.isLate(send));
   const links = groupBy(late, ({ send }) => `${send.server} ${send.to}`);
   const [lately = []] = [...links.values()].sort((a, b) => b.length - a.length);
-  if (lately.length < AGAIN) return [];
+  if (lately.length < REPEATS_MIN) return [];
   const { server, to } = lately[0].send;
   const refused = refusals(end, { follower: end.world.server(to), lately });
   const sent = `${end.name(server)} sent ${end.name(to)} ${lately.length} requests ${LATELY}`;
@@ -38,7 +38,7 @@ function kindsOf(calls: readonly SeenCall[]): [count: number, what: string][] {
   ];
 }
 
-/** Compares the last snapshot that a server got from its service with what it has saved. */
+/** Compares the last snapshot that a server received from its service with the server's saved state. */
 export function compactionFacts(end: Ending): Fact[] {
   const [id = 0] = end.violation.servers;
   const given = end.eventsOf("snapshot", id);

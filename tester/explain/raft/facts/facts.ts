@@ -15,15 +15,15 @@ import { replicationFacts } from "./replication";
 
 type Counter = (end: Ending) => Fact[];
 
-const OF_STALLS: readonly Counter[] = [unsettled, replicationFacts];
+const STALL_COUNTERS: readonly Counter[] = [unsettled, replicationFacts];
 
 const COUNTERS: Readonly<Partial<Record<string, readonly Counter[]>>> = {
   leader: [shortTimeouts, lostLeaderFacts, electionFacts],
   calm: [shortTimeouts, lostLeaderFacts],
   "same-term": [shortTimeouts, lostLeaderFacts],
-  agreement: OF_STALLS,
-  operation: OF_STALLS,
-  "longest-wait": OF_STALLS,
+  agreement: STALL_COUNTERS,
+  operation: STALL_COUNTERS,
+  "longest-wait": STALL_COUNTERS,
   traffic: [trafficFacts],
   budget: [overrunFacts],
   "state-size": [compactionFacts],
@@ -38,13 +38,20 @@ const COUNTERS: Readonly<Partial<Record<string, readonly Counter[]>>> = {
 };
 
 /** The facts that compare an index seen by the service with an index in the log. */
-const OF_INDICES = ["not-committed", "not-offered", "commit-not-told", "not-applied", "unsaved-entry", "misplaced-log"];
+const INDEX_FACTS = [
+  "not-committed",
+  "not-offered",
+  "commit-not-told",
+  "not-applied",
+  "unsaved-entry",
+  "misplaced-log",
+];
 
 /** @param isRenumbered whether the service and the log give a command different indices */
 export function factsOf(world: World, violation: Violation, isRenumbered: boolean): Fact[] {
   const end = new Ending(world, violation);
   const facts = [...misplacedLog(end), ...(COUNTERS[violation.law] ?? []).flatMap((count) => count(end))];
-  return facts.filter(({ kind }) => !isRenumbered || !OF_INDICES.includes(kind));
+  return facts.filter(({ kind }) => !isRenumbered || !INDEX_FACTS.includes(kind));
 }
 
 /** Returns facts about elections, but only if the leader is still changing at the end or there is no leader. */

@@ -4,7 +4,7 @@ import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { isTurn, type Trigger, type Turn } from "../../../engine/trace/turns";
 import type { Fact } from "../../diagnosis";
 import { termOfTrigger, type SeenCall } from "../seen";
-import { AGAIN, fact, ms, type Ending } from "./ending";
+import { REPEATS_MIN, fact, ms, type Ending } from "./ending";
 import { pendingTimers } from "./timers";
 
 /** A leader may send at most ten heartbeats per second, so a silence shorter than this is normal. */
@@ -17,10 +17,10 @@ export function lostLeaderFacts(end: Ending): Fact[] {
   for (const won of states
     .filter(({ isLeader }) => isLeader)
     .reverse()
-    .slice(0, AGAIN)) {
+    .slice(0, REPEATS_MIN)) {
     // Leadership ends when the leader's own state changes, or when another server enters a later term.
     const lost = states.find(({ n, server, term }) => n > won.n && (server === won.server || term > won.term));
-    if (lost === undefined || isHurt(end, won, lost)) continue;
+    if (lost === undefined || isExplainedByFault(end, won, lost)) continue;
     const turn = end.world.items.filter(isTurn).find(({ effects }) => effects.includes(lost))!;
     const found = lost.server === won.server ? steppedDown(end, won, lost, turn) : challenged(end, won, lost, turn);
     if (found.length > 0) return found;
@@ -29,13 +29,13 @@ export function lostLeaderFacts(end: Ending): Fact[] {
 }
 
 /** Whether a fault or a lost message explains the loss of leadership. */
-function isHurt({ world }: Ending, won: State, lost: State): boolean {
+function isExplainedByFault({ world }: Ending, won: State, lost: State): boolean {
   const isOfBoth = (id: NodeId): boolean => id === lost.server || lost.server === won.server;
   return world.events.slice(won.n, lost.n).some((event) => {
     if (event.kind === "lose" || event.kind === "held")
       return (event.from === won.server && isOfBoth(event.to)) || (event.to === won.server && isOfBoth(event.from));
-    const isInjury = ["crash", "boot", "pause", "resume", "kill"].includes(event.kind);
-    return isInjury && "server" in event && (event.server === won.server || event.server === lost.server);
+    const isServerFault = ["crash", "boot", "pause", "resume", "kill"].includes(event.kind);
+    return isServerFault && "server" in event && (event.server === won.server || event.server === lost.server);
   });
 }
 

@@ -3,7 +3,7 @@ import type { Fact } from "../../diagnosis";
 import { endOf, type AppendRequest } from "../message";
 import { lastIndex, termOfEntry } from "../saved-state";
 import type { Seen, SeenCall } from "../seen";
-import { AGAIN, fact, LATELY, type Ending } from "./ending";
+import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 
 type Refused = SeenCall & { request: AppendRequest };
 
@@ -13,14 +13,14 @@ export function refusals(end: Ending, link: { follower: Seen; lately: readonly S
   const refused = lately.filter(
     (call): call is Refused => call.request?.kind === "append" && call.reply?.yes === false,
   );
-  if (refused.length < AGAIN) return [];
+  if (refused.length < REPEATS_MIN) return [];
   const { send, request, reply } = refused.at(-1)!;
   const { prevLogIndex: prev, prevLogTerm } = request;
   const count = `${end.name(follower.id)} rejected ${refused.length} AppendEntries from ${end.name(send.server)} ${LATELY}`;
   if (reply!.term !== undefined && reply!.term !== request.term)
     return fact("refusals", `${count}. The requests had term ${request.term}, and it replied with term ${reply!.term}`);
   const same = refused.filter((call) => call.request.prevLogIndex === prev).length;
-  if (same < AGAIN)
+  if (same < REPEATS_MIN)
     return fact("refusals", `${count}, while prevLogIndex went from ${refused[0].request.prevLogIndex} to ${prev}`);
   const where = `${same === refused.length ? "all" : same} with prevLogIndex ${prev} (term ${prevLogTerm})`;
   return fact("refusals", `${count}, ${where}${ownEntry(end, follower, request)}`);
@@ -45,7 +45,7 @@ function ownEntry(end: Ending, follower: Seen, { prevLogIndex: prev, prevLogTerm
   return `. It has saved exactly that entry${incarnation > 1 && !hasSaved ? ", but not since its restart" : ""}`;
 }
 
-/** Mentions the last snapshot that a follower got, if its saved log ends before that. */
+/** Mentions the last snapshot that a follower received, if its saved log ends before that snapshot. */
 function lostSnapshot(end: Ending, { id, disk }: Seen): string {
   const got = end.calls.filter(
     ({ send, request, delivery }) => send.to === id && request?.kind === "install" && delivery,

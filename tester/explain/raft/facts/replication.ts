@@ -5,7 +5,7 @@ import { canonical } from "../../../engine/trace/canonical";
 import type { Fact } from "../../diagnosis";
 import { endOf } from "../message";
 import { appliedBy, type Seen, type SeenCall } from "../seen";
-import { AGAIN, fact, LATELY, type Ending } from "./ending";
+import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 import { refusals } from "./refusals";
 
 /** The RPCs that the leader sent to one follower in its current term. */
@@ -61,14 +61,14 @@ function noMessages(end: Ending, { leader, follower, sent, lately }: Link): Fact
       "no-heartbeat",
       `${from} leads term ${leader.term}, but sent ${to} nothing ${sent.length === 0 ? "in that term" : LATELY}`,
     );
-  if (lately.length < AGAIN || end.world.isOneWay || lately.some(({ answer }) => answer !== undefined)) return [];
+  if (lately.length < REPEATS_MIN || end.world.isOneWay || lately.some(({ answer }) => answer !== undefined)) return [];
   return fact("no-reply", `${to} received ${lately.length} requests from ${from} ${LATELY} and replied to none`);
 }
 
 function sameSnapshot(end: Ending, { leader, follower, lately }: Link): Fact[] {
   const index = endOf(lately.at(-1)?.request);
   const same = lately.filter(({ request }) => request?.kind === "install" && request.lastIncludedIndex === index);
-  if (same.length < AGAIN) return [];
+  if (same.length < REPEATS_MIN) return [];
   const to = end.name(follower.id);
   return fact(
     "same-snapshot",
@@ -88,7 +88,7 @@ function notSent(end: Ending, { id, term }: Seen, links: readonly Link[]): Fact[
       ({ command }) => command === undefined || canonical(command) === canonical(start.command),
     );
   };
-  if (since.length < AGAIN || since.some(mayCarry)) return [];
+  if (since.length < REPEATS_MIN || since.some(mayCarry)) return [];
   const last = since.at(-1)!.request!;
   const form =
     last.kind === "append"
@@ -134,7 +134,7 @@ function notApplied(end: Ending, leader: Seen, links: readonly Link[]): Fact[] {
 /** Reports a leader that has applied entries but doesn't send them to a follower, or doesn't report them as committed. */
 function notOffered(end: Ending, { leader, follower, sent, lately }: Link): Fact[] {
   const [from, to, applied] = [end.name(leader.id), end.name(follower.id), appliedBy(leader)];
-  if (lately.length < AGAIN || appliedBy(follower) >= applied) return [];
+  if (lately.length < REPEATS_MIN || appliedBy(follower) >= applied) return [];
   const has = `${from} has applied up to index ${applied}, but`;
   const offered = highest(
     lately,
@@ -156,7 +156,7 @@ function followerBehind(end: Ending, { follower, lately }: Link): Fact[] {
     ({ reply, delivery }) => reply?.yes === true && delivery!.incarnation === follower.incarnation,
   );
   const [confirmed, told] = [highest(accepted, confirmedBy), highest(accepted, commitIn)];
-  if (accepted.length < AGAIN || !(Math.min(confirmed, told) > appliedBy(follower))) return [];
+  if (accepted.length < REPEATS_MIN || !(Math.min(confirmed, told) > appliedBy(follower))) return [];
   return fact(
     "not-applied",
     `${end.name(follower.id)} confirmed index ${confirmed} and received leaderCommit ${told}, but has applied only up to index ${appliedBy(follower)}`,

@@ -91,7 +91,7 @@ export function commandOf(item: unknown, { command, code }: EntryShape): unknown
   return code === "text" ? decoded(value) : value;
 }
 
-/** Finds the field that holds only commands that were started, and more than one of them. */
+/** Finds the field whose values are all started commands, with at least two distinct values. */
 function startedIn(items: readonly unknown[], names: ReadonlySet<string>, evidence: Evidence): string | undefined {
   const found = [...names].filter((name) => {
     const values = items.map((item) => valueAt(item, name));
@@ -103,7 +103,7 @@ function startedIn(items: readonly unknown[], names: ReadonlySet<string>, eviden
   return found.length === 1 ? found[0] : undefined;
 }
 
-/** Reads an entry of that shape. Returns undefined for any other item. */
+/** Parses an entry with the given layout. Returns undefined for any other item. */
 export function entryOf(item: unknown, shape: EntryShape): SeenEntry | undefined {
   if (typeof item !== "object" || item === null) return undefined;
   const [own, value] = [valueAt(item, shape.term), commandOf(item, shape)];
@@ -124,7 +124,7 @@ export function shiftOf({ items }: List, shape: EntryShape, evidence: Evidence):
  * Whether at least half of the known commands in these rows are at the indices that the run shows. Every inferred layout must
  * pass this check. It is lenient because a buggy program may misplace a few commands.
  */
-export function isBorneOut(
+export function isSupported(
   rows: readonly { first: number; entries: readonly SeenEntry[] }[],
   evidence: Evidence,
 ): boolean {

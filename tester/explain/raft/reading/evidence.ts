@@ -6,7 +6,7 @@ import type { Turn } from "../../../engine/trace/turns";
 export const MOST = 0.8;
 
 /** The minimum length of a recognizable command. Shorter values, such as `0`, appear in too many places to prove anything. */
-const TELLING_LENGTH = 4;
+const COMMAND_LENGTH_MIN = 4;
 
 /**
  * The facts that a run proves regardless of the program's data formats: the index and term of each command, and each server's
@@ -66,7 +66,7 @@ export class Evidence {
   }
 
   private learn(command: JsonText | undefined, { index, term }: { index: number; term?: number }): void {
-    if (command === undefined || command.length < TELLING_LENGTH || command === "null") return;
+    if (command === undefined || command.length < COMMAND_LENGTH_MIN || command === "null") return;
     const key = canonical(command);
     const known = this.indices.get(key) ?? new Set();
     this.indices.set(key, known.add(index));
@@ -171,6 +171,6 @@ export class Evidence {
   private indicesOf(value: unknown): ReadonlySet<number> | undefined {
     if (value === undefined || this.indices.size === 0) return undefined;
     const json = JSON.stringify(value);
-    return json.length < TELLING_LENGTH ? undefined : this.indices.get(canonical(json));
+    return json.length < COMMAND_LENGTH_MIN ? undefined : this.indices.get(canonical(json));
   }
 }

@@ -34,7 +34,7 @@ export interface Place {
    * Set if the log has a dummy first item only before its first compaction, or only after it. `whole` then also applies while the
    * number at `path` is 0.
    */
-  isCountedAnew?: true;
+  changesNumbering?: true;
 }
 
 /** Returns the integer at a path in the state, or in the log's first item. */
@@ -57,8 +57,8 @@ export function shiftIn(root: unknown, list: List, place: Place): number {
 }
 
 /** Whether a log that changes its numbering at the first compaction has not been compacted yet. */
-export function isBeforeFirstCut(root: unknown, list: List, { path, isCountedAnew }: Place): boolean {
-  return isCountedAnew === true && (numberAt(root, list, path!) ?? 0) <= 0;
+export function isBeforeFirstCut(root: unknown, list: List, { path, changesNumbering }: Place): boolean {
+  return changesNumbering === true && (numberAt(root, list, path!) ?? 0) <= 0;
 }
 
 /** A saved log whose first command has a different index than the saved state implies. */
@@ -70,7 +70,7 @@ export interface Misplaced {
 }
 
 /** Infers the mapping from positions in a saved log to log indices. */
-export class Placing {
+export class IndexMapper {
   private readonly known: { sample: Sample; list: List; shift: number | undefined }[];
 
   constructor(
@@ -107,8 +107,8 @@ export class Placing {
     const isTerm = (path: string): boolean => path === IN_FIRST + this.entry.term;
     const usual = paths.find((path) => BASE.test(nameAt(path)));
     const named = usual ?? paths.find((path) => this.isCovered(path));
-    if (named !== undefined && this.isCountedAnew(named, add))
-      return { path: named, add: 1 - add, whole: add, isCountedAnew: true };
+    if (named !== undefined && this.changesNumbering(named, add))
+      return { path: named, add: 1 - add, whole: add, changesNumbering: true };
     const fitting =
       moved.length === 0 ? [] : paths.flatMap((path) => (isTerm(path) ? [] : (this.fitOf(path, proven) ?? [])));
     const best = fitting.find(({ path }) => path === usual) ?? fitting.sort((a, b) => b.share - a.share)[0];
@@ -136,7 +136,7 @@ export class Placing {
    * Whether the first compaction removes or adds a dummy first item. Compacting at the wrong index looks the same at first, but
    * then the entries appended later don't line up with the earlier ones.
    */
-  private isCountedAnew(path: string, add: number): boolean {
+  private changesNumbering(path: string, add: number): boolean {
     if (add !== 0 && add !== 1) return false;
     const cut = this.known.flatMap(({ sample: { root, server }, list }) => {
       const base = numberAt(root, list, path) ?? 0;

@@ -7,7 +7,7 @@ import { isObject, scalarsIn, valueAt } from "./json";
 
 /** The fraction of replies that must be empty for a program to count as one-way. */
 const MOST = 0.9;
-/** No timer has this number. */
+/** A timer ID that no real timer uses. */
 const NO_TIMER = -1;
 
 /** Whether a reply comes from a handler that returns nothing. In Go, that is an empty struct. */

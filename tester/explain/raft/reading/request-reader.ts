@@ -63,7 +63,7 @@ const IS_SNAPSHOT = /snap|install/i;
 const IS_APPEND = /append|replicat|heart_?beat|entries/i;
 export const APPEND_ENTRIES = /(^|\.)appendEntries$/i;
 /** Matches the name of a pre-vote, which doesn't cast a real vote. */
-const IS_QUESTION = /^pre|pre_?vote/i;
+const IS_PRE_VOTE = /^pre|pre_?vote/i;
 
 /** In a short run, an index, its term and the commit index often have the same value, so only their names tell them apart. */
 function mayBeIndex(path: string): boolean {
@@ -114,11 +114,11 @@ export class RequestReader {
    */
   shape(knownTerm?: string): Shape | undefined {
     this.knownTerm = knownTerm;
-    if (this.hasVerdict() || IS_QUESTION.test(this.name)) return undefined;
+    if (this.hasVerdict() || IS_PRE_VOTE.test(this.name)) return undefined;
     const term = this.termPath();
     if (term === undefined) return undefined;
     const shape = this.snapshot(term) ?? this.append(term) ?? this.vote(term) ?? this.heartbeat(term);
-    return shape && this.isBorneOut(shape) ? shape : undefined;
+    return shape && this.isSupported(shape) ? shape : undefined;
   }
 
   /**
@@ -376,7 +376,7 @@ export class RequestReader {
   }
 
   /** Whether the run supports a layout: the term is usually the sender's, and a leader's request usually comes from a leader. */
-  private isBorneOut({ term, kind }: Shape): boolean {
+  private isSupported({ term, kind }: Shape): boolean {
     const { evidence } = this;
     if (kind === "vote") return this.shareOf(({ send }) => evidence.isAnswering(send.n)) < 0.5;
     const known = this.samples.filter(({ send }) => evidence.termOfEvent(send.n) !== undefined);

@@ -2,13 +2,22 @@ import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { bytesOf } from "../../../base/text/base64";
 import { parseJson } from "../../../engine/trace/json-text";
 import type { Saved } from "../saved-state";
-import { entryOf, entryShapeOf, isBorneOut, type EntryShape } from "./entries";
+import { entryOf, entryShapeOf, isSupported, type EntryShape } from "./entries";
 import { MOST, type Evidence } from "./evidence";
 import type { Ids } from "./ids";
 import { isInteger, isObject, listOf, listsIn, nameAt, scalarPaths, scalarsIn, valueAt, type List } from "./json";
 import { linesOf } from "./saved-text";
 import { namedLikeTerm } from "./term-names";
-import { BASE, EARLY, isBeforeFirstCut, Placing, shiftIn, type Misplaced, type Place, type Sample } from "./log-offset";
+import {
+  BASE,
+  EARLY,
+  isBeforeFirstCut,
+  IndexMapper,
+  shiftIn,
+  type Misplaced,
+  type Place,
+  type Sample,
+} from "./log-offset";
 
 /** The approximate number of saves to sample, spread evenly over the run. */
 const SAMPLES = 200;
@@ -117,7 +126,7 @@ interface Entries {
   path: string;
   lists: readonly List[];
   entry: EntryShape;
-  placing: Placing;
+  placing: IndexMapper;
   /** The number to add to a position before the first snapshot. */
   add: number | undefined;
 }
@@ -129,7 +138,7 @@ function entriesIn(samples: readonly Sample[], evidence: Evidence): Entries | un
   const isEmpty = lists.every(({ items }) => items.length === 0);
   const entry = isEmpty ? { command: "command", term: "term" } : entryShapeOf(lists, evidence);
   if (entry === undefined) return undefined;
-  const placing = new Placing(samples, path, entry, evidence);
+  const placing = new IndexMapper(samples, path, entry, evidence);
   return { path, lists, entry, placing, add: placing.first() };
 }
 
@@ -147,7 +156,7 @@ function logShapeOf(
     others.find((each) => BASE_TERM.test(each)) ??
     others.find((each) => each !== place.path && isTermBefore(each, samples, path, place, evidence)) ??
     namedLikeTerm(term, others);
-  const hasSentinel = place.isCountedAnew
+  const hasSentinel = place.changesNumbering
     ? place.add === 0
     : add === 0 && beginsWithSentinel(lists, evidence) && !dropsSentinel(samples, path, place, evidence);
   return { path, entry, place, hasSentinel, baseTerm };
@@ -227,7 +236,7 @@ export class SavedStates {
     const rows = log === undefined ? [] : samples.flatMap(({ root }) => logIn(root, log) ?? []);
     const placed = rows.map(({ base, entries }) => ({ first: base + 1, entries }));
     const telling = log?.place.path === undefined ? placed.slice(0, EARLY) : placed;
-    this.shape = isBorneOut(telling, evidence) && isPossible(samples, log, evidence) ? shape : undefined;
+    this.shape = isSupported(telling, evidence) && isPossible(samples, log, evidence) ? shape : undefined;
     const isUnread = this.shape === undefined && found !== undefined;
     this.isUnplaced = isUnread && term !== undefined;
     this.misplaced = isUnread && found.add !== undefined ? found.placing.misplaced(found.add) : undefined;

@@ -5,14 +5,14 @@ import type { TraceEvent } from "../../../engine/trace/event";
 const COUNTED =
   /"(\w*(?:term|epoch|era|round|index|idx|commit|ballot|view)\w*)":(?:"(\d{1,15})"|\{"\w+":(\d{1,15})\})/gi;
 /** The number of messages and saves to check before concluding that a program writes only plain numbers. */
-const LOOKED_AT = 200;
+const SAMPLES = 200;
 
 /** Returns the trace with such values replaced by plain numbers, or the same array if there are none. */
 export function withNumbers(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const texts = events.flatMap((event) =>
     event.kind === "send" ? event.args : event.kind === "save" ? event.state : [],
   );
-  if (!texts.slice(0, LOOKED_AT).some((text) => text.search(COUNTED) >= 0)) return events;
+  if (!texts.slice(0, SAMPLES).some((text) => text.search(COUNTED) >= 0)) return events;
   const numbered = (json: string): string => json.replace(COUNTED, '"$1":$2$3');
   return events.map((event) => {
     if (event.kind === "send") return { ...event, args: numbered(event.args) };

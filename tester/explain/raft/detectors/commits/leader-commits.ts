@@ -12,7 +12,7 @@ import { Detector } from "../detector";
 import { Acknowledgements } from "./acknowledgements";
 import { proofOf } from "./commit-proof";
 
-/** A commit that too few servers have acknowledged. */
+/** An applied entry that too few servers have acknowledged. */
 interface EarlyCommit {
   apply: EventOf<"apply">;
   /** The leader's term. */
@@ -35,7 +35,7 @@ export class LeaderCommits extends Detector {
   /** Returns the highest index that a server may commit, given the acknowledgments that it has received, or 0. */
   committable({ id, term, disk, savesNothing, told }: Seen, world: World): number {
     const index = world.reachedWith(this.acknowledgements.confirmed.indices(id, term));
-    if (disk === undefined || savesNothing) return (told.toldTermOf(index) ?? term) < term - 1 ? 0 : index;
+    if (disk === undefined || savesNothing) return (told.termAt(index) ?? term) < term - 1 ? 0 : index;
     return lastIndex(disk) < index || (termOfEntry(disk, index) ?? 0) < term - 1 ? 0 : index;
   }
 
@@ -43,7 +43,7 @@ export class LeaderCommits extends Detector {
   check(apply: EventOf<"apply">, scene: Scene): void {
     const { now, before, world } = scene;
     const isVisible = (world.hasSuccesses && world.sees.append) || world.servers === 1;
-    if (!isVisible || now.unreadReign === now.term) return;
+    if (!isVisible || now.unreadAsLeader === now.term) return;
     const { confirmed, claimed } = this.acknowledgements;
     const term = now.isLeader ? now.term : Math.max(now.term, before.term);
     const indices = confirmed.indices(now.id, term);
@@ -82,14 +82,14 @@ export class LeaderCommits extends Detector {
   private checkTerm(apply: EventOf<"apply">, now: Seen, counted: number, term: number): void {
     const { id, disk, savesNothing, told } = now;
     // An entry that isn't on disk yet may be from the leader's term.
-    const newest = disk === undefined || savesNothing ? told.toldTermOf(counted) : termOfEntry(disk, counted);
+    const newest = disk === undefined || savesNothing ? told.termAt(counted) : termOfEntry(disk, counted);
     if (newest === undefined || newest >= term - 1) return;
     const what = `${this.name(id)}, leader of term ${term}, applies index ${apply.index}, but the newest entry that a majority has confirmed is from term ${newest}`;
     this.report("own-term-commits", apply, [id], what, { index: apply.index, term });
   }
 
   private reportClaim({ apply, term, commits }: EarlyCommit, claims: readonly Claim[], { world, turn }: Scene): void {
-    // The leader may count correctly, and the number in the reply may mean something else.
+    // Report only if the leader acted on the claim. Otherwise the number in the reply may mean something else.
     if (!claims.every((claim) => claim.heard === turn.trigger.n || isBelieved(world, claim))) return;
     const { server, index } = apply;
     const [{ at, upTo, sent }] = claims;
@@ -108,11 +108,11 @@ export class LeaderCommits extends Detector {
         ? "no follower has"
         : `only ${names} of its ${world.servers - 1} followers ${holders.length === 1 ? "has" : "have"}`;
     const earlier = this.acknowledgements.confirmed.earlierHolders(server, term, index).filter((id) => id !== server);
-    const isOfEarlierReign = world.majority.isMadeBy(new Set([server, ...holders, ...earlier]));
-    const more = isOfEarlierReign ? ". Others confirmed it in an earlier term" : this.lastReply(apply, term, scene);
+    const isFromEarlierTerm = world.majority.isMadeBy(new Set([server, ...holders, ...earlier]));
+    const more = isFromEarlierTerm ? ". Others confirmed it in an earlier term" : this.lastReply(apply, term, scene);
     const what = `${commits}, but ${who} confirmed that index in this term${more}`;
-    const ranAt = isOfEarlierReign ? [n, this.electedAt.get(server) ?? n] : [n];
-    const proof = isOfEarlierReign ? {} : proofOf(world, server, index);
+    const ranAt = isFromEarlierTerm ? [n, this.electedAt.get(server) ?? n] : [n];
+    const proof = isFromEarlierTerm ? {} : proofOf(world, server, index);
     this.report("majority-commits", apply, [server], what, { index, term, ranAt, ...proof });
   }
 

@@ -53,7 +53,7 @@ function isLostInRestart({ incarnation, booted, cutAfter }: Seen, end: LogEnd): 
   return incarnation > 1 && booted !== undefined && end.index < Math.min(lastIndex(booted), cutAfter) && end.term === 0;
 }
 
-/** Whether a server can't have an entry: it made none in that term, and no server has sent it one. */
+/** Whether a server can't have an entry: it wasn't leader in that term, and no server has sent it the entry. */
 function isInvented({ id, led, hasUnread }: Seen, { index, term }: LogEnd, world: World): boolean {
   if (index === 0 || hasUnread || led.has(term)) return false;
   return ![...world.calls.values()].some(({ send, delivery, request }) => {

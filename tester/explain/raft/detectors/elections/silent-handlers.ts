@@ -6,7 +6,7 @@ import type { World } from "../../world";
 import { Detector } from "../detector";
 
 /** This many requests without any reply are not a coincidence. */
-const AGAIN = 3;
+const REPEATS_MIN = 3;
 /** A handler may wait for something, but not for this long. */
 const WAIT_MAX_US = 1_000_000;
 
@@ -22,7 +22,7 @@ export class SilentHandlers extends Detector {
   private check(handler: string, calls: readonly SeenCall[], sent: ReadonlySet<string>, endUs: number): void {
     const [{ delivery, send }] = calls;
     const { at } = delivery!;
-    if (calls.length < AGAIN || endUs - at.atUs < WAIT_MAX_US) return;
+    if (calls.length < REPEATS_MIN || endUs - at.atUs < WAIT_MAX_US) return;
     // A server that sends the candidate a message while handling its request may be replying with separate messages.
     if (calls.some((call) => sent.has(sentAs(call.send.to, call.send.server, call.delivery!.at.atUs)))) return;
     const answers = calls.flatMap(({ answer }) => answer ?? []);

@@ -16,7 +16,7 @@ interface Elected {
 }
 
 /** The maximum time that a program may take to become leader after the deciding vote arrives. */
-const TAKES_OFFICE_US = 100_000;
+const BECOME_LEADER_US = 100_000;
 /** A candidate may ignore a reply that takes longer than this, which is several round trips on a bad network. */
 const PROMPT_US = 50_000;
 
@@ -30,7 +30,7 @@ export class VoteCount extends Detector {
   private readonly stoodAt = new Map<NodeId, number>();
 
   override begin({ turn: { trigger }, now, call, world }: Scene): void {
-    this.checkTakesOffice(now, trigger.atUs, world);
+    this.checkBecomesLeader(now, trigger.atUs, world);
     if (trigger.kind === "boot") this.voters.delete(now.id);
     if (trigger.kind !== "return" || !isVoteCall(call) || !world.hasVotes || call.reply?.yes === false) return;
     const voters = this.votersOf(now.id, call.request.term);
@@ -73,11 +73,11 @@ export class VoteCount extends Detector {
     return voters;
   }
 
-  private checkTakesOffice(now: Seen, atUs: number, world: World): void {
+  private checkBecomesLeader(now: Seen, atUs: number, world: World): void {
     const last = this.elected.get(now.id);
     if (last === undefined) return;
     const isOver = now.term !== last.term || now.incarnation !== last.incarnation || now.led.has(last.term);
-    if (!isOver && atUs - last.at.atUs < TAKES_OFFICE_US) return;
+    if (!isOver && atUs - last.at.atUs < BECOME_LEADER_US) return;
     this.elected.delete(now.id);
     if (isOver || leadsLater(world, last)) return;
     const others = last.voters.filter((id) => id !== now.id).map((id) => this.name(id));

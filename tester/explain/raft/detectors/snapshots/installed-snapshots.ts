@@ -11,7 +11,7 @@ import { isSettled, type Seen } from "../../seen";
 import type { Scene } from "../../world";
 import { firstIn } from "../detector";
 import { SnapshotDetector } from "./known-snapshots";
-import { thrownAway } from "./log-cuts";
+import { discardedEntriesText } from "./log-cuts";
 
 export class InstalledSnapshots extends SnapshotDetector {
   override end({ now, before, call, turn, world }: Scene): void {
@@ -47,7 +47,7 @@ export class InstalledSnapshots extends SnapshotDetector {
     const index = has.base;
     const own = termOfEntry(had, index);
     if (own === term && lastIndex(has) < lastIndex(had)) {
-      const what = thrownAway(this.name(save.server), had, has);
+      const what = discardedEntriesText(this.name(save.server), had, has);
       this.report("snapshot-replaces-its-prefix", save, [save.server], what, { index });
     } else if (lastIndex(had) < index && lastIndex(has) > index && isLogOnDisk) {
       const what = `${this.name(save.server)}, whose log ends at index ${lastIndex(had)}, installs a snapshot up to index ${index}, but then has entries after that index`;

@@ -11,7 +11,7 @@ export class LogCuts extends Detector {
   check(save: EventOf<"save">, had: Saved, has: Saved, scene: Scene): void {
     if (isOwnSnapshot(scene, had)) this.checkOwnCut(save, had, has);
     else if (isInstalledInPause(scene, had, has) && lastIndex(has) < lastIndex(had)) {
-      const what = thrownAway(this.name(save.server), had, has);
+      const what = discardedEntriesText(this.name(save.server), had, has);
       this.report("snapshot-replaces-its-prefix", save, [save.server], what, { index: has.base });
     }
   }
@@ -32,7 +32,7 @@ export class LogCuts extends Detector {
 }
 
 /** Returns the message for a server that discarded entries although its log matched the leader's snapshot. */
-export function thrownAway(name: string, had: Saved, has: Saved): string {
+export function discardedEntriesText(name: string, had: Saved, has: Saved): string {
   return `${name} installs a snapshot up to index ${has.base} and discards its entries from index ${lastIndex(has) + 1} to ${lastIndex(had)}, although its log matches the snapshot`;
 }
 

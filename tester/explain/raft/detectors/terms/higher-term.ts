@@ -34,7 +34,7 @@ export class HigherTerm extends Detector {
     if (had === undefined || has === undefined || !world.sees.vote || has.term <= had.term) return;
     const { term, votedFor } = has;
     if (typeof votedFor !== "number" || (votedFor !== had.votedFor && now.unreadCandidacy >= 0)) return;
-    if ((votedFor === now.id && mayStand(scene, term)) || this.asked.has(`${now.id} ${votedFor} ${term}`)) return;
+    if ((votedFor === now.id && mayBeCandidate(scene, term)) || this.asked.has(`${now.id} ${votedFor} ${term}`)) return;
     const what = `${this.name(now.id)} enters term ${term} and saves a vote for ${this.name(votedFor)}, which hasn't asked for one in that term${votedFor === had.votedFor ? `. It had the same vote in term ${had.term}` : ""}`;
     this.report("no-vote-unasked", save, [now.id], what, { term });
   }
@@ -77,7 +77,7 @@ export class HigherTerm extends Detector {
 }
 
 /** Whether a server's vote for itself may be starting an election. It isn't if the term came from the message being handled. */
-function mayStand(scene: Scene, term: number): boolean {
+function mayBeCandidate(scene: Scene, term: number): boolean {
   const { turn, call, now } = scene;
   const isOwnRequest = turn.trigger.kind === "return" && call?.request?.term === term;
   return (
