@@ -2,10 +2,10 @@
 import * as z from "zod";
 
 export const adjustmentSchema = z.object({
-  /** `add`: the points are added to the total; `total`: they replace it. */
+  /** `add` adds the points to the total, and `total` replaces the total. */
   kind: z.enum(["add", "total"]),
   points: z.number(),
-  /** The student reads it. It is empty in a report without names. */
+  /** The student sees this text. It is empty in an anonymous report. */
   reason: z.string(),
 });
 

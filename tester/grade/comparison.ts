@@ -1,20 +1,20 @@
-/** Whose total differs between two gradings, and why. */
+/** Finds the totals that differ between two gradings, and explains why. */
 import { adjustmentInWords } from "./adjustment";
 import { latenessInWords } from "./roster/lateness";
 import { LAB_POINTS } from "../course/added";
 import { isGraded, pointsOf, type Grade, type LabGrade, type TestGrade } from "./result";
 import { capInWords, takenByCap } from "./safety-cap";
 
-/** A total that changed; `undefined` stands for no grade. */
+/** A total that changed. `undefined` means no grade. */
 export interface Change {
   submission: string;
   before: number | undefined;
   after: number | undefined;
-  /** In sentences. */
+  /** The reasons, as sentences. */
   because: string[];
 }
 
-/** Returns the totals that changed, in the order of `after`, and then those that are gone. */
+/** Returns the changed totals in the order of `after`, followed by the submissions that were removed. */
 export function compare(before: readonly Grade[], after: readonly Grade[]): Change[] {
   const [old, now] = [before, after].map((grades) => new Map(grades.map((grade) => [grade.submission, grade])));
   return [...new Set([...now.keys(), ...old.keys()])].flatMap((submission) => {

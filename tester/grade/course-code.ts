@@ -1,4 +1,4 @@
-/** Loads code that a course wrote, and turns a mistake in it into its file, its line and one sentence. */
+/** Loads a course's own code, and reports an error in it with file, line and one sentence. */
 import { createRequire, SourceMap, type SourceMapPayload, type SourceMapping } from "node:module";
 import { join, posix } from "node:path";
 import { compileFunction } from "node:vm";
@@ -7,13 +7,13 @@ import { mistakeAt, mistakeIn } from "../base/mistake";
 import { BUILT } from "../base/outputs";
 import { isUsageError, UsageError } from "../base/usage-error";
 
-/** How such code is bundled. The map leads from an exception to the course's line. */
+/** The bundler options for course code. The source map leads from an exception to the course's own line. */
 export const MAPPED = { sourcemap: "inline", sourcesContent: false, logLevel: "silent" } satisfies BuildOptions;
 
-/** What stacks call the bundle. */
+/** The bundle's file name in stack traces. */
 const BUNDLE = "course-code";
 
-/** Returns the innermost place of a stack that is in the course's own files. */
+/** Returns the innermost stack frame that is in the course's own files. */
 function placeIn(stack: string, code: string): { file: string; line: number } | undefined {
   const payload = Buffer.from(code.slice(code.lastIndexOf("base64,") + "base64,".length), "base64").toString();
   const map = new SourceMap(JSON.parse(payload) as SourceMapPayload);
@@ -45,7 +45,7 @@ export function exportsOf(code: string, root: string): Record<string, unknown> {
   }
 }
 
-/** Returns what a source file exports today. @throws UsageError if it has a mistake */
+/** Bundles and runs a source file, and returns its exports. @throws UsageError if the file has an error */
 export function exportsOfSource(root: string, file: string): Record<string, unknown> {
   const places = { entryPoints: [file], absWorkingDir: root, outdir: BUILT, tsconfigRaw: {} };
   try {

@@ -1,4 +1,4 @@
-/** For tests: grades as a grading would leave them. */
+/** For tests: sample grades. */
 import { accountOf } from "../explain/account";
 import { FAILED, VIOLATION } from "../run/result.fixture";
 import { failureText } from "../report/failure";
@@ -6,7 +6,7 @@ import { paintFor } from "../report/terminal/paint";
 import type { Provenance } from "./provenance";
 import type { Grade, LabGrade, TestGrade } from "./result";
 
-/** A test that passed, unless `changes` say otherwise. */
+/** Returns a passed test, with `changes` applied. */
 export function testWith(changes: Partial<TestGrade> = {}): TestGrade {
   return {
     scenario: "initial-election",
@@ -68,7 +68,7 @@ export const UNKNOWN_TEST = testWith({
   reason: "the time for grading was over",
 });
 
-/** Lab 2A, whose tests these are. */
+/** Returns Lab 2A with these tests. */
 export function labWith(tests: TestGrade[], changes: Partial<LabGrade> = {}): LabGrade {
   const sum = (of: "points" | "earned"): number => tests.reduce((total, test) => total + test[of], 0);
   return { lab: "2a", status: "graded", points: sum("points"), earned: sum("earned"), problems: [], tests, ...changes };
@@ -103,12 +103,12 @@ export function gradeWith(labs: LabGrade[], changes: Partial<Grade> = {}): Grade
   return { submission: "ada", submissionHash: "c0ffee", notes: [], labs, ...changes };
 }
 
-/** A grade of that name, with all points where no labs are given. */
+/** Returns a grade for this submission. It has full points by default. */
 export function gradeOf(submission: string, labs: LabGrade[] = [labWith([testWith()])]): Grade {
   return gradeWith(labs, { submission });
 }
 
-/** As {@link FAILED_TEST}, without its failure. */
+/** Like {@link FAILED_TEST}, but without the failure's details. */
 export const LOST_TEST = testWith({
   scenario: "re-election",
   title: "re-election",
@@ -118,12 +118,12 @@ export const LOST_TEST = testWith({
   seedsPassed: 6,
 });
 
-/** A bit of everything. */
+/** A grade with passed and failed tests, a lab part that wasn't run, and a rejected one. */
 export const MIXED_GRADE = gradeWith([labWith([testWith(), FAILED_TEST, THREW_TEST]), NOT_RUN_LAB, REJECTED_LAB], {
   notes: ["notes.md isn't taken: it is no .ts file."],
 });
 
-/** Of a class with these names, graded as a whole on lab 2A. */
+/** Returns the provenance of a class with these submissions, graded on Lab 2A without shards. */
 export function provenanceWith(names: readonly string[], changes: Partial<Provenance> = {}): Provenance {
   return {
     kit: { version: "1", hash: "k1", nodeMajor: 20 },
@@ -135,8 +135,8 @@ export function provenanceWith(names: readonly string[], changes: Partial<Proven
   };
 }
 
-/** All points. */
+/** A grade with full points. */
 export const FULL_GRADE = gradeWith([labWith([testWith()])], { submission: "grace" });
 
-/** Must be graded again. */
+/** A submission that must be graded again. */
 export const UNJUDGED_GRADE = gradeWith([labWith([testWith(), UNKNOWN_TEST]), FAULT_LAB], { submission: "alan" });

@@ -9,10 +9,10 @@ import { gradeWith, labWith, testWith } from "./grade.fixture";
 
 const SEED = 3_141_592_653;
 const SECRET = "said-by-the-submission";
-/** As students may spell it. */
+/** The ways in which a program could encode the seed. */
 const SPELLINGS = [...Array.from({ length: 35 }, (_, i) => SEED.toString(i + 2)), SECRET, "raft.ts", "777777"];
 
-/** Everything that a submission says in its run spells the seed. */
+/** Returns a failed test in which every text from the submission contains the seed. */
 function failedOn(seed: number, changes: Partial<typeof VIOLATION> = {}): TestGrade {
   const said = `h-${seed.toString(36)}-h ${seed} ${SECRET}`;
   const violation = {
@@ -52,7 +52,7 @@ const CONTEXT: FormatContext = {
 };
 const PAGE = { style: "", showHidden: false, timelineOf: () => "timelines/x.html" };
 
-/** What a student gets of a grade, by where. */
+/** Returns every output that a student gets, with its name. */
 function outputsOf(grade: Grade, context = CONTEXT): [string, string][] {
   const files = FORMAT_NAMES.map((name): [string, string] => [name, classFiles(name, [grade], context)[0].text]);
   const split = { ...context, gradescope: { hidden: { visibility: "after_due_date" as const } } };
@@ -63,7 +63,7 @@ function outputsOf(grade: Grade, context = CONTEXT): [string, string][] {
 const HIDDEN = gradeOf(failedOn(SEED));
 
 test.each(outputsOf(HIDDEN))("%s shows nothing that was printed or thrown in a hidden run", (_, output) => {
-  // What is short or all digits could stand there by chance: those are looked for as they were written.
+  // A short spelling could occur by chance, so search only for the longer ones.
   for (const spelling of SPELLINGS.filter((each) => each.length > 5)) expect(output).not.toContain(spelling);
   expect(output).toContain("At most one leader per term");
 });

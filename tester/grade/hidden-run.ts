@@ -1,18 +1,18 @@
-/** What students may read of a run whose seed was drawn with the salt. */
+/** Limits what students see of a run with a hidden seed, which is a seed derived from the salt. */
 import { outlineOf } from "../report/outline";
 import { parseToken } from "../course/token";
 import type { Grade, TestGrade } from "./result";
 
 type Failure = NonNullable<TestGrade["failure"]>;
 
-/** Stands where a token would: it replays nothing. */
+/** The placeholder for a withheld token. It can't be replayed. */
 export const HIDDEN_TOKEN = "hidden";
 
 const WHY = "This run's seed is hidden, and so is everything that the program printed and threw.";
 
 /**
- * Whether a failure's seed was drawn with the salt. The others of a test are 1, 2, 3 … up to the number planned, and
- * students run some of these themselves; a drawn one among them tells no more than they do.
+ * Returns whether a test failed on a hidden seed. Open seeds count from 1 up to at most the number planned. A hidden seed that
+ * happens to fall in that range reveals no more than an open one.
  */
 export function failedOnHiddenSeed({ failure, seedsPlanned }: Pick<TestGrade, "failure" | "seedsPlanned">): boolean {
   if (failure === undefined) return false;
@@ -21,16 +21,16 @@ export function failedOnHiddenSeed({ failure, seedsPlanned }: Pick<TestGrade, "f
 }
 
 /**
- * The grade as its student may see it: of hidden runs law, rule and times, and nothing that the submission had a say in.
- * What a program prints or throws, the numbers that it makes up and the line in which it gives up could all spell a seed.
+ * Returns the grade as the student may see it. A hidden run keeps only its law, its rule and its times. Anything that the program
+ * controls could encode the seed: its output, its errors, its numbers, and the line where it throws.
  */
 export function forStudents(grade: Grade): Grade {
-  // So could the number of situations that it gets into.
+  // The number of situations that the program reaches could also encode a seed.
   const labs = grade.labs.map(({ thoroughness, ...lab }) => lab);
   return withholdRuns({ ...grade, labs }, failedOnHiddenSeed);
 }
 
-/** The same with some failed runs in outline only. */
+/** Returns the grade with the failures that `isWithheld` selects reduced to their outlines. */
 export function withholdRuns<T extends Pick<Grade, "labs">>(grade: T, isWithheld: (test: TestGrade) => boolean): T {
   const labs = grade.labs.map((lab) => ({
     ...lab,
@@ -43,7 +43,7 @@ export function withholdRuns<T extends Pick<Grade, "labs">>(grade: T, isWithheld
   return { ...grade, labs };
 }
 
-/** The run that caps a lab part may be another than the one that is shown, and may have a hidden seed. */
+/** Hides the token of the run that caps a lab part, unless it is the run shown. It may have a hidden seed. */
 function withoutOtherToken(test: TestGrade): TestGrade {
   const { cappedBy, failure } = test;
   if (cappedBy === undefined || cappedBy.token === failure?.token) return test;
@@ -53,7 +53,7 @@ function withoutOtherToken(test: TestGrade): TestGrade {
 function withheld({ violation, outline, cause }: Failure): Failure {
   const left = outlineOf(violation);
   const text = outline ?? left.title;
-  // A cause is a rule's words, or else the law's title as the run's own process said it.
+  // The cause is either a rule's text or the law's title. The title came from the run's process, so use the trusted one.
   return {
     token: HIDDEN_TOKEN,
     violation: left,

@@ -1,21 +1,21 @@
-/** What a grading tells its caller while it works. Nothing in grade/ prints. */
+/** How the grader reports to its caller. Nothing in grade/ prints directly. */
 import type { Shown } from "../base/text/shown";
 import { noProgress, type Progress } from "../report/terminal/progress";
 import type { Unit } from "./result";
 
-/** Hears how a grading goes. */
+/** Receives the grader's messages and progress. */
 export interface Listener {
-  /** A sentence about what came of the grading: how many grades there are, who has none, where the files are. */
+  /** Reports an outcome, such as the number of grades, a missing grade, or the path of an output file. */
   result(sentence: Shown): void;
-  /** A sentence about the way there: what was read, ignored or replaced. */
+  /** Reports a detail along the way, such as what was read, ignored or replaced. */
   note(sentence: Shown): void;
-  /** A long step begins. It reports to the returned value how far it is. */
+  /** Is called when a long step starts. The step reports its progress to the returned object. */
   progress(what: "lab parts" | "timelines"): Progress;
-  /** A lab part of a submission was graded. `done` also counts those that the journal had. */
+  /** Is called when a lab part has been graded. `done` includes the parts that were already in the journal. */
   graded(unit: Unit, done: number, total: number): void;
 }
 
-/** Hears nothing. */
+/** A listener that ignores everything. */
 export const noListener: Listener = {
   result: () => undefined,
   note: () => undefined,

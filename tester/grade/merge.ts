@@ -4,26 +4,26 @@ import { differenceBetween, type Provenance } from "./provenance";
 import { type GradesFile, type Grade } from "./result";
 import type { Student } from "./roster/student";
 
-/** The grades of one machine. `absent` is of the whole class, whatever part of it is in the share. */
+/** The grades of one shard. `absent` always covers the whole class. */
 export type Share = Omit<GradesFile, "format"> & { folder: string };
 
-/** Several shares as one class. */
+/** Several shards, combined into one class. */
 export interface Merged {
-  /** In the order of names. */
+  /** Sorted by name. */
   grades: Grade[];
-  /** Absent where the shares have none. */
+  /** Absent if the shards have no provenance. */
   provenance?: Provenance | undefined;
   absent: Student[] | undefined;
-  /** Who is in the class and in none of the shares. Only a provenance names the class. */
+  /** The submissions of the class that no shard has graded. Empty without a provenance, which lists the class. */
   missing: string[];
 }
 
-/** Names of missing students that are told. */
+/** The maximum number of missing submissions that a message names. */
 const MISSING_SHOWN = 20;
 
-/** All shares as one; or why they don't belong together, in a sentence without its full stop. */
+/** Merges the shards, or returns why they don't belong together, as a sentence without its period. */
 export function mergeGrades(shares: readonly Share[]): Merged | { conflict: string } {
-  // The others must agree with this one, so it is one that names a compiler's version if any does.
+  // All shards are compared with this one, so prefer a shard that names a compiler version.
   const first = shares.find(({ provenance }) => versionsIn(provenance?.kit ?? {}).length > 0) ?? shares[0];
   const known = new Map<string, { grade: Grade; folder: string }>();
   for (const share of shares) {
@@ -52,7 +52,7 @@ function strangeness(first: Share, share: Share): string | undefined {
   return difference && `${share.folder} doesn't belong to ${first.folder}: it was graded with ${difference}`;
 }
 
-/** Without a provenance, only the grades themselves can show that they were made with different options. */
+/** Without a provenance, only the grades themselves can show that the shards used different options. */
 function otherTestsAmong(all: readonly { grade: Grade; folder: string }[]): string | undefined {
   const firstSeen = new Map<string, { value: string; folder: string }>();
   for (const { grade, folder } of all) {
@@ -65,7 +65,7 @@ function otherTestsAmong(all: readonly { grade: Grade; folder: string }[]): stri
   return undefined;
 }
 
-/** What all grades of one class have in common: the words for a difference, and a value to compare. */
+/** Returns the values that all grades of a class must share, each with a phrase that describes a mismatch. */
 function groundsOf({ labs }: Grade): [what: string, value: string][] {
   const tests = labs
     .filter(({ status }) => status === "graded")
@@ -88,12 +88,12 @@ function doubleIn(
   return `${known.get(double.submission)!.folder} and ${folder} have different grades of ${double.submission}: grade it again on one machine`;
 }
 
-/** Who is missing, for a sentence: `ada, grace`. */
+/** Lists the missing submissions for a message: `ada, grace`. */
 export function namesOf(missing: readonly string[]): string {
   return few(missing, MISSING_SHOWN).join(", ");
 }
 
-/** The part of a class that machine `number` of `of` grades; numbers count from 1. Every submission is in one of them. */
+/** Returns shard `number` of `of`, counting from 1. Each submission is in exactly one shard. */
 export function shardOf<T>(all: readonly T[], { number, of }: { number: number; of: number }): T[] {
   return all.filter((_, i) => i % of === number - 1);
 }

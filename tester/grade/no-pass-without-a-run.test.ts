@@ -1,4 +1,4 @@
-/** Whatever the plan and the format, "passed" is said only of runs that were made and passed. */
+/** For every plan and format, an output says "passed" only if the runs took place and passed. */
 import fc from "fast-check";
 import { planFrom } from "./class/plan-options";
 import { FORMAT_NAMES, formatted, type FormatContext } from "./formats/formats";
@@ -48,7 +48,7 @@ const anyBadEndings = fc.array(fc.constantFrom<Ending>("slow", "unsafe", "not-st
   maxLength: 12,
 });
 
-/** The ways in which outputs name a pass in order to deny it. */
+/** Phrases that contain "passed" but mean that the test didn't pass. */
 const DENIALS = /Not passed|nor passed|"passed": false|\b0 of \d+( tests?)? passed/g;
 
 function outputsOf(grade: Grade, context: FormatContext): string[] {

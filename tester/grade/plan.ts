@@ -1,71 +1,72 @@
-/** What every submission of a class is graded on: tests, seeds and points. */
+/** The grading plan: the tests, seeds and points for every submission of a class. */
 import { createHash, createHmac } from "node:crypto";
 import { defaultProtocol, labPart, protocolOfLab } from "../course/registry";
 import type { Planned } from "../run/suite";
 import { DEFAULT_SEEDS } from "../course/tiers";
 
-/** How a test's points are earned: whole, when every seed passes; or the share of the seeds that pass. */
+/** How a test earns points. `all`: every seed must pass. `fraction`: in proportion to the seeds that pass. */
 export type Credit = "all" | "fraction";
 
-/** A test, and the seeds on which it is run, in their order. */
+/** A test, with its seeds in the order in which they run. */
 export interface PlannedTest extends Planned {
-  /** Students get nothing of the test. That is another matter than hidden seeds, which any test may have. */
+  /** Students don't get this test at all. This is separate from hidden seeds, which any test may have. */
   isHidden?: true;
   seeds: readonly number[];
 }
 
-/** One lab part of a grade. */
+/** The plan for one lab part. */
 export interface LabPlan {
   lab: string;
   tests: readonly PlannedTest[];
   credit: Credit;
-  /** In percent of the part's points. Without one, a failed audit or walk costs its test. */
+  /** The cap, in percent of the part's points. Without a cap, a failed audit or walk costs the test's points. */
   safetyCap?: number | undefined;
-  /** The protocol that the submission speaks, where it isn't the lab part's own. */
+  /** The submission's protocol, if it differs from the lab part's default. */
   protocol?: string | undefined;
 }
 
-/** What every submission of a class is graded on. */
+/** The plan for all lab parts. */
 export interface Plan {
   labs: readonly LabPlan[];
-  /** Labs are run although those that they stand on failed. */
+  /** Run a lab part even if a part that it depends on failed. */
   runsAll: boolean;
-  /** Fingerprint of the salt that the hidden seeds were drawn with. */
+  /** The fingerprint of the salt from which the hidden seeds were derived. */
   salt?: string | undefined;
 }
 
-/** Of a lab's points, the share from which on it counts as a ground to stand on: one missed test must not take a year's work. */
+/** The share of its points that a lab part needs for dependent parts to run. One failed test must not block them all. */
 const GROUND_SHARE = 0.5;
 
 /**
- * The labs that failed and that this one needs: a k/v service without a log, or a log without a leader, fails everywhere
- * and says nothing new. `earned` knows the share of the points of those graded so far; the others aren't needed.
+ * Returns the failed lab parts that this one depends on. A key/value service without a working log fails every test, and that
+ * says nothing new.
+ * @param earned the share of the points for each lab part graded so far; other parts count as passed
  */
 export function failedNeeds(lab: string, plan: Plan, earned: ReadonlyMap<string, number>): string[] {
   if (plan.runsAll) return [];
   return labPart(lab).standsOn.filter((needed) => (earned.get(needed) ?? 1) < GROUND_SHARE);
 }
 
-/** Which seeds a class is graded on. */
+/** The inputs that determine a class's seeds. */
 export interface SeedPlan {
-  /** Draws the hidden seeds: the salt's key (salt.ts). Without one, no seed is hidden. */
+  /** The salt's key (salt.ts), from which hidden seeds are derived. Without a key, no seed is hidden. */
   key?: Buffer | undefined;
-  /** A salt that `raftlab salt` didn't print. It draws the seeds that it drew in version 0.1, which took any text. */
+  /** A salt that `raftlab salt` didn't generate. It gives the same seeds as in version 0.1, which accepted any text. */
   phrase?: string | undefined;
-  /** Seeds of each test; its grade tier's number if absent. */
+  /** The number of seeds per test. The default is the test's number for the grade tier. */
   count?: number | undefined;
 }
 
 /**
- * A seed that is a function of (key, scenario, number), and that one can write into a token without the salt: 53 bits, so
- * that a submission which knows how a run draws from its seed can't find that by trying all seeds. A phrase gives 32.
+ * Derives a seed from the key, the scenario and the position. A token can contain it without revealing the salt. It has 53 bits,
+ * so that a submission can't find its own seed by brute force. A phrase gives only 32 bits.
  */
 function hiddenSeed(key: Buffer | string, { lab, name }: Planned, number: number): number {
   const digest = createHmac("sha256", key).update(`${lab}/${name}/${number}`).digest();
   return typeof key === "string" ? digest.readUInt32BE(0) : Number(digest.readBigUInt64BE(0) >> 11n);
 }
 
-/** First seeds that students run, too (the quick tier's); with a salt, at least half are hidden ones. */
+/** Returns a test's seeds. The first are the quick tier's, which students also run. With a salt, at least half are hidden. */
 export function seedsOfGrade(scenario: Planned, { key, phrase, count }: SeedPlan): number[] {
   const all = count ?? scenario.grade ?? DEFAULT_SEEDS.grade;
   const open = Math.min(Math.floor(all / 2), scenario.quick ?? DEFAULT_SEEDS.quick);
@@ -74,7 +75,7 @@ export function seedsOfGrade(scenario: Planned, { key, phrase, count }: SeedPlan
   );
 }
 
-/** Whether it is one of those that only the salt tells: the others count from 1. */
+/** Returns whether a seed was derived from the salt. Open seeds count from 1. */
 export function isHiddenSeed({ seeds }: PlannedTest, seed: number): boolean {
   return seed !== seeds.indexOf(seed) + 1;
 }
@@ -84,7 +85,7 @@ export function openSeedsOf(test: PlannedTest): number {
   return test.seeds.filter((seed) => !isHiddenSeed(test, seed)).length;
 }
 
-/** The labs of these scenarios, in their order. */
+/** Groups the scenarios into one plan per lab part, in their order. */
 export function planLabs(
   scenarios: readonly Omit<PlannedTest, "seeds">[],
   seeds: SeedPlan,
@@ -102,12 +103,12 @@ export function planLabs(
   });
 }
 
-/** A lab part for somebody who has a dialect of Raft to themselves: the other protocols have none. */
+/** Returns a lab part's plan for a student with an individual dialect of Raft. Other protocols have no dialects. */
 export function planFor({ dialect }: { dialect?: string | undefined }, lab: LabPlan): LabPlan {
   return dialect === undefined || protocolOfLab(lab.lab) !== defaultProtocol() ? lab : { ...lab, protocol: dialect };
 }
 
-/** Of a scenario its data alone: a plan can be sent elsewhere. */
+/** Copies only the scenario's plain data, so that the plan can be sent to another process. */
 function plannedTest(
   { lab, name, title, points, isHidden }: Omit<PlannedTest, "seeds">,
   seeds: readonly number[],
@@ -115,7 +116,7 @@ function plannedTest(
   return { lab, name, title, points, seeds, ...(isHidden && { isHidden }) };
 }
 
-/** SHA-256 of all that a lab's result depends on besides kit and submission, hex. Tells nobody the salt. */
+/** Returns the SHA-256, in hex, of everything in the plan that affects the result. It doesn't reveal the salt. */
 export function planHash({ credit, safetyCap, lab, tests, protocol }: LabPlan): string {
   const hash = createHash("sha256").update(`${credit}${protocol === undefined ? "" : ` ${protocol}`}\n`);
   if (safetyCap !== undefined) hash.update(`cap ${safetyCap}\n`);

@@ -1,4 +1,4 @@
-/** For tests: grades a lab part as the grader does, from runs whose endings are given. */
+/** For tests: grades a lab part as the grader does, but from scripted run outcomes. */
 import { tokenOf } from "../course/token";
 import { Tally } from "../run/order/tally";
 import type { RunOutcome } from "../run/outcome";
@@ -18,7 +18,7 @@ const ENDINGS = {
   unknown: { verdict: "unknown", violation: undefined, reason: "Nobody knows." },
 } as const satisfies Record<string, Partial<RunOutcome>>;
 
-/** `missing`: time ran out before the run ended. */
+/** `missing` means that time ran out before the run finished. */
 export type Ending = keyof typeof ENDINGS | "missing";
 
 function outcomeOf({ lab, name: scenario }: PlannedTest, seed: number, ending: keyof typeof ENDINGS): RunOutcome {
@@ -26,7 +26,7 @@ function outcomeOf({ lab, name: scenario }: PlannedTest, seed: number, ending: k
   return { ...run, token: tokenOf(run) };
 }
 
-/** @param endingOf is asked for each run that the grader makes, with the positions of the test and of the seed */
+/** @param endingOf returns the outcome of each run, given the indexes of the test and the seed */
 export function played(plan: LabPlan, endingOf: (test: number, seed: number) => Ending): LabGrade {
   const options = { keepGoing: plan.credit === "fraction", sparesTests: plan.safetyCap !== undefined };
   const tests = plan.tests.map((test, i) => {

@@ -1,4 +1,4 @@
-/** Where a set of grades comes from: all that two sets must have in common to be one class's. */
+/** Records how a set of grades was made. Two sets belong to the same class only if their provenances agree. */
 import { sumBy } from "../base/sum";
 import { sha256 } from "../base/platform/sha256";
 import * as z from "zod";
@@ -11,23 +11,23 @@ import type { GraderKit } from "./execute/grader-kit";
 
 const count = z.number().int().nonnegative();
 
-/** A Date holds no other. */
+/** The range that a Date can hold. */
 const instantMs = z.number().min(-8.64e15).max(8.64e15);
 
 const labSchema = z.strictObject({
   lab: z.string(),
   points: count,
   tests: count,
-  /** Of all tests together. */
+  /** The total over all tests. */
   seeds: count,
   credit: z.enum(["all", "fraction"]),
   /** Absent without a cap. */
   safetyCap: count.optional(),
-  /** SHA-256 of tests, points and seeds, hex. */
+  /** The SHA-256 of the tests, points and seeds, in hex. */
   hash: z.string(),
 });
 
-/** The version of each other language than TypeScript; absent if no graded submission is written in it. */
+/** The compiler version of each language other than TypeScript. It is absent if no graded submission uses the language. */
 const versionsShape = Object.fromEntries(LANGUAGES.map(({ id }) => [id, z.string().optional()])) as Record<
   (typeof LANGUAGES)[number]["id"],
   z.ZodOptional<z.ZodString>
@@ -38,32 +38,32 @@ export const provenanceSchema = z.strictObject({
     version: z.string(),
     hash: z.string(),
     nodeMajor: count,
-    /** The kit's hash for each lab part that was graded; absent in grades of an older kit, like the next field. */
+    /** The kit's hash for each graded lab part. Grades from an older kit lack this field and the next. */
     labs: z.record(z.string(), z.string()).optional(),
     explanations: z.string().optional(),
     ...versionsShape,
   }),
-  /** Fingerprint of the salt; absent where no seed is hidden. */
+  /** The salt's fingerprint. Absent if no seed is hidden. */
   salt: z.string().optional(),
   runsAll: z.boolean(),
   labs: z.array(labSchema),
-  /** What was late, and what it cost; absent in grades of an older kit. */
+  /** The deadline and the late penalty. Absent in grades from an older kit. */
   late: z
     .strictObject({ dueMs: instantMs.optional(), percentADay: z.number(), dateOrder: z.enum(DATE_ORDERS).optional() })
     .optional(),
-  /** All of raftlab.config.ts; absent in grades of an older kit. */
+  /** All settings from raftlab.config.ts. Absent in grades from an older kit. */
   settings: z.unknown().optional(),
-  /** Fingerprint of a bug hunt's key; absent where labs were graded. */
+  /** The fingerprint of the key, if a bug hunt was graded. */
   hunt: z.string().optional(),
-  /** `2/8`, where only a part of the class was graded. */
+  /** The shard, such as `2/8`, if only part of the class was graded. */
   shard: z.string().optional(),
-  /** The whole class, with the SHA-256 of each submission's files, hex. */
+  /** The whole class, with the SHA-256 of each submission's files, in hex. */
   submissions: z.array(z.strictObject({ name: z.string(), hash: z.string(), dialect: z.string().optional() })),
 });
 
 export type Provenance = z.infer<typeof provenanceSchema>;
 
-/** What else grades depend on. */
+/** The inputs besides the plan and the kit that affect grades. */
 interface Circumstances {
   late?: LateRule;
   shard?: string | undefined;
@@ -71,7 +71,7 @@ interface Circumstances {
   hunt?: string | undefined;
 }
 
-/** @param all the whole class, whatever part of it is graded here */
+/** @param all the whole class, even if only one shard is graded here */
 export function provenanceOf(
   all: readonly Pick<Candidate, "name" | "hash" | "dialect">[],
   { labs, runsAll, salt }: Plan,
@@ -104,24 +104,24 @@ function labOf(plan: LabPlan): Provenance["labs"][number] {
   };
 }
 
-/** How the second differs from the first, in a clause; `undefined` where both can be one class's. */
+/** Returns a phrase for the first difference between two gradings, or undefined if they belong to the same class. */
 export function differenceBetween(one: Provenance, other: Provenance): string | undefined {
   return waysToDiffer(one, other).at(0) ?? differenceOfClass(one.submissions, other.submissions);
 }
 
-/** All ways in which two gradings differ, whatever they graded, each in a clause. */
+/** Returns a phrase for each difference in how two gradings were made. It ignores their submissions. */
 export function waysToDiffer(one: Provenance, other: Provenance): string[] {
   return differences(one, other).map(([what, first, second]) => `${what} (${first}, and ${second})`);
 }
 
-/** The same for a grading and a later one. */
+/** Like {@link waysToDiffer}, but worded as changes from an earlier grading to a later one. */
 export function waysChanged(before: Provenance, now: Provenance): string[] {
   return differences(before, now).map(([what, was, is]) => `${what}: ${is}, instead of ${was}`);
 }
 
 type Aspect = [what: string, of: (each: Provenance) => unknown];
 
-/** Within one version, a lab part that isn't graded may differ. */
+/** Compares two kits. Within one version, only the lab parts that both graded must match. */
 function kitAspect(one: GraderKit, other: GraderKit): Aspect {
   if (one.version !== other.version || one.labs === undefined || other.labs === undefined)
     return ["another version of raftlab", ({ kit }) => `${kit.version} (${kit.hash.slice(0, 12)})`];
@@ -134,7 +134,7 @@ function differences(one: Provenance, other: Provenance): [what: string, first: 
   const aspects: Aspect[] = [
     kitAspect(one.kit, other.kit),
     ["another Node major", ({ kit }) => kit.nodeMajor],
-    // Grades without a submission in a language fit every version of it.
+    // A grading with no submission in a language is compatible with any version of that language.
     ...LANGUAGES.map(({ id, name }): Aspect => [
       `another version of ${name}`,
       ({ kit }) => one.kit[id] && other.kit[id] && kit[id],
@@ -153,7 +153,7 @@ function differences(one: Provenance, other: Provenance): [what: string, first: 
     ["other tests or seeds", ({ labs }) => labs.map(({ hash }) => hash.slice(0, 12)).join(", ")],
   ];
   const ways = aspects.filter(([, of]) => of(one) !== of(other));
-  // The last aspect follows from most others, and says something only where it stands alone.
+  // Most other differences also change the last aspect, so report it only if it is the only one.
   const told = ways.length > 1 ? ways.filter((way) => way !== aspects.at(-1)) : ways;
   return told.map(([what, of]) => [what, of(one), of(other)]);
 }

@@ -1,6 +1,6 @@
 /**
- * The one result model of a grade: what the journal keeps, and what every report and every format is a function of.
- * Everything here but `cost` and `program` is the same on every machine.
+ * The data model of a grade. The journal stores it, and every report and format is derived from it. All fields except `cost` and
+ * `program` are the same on every machine.
  */
 import * as z from "zod";
 import { sumBy } from "../base/sum";
@@ -13,48 +13,48 @@ import { studentSchema } from "./roster/student";
 
 const count = z.number().int().nonnegative();
 
-/** Of a test that failed: its first failing run. */
+/** The first failing run of a test. */
 const failureSchema = z.strictObject({
   token: z.string(),
   violation: violationSchema,
-  /** The message as a terminal shows it, without colours. */
+  /** The message as a terminal shows it, without colors. */
   message: z.string(),
-  /** The message without anything that the submission had a say in; absent in grades of before there was one. */
+  /** The message without anything that the submission controls. Absent in older grades. */
   outline: z.string().optional(),
-  /** By what failures of a class are put together: the rule that was broken first, or else the law. */
+  /** The key for grouping a class's failures: the first rule that was broken, or else the law's title. */
   cause: z.string(),
 });
 
 const plainTestSchema = z.strictObject({
   scenario: z.string(),
   title: z.string(),
-  /** Its file lies in `hidden/`: students get only its verdict and its points. */
+  /** The test's file is in `hidden/`, so students see only its verdict and its points. */
   hidden: z.literal(true).optional(),
   points: count,
   earned: z.number().nonnegative(),
-  /** `not-run`: what the lab needs failed. */
+  /** `not-run` means that a lab part that this one depends on failed. */
   verdict: z.enum(["pass", "fail", "unknown", "not-started", "not-run"]),
   seedsPlanned: count,
-  /** Up to the first that cost the test its points, unless all were asked for. */
+  /** The runs stop at the first seed that costs the test its points, unless each seed earns a share. */
   seedsRun: count,
-  /** Under a safety cap, a seed also counts if only an audit or a walk failed after it. The verdict is `fail` then. */
+  /** With a safety cap, a seed counts as passed if only its audit or walk failed. The verdict is still `fail`. */
   seedsPassed: count,
-  /** How many seeds are open, and how many of these passed with all their audits and walks. Older grades don't say. */
+  /** The number of open seeds, and how many of them passed with all their audits and walks. Absent in older grades. */
   openSeeds: z.strictObject({ planned: count, passed: count }).optional(),
-  /** The first of its runs that caps the lab part. */
+  /** The test's first run that triggers the safety cap. */
   cappedBy: z.strictObject({ token: z.string(), because: z.enum(["safety", "follow-up"]) }).optional(),
-  /** Why it is unknown, in one sentence. */
+  /** Why the verdict is unknown, in one sentence. */
   reason: z.string().optional(),
   failure: failureSchema.optional(),
-  /** What else is to be said of it, in one sentence: that it depends on the machine. */
+  /** An additional remark in one sentence, such as that the result depends on the machine. */
   note: z.string().optional(),
-  /** SHA-256 of the hashes of its runs' traces, hex: two gradings saw the same exactly when these are. */
+  /** The SHA-256 of the runs' trace hashes, in hex. Two gradings have the same hash exactly if their runs were identical. */
   hash: z.string(),
 });
 
 type PlainTest = z.infer<typeof plainTestSchema>;
 
-/** What a test can't be, in a clause: files are read that anybody may have changed. */
+/** Returns a phrase that describes an inconsistency in a test's result. Someone may have edited the file. */
 function objectionToTest({
   points,
   earned,
@@ -77,19 +77,21 @@ const testSchema = plainTestSchema.superRefine((test, context) => object(objecti
 /** One lab part of one submission. */
 const plainLabSchema = z.strictObject({
   lab: z.string(),
-  /** `graded`; `not-run`; `rejected`, with problems; `fault`: the machine's or the kit's, and no grade. */
+  /** `rejected` comes with `problems`. `fault` is an error of the machine or the kit, and gives no grade. */
   status: z.enum(["graded", "not-run", "rejected", "fault"]),
   points: count,
   earned: z.number().nonnegative(),
-  /** The most that it can earn, if one of its tests caps it. */
+  /** The maximum that the lab part can earn, if a test triggered the safety cap. */
   cap: count.optional(),
-  /** Why it isn't graded, in a sentence. */
+  /** Why the lab part isn't graded, as a sentence. */
   because: z.string().optional(),
-  /** A part with a fault has hidden tests, which `because` may quote. */
+  /** Set on a fault if the lab part has hidden tests, which `because` may quote. */
   hasHiddenTests: z.literal(true).optional(),
+  /** The fault is that the kit can't test this lab part in this submission, so grading again won't help. */
+  isUnsupported: z.literal(true).optional(),
   problems: z.array(problemSchema),
   tests: z.array(testSchema),
-  /** Of a lab part in which all tests passed: how much their runs have seen. */
+  /** How much of the program's behavior the runs covered. Present only if all tests passed. */
   thoroughness: thoroughnessSchema.optional(),
 });
 
@@ -115,32 +117,32 @@ function object(
   if (message !== undefined) context.addIssue({ code: "custom", message });
 }
 
-/** What a schema has against a value, in a clause: the first thing, and where it is. */
+/** Returns a schema's first complaint, with the path of the field. */
 export function objectionIn({ issues: [first] }: z.ZodError): string {
   const where = first.path.length === 0 ? "" : `${first.path.join(".")}: `;
   return `${where}${first.message}`;
 }
 
-/** What a lab part came to, and what it took: times differ from run to run. */
+/** A lab part's result and its cost. The times vary from one grading to the next. */
 export const doneSchema = z.strictObject({
   result: labSchema,
   cost: z.strictObject({ cpuMs: z.number().nonnegative(), wallMs: z.number().nonnegative(), attempts: count }),
   /**
-   * The hashes of the compiled program and of its sources, and whether a run that passed printed a place in them. Absent in lines
-   * of an older kit, and where the machine had a say in the result.
+   * The hashes of the compiled program and of its sources, and whether a passing run printed a source location. Absent in lines
+   * from an older kit, and if the machine may have affected the result.
    */
   program: z
     .strictObject({ compiled: z.string(), sources: z.string(), logsLines: z.literal(true).optional() })
     .optional(),
 });
 
-/** A line of the journal: a lab part, and what it is a function of. */
+/** One line of the journal: a lab part's result, and the inputs that determine it. */
 export const unitSchema = doneSchema.extend({
   submission: z.string(),
   submissionHash: z.string(),
-  /** Of kit, Node major and plan. */
+  /** The hash of the kit, Node's major version and the plan. */
   groundHash: z.string(),
-  /** The hash of the code that worded its failures; absent in lines of an older kit. */
+  /** The hash of the code that wrote the failure messages. Absent in lines from an older kit. */
   explanations: z.string().optional(),
 });
 
@@ -148,46 +150,51 @@ export type TestGrade = z.infer<typeof testSchema>;
 export type LabGrade = z.infer<typeof labSchema>;
 export type Unit = z.infer<typeof unitSchema>;
 
-/** One submission, all labs. */
+/** The results of all lab parts of one submission. */
 const gradeSchema = z.strictObject({
   submission: z.string(),
   submissionHash: z.string(),
-  /** What was said of its files. */
+  /** Remarks about the submission, such as which files were ignored. */
   notes: z.array(z.string()),
   labs: z.array(labSchema),
-  /** Whose it is, where a roster says so: several in a group. */
+  /** The submission's authors, according to the roster. A team has several. */
   students: z.array(studentSchema).optional(),
-  /** Absent for what came in time. */
+  /** Absent if the submission was on time. */
   lateness: latenessSchema.optional(),
-  /** What the instructor changed of the total; absent for nothing. */
+  /** The instructor's changes to the total, if any. */
   adjustments: z.array(adjustmentSchema).optional(),
-  /** What whole lab parts count in the total, where that isn't {@link LAB_POINTS}. */
+  /** The weight of each lab part in the total, where it differs from {@link LAB_POINTS}. */
   worth: z.record(z.string(), z.number().positive()).optional(),
 });
 
 export type Grade = z.infer<typeof gradeSchema>;
 
-/** grades.json: what reports, formats and comparisons read. */
+/** The schema of grades.json, which reports, formats and comparisons read. */
 export const gradesFileSchema = z.strictObject({
   format: z.literal("raftlab/grades/1"),
-  /** Absent in files of an older kit. */
+  /** Absent in files from an older kit. */
   provenance: provenanceSchema.optional(),
   grades: z.array(gradeSchema),
-  /** Who of the roster handed in nothing. */
+  /** The students on the roster who submitted nothing. */
   absent: z.array(studentSchema).optional(),
 });
 
 export type GradesFile = z.infer<typeof gradesFileSchema>;
 
-/** Whether there is a number to give: a fault or an unknown test means that it must be graded again. */
+/** Returns whether the submission has a grade. It has none after a fault, or if a test's verdict is unknown. */
 export function isGraded({ labs }: Pick<Grade, "labs">): boolean {
   return labs.every(({ status, tests }) => status !== "fault" && tests.every(({ verdict }) => verdict !== "unknown"));
 }
 
-/** All that a total depends on. */
+/** Returns the lab parts that the kit can't test in this submission, such as `2D`. */
+export function unsupportedLabs({ labs }: Pick<Grade, "labs">): string[] {
+  return labs.filter(({ isUnsupported }) => isUnsupported).map(({ lab }) => lab.toUpperCase());
+}
+
+/** The fields that determine a total. */
 type Counted = Pick<Grade, "labs" | "lateness" | "worth" | "adjustments">;
 
-/** Returns the total (the weighted points of all labs, less the late penalty, then adjusted), and what was to be had. */
+/** Returns the total and its maximum. The total is the weighted sum of the lab parts, less the late penalty, then adjusted. */
 export function pointsOf({ labs, lateness, worth = {}, adjustments = [] }: Counted): {
   earned: number;
   points: number;
@@ -198,7 +205,7 @@ export function pointsOf({ labs, lateness, worth = {}, adjustments = [] }: Count
   return { earned: rounded(adjustedTotal(sum("earned") * share, adjustments)), points: rounded(sum("points")) };
 }
 
-/** Whether there is a grade, and it has all points or more. */
+/** Returns whether the submission has a grade with at least full points. */
 export function hasAllPoints(grade: Counted): boolean {
   const { earned, points } = pointsOf(grade);
   return isGraded(grade) && earned >= points;
@@ -209,7 +216,7 @@ export function correctionsInWords({ lateness, adjustments = [] }: Counted): str
   return [...(lateness?.percent ? [latenessInWords(lateness)] : []), ...adjustments.map(adjustmentInWords)];
 }
 
-/** To a hundredth: what fractions of seeds leave behind it is nobody's grade. */
+/** Rounds points to two decimals. */
 export function rounded(points: number): number {
   return Math.round(points * 100) / 100;
 }

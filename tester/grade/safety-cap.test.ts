@@ -1,4 +1,4 @@
-/** A test earns its points by its own runs. A broken law of safety, or a failed audit or walk, caps the lab part. */
+/** A test earns its points through its own runs. A safety violation, or a failed audit or walk, caps the lab part. */
 import fc from "fast-check";
 import { compare } from "./comparison";
 import { planObjection } from "./execute/plan-objection";

@@ -1,4 +1,4 @@
-/** Says what the safety cap has done to a grade. The rule itself is in run/points.ts. */
+/** Explains the effect of the safety cap on a grade. The cap itself is computed in run/points.ts. */
 import { whyCapped } from "../run/points";
 import { rounded, type LabGrade, type TestGrade } from "./result";
 
@@ -17,7 +17,7 @@ export function capInWords(lab: LabGrade): string | undefined {
   return `The tests of Lab ${name} earn ${rounded(lab.earned + taken)} points, but it is capped at ${lab.earned}, because ${why}.`;
 }
 
-/** Whether a test has failed only in an audit or a walk, and so has all its points. */
+/** Returns whether a test failed only in an audit or a walk, and therefore keeps its points. */
 export function keepsPoints({ verdict, earned, points }: Pick<TestGrade, "verdict" | "earned" | "points">): boolean {
   return verdict !== "pass" && verdict !== "unknown" && earned > 0 && earned === points;
 }

@@ -1,4 +1,4 @@
-/** The settings of a course, raftlab.config.ts, read and checked where grades depend on them. */
+/** Reads and validates the course's settings, raftlab.config.ts, for grading. */
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -19,17 +19,17 @@ import type { Bounds, Grading, RaftRules, Scope, TestSettings } from "../setting
 import { chooseScenarios } from "../course/choose-tests";
 import { nearest, UsageError } from "../base/usage-error";
 
-/** What the file exports. */
+/** The exports of raftlab.config.ts. */
 export interface Settings {
   bounds: Bounds;
   raft: RaftRules;
-  /** The settings of an earlier version have none. */
+  /** Absent in settings from an earlier version. */
   scope?: Scope | undefined;
   /** False if absent. */
   continuations?: boolean | undefined;
   tests: Readonly<Record<string, TestSettings>>;
   grading: Grading;
-  /** Where the course shows its playground; `""` if it has none. */
+  /** The URL of the course's playground, or `""` if it has none. */
   playground: string;
 }
 
@@ -70,13 +70,13 @@ const settingsSchema = z.object({
   ]),
 }) satisfies z.ZodType<Settings>;
 
-/** Returns a clause about a deadline that is no time. The zone of the class decides what `CST` means. */
+/** Returns a phrase about the first invalid deadline. The class's time zone decides what `CST` means. */
 function strangeTime({ grading }: Settings, zone?: Zone): string | undefined {
   const [lab] = Object.entries(grading.late.due).find(([, due]) => momentFrom(due, { zone }) === undefined) ?? [];
   return lab && `grading.late.due.${lab}: not a time such as 2026-12-07 23:59`;
 }
 
-/** A name in the settings that nothing has, in a clause. */
+/** Returns a phrase about the first unknown test or lab part in the settings. */
 function strangeName({ tests, grading }: Settings): string | undefined {
   const known = labNames().flatMap((lab) => everyTestOf(lab).map(({ name }) => `${lab}/${name}`));
   const test = Object.keys(tests).find((name) => !known.includes(name));
@@ -85,14 +85,14 @@ function strangeName({ tests, grading }: Settings): string | undefined {
   return lab === undefined ? undefined : `there is no lab part "${lab}", but ${labNames().join(", ")}`;
 }
 
-/** What is wrong with settings, in a clause; `undefined` for nothing. */
+/** Returns a phrase that says what is wrong with the settings, or undefined if they are valid. */
 export function objectionToSettings(settings: unknown, zone?: Zone): string | undefined {
   const read = settingsSchema.safeParse(settings);
   if (!read.success) return objectionIn(read.error);
   const strange = strangeTime(read.data, zone) ?? strangeName(read.data);
   if (strange !== undefined) return strange;
   const { tests } = read.data;
-  // Without points of the course's own, the kit's hold, which its tests add up.
+  // The kit's own points are known to add up, so check only the lab parts that the course changed.
   const changed = labNames().filter((lab) =>
     scenariosOf(lab).some(({ name, isAdded }) => isAdded || tests[`${lab}/${name}`]?.points !== undefined),
   );
@@ -103,13 +103,13 @@ export function objectionToSettings(settings: unknown, zone?: Zone): string | un
   return undefined;
 }
 
-/** The same for what can be told without the course's tests. */
+/** Like {@link objectionToSettings}, but makes only the checks that don't need the course's tests. */
 export function objectionToShape(settings: unknown): string | undefined {
   const read = settingsSchema.safeParse(settings);
   return read.success ? strangeTime(read.data) : objectionIn(read.error);
 }
 
-/** Compares the settings themselves, because npm, git and copying change the dates of files. */
+/** Compares the values, not the modification times, because npm, git and copying change those. */
 function hasChanged(built: Readonly<Record<string, unknown>>): boolean {
   if (!existsSync(join(kitRoot(), SETTINGS_FILE))) return false;
   const source = exportsOfSource(kitRoot(), SETTINGS_FILE);
@@ -118,28 +118,28 @@ function hasChanged(built: Readonly<Record<string, unknown>>): boolean {
 
 let checked: Settings | undefined;
 
-/** @throws UsageError where the file makes no sense, or was changed since the kit was built */
+/** @throws UsageError if the settings are invalid, or have changed since the kit was built */
 export function courseSettings(zone?: Zone): Settings {
   if (checked !== undefined) return checked;
   const built = join(kitRoot(), builtPath("settings.js"));
   const settings = createRequire(built)(built) as Settings;
   if (hasChanged({ ...settings }))
     throw new UsageError(`${SETTINGS_FILE} has changed. Run make build, so that it counts.`);
-  // The settings of a bundle were checked when it was made. Without its hidden tests, a lab part has fewer points.
+  // A bundle's settings were checked when it was built. They could fail here, because it may lack the hidden tests' points.
   const objection = existsSync(join(kitRoot(), SETTINGS_FILE)) ? objectionToSettings(settings, zone) : undefined;
   if (objection !== undefined)
     throw new UsageError(`${SETTINGS_FILE} makes no sense: ${objection.replace(/[^?]$/, "$&.")}`);
   return (checked = settings);
 }
 
-/** The choices that the settings make, unless an option does. */
+/** The choices that come from the settings unless an option overrides them. */
 export type Defaults = Required<Pick<Choices, "labs" | "credit" | "safetyCap" | "timelines" | "showHiddenRuns">>;
 
-/** Returns the options of a command that grades, and the course's settings for the others. @throws UsageError */
+/** Returns a grading command's options, with defaults from the course's settings. @throws UsageError */
 export function withSettings<T extends Choices>(options: T, zone?: Zone): T & Defaults {
   const { labs: counted, credit, pages, late } = courseSettings(zone).grading;
   const { labs = Object.keys(counted) } = options;
-  // A bug hunt comes after the deadline of its lab part.
+  // A bug hunt takes place after its lab part's deadline, so that deadline doesn't apply.
   const labsDue = options.hunt === undefined ? chooseScenarios(labs) : [];
   const times = labsDue.flatMap(({ lab }) => late.due[lab] ?? []);
   const due = times.sort((a, b) => momentFrom(b, { zone })! - momentFrom(a, { zone })!).at(0);

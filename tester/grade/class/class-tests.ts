@@ -1,4 +1,4 @@
-/** Runs the tests of a class, as far as the journal doesn't have them, and reports the progress. */
+/** Runs the tests of a class that aren't in the journal yet, and reports the progress. */
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";
 import type { Again } from "../folder/regrading";
@@ -15,12 +15,11 @@ import { displayed } from "../../base/text/displayed";
 import { line } from "../../base/text/shown";
 import { executorFor, type ExecutorMeans } from "../execute/executor";
 
-/** How a class is tested. */
 export interface Testing extends ExecutorMeans {
   plan: Plan;
 }
 
-/** Returns the grades by the tests alone, or undefined if the command was interrupted. */
+/** Returns the grades before late penalties and adjustments, or undefined if the command was interrupted. */
 export async function testClass(
   all: readonly Candidate[],
   testing: Testing,
@@ -66,14 +65,14 @@ function meansFrom(
   };
 }
 
-/** --only narrows --failed and --force to some submissions, and alone it forces. A part without a grade is always tried. */
+/** --only limits --failed and --force to some submissions, and by itself implies --force. Ungraded parts are always retried. */
 function isWantedAgain(name: string, lab: LabGrade, { force = false, failed = false, only }: Again): boolean {
   if (!isGraded({ labs: [lab] })) return true;
   if (only !== undefined && !only.includes(name)) return false;
   return force || (failed ? lab.earned < lab.points : only !== undefined);
 }
 
-/** Grades a sample once more, without the journal. @returns whether that came to its end, and every result was the same */
+/** Grades a sample again without the journal. @returns whether it finished and every result was the same */
 export async function verified(
   all: readonly Candidate[],
   grades: readonly Grade[],

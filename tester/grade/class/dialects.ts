@@ -15,8 +15,8 @@ export function dialectNamed(name: string): Dialect {
 }
 
 /**
- * Returns the submissions, each with the dialect that the roster gives its student. In a team, the first member's counts.
- * @param held what the download says about whose they are
+ * Returns the submissions, each with its student's dialect from the roster. A team uses the first member's that is set.
+ * @param held the platform's information about the submissions' authors
  */
 export function withDialects(
   candidates: readonly Candidate[],

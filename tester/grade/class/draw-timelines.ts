@@ -1,4 +1,4 @@
-/** Draws the timelines of a grading, and says how that went. */
+/** Draws the timelines of a grading, and reports the outcome. */
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";
@@ -9,7 +9,7 @@ import { EXIT } from "../../run/outcome";
 import { pageParts } from "../../report/page-parts";
 import type { Listener } from "../listener";
 
-/** Draws the timelines that aren't there yet. @returns the exit code */
+/** Draws the missing timelines. @returns the exit code */
 export async function drawTimelines(
   wanted: readonly WantedTimeline[],
   {

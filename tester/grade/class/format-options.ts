@@ -1,4 +1,4 @@
-/** The files for platforms that grade and grade-one write. */
+/** Prepares the files that `grade` and `grade-one` write for grading platforms. */
 import { fillGradebook, studentsIn, type Filled, type GradebookOptions } from "../formats/gradebook";
 import type { Classroom50Context } from "../formats/classroom50";
 import type { FormatContext } from "../formats/formats";
@@ -13,17 +13,17 @@ import { readTable, tellAccount } from "../roster/roster-options";
 import { writeTyped } from "../../base/typed-path";
 import type { Listener } from "../listener";
 
-/** What students may see of hidden seeds, and when. */
+/** The options that control what students see of hidden seeds, and when. */
 export type HiddenAsked = Pick<Choices, "hiddenTests" | "showHiddenRuns">;
 
-/** What formats need to know besides a grade. Classroom 50 says in the environment whose submission it is. */
+/** Returns the context that the formats need. Classroom 50 identifies the submission in environment variables. */
 export function contextFrom(plan: Plan, asked: HiddenAsked, env: NodeJS.ProcessEnv): FormatContext {
   const tests = plan.labs.flatMap((lab) => lab.tests);
   const hasHidden = tests.some((test) => test.seeds.some((seed) => isHiddenSeed(test, seed)));
   return contextFor({ hasHidden }, asked, env);
 }
 
-/** The same for grades that were made elsewhere. */
+/** Like {@link contextFrom}, but for existing grades, whose plan isn't available. */
 export function contextFor(
   { hasHidden }: { hasHidden: boolean },
   asked: HiddenAsked,
@@ -53,7 +53,7 @@ function classroom50From(env: NodeJS.ProcessEnv): Classroom50Context {
   };
 }
 
-/** As {@link writeWholeFile}. @throws UsageError where its path can't be written */
+/** Like {@link writeWholeFile}, for a path from the user. @throws UsageError if the path can't be written */
 export function writeWhole(file: string, text: string | Uint8Array): void {
   writeTyped(file, () => writeWholeFile(file, text));
 }
@@ -78,7 +78,7 @@ export function withGradebook(
   return held.map((each) => ({ ...each, inGradebook: table.students.get(each.name) }));
 }
 
-/** Fills a gradebook that a platform exported. @throws UsageError */
+/** Fills in a gradebook that a platform exported. @throws UsageError */
 export function filledGradebook(exported: string, grades: readonly Grade[], asked: GradebookOptions): Filled {
   return readTable(exported, "gradebook", (source) => fillGradebook(source, grades, asked)).table;
 }

@@ -1,4 +1,4 @@
-/** Grades a class: reads and checks all input, has the class tested, and publishes the grades. */
+/** Grades a class: validates all input, runs the tests, and writes the grades. */
 import { join } from "node:path";
 import { attribute } from "../roster/attribution";
 import { candidatesOf } from "../intake/candidates";
@@ -42,19 +42,18 @@ import { drawTimelines } from "./draw-timelines";
 import { nearest, UsageError } from "../../base/usage-error";
 import { noListener, type Listener } from "../listener";
 
-/** The options of `raftlab grade`. The folder's memory and the course's settings say the rest. */
+/** The options of `raftlab grade`. Missing ones come from the folder's earlier grading or from the course's settings. */
 export interface GradeOptions extends ExecutorOptions, MemoryAsked {
   confined: Confined;
   force?: boolean;
   failed?: boolean;
   compare?: string;
-  /** So many submissions are graded once more. */
+  /** The number of submissions to grade a second time, as a check. */
   verify?: number | undefined;
 }
 
-/** What came of a grading. */
 export interface GradedClass {
-  /** What grades.json holds; undefined if the grading was stopped before all submissions were tested. */
+  /** The contents of grades.json, or undefined if the grading was stopped before all submissions were tested. */
   graded: GradesFile | undefined;
   /** 0 if every submission has a grade, 2 if some have none yet, 3 after an error of the kit or the machine. */
   exitCode: number;
@@ -133,7 +132,7 @@ function checkedInput(found: readonly HandedIn[], typed: GradeOptions, listener:
   };
 }
 
-/** No output changes until every submission is tested. */
+/** Tests the class and writes the outputs. No output changes until every submission has been tested. */
 async function gradeInto(input: CheckedInput, copies: Copies, testing: Testing): Promise<GradedClass> {
   const { submissions, options, past, assignment, plan, late, roster, shard, wanted, compared } = input;
   const { out, verify: sample } = options;
@@ -149,12 +148,12 @@ async function gradeInto(input: CheckedInput, copies: Copies, testing: Testing):
   noteEditions(all, labs, listener);
   noteOwnReplicas(all, listener);
   noteOpenScope(all, listener);
-  // A first grading that is interrupted must be continued in the same way. Later the record changes with the grades.
+  // Save the options now, so that an interrupted first grading resumes with them. Later they are saved with the grades.
   if (!hasGrades(out)) writeWholeFile(join(out, MEMORY_FILE), memoryText(wanted.memory, out));
   const tested = await testClass(part, testing, input.again);
   if (tested === undefined) return { graded: undefined, exitCode: EXIT.unknown };
 
-  // A lab part that has left the settings counts as it did.
+  // A lab part that was removed from the settings keeps its earlier weight.
   const worth = assignment.worth({ ...past.before?.grades.at(0)?.worth, ...settings.grading.labs });
   const attributed = attribute(assignment.judged(tested, part, submissions), submissions, { late, roster, worth });
   const grades = adjusted(attributed.grades, input.adjustments);
@@ -188,7 +187,7 @@ function classListOf(submissions: readonly HandedIn[], roster: Roster | undefine
   return new ClassList(entries, roster?.students);
 }
 
-/** Returns the submissions that a name after --only means. @throws UsageError */
+/** Returns the submissions that an argument of --only refers to. @throws UsageError */
 function submissionsNamed(name: string, list: ClassList, part: readonly HandedIn[]): string[] {
   const meant = list.meantBy(name);
   if ("objection" in meant && meant.isUnknown)
@@ -199,7 +198,7 @@ function submissionsNamed(name: string, list: ClassList, part: readonly HandedIn
   throw new UsageError(`--only "${name}" is in another shard of the class.`);
 }
 
-/** Of several exit codes the worst: 3 > 1 > 2 > 0. */
+/** Returns the worst exit code, in the order 3, 1, 2, 0. */
 function worstOf(codes: readonly number[]): number {
   const order = [EXIT.testerError, EXIT.fail, EXIT.unknown];
   return order.find((each) => codes.includes(each)) ?? EXIT.pass;

@@ -1,4 +1,4 @@
-/** Grades one submission, and keeps the files that a platform reads up to date meanwhile. */
+/** Grades one submission, and updates the platform's result files as it goes. */
 import { rmSync, statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { labWithoutHiddenTests } from "../hidden-test";
@@ -30,20 +30,19 @@ export interface GradeOneOptions extends PlanOptions, HiddenAsked {
   targets: readonly Target[];
   name?: string;
   jobs: number;
-  /** For everything. */
+  /** The time limit for all lab parts together. */
   timeoutMs: number;
   confined: Confined;
-  /** It may have what a platform says of the submission. */
+  /** The environment may hold a platform's data about the submission. */
   env: Readonly<NodeJS.ProcessEnv>;
 }
 
-/** Where one format goes: a file, or `-` for standard output. */
+/** A format and its destination: a file, or `-` for standard output. */
 export interface Target {
   format: FormatName;
   file: string;
 }
 
-/** What came of it. */
 export interface GradedOne {
   grade: Grade;
   /** The texts of the formats that were asked for on standard output. */
@@ -77,7 +76,7 @@ function nameOf(path: string): string {
   return statSync(path).isFile() ? name.slice(0, -".zip".length) : name;
 }
 
-/** One submission under way. Files are written anew with each test that ends, as a platform may end us at any moment. */
+/** The grading of one submission. It rewrites the files after each test, because a platform may kill it at any time. */
 class Session {
   private readonly beganAtMs = performance.now();
   private readonly draft: Draft;
@@ -106,7 +105,7 @@ class Session {
     return { grade, printed, exitCode: hasFault ? EXIT.testerError : isGraded(grade) ? EXIT.pass : EXIT.unknown };
   }
 
-  /** Where the machine failed, its sentence, and a grade that tells the platform so. */
+  /** Returns the grade. If the machine failed, it returns the error message and a grade in which every lab part is a fault. */
   private async graded(local: LocalExecutor, signal: AbortSignal): Promise<{ grade: Grade; fault?: string }> {
     let done = 0;
     try {
@@ -132,7 +131,7 @@ class Session {
     }
   }
 
-  /** Says what failed, and removes the drafts that a platform would show as a score. */
+  /** Reports the fault, and removes the partial results that a platform would show as a score. */
   private withdrawScores(fault: string): void {
     this.listener.note(line`raftlab: ${shown(fault)}`);
     const scores = this.targets.filter(({ format, file }) => !canSayNoGrade(format) && file !== "-");
@@ -140,7 +139,7 @@ class Session {
     this.targets = this.targets.filter(({ format }) => canSayNoGrade(format));
   }
 
-  /** The time is for everything: each lab part has what is left of it. */
+  /** The timeout covers all lab parts, so each part gets the remaining time. */
   private conditions(jobs: number, timeoutMs: number, confinement: Confinement, signal: AbortSignal): UnitConditions {
     const endsAtMs = this.beganAtMs + timeoutMs;
     return {
@@ -157,7 +156,7 @@ class Session {
     };
   }
 
-  /** What can't be written is no reason to try a run again: grading ends, and says so when it writes for the last time. */
+  /** A write error must not cause a run to be retried. It stops the grading, and the final write reports it. */
   private writeDraft(): void {
     try {
       this.write(this.draft.grade());

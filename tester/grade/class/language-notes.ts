@@ -1,4 +1,4 @@
-/** Tells an instructor what to expect of a class with submissions in another language than TypeScript. */
+/** Notes for the instructor about submissions that aren't in TypeScript. */
 import { someNames } from "../intake/open-submissions";
 import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
@@ -15,7 +15,7 @@ function listOf(labs: readonly string[]): string {
   return labs.join(", ").toUpperCase();
 }
 
-/** Says which of the lab parts each edition in the class can take. */
+/** Reports which lab parts the kit can grade for each edition of the course in the class. */
 export function noteEditions(candidates: readonly Candidate[], labs: readonly string[], listener: Listener): void {
   const notes = candidates.flatMap(({ impl }) => {
     const files = filesIn(impl);
@@ -31,7 +31,7 @@ export function noteEditions(candidates: readonly Candidate[], labs: readonly st
     listener.note(line`${counted(same.length, "submission")} ${shown(note)}`);
 }
 
-/** Names the submissions that the Raft of `--replica` doesn't fit. */
+/** Reports the submissions that can't use the Raft from `--replica`. */
 export function noteOwnReplicas(candidates: readonly Candidate[], listener: Listener): void {
   const names = candidates.filter(keepsOwnReplica).map(({ name }) => name);
   if (names.length === 0) return;
@@ -39,7 +39,7 @@ export function noteOwnReplicas(candidates: readonly Candidate[], listener: List
   listener.note(line`--replica has another language or edition than these, which run on their own Raft: ${listed}.`);
 }
 
-/** Warns if no scope is chosen. */
+/** Warns if the class has submissions in another language and the course has set no scope. */
 export function noteOpenScope(candidates: readonly Candidate[], listener: Listener): void {
   const other = currentScope() === "auto" ? candidates.find(({ impl }) => languageIn(impl) !== undefined) : undefined;
   if (other === undefined) return;

@@ -1,4 +1,4 @@
-/** `--match` and `--gradebook-match`, with which an instructor says whose a submission is. */
+/** Handles `--match` and `--gradebook-match`, with which an instructor assigns a submission to a student. */
 import { UsageError } from "../../base/usage-error";
 import type { Choices } from "../folder/choices";
 import type { HandedIn } from "../intake/handed-in";
@@ -6,8 +6,8 @@ import { Confirmed } from "../roster/match/confirmed";
 import type { Roster } from "../roster/roster";
 
 /**
- * Returns the submissions with what `--match` says of them. A remembered match may name a submission that has left the class.
- * @param options the typed and the remembered ones
+ * Returns the submissions with their `--match` assignments. A remembered match may name a submission that no longer exists.
+ * @param options the typed and the remembered options together
  * @throws UsageError
  */
 export function withMatches(submissions: readonly HandedIn[], typed: Choices, options: Choices): HandedIn[] {
@@ -19,7 +19,7 @@ export function withMatches(submissions: readonly HandedIn[], typed: Choices, op
   return new Confirmed("--match", options.match).addedTo(submissions);
 }
 
-/** @throws UsageError if `--match` names a student whom the roster doesn't have */
+/** @throws UsageError if `--match` names a student who isn't on the roster */
 export function checkMatches(submissions: readonly HandedIn[], { match }: Choices, roster: Roster | undefined): void {
   if (match === undefined) return;
   if (roster === undefined) throw new UsageError("--match needs --roster. For a gradebook, use --gradebook-match.");

@@ -25,7 +25,7 @@ export interface MergeOptions {
   allowMissing?: boolean;
 }
 
-/** Publishes what several machines graded as one class. @returns the exit code */
+/** Merges the grades from several machines, and writes the outputs for the whole class. @returns the exit code */
 export function mergeFolders(folders: readonly string[], options: MergeOptions, listener: Listener): number {
   const { out, showHiddenRuns: showHidden = false } = options;
   const found = merged(folders, options, listener);
@@ -33,7 +33,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     throw new UsageError(`--out ${out} is one of the folders to merge. Name another one.`);
   const { provenance, absent } = found;
   const grades = adjusted(found.grades, adjustmentsIn(out, classListOf(found), listener));
-  // A timeline names the kit that drew it, which need not be this one.
+  // A timeline's key depends on the kit that drew it, which may differ from this one.
   const timelines = wantedTimelines(grades, provenance?.kit ?? graderKit(), { choice: "all", showHidden });
   const asked = wantedBy(folders.find(hasGrades)!, options, listener);
   const names = [...grades.map(({ submission }) => submission), ...found.missing];
@@ -65,7 +65,7 @@ function classListOf({ grades, missing, absent }: Merged): ClassList {
   return new ClassList([...graded, ...missing.map((submission) => ({ submission, students: [] }))], absent);
 }
 
-/** The whole class gets the outputs that a shard has, and its folder remembers how the shard was graded. */
+/** Returns the output options of one shard, so that the merged folder has the same outputs and remembers the same options. */
 function wantedBy(shard: string, options: MergeOptions, listener: Listener): Omit<Wanted, "out" | "timelines"> {
   const { showHiddenRuns: showHidden = false, env = {} } = options;
   const memory = pastOf(shard, listener).memory!;
@@ -84,7 +84,7 @@ function wantedBy(shard: string, options: MergeOptions, listener: Listener): Omi
   };
 }
 
-/** @throws UsageError where the folders aren't one class, or not all of it */
+/** @throws UsageError if the folders belong to different classes, or if a shard is missing */
 function merged(folders: readonly string[], { allowMissing = false }: MergeOptions, listener: Listener): Merged {
   const unfinished = folders.filter((folder) => !hasGrades(folder));
   if (unfinished.length === folders.length || (unfinished.length > 0 && !allowMissing))
@@ -104,7 +104,7 @@ function merged(folders: readonly string[], { allowMissing = false }: MergeOptio
   return found;
 }
 
-/** Version 0.1 merged whatever it was given, so nothing here stops the command. */
+/** Version 0.1 merged any folders without checks, so these are only warnings. */
 function warnOfOlder(ungraded: string, listener: Listener): void {
   listener.note(line`These grades don't say how they were made, so a shard with another salt or kit goes unnoticed.`);
   if (ungraded !== "") listener.note(line`Without grades: ${shown(ungraded)}. A shard may be missing.`);

@@ -1,4 +1,4 @@
-/** A roster and a gradebook together: what one of them knows about a submission counts in the other. */
+/** Uses a roster and a gradebook together: information from either one helps to match a submission in the other. */
 import { join } from "node:path";
 import { ClassList } from "../folder/class-list";
 import { folderWith } from "../folder/files.fixture";
@@ -22,7 +22,7 @@ const gradebook = join(
 const FIRST = "Kim Lee,203,kl1,2026-12-09 10:00\n";
 const BOTH = `${FIRST}Kim Lee,204,kl2,\n`;
 
-/** Returns the cells of the two namesakes for a submission with 20 points, and what the command says. */
+/** Grades a submission with 20 points. Returns the cells of two students with the same name, and the command's messages. */
 function graded(name: string, rows: string, { match = "", gradebookMatch = "", latePenalty = 10 } = {}) {
   const late = lateRuleFrom({ due: "2026-12-07 23:59", latePenalty });
   const roster = new Roster(`name,id,login,submitted\n${rows}`, late);

@@ -1,4 +1,4 @@
-/** The plan of a grading, from its options. */
+/** The options that determine the grading plan. */
 import { counted } from "../../base/text/counted";
 import { line } from "../../base/text/shown";
 import { openSeedsOf, planLabs, type LabPlan, type Plan } from "../plan";
@@ -22,7 +22,7 @@ export function planFrom(options: PlanOptions, listener: Listener): Plan {
   return { labs: labPlans, runsAll: runAll, salt: key && fingerprintOf(key) };
 }
 
-/** A salt hides at least half of a test's seeds, so a test needs two to keep an open one. */
+/** A salt hides at least half of a test's seeds, so a test needs two seeds to keep one open. */
 function tellOfMissingOpenSeeds(labs: readonly LabPlan[], listener: Listener): void {
   const count = labs.flatMap(({ tests }) => tests).filter((test) => !test.isHidden && openSeedsOf(test) === 0).length;
   if (count === 0) return;

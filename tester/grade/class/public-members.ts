@@ -1,4 +1,4 @@
-/** Reads which members of a class are public, from its source. It loads TypeScript, which is slow. */
+/** Finds the public members of a class in its source. This module loads the TypeScript compiler, which is slow. */
 import ts from "typescript";
 
 type Member = ts.ClassElement | ts.ParameterDeclaration;
@@ -9,7 +9,7 @@ function classesIn(node: ts.Node): ts.ClassLikeDeclaration[] {
   return found;
 }
 
-/** Returns the class of that name, and the classes of the file that it extends. */
+/** Returns the named class and its base classes in the same file. */
 function lineOf(name: string | undefined, all: readonly ts.ClassLikeDeclaration[]): ts.ClassLikeDeclaration[] {
   const own = all.find((each) => name !== undefined && each.name?.text === name);
   if (own === undefined) return [];
@@ -34,11 +34,11 @@ function isMethod(member: Member): boolean {
   );
 }
 
-/** Returns them as `LentFile` lists them. A handler that the class calls on its peers counts as public. */
+/** Returns the public members in the form that `LentFile` lists. An RPC handler counts as public. */
 export function publicMembers(text: string, className: string): string[] {
   const all = classesIn(ts.createSourceFile("lent.ts", text, ts.ScriptTarget.Latest, true));
   const line = lineOf(className, all);
-  // The file may export its class under another name than its own.
+  // The file may export its class under a different name.
   const named = (line.length > 0 ? line : all).flatMap(membersOf).flatMap((member) => {
     if (member.name === undefined || !ts.isIdentifier(member.name)) return [];
     const [name, flags] = [member.name.text, ts.getCombinedModifierFlags(member)];

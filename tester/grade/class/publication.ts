@@ -1,4 +1,4 @@
-/** Writes all outputs of a graded folder from one set of grades, and says what it replaces. `grade` and `merge` use it. */
+/** Writes all outputs of a grades folder, and reports what it replaces. Both `grade` and `merge` use it. */
 import { join } from "node:path";
 import type { GradebookOptions } from "../formats/gradebook";
 import { counted } from "../../base/text/counted";
@@ -23,7 +23,7 @@ import { filledGradebook } from "./format-options";
 import type { Past } from "../folder/graded-folder";
 import type { Listener } from "../listener";
 
-/** What a folder is to hold besides its grades. */
+/** The outputs that a folder should have besides its grades. */
 export interface Wanted extends GradebookOptions {
   out: string;
   memory: Memory;
@@ -39,17 +39,17 @@ export interface Wanted extends GradebookOptions {
 
 const ANONYMOUS = "anonymous";
 
-/** A message lists this many changes or files. */
+/** The maximum number of changes or files that a message lists. */
 const SHOWN_MAX = 10;
 
 export class Publication {
   private readonly earlier: Earlier;
   private readonly outputs: Outputs;
   private readonly gradebook: ReturnType<typeof filledGradebook> | undefined;
-  /** All outputs but the pages, which link to the timelines that are there. */
+  /** All outputs except the pages, which are built later because they link to the existing timelines. */
   private readonly files: ReadonlyMap<string, string>;
 
-  /** Makes the outputs, and writes nothing. @throws UsageError if the gradebook can't be filled */
+  /** Prepares the outputs without writing them. @throws UsageError if the gradebook can't be filled in */
   constructor(
     private readonly graded: GradesFile,
     private readonly wanted: Wanted,
@@ -73,7 +73,7 @@ export class Publication {
     ]);
   }
 
-  /** Says which totals change, keeps the old grades, and replaces every output. Timelines of other grades go. */
+  /** Reports the changed totals, backs up the old grades, replaces every output, and removes outdated timelines. */
   write(copies: Copies): void {
     this.tellNewTotals();
     copies.settle(this.earlier, this.past.isOfSubmission);
@@ -94,7 +94,7 @@ export class Publication {
     this.replace();
   }
 
-  /** Says where the optional outputs are. */
+  /** Reports where the optional outputs are. */
   tell(): void {
     const { out, anonymous, formats } = this.wanted;
     if (anonymous)
@@ -156,7 +156,7 @@ function totalsOf({ submission, before, after }: Change): Shown {
   return line`${shownLine(submission)}: ${before ?? "no grade"} → ${after ?? "no grade"}`;
 }
 
-/** `--compare`: says how two gradings differ, whose total changed, and why. */
+/** For `--compare`: reports how two gradings differ, which totals changed, and why. */
 export function tellComparison(before: GradesFile, after: GradesFile, listener: Listener): void {
   const ways = before.provenance && after.provenance ? waysToDiffer(before.provenance, after.provenance) : [];
   for (const way of ways) listener.result(line`Graded with ${shown(way)}.`);

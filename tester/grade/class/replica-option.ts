@@ -11,7 +11,7 @@ import type { Plan } from "../plan";
 
 const BUNDLED = "replica.ts";
 
-/** Returns the replica that takes the place of each student's, or undefined if none was named. @throws UsageError */
+/** Returns the replica that replaces each student's own, or undefined if no path was given. @throws UsageError */
 export function replicaFrom(path: string | undefined, { labs }: Plan): Loan | undefined {
   if (path === undefined) return undefined;
   const own = labs.find(({ lab }) => labPart(lab).role === "raft");

@@ -1,4 +1,4 @@
-/** Reads a salt that somebody typed, and warns of a weak one. */
+/** Reads a salt from the user, and warns if it is weak. */
 import { isSalt, keyOf, weaknessOf, type Weakness } from "../salt";
 import { shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
@@ -11,7 +11,7 @@ const WARNINGS: Readonly<Record<Weakness, string>> = {
     "Warning: this salt is like one that raftlab salt prints, but fails its check. If it has a typing error, it gives other hidden seeds.",
 };
 
-/** What a salt draws seeds with. */
+/** The values from which hidden seeds are derived. */
 export interface Salt {
   key?: Buffer;
   /** The salt itself, if `raftlab salt` didn't print it. */
@@ -19,12 +19,12 @@ export interface Salt {
 }
 
 /**
- * A salt as typed, or none. Takes a third of a second, and warns of a weak one.
- * @throws UsageError for an empty one
+ * Derives the key for a salt, which takes a third of a second, and warns if the salt is weak.
+ * @throws UsageError if the salt is empty
  */
 export function saltFrom(text: string | undefined, listener: Listener): Salt {
   if (text === undefined) return {};
-  // An editor or a mail may add a line end or change the letter case. The check digits show that nothing else changed.
+  // An editor or an email may add a newline or change the case. The checksum shows that nothing else changed.
   const plain = text.trim().toLowerCase();
   if (isSalt(plain)) return { key: keyOf(plain) };
   if (plain === "")

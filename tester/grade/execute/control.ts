@@ -1,4 +1,4 @@
-/** The control run: a program with a known trace goes the whole way of a submission, and so shows that the machine can grade. */
+/** The control run: a program with a known trace is graded like a submission, to show that the machine works. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { CONTROL_FILES, CONTROL_PROTOCOL, CONTROL_TRACE_HASH } from "../../run/control/program";
@@ -15,34 +15,34 @@ import type { Language } from "../../submission/language";
 import { stage } from "../intake/staging";
 import { collectSubmission, hashOf } from "../intake/submission";
 
-/** The conditions of a control run: those of the submissions. */
+/** A control run uses the same conditions as the submissions. */
 export interface ControlConditions {
   confinement: Confinement;
   signal: AbortSignal;
-  /** The folder in which submissions are staged. The control is staged there too, and leaves nothing behind. */
+  /** The folder in which submissions are staged. The control program is staged there too, and removed afterward. */
   staging: string;
-  /** It is the witness for a time limit, so it must have time to spare. */
+  /** The run verifies a timeout, so it must finish with time to spare. */
   isAboutTime?: boolean;
-  /** It is the witness for a submission in this language, so it is written in it. Its trace then depends on the compiler. */
+  /** The language of the submission that the run vouches for. The control's trace then depends on the compiler. */
   language?: Language | undefined;
 }
 
 /**
- * The share of the gate's time that a witness for a time limit may use. Correct programs need up to twice the control's time,
- * so on a slower machine than this allows, one of them could be the next to run out of time.
+ * The share of the compile time limit that the control may use when it verifies a timeout. Correct programs need up to twice the
+ * control's time, so on a slower machine they could time out too.
  */
 const WITNESS_SHARE = 1 / 2;
 
-/** Of what a process says as it breaks down, so many characters go into the sentence. */
+/** The maximum number of characters of a crash message to quote. */
 const CAUSE_MAX = 200;
 
-/** The control went wrong. The message completes "the control program …". */
+/** The control run failed. The message completes "the control program …". */
 class ControlFailure extends Error {}
 
 /**
- * Runs the control.
- * @returns why it failed, as a clause that completes "the control program …"; `undefined` if it passed or was given up
- * @throws Error of the system's, such as a full disk
+ * Runs the control program.
+ * @returns why it failed, as a clause that completes "the control program …", or undefined if it passed or was canceled
+ * @throws Error from the operating system, such as a full disk
  */
 export async function runControl(conditions: ControlConditions): Promise<string | undefined> {
   makeFolder(conditions.staging);
@@ -60,7 +60,7 @@ export async function runControl(conditions: ControlConditions): Promise<string 
   }
 }
 
-/** What a command that grades says when its control failed. */
+/** Returns the error that a grading command reports if the control run failed. */
 export function controlFault(failure: string): MachineFault {
   const advice = "run npx raftlab doctor, and then the same command again";
   return new MachineFault(`Nobody gets a grade, because a control program that is correct ${failure}: ${advice}.`);
@@ -101,7 +101,7 @@ async function run(program: Program, { confinement, signal, language }: ControlC
     throw new ControlFailure(`has another trace here (${traceHash.slice(0, 12)})`);
 }
 
-/** One line without a full stop. Of what Node prints about an uncaught error, it keeps the line that names the error. */
+/** Shortens an error text to one line without a period. From Node's crash output, it keeps the line that names the error. */
 function causeIn(text: string): string {
   const [first, ...rest] = text.trim().split(/\s*\n\s*/);
   const detail = rest.find((line) => /^\w*Error\b/.test(line)) ?? rest[0];

@@ -3,7 +3,7 @@ import type { Plan } from "../plan";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { gradeSoFar } from "./unit";
 
-/** A grade under way: at any moment it is a grade, in which what hasn't ended yet is unknown. */
+/** A grade in progress. It is valid at any time: tests that haven't finished count as unknown. */
 export class Draft {
   private readonly labs = new Map<string, LabGrade>();
   private readonly tests = new Map<string, TestGrade[]>();
@@ -13,12 +13,12 @@ export class Draft {
     private readonly plan: Plan,
   ) {}
 
-  /** A test has ended; of one that ends twice the later counts. */
+  /** Records a finished test. If a test finishes twice, the later result counts. */
   addTest(lab: string, test: TestGrade): void {
     this.tests.set(lab, [...(this.tests.get(lab) ?? []), test]);
   }
 
-  /** A lab part has ended. */
+  /** Records a finished lab part. */
   addLab(lab: LabGrade): void {
     this.labs.set(lab.lab, lab);
   }

@@ -1,4 +1,4 @@
-/** Chooses who runs the lab parts of a grading: children of this process, or the workers of a queue. */
+/** Chooses where lab parts run: in child processes, or on the workers of a queue. */
 import { hostname } from "node:os";
 import { resolve } from "node:path";
 import type { Means } from "./grader";
@@ -15,14 +15,13 @@ import type { Listener } from "../listener";
 export interface ExecutorOptions {
   out: string;
   jobs: number;
-  /** For each lab part. */
+  /** The time limit for each lab part. */
   timeoutMs: number;
   queue?: string | undefined;
-  /** It may have the salt, the password of the queue, and what a platform says of a submission. */
+  /** The environment may hold the salt, the queue's password, and a platform's data about the submission. */
   env: Readonly<NodeJS.ProcessEnv>;
 }
 
-/** What an executor is made with. */
 export interface ExecutorMeans {
   options: ExecutorOptions;
   confinement: Confinement;
@@ -30,7 +29,7 @@ export interface ExecutorMeans {
   listener: Listener;
 }
 
-/** Who grades lab parts, and how many submissions at a time. */
+/** Grades lab parts, for `atOnce` submissions at a time. */
 export type Executor = Pick<Means, "atOnce" | "execute"> & { close(): Promise<void> };
 
 export async function executorFor(
@@ -40,7 +39,7 @@ export async function executorFor(
   if (options.queue !== undefined)
     return queueExecutor(options.queue, options, graderKit(candidates), signal, listener);
   const { jobs: atOnce, timeoutMs } = options;
-  // Of few submissions each gets several children, so that no core waits for the last one.
+  // In a small class, each submission gets several child processes, so that no core is idle.
   const jobs = Math.max(1, Math.floor(atOnce / candidates.length));
   const local = new LocalExecutor({ jobs, timeoutMs, confinement, signal });
   const execute: Means["execute"] = (candidate, lab, _key, earlier) => local.execute(candidate, lab, earlier);
@@ -56,10 +55,10 @@ async function queueExecutor(
 ): Promise<Executor> {
   const address = queueAddress(url, env.RAFTLAB_QUEUE_PASSWORD);
   const queue = await QueueExecutor.open(address, kit, signal, (sentence) => listener.note(shownLine(sentence)));
-  // A result is taken once: two graders of one class each have their own jobs, which they find again by their folder.
+  // Each result is consumed once, so two graders of one class need separate jobs. The host and the folder identify them.
   const grader = `${hostname()}\n${resolve(out)}`;
   const execute: Means["execute"] = (candidate, lab, key, earlier) =>
     queue.execute(candidate, lab, `${grader}\n${key}`, earlier);
-  // All are handed out at once: how many are graded at a time is the workers' affair.
+  // Queue all jobs at once. The workers decide how many run in parallel.
   return { atOnce: Infinity, execute, close: () => queue.close() };
 }

@@ -1,6 +1,6 @@
 /**
- * Explains failed tests in other threads. Diagnoses take an eighth of a class's CPU time. While the grader's main thread made
- * one, the children of all submissions would wait for their next run.
+ * Explains failed tests in worker threads. Diagnosis takes an eighth of a class's CPU time. On the main thread, it would keep the
+ * child processes of all submissions waiting for their next run.
  */
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
@@ -9,13 +9,13 @@ import type { ScenarioResult } from "../../run/result";
 import { failureOf } from "./failure";
 import type { TestGrade } from "../result";
 
-/** A trace of fewer characters is explained in a few milliseconds: that is worth no thread. */
+/** A trace with fewer characters takes only a few milliseconds to explain, so it isn't worth a thread. */
 const LONG_TRACE = 50_000;
 
-/** They don't keep the process alive. There are never more than lab parts that are graded at the same time. */
+/** Idle threads don't keep the process alive. There is at most one for each lab part that is graded in parallel. */
 const idle: Worker[] = [];
 
-/** The same as {@link failureOf}. */
+/** Calls {@link failureOf}, in a worker thread if the trace is long. */
 export async function failureInThread(result: ScenarioResult, sources: string): Promise<TestGrade["failure"]> {
   if ((result.trace?.length ?? 0) < LONG_TRACE) return failureOf(result, sources);
   try {
@@ -27,7 +27,7 @@ export async function failureInThread(result: ScenarioResult, sources: string): 
     idle.push(worker);
     return failure;
   } catch {
-    // A machine may have no thread to spare. That only takes longer.
+    // The machine may be out of threads, so fall back to the main thread.
     return failureOf(result, sources);
   }
 }

@@ -1,4 +1,4 @@
-/** A thread of the grader that explains one failed test after the other: see failure-threads.ts. */
+/** The worker thread that explains failed tests. See failure-threads.ts. */
 import "../../load-course";
 import { parentPort } from "node:worker_threads";
 import { failureOf } from "./failure";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { FAILED, FAILED_RESULT, resultWith, VIOLATION } from "../../run/result.fixture";
 import { failureOf } from "./failure";
 
-/** The sample's failed run, with the law broken by this server's doing as its text says. */
+/** Returns the sample's failed result, with this trace and this description of the violation. */
 function failing(trace: string | undefined, what = VIOLATION.what): typeof FAILED_RESULT {
   const shown = { ...FAILED, violation: { ...VIOLATION, what } };
   return resultWith([shown], { scenario: "re-election", verdict: "fail", shown, trace });

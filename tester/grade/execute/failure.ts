@@ -11,28 +11,28 @@ import { cutShown, paragraph, shown, type Shown } from "../../base/text/shown";
 import type { TestGrade } from "../result";
 import { explain } from "../../explain/explain";
 
-/** Most characters of a trace that is diagnosed or drawn: the longest have 20,000,000. The grader itself reads it. */
+/** The maximum length of a trace that the grader's own process diagnoses or draws. Real ones reach 20,000,000 characters. */
 export const TRACE_MAX = 40_000_000;
-/** Most characters of a message's line: a submission's own texts stand in some of them. */
+/** The maximum length of a line in a message. Some lines quote text from the submission. */
 const LINE_MAX = 500;
 
 /**
- * What a grade says of a test that failed: its first failing run as a student's terminal shows it, diagnosis and all,
- * but for the smaller run, as a search for one takes what time there is.
- * @param sources the folder with the submission's files: for its student they lie in the starter
+ * Describes a test's first failing run as a student's terminal would, including the diagnosis. It doesn't shrink the run, because
+ * that would take too long.
+ * @param sources the folder with the submission's files; the message refers to them as being in starter/
  */
 export function failureOf(result: ScenarioResult, sources: string): TestGrade["failure"] {
   const { shown: run, verdict } = result;
   const violation = run?.violation;
   if (run === undefined || violation === undefined || verdict === "unknown") return undefined;
   const account = accountFrom(run, result.trace);
-  // Cut before it is fitted: a long text would come back in many short lines.
+  // Truncate before wrapping. Otherwise a long text would survive as many short lines.
   const text = failureText(account, { impl: DEFAULT_IMPL, sources, paint: paintFor(false), width: Infinity });
   const message = fitted(paragraph(text.trim().split("\n").map(cut)), WIDTH);
   return { token: run.token, violation, message, outline: outlineText(account), cause: account.failure!.cause };
 }
 
-/** The trace is a child's word: one that makes no sense is no reason for anybody to go without a grade. */
+/** The trace comes from an untrusted child process. A malformed trace must not prevent a grade. */
 function accountFrom(run: RunOutcome, trace: string | undefined): Account {
   try {
     return explain({ shown: run, trace: trace !== undefined && trace.length > TRACE_MAX ? undefined : trace });

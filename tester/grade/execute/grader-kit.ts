@@ -1,18 +1,18 @@
-/** The kit as a grading knows it: what decides each lab part, and apart from that what explains a failure. */
+/** Identifies the kit for grading, with separate hashes for the code that judges and the code that explains failures. */
 import { kitHashes, kitIdentity, labHashes } from "../../run/kit-identity";
 import type { KitIdentity } from "../../run/result";
 import { LANGUAGES, type ByLanguage } from "../../submission/languages";
 
 /**
- * The hashes of its lab parts cover their hidden tests. Grades of an older kit have neither these nor `explanations`.
- * It has the version of each other language in which a submission is written.
+ * The hashes in `labs` include the hidden tests. Grades from an older kit have neither `labs` nor `explanations`. The kit also
+ * records the compiler version of each other language that a submission uses.
  */
 export interface GraderKit extends KitIdentity, ByLanguage<string> {
-  /** SHA-256 of all that words and draws a failure, hex. */
+  /** The SHA-256 of the code that explains and draws failures, in hex. */
   explanations?: string | undefined;
 }
 
-/** @param graded the submissions that it grades */
+/** @param graded the submissions to grade */
 export function graderKit(graded: readonly ByLanguage<string>[] = []): GraderKit {
   const used = graded.flatMap((each) => LANGUAGES.flatMap(({ id }) => (each[id] ? [[id, each[id]] as const] : [])));
   return {
@@ -23,12 +23,12 @@ export function graderKit(graded: readonly ByLanguage<string>[] = []): GraderKit
   };
 }
 
-/** Lists the versions that a kit or a submission has. */
+/** Returns the compiler versions of a kit or a submission. */
 export function versionsIn(versions: ByLanguage<string>): string[] {
   return LANGUAGES.flatMap(({ id }) => versions[id] ?? []);
 }
 
-/** Returns what the verdicts of one lab part depend on in the kit. The version stands for the code that adds up points. */
+/** Identifies the parts of the kit that decide a lab part's verdicts. The version covers the code that adds up points. */
 export function groundOf({ version, hash, nodeMajor, labs }: GraderKit, lab: string): string {
   return `${version}\n${labs?.[lab] ?? hash}\n${nodeMajor}`;
 }

@@ -17,7 +17,7 @@ const PLAN: Plan = { labs: planLabs([scenario("2a"), scenario("2b")], {}, "all")
 const candidate = (name: string, hash = "h1"): Candidate => ({ name, hash, impl: "", notes: [] });
 const KIT = { version: "1", hash: "k1", nodeMajor: 20 };
 
-/** Grades without running anything; notes what it is asked for. */
+/** Returns a fake grader that runs nothing and records its calls. */
 function means(changes: Partial<Means> = {}): Means & { asked: string[] } {
   const asked: string[] = [];
   return {

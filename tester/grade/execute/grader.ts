@@ -1,4 +1,4 @@
-/** Takes each submission through its lab parts, and asks the journal before anything is run. */
+/** Grades each submission's lab parts in order, and reuses results from the journal. */
 import { sha256 } from "../../base/platform/sha256";
 import pLimit from "p-limit";
 import type { GradeJournal } from "./journal";
@@ -11,36 +11,36 @@ import { groundOf, versionsIn, type GraderKit } from "./grader-kit";
 import { failingRuns, withMessages } from "./new-messages";
 import type { Earlier } from "./reuse";
 
-/** `2A and 2B` */
+/** Returns a text such as `2A and 2B`. */
 function inTitles(labs: readonly string[]): string {
   return labs.map((lab) => lab.toUpperCase()).join(" and ");
 }
 
-/** What a lab part came to. */
+/** The outcome of grading one lab part. */
 export type Done = Pick<Unit, "result" | "cost" | "program">;
 
-/** How a class is graded: nothing of this changes a grade. */
+/** The resources for grading a class. */
 export interface Means {
   kit: GraderKit;
   journal: GradeJournal;
-  /** Submissions at a time. */
+  /** The number of submissions to grade in parallel. */
   atOnce: number;
-  /** Whether what the journal has of this submission counts. */
+  /** Returns whether this result from the journal may be reused. */
   counts: (name: string, lab: LabGrade) => boolean;
   /**
-   * Grades one lab part, here or elsewhere; `undefined` when it was given up.
-   * @param key names all that it is a function of
-   * @param earlier results of the same plan, which spare the runs if one is of the same program; the newest first
+   * Grades one lab part, locally or remotely. Returns undefined if it was canceled.
+   * @param key identifies all inputs of the result
+   * @param earlier results for the same plan, the newest first; one for the same program saves the runs
    */
   execute(candidate: Candidate, lab: LabPlan, key: string, earlier: readonly Earlier[]): Promise<Done | undefined>;
   signal: AbortSignal;
-  /** A lab part is done, now or by the journal. */
+  /** Is called when a lab part is done. `isOld` means that the result came from the journal. */
   done(unit: Unit, isOld: boolean): void;
 }
 
 /**
- * Grades every candidate, the labs of each one after the other, as later ones may not be worth running.
- * @returns the grades in the order of the candidates; of one that was given up, `undefined`
+ * Grades all candidates. Each one's lab parts run in order, because a failed part can make later ones pointless.
+ * @returns the grades in the order of the candidates, with undefined for each canceled one
  */
 export function gradeAll(
   candidates: readonly Candidate[],
@@ -52,7 +52,7 @@ export function gradeAll(
   return Promise.all(candidates.map((candidate) => limit(() => new Grading(candidate, plan, means, fresh).run())));
 }
 
-/** How many lab parts an earlier run of the command has graded, which count still. */
+/** Counts the lab parts whose results can be reused from the journal. */
 export function doneBefore(
   candidates: readonly Candidate[],
   { labs }: Plan,
@@ -69,14 +69,14 @@ export function doneBefore(
   return known.filter(({ submission, result }) => counts(submission, result)).length;
 }
 
-/** One submission under way. */
+/** The grading of one submission. */
 class Grading {
-  /** The share of its points that each lab has earned. */
+  /** The share of its points that each lab part has earned. */
   private readonly earned = new Map<string, number>();
-  /** Labs that the machine kept from being graded. */
+  /** The lab parts that have no grade because of a fault. */
   private readonly faults = new Set<string>();
 
-  /** @param fresh the units of this command: they count even where it grades everything again */
+  /** @param fresh the results from this command, which may be reused even if it regrades everything */
   constructor(
     private readonly candidate: Candidate,
     private readonly plan: Plan,
@@ -107,7 +107,7 @@ class Grading {
     const groundHash = groundHashOf(kit, lab, this.candidate);
     const known = journal.get({ submission, submissionHash, groundHash, lab: lab.lab });
     const { fault } = this.candidate;
-    // The hash of files that couldn't be read is that of no files, and tests never ran on those.
+    // Unreadable files have the same hash as no files. Only a result with test runs is sure to be for the real files.
     const isOfTheseFiles = fault === undefined || known?.result.status === "graded";
     if (known !== undefined && isOfTheseFiles && counts(submission, known.result)) {
       const unit = await this.explained(known, lab);
@@ -127,7 +127,7 @@ class Grading {
     return unit.result;
   }
 
-  /** Returns the results that may be of the same program, the newest first. */
+  /** Returns the earlier results that may be for the same program, the newest first. */
   private earlier(groundHash: string): Earlier[] {
     const { journal, counts, kit } = this.means;
     const { name, hash } = this.candidate;
@@ -141,7 +141,7 @@ class Grading {
       .reverse();
   }
 
-  /** Returns a kept unit with the messages of this kit, or undefined if that was given up. Its points stay. */
+  /** Updates a stored result's messages to this kit's wording, and keeps its points. Returns undefined if canceled. */
   private async explained(known: Unit, lab: LabPlan): Promise<Unit | undefined> {
     const { journal, kit, signal } = this.means;
     const failing = failingRuns(known.result, lab);
@@ -151,13 +151,13 @@ class Grading {
     const key = `${known.submission}\n${known.submissionHash}\n${groundHashOf(kit, failing, this.candidate)}`;
     const again = await this.means.execute(this.candidate, failing, key, []);
     if (again === undefined) return undefined;
-    // The next command tries once more.
+    // The next command will retry.
     if (!isGraded({ labs: [again.result] })) return known;
     return journal.add({ ...known, explanations: kit.explanations, result: withMessages(known.result, again.result) });
   }
 }
 
-/** SHA-256 of all that a lab's result depends on besides the submission, hex. */
+/** Returns the SHA-256, in hex, of everything besides the submission that a lab part's result depends on. */
 export function groundHashOf(kit: GraderKit, lab: LabPlan, versions: ByLanguage<string>): string {
   return sha256([`${groundOf(kit, lab.lab)}\n${planHash(lab)}${versionsIn(versions).join()}`]);
 }

@@ -51,7 +51,7 @@ test("of two lines of one part the later counts", () => {
   expect(new GradeJournal(file()).size).toBe(1);
 });
 
-/** A line as somebody might have changed it: the text of {@link UNIT} with other values of some fields. */
+/** Returns the journal line of {@link UNIT} with some fields edited. */
 function tampered(changes: Record<string, unknown>): string {
   const unit = JSON.parse(JSON.stringify(UNIT)) as Fields;
   for (const [path, value] of Object.entries(changes)) {

@@ -1,4 +1,4 @@
-/** The journal of a grading: a line for each lab part of each submission, checked when it is read. */
+/** The grading journal, with one line for each lab part of each submission. Lines are validated when they are read. */
 import { MachineFault } from "../../base/fault";
 import { parseStored } from "../../base/text/stored";
 import type { LabPlan } from "../plan";
@@ -6,14 +6,14 @@ import { planObjection } from "./plan-objection";
 import { objectionIn, unitSchema, type Unit } from "../result";
 import { Journal } from "../../base/journal";
 
-/** What a unit is a function of. */
+/** The inputs that determine a lab part's result. */
 export type UnitKey = Pick<Unit, "submission" | "submissionHash" | "groundHash"> & { lab: string };
 
-/** What a journal's lines are held against, besides themselves. */
+/** The context against which journal lines are validated. */
 export interface Ground {
-  /** The plans of this grading, by their ground's hash. Lines of others, an older kit's, may have other tests. */
+  /** This grading's plans, by `groundHash`. Lines for other plans, such as an older kit's, may have different tests. */
   plans: ReadonlyMap<string, LabPlan>;
-  /** All labs that there are. */
+  /** The names of all lab parts. */
   labs: readonly string[];
 }
 
@@ -21,11 +21,11 @@ function textOf({ submission, submissionHash, groundHash, lab }: UnitKey): strin
   return JSON.stringify([submission, lab, submissionHash, groundHash]);
 }
 
-/** A line that can't be ours stops the grading, because skipping it could bring back an older grade. */
+/** An invalid line stops the grading, because skipping it could bring back an older grade. */
 export class GradeJournal {
   private readonly units: Journal<Unit>;
 
-  /** @throws MachineFault that names such a line */
+  /** @throws MachineFault that names the invalid line */
   constructor(file: string, ground?: Ground) {
     this.units = new Journal(file, {
       keyOf: (unit) => textOf({ ...unit, lab: unit.result.lab }),
@@ -41,7 +41,7 @@ export class GradeJournal {
     return this.units.get(textOf(key));
   }
 
-  /** @returns the unit as it will be read again: with its fields in the schema's order */
+  /** @returns the unit exactly as it will be read back, with its fields in the schema's order */
   add(unit: Unit): Unit {
     const kept = unitSchema.parse(JSON.parse(JSON.stringify(unit)));
     this.units.add(kept);

@@ -1,4 +1,4 @@
-/** Which compilers build the submissions of a grading. A trace depends on them, so they are part of what its grades stand on. */
+/** Finds the compiler version for each submission. Traces depend on the compiler, so grades record its version. */
 import { faultText } from "../../run/suite";
 import type { Language } from "../../submission/language";
 import type { ByLanguage } from "../../submission/languages";
@@ -16,8 +16,8 @@ export function installed(language: Language): Promise<Installed> {
 }
 
 /**
- * Gives each submission in another language than TypeScript the version that builds it.
- * @param before the versions of the folder's earlier grades, which a machine without the compiler keeps
+ * Adds the compiler version to each submission that isn't in TypeScript.
+ * @param before the versions from the folder's earlier grades, which are used if this machine lacks the compiler
  */
 export async function withVersions(all: readonly Candidate[], before: ByLanguage<string> = {}): Promise<Candidate[]> {
   const asked = new Map<Language, Promise<Installed>>();

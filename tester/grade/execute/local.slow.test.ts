@@ -1,4 +1,4 @@
-/** A program is graded once: the real gate and real runs, through the journal. */
+/** Checks that a program is graded only once, with the real compiler, real runs and the journal. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -21,13 +21,13 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** It leads a cluster of one, and throws in a larger one. */
+/** A Raft that leads a cluster of one, and throws in a larger cluster. */
 const RAFT = toyRaft(`if (peers.length > 1) throw new Error("too many"); // a secret of Ada's`).replace(
   "{ term: 0, isLeader: false };",
   "{ term: 1, isLeader: true };",
 );
 
-/** Hands in files, and grades them with the journal of that name. */
+/** Submits the files, and grades them with the named journal. */
 async function graded(
   journal: string,
   name: string,

@@ -3,14 +3,15 @@ import { tmpdir } from "node:os";
 import { dirname } from "node:path";
 import { Pool } from "../../run/child/pool";
 import { labPart, protocolOfLab } from "../../course/registry";
-import { faultText, gate, type Gated } from "../../run/suite";
+import { KitGap } from "../../base/fault";
+import { faultText, gapInLab, gate, type Gated } from "../../run/suite";
 import type { Program } from "../../engine/realm/program";
 import type { Done } from "./grader";
 import type { Candidate } from "../intake/candidate";
 import type { LabPlan } from "../plan";
 import type { LabGrade } from "../result";
 import { programOf, reuseFor, withRest, type Earlier } from "./reuse";
-import { faultGrade, runUnit, ungraded, type UnitConditions } from "./unit";
+import { faultGrade, runUnit, ungraded, unsupportedGrade, type UnitConditions } from "./unit";
 import { WaitingPools } from "./waiting-pools";
 import type { Language } from "../../submission/language";
 import { languageIn } from "../../submission/sources";
@@ -18,7 +19,7 @@ import { doubtAboutProblems, Witness } from "./witness";
 
 type LabPart = ReturnType<typeof labPart>;
 
-/** Programs that are kept: far more than are graded at a time, and few enough for a worker that runs for days. */
+/** The size of the cache of compiled programs: far more than are graded at once, but bounded for a long-running worker. */
 const GATES_KEPT = 64;
 
 const NO_COST: Done["cost"] = { cpuMs: 0, wallMs: 0, attempts: 1 };
@@ -27,21 +28,21 @@ function keepNewest(kept: Map<string, unknown>, most: number): void {
   for (const oldest of kept.keys()) if (kept.size > most) kept.delete(oldest);
 }
 
-/** Grades lab parts in children of this process. A submission is compiled and checked once a role. */
+/** Grades lab parts in child processes. It compiles and checks a submission once for each role. */
 export class LocalExecutor {
   private readonly gates = new Map<string, Promise<Gated>>();
   private readonly pools: WaitingPools;
   private readonly witness: Witness;
   private readonly otherWitnesses = new Map<Language, Witness>();
 
-  /** To be closed at the end: children wait for the next lab part. */
+  /** Call {@link close} at the end, because child processes stay alive between lab parts. */
   constructor(private readonly conditions: UnitConditions) {
     this.pools = new WaitingPools((program) => new Pool(program, conditions.jobs, conditions.confinement));
     this.witness = new Witness(conditions);
   }
 
   /**
-   * Makes sure that this machine can grade, by a control run in `staging`. {@link execute} does so by itself.
+   * Checks with a control run in `staging` that this machine can grade. {@link execute} calls this automatically.
    * @throws MachineFault
    */
   check(staging = tmpdir()): Promise<void> {
@@ -53,14 +54,14 @@ export class LocalExecutor {
   }
 
   /**
-   * @param earlier results of the same plan. Those of the same program count, once the submission has passed the gate.
-   * @returns `undefined` when it was given up
-   * @throws MachineFault when a control run fails, before the first lab part or as the witness of any
+   * @param earlier results for the same plan. One for the same program is reused, once the submission has compiled.
+   * @returns undefined if it was canceled
+   * @throws MachineFault if any control run fails
    */
   async execute(candidate: Candidate, lab: LabPlan, earlier: readonly Earlier[] = []): Promise<Done | undefined> {
     await this.check(dirname(candidate.impl));
     const done = await this.grade(candidate, lab, earlier);
-    // The witness of another lab part may have failed meanwhile.
+    // A control run for another lab part may have failed in the meantime.
     await this.check(dirname(candidate.impl));
     return done;
   }
@@ -80,24 +81,25 @@ export class LocalExecutor {
   private async run({ impl }: Candidate, program: Program, lab: LabPlan): Promise<Done | undefined> {
     const done = await runUnit(impl, program, lab, this.conditions, this.pools);
     if (done?.doubt !== undefined) await this.witnessFor(impl).vouch(done.doubt, dirname(impl));
-    // A witness that was given up has vouched for nothing.
+    // A canceled control run proves nothing.
     if (done === undefined || this.conditions.signal.aborted) return undefined;
     return { result: done.result, cost: done.cost, program: programOf(done, program) };
   }
 
-  /** The program; or the grade of what can't be run. What goes wrong here is nobody's grade, and ends nobody else's. */
+  /** Returns the compiled program, or the lab part's result if it can't run. An error here affects no other submission. */
   private async passed(candidate: Candidate, lab: LabPlan): Promise<{ program: Program } | LabGrade> {
     if (candidate.problem !== undefined) return ungraded(lab, "rejected", candidate.problem);
     try {
       const gated = await this.gate(candidate, labPart(lab.lab), lab.protocol ?? protocolOfLab(lab.lab));
-      if ("program" in gated) return gated;
-      return ungraded(lab, "rejected", "The code has errors: no test counts.", gated.problems);
+      if ("problems" in gated) return ungraded(lab, "rejected", "The code has errors: no test counts.", gated.problems);
+      const gap = gapInLab(gated.program, lab.lab);
+      return gap === undefined ? gated : unsupportedGrade(lab, gap);
     } catch (error) {
-      return faultGrade(lab, faultText(error));
+      return error instanceof KitGap ? unsupportedGrade(lab, error.message) : faultGrade(lab, faultText(error));
     }
   }
 
-  /** What didn't work isn't kept: the machine may be well again by the next time. */
+  /** Compiles and checks a submission, with a cache. Errors aren't cached, because the machine may recover. */
   private gate(candidate: Candidate, { role }: LabPart, protocol: string): Promise<Gated> {
     const key = `${role} ${protocol} ${candidate.hash}`;
     const known = this.gates.get(key) ?? this.witnessed(candidate, role, protocol);
@@ -107,7 +109,7 @@ export class LocalExecutor {
     return known;
   }
 
-  /** A broken compiler of one language keeps no submission in another from its grade. */
+  /** Each language has its own control runs, so that one broken compiler doesn't block the other languages. */
   private witnessFor(impl: string): Witness {
     const language = languageIn(impl);
     if (language === undefined) return this.witness;

@@ -1,14 +1,14 @@
-/** Gives kept grades the messages of a kit that explains failures in other words. Only the failing runs are repeated. */
+/** Updates the messages in stored grades when the kit's explanations have changed. Only the failing runs are repeated. */
 import { parseToken } from "../../course/token";
 import type { LabPlan } from "../plan";
 import type { LabGrade, TestGrade } from "../result";
 
-/** A run that the watchdog ended has no trace to explain, and one that depends on the machine may not fail again. */
+/** A run that the watchdog killed has no trace to explain, and one that depends on the machine may not fail again. */
 function hasDiagnosis({ failure, note }: TestGrade): boolean {
   return failure !== undefined && failure.violation.n > 0 && note === undefined;
 }
 
-/** Returns the plan that has only the runs which the result's messages are about. */
+/** Returns a plan with only the runs that the result's messages describe. */
 export function failingRuns(result: LabGrade, plan: LabPlan): LabPlan {
   const tests = plan.tests.flatMap((test) => {
     const failed = result.tests.find((each) => each.scenario === test.name && hasDiagnosis(each));
@@ -18,7 +18,7 @@ export function failingRuns(result: LabGrade, plan: LabPlan): LabPlan {
   return { ...plan, tests };
 }
 
-/** Returns `kept` with the message of each run that broke the same law in `again`. */
+/** Returns `kept` with the new message for each run that broke the same law in `again`. */
 export function withMessages(kept: LabGrade, again: LabGrade): LabGrade {
   const tests = kept.tests.map((test) => {
     const failure = again.tests.find((each) => each.scenario === test.scenario && hasDiagnosis(each))?.failure;

@@ -4,7 +4,7 @@ import type { LabPlan, PlannedTest } from "../plan";
 import type { LabGrade, TestGrade } from "../result";
 import { earnedBySeeds } from "./test-grade";
 
-/** Why a result can't be one of this plan's, in a clause: what is read back from a file, or comes from another machine. */
+/** Returns why a result from a file or from another machine doesn't match this plan, or undefined if it matches. */
 export function planObjection(result: LabGrade, plan: LabPlan): string | undefined {
   if (result.lab !== plan.lab) return `lab ${result.lab} in place of ${plan.lab}`;
   const points = sumBy(plan.tests, (test) => test.points);
@@ -30,7 +30,7 @@ function testObjection(
   if (test.hidden !== isHidden) return isHidden ? "open, and it is hidden" : "hidden, and it is open";
   if (test.points !== points) return `${test.points} points to be had, and there are ${points}`;
   if (test.seedsPlanned !== seeds.length) return `${test.seedsPlanned} seeds, and there are ${seeds.length}`;
-  // A test that depends on the machine has lost what its seeds earned.
+  // A test that depends on the machine earns nothing.
   const earned = test.note === undefined ? earnedBySeeds(test, credit) : 0;
   return test.earned === earned ? undefined : `${test.earned} points, which its seeds haven't earned`;
 }

@@ -26,7 +26,7 @@ const RESULTS: ScenarioResult[] = NAMES.map((name) =>
   ),
 );
 
-/** Processes in which each run comes to what `traceHash` says; and the runs that were asked for. */
+/** Returns fake processes whose runs have the hash that `traceHash` returns, and a record of the requested runs. */
 function processes(traceHash: (run: RunOutcome, times: number) => string) {
   const asked: string[] = [];
   const runAgain = ({ scenario, seed }: RunRequest): RunOutcome => {
@@ -55,7 +55,7 @@ test("a few runs are repeated, always the same ones, and not those that a studen
   expect(REPEATED_RUNS).toBeGreaterThanOrEqual(2);
   expect(await tokensOf("ada")).toEqual(first);
   expect(await tokensOf("grace")).not.toEqual(first);
-  // Other hidden seeds choose other runs.
+  // Different hidden seeds select different runs.
   const salted = { ...PLAN, tests: PLAN.tests.map((test) => ({ ...test, seeds: [...SEEDS, 3_000_000_000] })) };
   expect(await tokensOf("ada", salted)).not.toEqual(first);
 });

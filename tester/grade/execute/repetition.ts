@@ -1,9 +1,9 @@
 /**
- * A few runs of a lab part once more, in a process that has done nothing before.
+ * Repeats a few runs of a lab part in a fresh process.
  *
- * A run is a pure function, but a program can measure what its process has been through: how deep it can recurse depends
- * on which functions V8 has optimized since it began. Such a program earns nothing by it, and fails nobody else: what an
- * honest program does is the same in every process.
+ * A run should be a pure function, but a program can detect the history of its process. For example, the maximum recursion depth
+ * depends on which functions V8 has optimized. Repeating runs ensures that such a program gains nothing. An honest program
+ * behaves the same way in every process.
  */
 import { sha256 } from "../../base/platform/sha256";
 import { wordsOfLaw } from "../../explain/law-words";
@@ -16,35 +16,40 @@ import { line, paragraph, shown } from "../../base/text/shown";
 import { planHash, type LabPlan } from "../plan";
 import type { TestGrade } from "../result";
 
-/** Runs that are repeated of every lab part, one after the other: a new process for each would take longer than the run. */
+/** The number of runs to repeat for each lab part. They share one process, because starting one takes longer than a run. */
 export const REPEATED_RUNS = 3;
 
-/** The law's name in results. */
+/** The id of the law in results. */
 const LAW = "same-run-same-events";
 const WHAT = "This run had another result when it was repeated in a fresh process: the program depends on the machine.";
-/** What is said of a test beside its verdict. It names no run, as students read it. */
+/** The note on a test that isn't repeatable. Students see it, so it names no run. */
 export const NOTE =
-  "It depends on the machine: a run of it had another result when it was repeated in a fresh process.";
+  "The program depends on the machine: a run of this test gave a different result when it was repeated in a fresh process.";
 
-/** What was repeated. */
+/** Returns whether a test has the {@link NOTE}. Older grades word it differently, and a bug hunt has other notes. */
+export function dependsOnMachine({ note = "" }: TestGrade): boolean {
+  return note.includes("depends on the machine");
+}
+
+/** The outcome of the repeated runs. */
 export interface Repetition {
-  /** By scenario: the run that came out otherwise. */
+  /** For each scenario, the run whose result differed. */
   otherwise: ReadonlyMap<string, RunOutcome>;
-  /** The tests of which a run came to no end when it was repeated. */
+  /** The scenarios with a repeated run that didn't finish. */
   unfinished: ReadonlySet<string>;
-  /** Of all repeated runs, ms. */
+  /** The total for all repeated runs. */
   cpuMs: number;
 }
 
-/** A run that has events to compare: one that the watchdog ended has none. */
+/** Returns whether a run has a trace to compare. A run that the watchdog killed has none. */
 function comparable({ traceHash }: RunOutcome): boolean {
   return traceHash !== "";
 }
 
 /**
- * Repeats a sample of a lab part's runs, and where one of them comes out otherwise, a run of every test.
- * @param key is the same for the same program; it chooses the sample, together with the plan's hidden seeds
- * @throws KitFault, GivenUp as a pool does
+ * Repeats a sample of a lab part's runs. If one of them differs, it also repeats one run of every other test.
+ * @param key identifies the program; together with the plan's hidden seeds, it selects the sample
+ * @throws KitFault or GivenUp, from the pool
  */
 export async function repeatSome(
   results: readonly ScenarioResult[],
@@ -55,7 +60,7 @@ export async function repeatSome(
   const runs = results.flatMap((result) => result.runs.filter(comparable));
   let cpuMs = 0;
   const unfinished = new Set<string>();
-  /** Those that come out otherwise. */
+  /** Returns the runs whose results differ. */
   const repeat = async (chosen: readonly RunOutcome[]): Promise<RunOutcome[]> => {
     if (chosen.length === 0) return [];
     const again = await fresh(chosen.map(requestOf));
@@ -65,7 +70,7 @@ export async function repeatSome(
   };
   const found: RunOutcome[] = [];
   const sample = sampleOf(runs, `${planHash(plan)} ${key}`);
-  // Once could be a fault of the machine: a second process, which has done nothing else, must say so too.
+  // One difference could be the machine's fault, so confirm it in a second fresh process.
   for (const run of await repeat(sample)) found.push(...(await repeat([run])));
   if (found.length > 0) {
     const others = results.filter(({ scenario }) => found.every((run) => run.scenario !== scenario));
@@ -80,8 +85,8 @@ function requestOf({ lab, scenario, seed, edits }: RunOutcome): RunRequest {
 }
 
 /**
- * By a hash that nobody knows who doesn't know the hidden seeds. Of the later half, as the processes of the first runs
- * had done little before.
+ * Selects runs by a hash that can't be predicted without the hidden seeds. It uses the later half of the runs, because the first
+ * ones already ran in nearly fresh processes.
  */
 function sampleOf(runs: readonly RunOutcome[], key: string): RunOutcome[] {
   const rank = ({ token }: RunOutcome): string => sha256([`${key} ${token}`]);
@@ -90,7 +95,7 @@ function sampleOf(runs: readonly RunOutcome[], key: string): RunOutcome[] {
   return ranked.slice(0, REPEATED_RUNS).map(({ run }) => run);
 }
 
-/** Returns a test's entry with what the repetition has shown. */
+/** Returns a test's result, updated with the outcome of the repeated runs. */
 export function afterRepetition(test: TestGrade, { otherwise, unfinished }: Repetition): TestGrade {
   const run = otherwise.get(test.scenario);
   if (run !== undefined) return asMachinesMatter(test, run);
@@ -99,7 +104,7 @@ export function afterRepetition(test: TestGrade, { otherwise, unfinished }: Repe
   return { ...test, verdict: "unknown", reason, failure: undefined };
 }
 
-/** A test of which a run came out otherwise: it earns nothing. What failed before keeps its own failure. */
+/** Gives zero points to a test that isn't repeatable. A test that had already failed keeps its own failure. */
 export function asMachinesMatter(test: TestGrade, run: RunOutcome): TestGrade {
   const noted = { ...test, earned: 0, note: NOTE };
   return test.verdict === "pass" || test.earned > 0 ? { ...noted, verdict: "fail", failure: failureOf(run) } : noted;

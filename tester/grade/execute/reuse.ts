@@ -1,4 +1,4 @@
-/** Grades a program once: an earlier result also holds for other files that compile to the same program. */
+/** Avoids grading a program twice: an earlier result also holds for other files that compile to the same program. */
 import type { Program } from "../../engine/realm/program";
 import { compiledHash } from "../../run/gate/compiled-hash";
 import type { LabPlan } from "../plan";
@@ -7,23 +7,23 @@ import { faultGrade, gradeSoFar, type UnitRun } from "./unit";
 
 type Kept = Pick<Unit, "result" | "program">;
 
-/** A result of the same plan, which may be of the same program. */
+/** An earlier result for the same plan, and possibly for the same program. */
 export interface Earlier extends Kept {
-  /** It is of this submission, or of one with the very same files. Nobody gets the failures of another. */
+  /** The result is for this submission or for identical files. A student must never see another student's failures. */
   isOwn: boolean;
-  /** This kit would word its failures in the same way. */
+  /** This kit would write the same failure messages. */
   hasThisKitsWords: boolean;
 }
 
-/** Returns the program for which a result holds, or undefined if the machine or its clock had a say in it. */
+/** Identifies the program that a result holds for. Returns undefined if the machine or a timeout may have affected it. */
 export function programOf({ result, doubt, logsLines }: UnitRun, program: Program): Unit["program"] {
   const isFinal = doubt === undefined && isGraded({ labs: [result] });
   return isFinal ? { compiled: compiledHash(program), sources: program.hash, logsLines } : undefined;
 }
 
 /**
- * Returns an earlier result that holds for a program, and the tests that must run all the same. A test that passed has no text of
- * the submission. A failure quotes its lines, so that test runs again unless the sources are the same.
+ * Returns a reusable earlier result, and the tests that must still run. A passed test contains no text from the submission. A
+ * failure quotes source lines, so that test runs again unless the sources are identical.
  */
 export function reuseFor(
   program: Program,
@@ -48,7 +48,7 @@ export function reuseFor(
   };
 }
 
-/** Puts the tests that ran again in the place of the kept ones. */
+/** Replaces stored test results with those that just ran. */
 export function withRest(lab: LabPlan, kept: Kept, { result, program }: Kept): Kept {
   if (result.status !== "graded") return { result: faultGrade(lab, result.because!) };
   return { result: gradeSoFar(lab, [...kept.result.tests, ...result.tests]), program: program && kept.program };

@@ -1,4 +1,4 @@
-/** Turns the runs of one test into its entry in a grade. */
+/** Turns the runs of one test into its result in a grade. */
 import { sha256 } from "../../base/platform/sha256";
 import type { RunOutcome } from "../../run/outcome";
 import { isFailedFollowUp } from "../../run/points";
@@ -8,7 +8,7 @@ import { rounded, type TestGrade } from "../result";
 
 const OUT_OF_TIME = "the time for grading was over";
 
-/** Returns the entry of a test that never ended. */
+/** Returns the result of a test that didn't finish in time. */
 export function outOfTime(test: PlannedTest): TestGrade {
   const { name: scenario, title, points, seeds } = test;
   const counts = { seedsPlanned: seeds.length, seedsRun: 0, seedsPassed: 0, openSeeds: openSeedsIn([], test) };

@@ -18,35 +18,35 @@ import { outOfTime, testGrade } from "./test-grade";
 import type { WaitingPools } from "./waiting-pools";
 import { doubtAboutTests, type Doubt } from "./witness";
 
-/** How often a unit is tried that the machine or the kit itself spoiled, before it is called a fault. */
+/** The number of attempts at a lab part before an error of the machine or the kit is reported as a fault. */
 const ATTEMPTS_MAX = 3;
 
-/** Under what conditions a unit is run: they change nothing about its result. */
+/** The conditions under which a lab part runs. */
 export interface UnitConditions {
-  /** Children at a time. */
+  /** The number of child processes. */
   jobs: number;
-  /** Wall time that one lab part may take, ms; what isn't done by then is unknown. */
+  /** The wall-clock limit for one lab part. Tests that haven't finished by then are unknown. */
   timeoutMs: number;
-  /** How children are kept. */
+  /** The sandbox and the limits for child processes. */
   confinement: Confinement;
   signal: AbortSignal;
-  /** Called with each test as it ends, unless it needs a witness; once more where the lab part is tried again. */
+  /** Is called as each test finishes, unless its result needs a control run. It is called again if the lab part is retried. */
   heard?(lab: string, test: TestGrade): void;
 }
 
 export interface UnitRun {
   result: LabGrade;
   cost: { cpuMs: number; wallMs: number; attempts: number };
-  /** It loses points that the machine may have cost it: the result counts only with a witness. */
+  /** Set if the machine may have caused lost points. The result then counts only after a control run has passed. */
   doubt?: Doubt | undefined;
-  /** A run that passed printed a place in the sources. */
+  /** A passing run printed a source location. */
   logsLines?: true | undefined;
 }
 
 /**
- * Grades one lab part of the submission in `impl`, which the gate let through.
- * @param pools where its children come from, and wait for its next lab part
- * @returns `undefined` when it was given up
+ * Grades one lab part of the submission in `impl`, which has already compiled.
+ * @param pools provides the child processes, and keeps them for the next lab part
+ * @returns undefined if it was canceled
  */
 export async function runUnit(
   impl: string,
@@ -103,7 +103,7 @@ async function runOnce(
   }
 }
 
-/** What comes of a few runs in processes of their own. The machine's fault is the suite's. */
+/** Repeats a few runs in fresh processes. It records a machine error in `suite.fault`. */
 async function repetitionOf(
   suite: SuiteResult,
   gated: Program,
@@ -134,7 +134,7 @@ async function labGrade(suite: SuiteResult, plan: LabPlan, repetition: Repetitio
   return hasPassed ? { ...grade, thoroughness: thoroughnessOfTests(suite.scenarios) } : grade;
 }
 
-/** A lab part of which these tests have ended: the others are unknown. */
+/** Returns a lab part's result from the tests that have finished. The other tests count as unknown. */
 export function gradeSoFar(plan: LabPlan, ended: readonly TestGrade[]): LabGrade {
   const byName = new Map(ended.map((test) => [test.scenario, test]));
   const tests = plan.tests.map((test) => ({
@@ -145,18 +145,23 @@ export function gradeSoFar(plan: LabPlan, ended: readonly TestGrade[]): LabGrade
   return { lab: plan.lab, status: "graded", ...score, earned: rounded(score.earned), problems: [], tests };
 }
 
-/** The machine's or the kit's own: nobody's grade. */
+/** Returns the result for an error of the machine or the kit, which gives no grade. */
 export function faultGrade(lab: LabPlan, fault: string): LabGrade {
   const grade = ungraded(lab, "fault", fault.split("\n", 1)[0]);
   return lab.tests.some(({ isHidden }) => isHidden) ? { ...grade, hasHiddenTests: true } : grade;
 }
 
-/** A lab part that cost nothing, as the machine was at fault before anything was run. */
+/** Returns the result of a lab part that the kit can't test in this submission. */
+export function unsupportedGrade(lab: LabPlan, gap: string): LabGrade {
+  return { ...faultGrade(lab, gap), isUnsupported: true };
+}
+
+/** Returns a fault with zero cost, for an error that occurred before any test ran. */
 export function withoutGrade(lab: LabPlan, fault: string): UnitRun {
   return { result: faultGrade(lab, fault), cost: { cpuMs: 0, wallMs: 0, attempts: 1 } };
 }
 
-/** A lab part of which no test was run. */
+/** Returns the result of a lab part in which no test ran. */
 export function ungraded(
   plan: LabPlan,
   status: "not-run" | "rejected" | "fault",

@@ -7,7 +7,7 @@ import { verify, type Difference } from "./verification";
 
 const PLAN: LabPlan = { lab: "2a", tests: [], credit: "all" };
 
-/** What a verification finds where a lab part was the one, and is the other. */
+/** Returns the differences that verification finds if a lab part's result changes from `before` to `after`. */
 function differences(before: LabGrade, after: LabGrade): Promise<Difference[]> {
   const candidate = { name: "ada", hash: "", impl: "", notes: [] };
   const execute = () => Promise.resolve({ result: after, cost: { cpuMs: 1, wallMs: 1, attempts: 1 } });

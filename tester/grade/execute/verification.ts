@@ -4,20 +4,20 @@ import { type Candidate } from "../intake/candidate";
 import { planFor, type Plan } from "../plan";
 import type { Grade, LabGrade, TestGrade } from "../result";
 
-/** A lab part that came to something else when it was graded once more. */
+/** A lab part whose result changed when it was graded again. */
 export interface Difference {
   submission: string;
   lab: string;
   what: string;
 }
 
-/** So many of a class, spread over it. */
+/** Returns `count` evenly spaced items. */
 export function sampleOf<T>(all: readonly T[], count: number): T[] {
   const taken = Math.min(count, all.length);
   return Array.from({ length: taken }, (_, i) => all[Math.floor((i * all.length) / taken)]);
 }
 
-/** Grades a sample once more: the same submission, kit and seeds must give the same verdicts, messages and traces. */
+/** Grades a sample again. The same submission, kit and seeds must give the same verdicts, messages and traces. */
 export async function verify(
   sample: readonly Candidate[],
   grades: readonly Grade[],
@@ -30,7 +30,7 @@ export async function verify(
   for (const candidate of sample) {
     for (const before of known.get(candidate.name)!.labs) {
       const lab = plan.labs.find((each) => each.lab === before.lab)!;
-      // A fault is no grade that could be compared.
+      // A fault has no grade to compare.
       if (before.status === "not-run" || before.status === "fault" || signal.aborted) continue;
       const done = await execute(candidate, planFor(candidate, lab), "", []);
       const what = done && differenceOf(before, done.result);
@@ -48,7 +48,7 @@ function differenceOf(before: LabGrade, after: LabGrade): string | undefined {
   return `${test.scenario} was ${test.verdict} (${test.hash.slice(0, 12)}), and is ${other?.verdict} (${other?.hash.slice(0, 12)})`;
 }
 
-/** As the journal keeps it; of a test that depends on the machine only what it came to. */
+/** Returns the value as the journal stores it. A test that depends on the machine keeps only its verdict, points and note. */
 function plain(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value), (_, field: unknown) => (isNoted(field) ? cameTo(field) : field));
 }

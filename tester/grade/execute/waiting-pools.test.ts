@@ -6,7 +6,7 @@ import { compile } from "../../run/gate/compile";
 import { Folders, toyRaft } from "../../run/toy.fixture";
 import { WaitingPools } from "./waiting-pools";
 
-/** Pools that only know whether they are closed, and of which program they are; and those opened so far. */
+/** Returns fake pools, which track only their program and whether they are closed, and the list of opened pools. */
 function openingPools() {
   const opened: { of: string; isClosed: boolean; close(): void }[] = [];
   const pools = new WaitingPools((program) => {

@@ -1,29 +1,29 @@
-/** A zero needs a witness: which results the machine may have caused, and the control runs that vouch for it. */
+/** Finds the failures that the machine may have caused, and confirms with control runs that the machine works. */
 import pLimit from "p-limit";
 import { isOutOfTime } from "../../run/gate/gate-step";
 import type { Problem, ScenarioResult } from "../../run/result";
 import { isEndedFromOutside, isTimedOut } from "../../run/child/runaway";
 import { controlFault, runControl, type ControlConditions } from "./control";
 
-/** Why a result needs a witness: a time limit, or anything else in which the machine has a say. A grading starts with none. */
+/** Why a result needs a control run: a timeout, or another effect of the machine. `none` is for the initial control run. */
 export type Doubt = "time" | "other" | "none";
 
-/** A compiler that lacks a file blames the code that it reads, so every rejection is in doubt. */
+/** A compiler with a missing file blames the code that it compiles, so every rejection needs a control run. */
 export function doubtAboutProblems(problems: readonly Problem[]): Doubt {
   return problems.some(isOutOfTime) ? "time" : "other";
 }
 
-/** `undefined` where every run came to its own end: then the laws have judged it, as they do on every machine. */
+/** Returns undefined if no run was killed. The laws then decided every verdict, and they are the same on every machine. */
 export function doubtAboutTests(results: readonly ScenarioResult[]): Doubt | undefined {
   const ended = results.flatMap(({ runs }) => runs).filter(isEndedFromOutside);
   if (ended.length === 0) return undefined;
   return ended.some(isTimedOut) ? "time" : "other";
 }
 
-/** The control runs of one grader or worker. Once one has failed, every later question has that answer. */
+/** The control runs of one grader or worker. Once one has failed, every later call throws the same error. */
 export class Witness {
   private readonly oneAtATime = pLimit(1);
-  /** Control runs that haven't begun: whoever asks meanwhile shares them. */
+  /** The control runs that haven't started yet. Callers that arrive in the meantime share them. */
   private readonly waiting = new Map<Doubt, Promise<void>>();
   private first: Promise<void> | undefined;
   private fault: Error | undefined;
@@ -33,19 +33,13 @@ export class Witness {
     private readonly control = runControl,
   ) {}
 
-  /**
-   * Resolves when the machine has passed a control run, and failed none.
-   * @throws MachineFault
-   */
+  /** Resolves once the machine has passed a control run, provided that none has failed. @throws MachineFault */
   async check(staging: string): Promise<void> {
     await (this.first ??= this.vouch("none", staging));
     if (this.fault !== undefined) throw this.fault;
   }
 
-  /**
-   * Resolves when the machine has passed a control run that began after this call.
-   * @throws MachineFault
-   */
+  /** Resolves once the machine has passed a control run that started after this call. @throws MachineFault */
   vouch(doubt: Doubt, staging: string): Promise<void> {
     const next = this.waiting.get(doubt) ?? this.oneAtATime(() => this.run(doubt, staging));
     this.waiting.set(doubt, next);

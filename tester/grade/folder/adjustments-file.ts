@@ -1,4 +1,4 @@
-/** The instructor's table of adjustments. raftlab reads it and never writes it. */
+/** Reads the instructor's table of adjustments. raftlab never writes this file. */
 import { adjustmentInWords, type Adjustment } from "../adjustment";
 import type { Grade } from "../result";
 import { keyOf } from "../roster/table/columns";
@@ -6,20 +6,20 @@ import { inQuotes, lettersOf, RowError, TableError, type Row } from "../roster/t
 import { listOf, Table, type Column, type Source } from "../roster/table/table";
 import type { ClassList, Meant } from "./class-list";
 
-/** Its names in the folder of the grades. */
+/** The table's possible file names in the grades folder. */
 export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
 
-/** By the name of the submission. */
+/** The adjustments for each submission, by its name. */
 export type Adjustments = ReadonlyMap<string, readonly Adjustment[]>;
 
 const SUBMISSION = "submission";
 
-/** At most two digits follow the point or the comma, so `1,000` is no number here. */
+/** Allows at most two decimals, so that `1,000` is rejected instead of being read as 1. */
 const POINTS = /^'?([+\-−–]?) ?(\d{1,6}(?:[.,]\d\d?)?)$/;
 
 export class AdjustmentsTable {
   readonly adjustments = new Map<string, Adjustment[]>();
-  /** Sentences that say what was read of the file, and what wasn't. */
+  /** Sentences that report which parts of the file were used and which were ignored. */
   readonly account: readonly string[];
   private readonly table: Table;
   private readonly who: readonly Column[];
@@ -71,7 +71,7 @@ export class AdjustmentsTable {
     this.adjustments.set(submission, earlier);
   }
 
-  /** Returns the columns in which a row has something. @throws RowError if there is none */
+  /** Returns the columns in which the row isn't empty. @throws RowError if it is empty in all of them */
   private filled(row: Row, columns: readonly Column[], advice: string): Column[] {
     const found = columns.filter((column) => this.table.text(row, column) !== "");
     if (found.length > 0) return found;
@@ -84,7 +84,7 @@ export class AdjustmentsTable {
   private submissionIn(row: Row): string {
     const columns = this.filled(row, this.who, "write whose grade is adjusted");
     const meant = columns.map((column) => this.list.meantBy(this.table.text(row, column)));
-    // An id or a login in another column says which of several namesakes is meant.
+    // An id or a login in another column can distinguish students with the same name.
     const [sure] = meant.flatMap((each) => ("entries" in each ? each.entries : []));
     const names = meant.map((each, i) =>
       "among" in each && each.among?.includes(sure) ? sure.submission : this.submissionAt(row, columns[i], each),
@@ -113,7 +113,7 @@ export class AdjustmentsTable {
   }
 }
 
-/** Returns the grades with their adjustments, each also as a note. Those that a grade had give way to new ones. */
+/** Returns the grades with their adjustments, each of which also becomes a note. New adjustments replace old ones. */
 export function adjusted(grades: readonly Grade[], all: Adjustments): Grade[] {
   return grades.map((grade) => {
     const adjustments = all.get(grade.submission);

@@ -1,4 +1,4 @@
-/** Choices as text: as people type them after `raftlab grade`, and as grading.json stores them. */
+/** Converts grading options to and from text, which users type and grading.json stores. */
 import * as z from "zod";
 import { UsageError } from "../../base/usage-error";
 import { FORMAT_NAMES, type FormatName } from "../formats/formats";
@@ -48,7 +48,7 @@ function oneOf<const T extends string>(choice: Choice, words: readonly T[], want
   return (typed: string): T => words.find((each) => each === typed) ?? refuse(optionOf(choice), wanted, typed);
 }
 
-/** Reads a whole number from 1 on. @throws UsageError */
+/** Parses a positive integer. @throws UsageError */
 export function countFrom(typed: string, option: string, wanted = "a number, such as 20"): number {
   return /^\d{1,6}$/.test(typed) && Number(typed) > 0 ? Number(typed) : refuse(option, wanted, typed);
 }
@@ -60,7 +60,7 @@ export function formatFrom(typed: string): FormatName {
   throw new UsageError(`There is no format "${typed}". The formats are ${FORMAT_NAMES.join(", ")}.`);
 }
 
-/** The choices whose value is more than their text. */
+/** The parsers for the options that aren't plain strings or flags. */
 const READERS: { [K in Choice]?: (typed: string) => Choices[K] } = {
   labs: (typed) => typed.split(","),
   seeds: (typed) => (typed === "grade" ? typed : countFrom(typed, "seeds")),
@@ -83,26 +83,26 @@ const READERS: { [K in Choice]?: (typed: string) => Choices[K] } = {
   timelines: oneOf("timelines", ["first", "all", "none"]),
 };
 
-/** Returns options with values in place of the choices' texts. @throws UsageError */
+/** Returns the options with their texts parsed. @throws UsageError */
 export function withValues<T extends ChoiceTexts>(options: T): Omit<T, Choice> & Choices {
   const given = Object.entries(options).filter(([, typed]) => typed !== undefined);
   const read = given.map(([name, typed]) => [name, READERS[name as Choice]?.(typed as string) ?? typed]);
   return Object.fromEntries(read) as Omit<T, Choice> & Choices;
 }
 
-/** Returns the texts that {@link withValues} reads as these choices. */
+/** The inverse of {@link withValues}. */
 export function textsOf(choices: Choices): ChoiceTexts {
   const textOf = (name: Choice): unknown => {
     const value = choices[name];
     if (typeof value === "object" && "of" in value) return `${value.number}/${value.of}`;
     return name in READERS ? String(value) : value;
   };
-  // No text stands for an empty list of formats.
+  // An empty list of formats has no text form, so it is left out.
   const named = CHOICES.filter((name) => (name === "format" ? choices.format?.length : choices[name] !== undefined));
   return Object.fromEntries(named.map((name) => [name, textOf(name)]));
 }
 
-/** Returns the choices among a command's options. */
+/** Returns only those options of a command that a folder can remember. */
 export function choicesAmong(options: Choices, wanted: readonly Choice[] = CHOICES): Choices {
   return Object.fromEntries(wanted.flatMap((name) => (options[name] === undefined ? [] : [[name, options[name]]])));
 }

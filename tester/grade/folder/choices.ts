@@ -1,11 +1,11 @@
-/** The choices that a graded folder remembers, and which of them a later command uses. */
+/** The options ("choices") that a grades folder remembers, and the rules for reusing them. */
 import type { FormatName } from "../formats/formats";
 import type { Visibility } from "../formats/gradescope";
 import type { Grading } from "../../settings";
 import type { Credit } from "../plan";
 import type { DateOrder } from "../roster/time/day";
 
-/** Each is an option of `raftlab grade`. A choice that wasn't made is absent, so that a spread never hides another one. */
+/** Options of `raftlab grade`. An unset option is absent, not undefined, so that a spread never overrides a value. */
 export interface Choices {
   /** Lab parts and single tests. */
   labs?: readonly string[];
@@ -13,18 +13,18 @@ export interface Choices {
   credit?: Credit;
   safetyCap?: number | "none";
   runAll?: boolean;
-  /** A file that takes the place of each student's replica. */
+  /** The path of the course's own Raft, which replaces each student's. */
   replica?: string;
   hunt?: string;
   shard?: { number: number; of: number };
   roster?: string;
   match?: readonly string[];
-  /** It stays a text until the time zone is known. A folder remembers it with its offset from UTC. */
+  /** The deadline stays a string until the time zone is known. A folder stores it with its UTC offset. */
   due?: string;
-  /** The roster's times are read in it, and its days are counted. */
+  /** The time zone for reading the roster's times and for counting late days. */
   timeZone?: string;
   dateOrder?: DateOrder;
-  /** In percent for each day. */
+  /** In percent per day. */
   latePenalty?: number;
   gradebook?: string;
   gradebookColumn?: string;
@@ -33,7 +33,7 @@ export interface Choices {
   format?: readonly FormatName[];
   hiddenTests?: Visibility;
   timelines?: Grading["pages"]["timelines"];
-  /** Students see all of a hidden run, too. */
+  /** Students see runs with hidden seeds in full. */
   showHiddenRuns?: boolean;
   anonymous?: boolean;
 }
@@ -43,27 +43,27 @@ export type Choice = keyof Choices;
 /** The choices that name a file. */
 export const FILE_CHOICES = ["replica", "hunt", "roster", "gradebook"] as const;
 
-/** The choices that add up: a later command adds its values to the remembered ones. */
+/** The list options. A later command adds its values to the remembered ones. */
 export const LIST_CHOICES = ["match", "gradebookMatch"] as const;
 
-/** A choice that is forgotten takes along those that mean nothing without it. */
+/** Forgetting an option also forgets the options that depend on it. */
 const DEPENDENT: Readonly<Partial<Record<Choice, readonly Choice[]>>> = {
   due: ["latePenalty", "timeZone"],
   roster: ["match"],
   gradebook: ["gradebookColumn", "gradebookStudent", "gradebookMatch"],
 };
 
-/** Stands for the fingerprint where grades show hidden seeds and don't say which salt drew them. */
+/** The placeholder fingerprint for grades that have hidden seeds but don't record their salt. */
 export const SOME_SALT = "unknown";
 
 /** How a folder was graded. */
 export interface Memory {
   choices: Choices;
-  /** The choices that raftlab.config.ts made. */
+  /** The choices that came from raftlab.config.ts. */
   fromSettings: readonly Choice[];
   /** The salt's fingerprint, or {@link SOME_SALT}; absent if no seed was hidden. */
   salt?: string | undefined;
-  /** Files that were used, and whose paths nobody recorded. */
+  /** The file options that were used, but whose paths weren't recorded. */
   unnamed?: readonly Choice[];
 }
 
@@ -77,16 +77,16 @@ export function choicesIn(options: { [K in Choice]?: Choices[K] | undefined }): 
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
 }
 
-/** Returns the choices that are set. */
+/** Returns the names of the choices that are set. */
 export function namesIn(choices: Choices): Choice[] {
   return Object.keys(choicesIn(choices)) as Choice[];
 }
 
-/** Returns the remembered choices that hold for a command: those that it neither names nor forgets. */
+/** Returns the remembered choices that still apply: those that the command neither sets nor forgets. */
 export function recalled({ choices, fromSettings }: Memory, typed: Choices, forgotten: readonly Choice[]): Choices {
   const replaced = namesIn(typed).filter((name) => !LIST_CHOICES.some((each) => each === name));
   const dropped = [...replaced, ...forgotten, ...forgotten.flatMap((name) => DEPENDENT[name] ?? [])];
-  // The settings have a deadline for each lab part, so other parts have another one.
+  // The settings have a deadline for each lab part, so the old deadline doesn't apply to other parts.
   const hasOtherLabs =
     forgotten.includes("labs") || (typed.labs !== undefined && typed.labs.join() !== choices.labs?.join());
   if (hasOtherLabs) dropped.push(...fromSettings.filter((name) => name === "due" || name === "latePenalty"));
@@ -97,13 +97,13 @@ export function recalled({ choices, fromSettings }: Memory, typed: Choices, forg
 export interface SaltGiven {
   /** Absent if there is no salt. */
   fingerprint: string | undefined;
-  /** It was typed with --salt, and doesn't come from the environment. */
+  /** The salt came from --salt, not from the environment. */
   isTyped: boolean;
-  /** The command is meant to grade only some submissions. */
+  /** The command regrades only some submissions (--only). */
   isForSome: boolean;
 }
 
-/** Returns why a command must not go on with its salt, as what follows the folder's name; or undefined if it may. */
+/** Returns why the command must not continue with its salt, or undefined if it may. The text follows the folder's name. */
 export function saltObjection(remembered: string | undefined, given: SaltGiven): string | undefined {
   const { fingerprint, isTyped, isForSome } = given;
   if (fingerprint === remembered) return undefined;

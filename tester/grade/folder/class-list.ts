@@ -1,4 +1,4 @@
-/** Finds the submission that an instructor means by a name: its own, or a student's name, id or login. */
+/** Finds a submission by its name, or by a student's name, id or login. */
 import { groupBy } from "../../base/group-by";
 import { Directory, type Known } from "../roster/match/directory";
 import { fullLabelOf } from "../roster/match/match";
@@ -9,19 +9,23 @@ export interface Entry {
   students: readonly Known[];
 }
 
-/** What a name means. `objection` is a clause that follows the name. */
+/** The result of looking up a name. `objection` is a clause that follows the name in an error message. */
 export type Meant =
   | { entries: readonly Entry[]; isByStudent: boolean }
-  | { objection: string; isUnknown?: true; /** The submissions of several namesakes. */ among?: readonly Entry[] };
+  | {
+      objection: string;
+      isUnknown?: true;
+      /** The submissions of the students who share the name. */ among?: readonly Entry[];
+    };
 
-/** A student, with what they handed in. */
+/** A student with their submissions. */
 type Listed = Known & { entries: Entry[] };
 
 export class ClassList {
   private readonly directory: Directory<Listed>;
   private readonly bySubmission: ReadonlyMap<string, Entry[]>;
 
-  /** @param enrolled the students of the roster, at least those who handed in nothing */
+  /** @param enrolled the students on the roster, or at least those who submitted nothing */
   constructor(
     private readonly entries: readonly Entry[],
     enrolled: readonly Known[] = [],
@@ -38,14 +42,14 @@ export class ClassList {
     this.directory = new Directory([...students.values()]);
   }
 
-  /** All that a name may be, for a suggestion. */
+  /** All known names, for "did you mean" suggestions. */
   get names(): string[] {
     const students = this.entries.flatMap((entry) => entry.students);
     const own = students.flatMap(({ name, id, login }) => [name, id, login]);
     return [...this.entries.map(({ submission }) => submission), ...own].filter(Boolean);
   }
 
-  /** Returns a sentence if a text means one student's submission, and is another student's whole name. */
+  /** Returns a warning if a text selects one student's submission but is also another student's full name. */
   cautionFor(text: string): string[] {
     const meant = this.meantBy(text);
     const entries = "entries" in meant ? meant.entries : [];
@@ -57,7 +61,7 @@ export class ClassList {
     return [`"${text}" means the submission of ${whose}, and not that of ${others}.`];
   }
 
-  /** A submission's exact name counts first, then a student's, then a submission's in any case. It never guesses. */
+  /** Looks for an exact submission name, then for a student, then for a submission name ignoring case. It never guesses. */
   meantBy(text: string): Meant {
     const alike = this.bySubmission.get(handleOf(text)) ?? [];
     const exact = alike.filter(({ submission }) => submission === text);

@@ -1,4 +1,4 @@
-/** The grader's copies of the submissions. Those that belong to the old grades wait aside until there are new grades. */
+/** The grader's copies of the submissions. The old copies are set aside until the new grades are written. */
 import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { withFile } from "../../base/machine-error";
@@ -9,11 +9,11 @@ import type { IsOfSubmission } from "./unlisted-outputs";
 const COPIES = "submissions";
 
 export class Copies {
-  /** Where the new copies belong. */
+  /** The folder for the new copies. */
   readonly path: string;
   private readonly aside: string;
 
-  /** Sets the old copies aside. If a killed command has done so, those are still the old ones. */
+  /** Sets the old copies aside. If a killed command already did that, its backup is kept. */
   constructor(folder: string) {
     this.path = join(folder, COPIES);
     this.aside = `${this.path}.before`;
@@ -22,14 +22,14 @@ export class Copies {
       withFile(this.path, () => renameSync(this.path, this.aside));
   }
 
-  /** Puts the old copies back, unless {@link settle} has dealt with them. */
+  /** Restores the old copies, unless {@link settle} has been called. */
   restore(): void {
     if (!existsSync(this.aside)) return;
     rmSync(this.path, { recursive: true, force: true });
     renameSync(this.aside, this.path);
   }
 
-  /** Keeps the old copies that differ from the new ones in `earlier`, and puts back what is no submission's. */
+  /** Moves the old copies that differ from the new ones to `earlier`, and restores files that belong to no submission. */
   settle(earlier: Earlier, isOfSubmission: IsOfSubmission): void {
     if (!existsSync(this.aside)) return;
     makeFolder(this.path);
@@ -43,7 +43,7 @@ export class Copies {
   }
 }
 
-/** Whether `other` has every file of `one`, with the same bytes. */
+/** Returns whether `other` has every file of `one`, with the same bytes. */
 function isContainedIn(one: string, other: string): boolean {
   if (!existsSync(other)) return false;
   const [first, second] = [lstatSync(one), lstatSync(other)];

@@ -1,4 +1,4 @@
-/** The folder `earlier/N`, in which a command keeps what it replaces. */
+/** The folder `earlier/N`, in which a command backs up the files that it replaces. */
 import { copyFileSync, existsSync, readdirSync, renameSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { withFile } from "../../base/machine-error";
@@ -6,14 +6,14 @@ import { makeFolder } from "../../base/make-folder";
 
 const EARLIER = "earlier";
 
-/** One command's folder. It is made when the first file is kept, with the next free number. */
+/** One command's backup folder. It is created with the next free number when the first file is backed up. */
 export class Earlier {
   private made: string | undefined;
 
-  /** @param folder of the grades; paths count from it */
+  /** @param folder the grades folder, to which all paths are relative */
   constructor(private readonly folder: string) {}
 
-  /** The folder, or undefined while nothing has been kept. */
+  /** The backup folder, or undefined if nothing has been backed up. */
   get path(): string | undefined {
     return this.made;
   }
@@ -23,7 +23,7 @@ export class Earlier {
     if (!existsSync(place)) withFile(place, () => copyFileSync(join(this.folder, path), place));
   }
 
-  /** Takes a file or a folder from anywhere, and keeps it under `path`. */
+  /** Moves a file or a folder into the backup, under `path`. */
   move(from: string, path: string): void {
     const place = this.placeOf(path);
     withFile(place, () => renameSync(from, place));

@@ -1,4 +1,4 @@
-/** Many processes over one lock that nobody holds any more: the system gives it to one of them. */
+/** Several processes race for a stale lock, and exactly one must get it. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,14 +11,14 @@ let file: string;
 beforeEach(() => (file = join(mkdtempSync(join(tmpdir(), "lock-")), "lock")));
 afterEach(() => rmSync(join(file, ".."), { recursive: true }));
 
-/** Processes that want the lock at once. */
+/** The number of competing processes. */
 const RACERS = 5;
-/** Before every other race somebody has just been killed who held it. `make test-long` has all of them. */
+/** Before every second race, the lock's holder is killed. `make test-long` runs all races. */
 const RACES = sampleOf([0, 1, 2, 3, 4, 5, 6, 7], 3);
-/** All of them have started by then, ms. */
+/** The time by which all processes have started. */
 const START_MS = 400;
 
-/** A program that takes the lock at an instant, says whether it has it, and keeps it until it is ended. */
+/** A program that tries to take the lock at a given time, prints whether it succeeded, and holds it until it is killed. */
 const RACER = `
   import { FolderLock } from ${JSON.stringify(join(__dirname, "folder-lock"))};
   const [file, atMs] = process.argv.slice(2);
@@ -29,7 +29,7 @@ const RACER = `
   setInterval(() => undefined, 1000);
 `;
 
-/** Starts one of them. @returns what it says */
+/** Starts one competing process. @returns its output */
 function race(program: string, atMs: number, racers: ChildProcess[]): Promise<string> {
   const racer = spawn(process.execPath, [program, file, String(atMs)], { stdio: ["ignore", "pipe", "inherit"] });
   racers.push(racer);
@@ -42,7 +42,7 @@ async function endAll(racers: ChildProcess[]): Promise<void> {
   );
 }
 
-/** The program, where it finds what it needs. */
+/** Builds the program in a folder from which it can load its dependencies. */
 function builtRacer(): string {
   const outfile = join(__dirname, "..", "..", "..", BUILT, "lock-racer.js");
   buildSync({

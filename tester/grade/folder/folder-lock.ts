@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { machineSentence, withFile } from "../../base/machine-error";
 import { UsageError } from "../../base/usage-error";
 
-/** Who holds a lock, as its file says. */
+/** The lock's holder, as recorded in the lock file. */
 interface Holder {
   pid: number;
   host: string;
@@ -12,29 +12,29 @@ interface Holder {
   since: string;
 }
 
-/** What is locked of the file: beyond all that is written in it, as Windows lets nobody read what is locked. */
+/** The offset of the locked byte. It is past the file's contents, because Windows doesn't allow reading a locked range. */
 const LOCKED_AT = 2 ** 30;
-/** How often a file may be removed between our opening and our locking it: each time its holder has just ended. */
+/** The maximum number of retries. One is needed if the last holder removes the file between our open and our lock. */
 const TRIES_MAX = 100;
 /**
- * Held while a folder of grades is written, by the system: it ends with its holder, however that comes, and of any number
- * of processes that ask for it at once the system gives it to one. What is written in the file is for people: who holds it.
+ * An operating system lock on a grades folder. Only one process can hold it, and it is released however that process exits. The
+ * file's contents only tell users who the holder is.
  */
 export class FolderLock {
   private constructor(
     private readonly file: string,
     private readonly descriptor: number,
-    /** Why there is no lock after all, in a sentence: nobody keeps a second grader off. */
+    /** A warning, set if locking isn't available. Nothing then stops a second grader. */
     readonly notice?: string,
   ) {}
 
-  /** @throws UsageError naming the holder */
+  /** @throws UsageError if another process holds the lock */
   static take(file: string): FolderLock {
     for (let tries = 1; ; tries++) {
       const descriptor = withFile(file, () => openSync(file, "a+"));
       try {
         const lock = FolderLock.with(file, descriptor);
-        // Whoever held it before may have removed the file: then somebody else can lock a new one.
+        // The previous holder may have removed the file, in which case another process could lock a new one.
         if (isAt(file, descriptor) || tries === TRIES_MAX) return lock;
         closeSync(descriptor);
       } catch (error) {
@@ -52,20 +52,20 @@ export class FolderLock {
     return new FolderLock(file, descriptor);
   }
 
-  /** The file goes with it. */
+  /** Releases the lock and removes the file. */
   release(): void {
     if (isAt(this.file, this.descriptor)) rmSync(this.file, { force: true });
     closeSync(this.descriptor);
   }
 }
 
-/** Of the library, what is used here. */
+/** The part of fs-native-extensions that we use. */
 interface Locks {
-  /** Whether the lock is ours now. */
+  /** Returns whether we got the lock. */
   tryLock(descriptor: number, offset: number, length: number): boolean;
 }
 
-/** Whether it is ours now; a sentence where this machine or this file system has no locks. */
+/** Returns whether we got the lock, or a warning if the machine or the file system doesn't support locks. */
 function tryLock(descriptor: number): boolean | string {
   try {
     // eslint-disable-next-line @typescript-eslint/no-require-imports -- native code, loaded where it is needed
@@ -77,14 +77,14 @@ function tryLock(descriptor: number): boolean | string {
   }
 }
 
-/** Whether the file of that name is the open one. */
+/** Returns whether the path still refers to the open file. */
 function isAt(file: string, descriptor: number): boolean {
   const found = statSync(file, { throwIfNoEntry: false });
   const open = fstatSync(descriptor);
   return found !== undefined && found.ino === open.ino && found.dev === open.dev;
 }
 
-/** Says who we are. A disk that is full keeps that from being told, and nothing else. */
+/** Writes our identity into the lock file. A full disk is ignored, because the lock works anyway. */
 function sign(descriptor: number): void {
   const holder: Holder = { pid: process.pid, host: hostname(), since: new Date().toISOString() };
   try {
@@ -104,7 +104,7 @@ function lockedText(file: string): string {
   return `${who} (it holds ${resolve(file)}): wait for it, or end it.`;
 }
 
-/** What the file says; nothing where it is empty, half written, or not ours. */
+/** Returns the holder in the lock file, or undefined if the file is empty, incomplete or in another format. */
 function holderIn(file: string): Holder | undefined {
   try {
     const { pid, host, since } = JSON.parse(readFileSync(file, "utf8")) as Partial<Holder>;

@@ -1,4 +1,4 @@
-/** Copies what lies beside the grades of shards into one folder: the submissions' files, which replays need, and the timelines. */
+/** Copies the shards' submissions, which replays need, and their timelines into the merged folder. */
 import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { folderName } from "../intake/folder-name";
@@ -10,7 +10,7 @@ import type { Grade } from "../result";
 import { removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
 import { writeWholeFile } from "../../base/whole-file";
 
-/** Copies the shards' timelines into `out`, as far as they are wanted. */
+/** Copies the wanted timelines from the shards into `out`. */
 export function gatherTimelines(
   shards: readonly string[],
   { provenance }: Merged,
@@ -50,7 +50,7 @@ function copyTimelines(from: string, to: string): void {
   }
 }
 
-/** Version 0.1 kept all timelines in `students`. Those of hidden runs go to the instructor. */
+/** Version 0.1 stored all timelines in `students`. This moves those of hidden runs to the instructor's folder. */
 function gatherOlderTimeline(shard: string, { submission, file, reader }: WantedTimeline, out: string): void {
   const pages = folderWithin(join(shard, "students"), submission);
   const drawn = pages && join(pages, TIMELINES, basename(file));
@@ -59,7 +59,7 @@ function gatherOlderTimeline(shard: string, { submission, file, reader }: Wanted
   writeWholeFile(join(out, file), reader === "students" ? page : page.replace("<body>", () => `<body>\n${BANNER}`));
 }
 
-/** The folders of submissions that have none of these grades. Each shard keeps the files of the whole class. */
+/** Returns the folder names of the submissions without a grade. Each shard has copies of the whole class's files. */
 export function ungradedIn(shards: readonly string[], grades: readonly Grade[]): string[] {
   const graded = new Set(grades.flatMap(({ submission }) => [folderName(submission), olderFolderName(submission)]));
   const kept = new Set(shards.flatMap((shard) => namesIn(join(shard, "submissions"))));

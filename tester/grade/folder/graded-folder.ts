@@ -1,4 +1,4 @@
-/** Opens the folder of a grading: what earlier commands left there, its lock, and the instructor's adjustments. */
+/** Opens a grades folder: reads what earlier commands left, takes the lock, and reads the instructor's adjustments. */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { ADJUSTMENTS_FILES, AdjustmentsTable, type Adjustments } from "./adjustments-file";
@@ -21,16 +21,20 @@ import { readTable, tellAccount } from "../roster/roster-options";
 import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
 
-/** What earlier commands left in a folder. */
+/** The state that earlier commands left in a folder. */
 export interface Past {
-  /** Absent if no grading has come to its end there. */
+  /** The previous grades. Absent if no grading has finished in the folder. */
   before: GradesFile | undefined;
   memory: Memory | undefined;
   written: Written;
   isOfSubmission: IsOfSubmission;
 }
 
-/** Reads a folder, which need not exist, and changes nothing. @param dropped see {@link memoryIn} @throws MachineFault */
+/**
+ * Reads a folder without changing it. The folder need not exist.
+ * @param dropped see {@link memoryIn}
+ * @throws MachineFault
+ */
 export function pastOf(out: string, listener: Listener, dropped: readonly string[] = []): Past {
   const recorded = memoryIn(out, dropped);
   const before = oldGradesIn(out, recorded !== undefined, listener);
@@ -40,7 +44,7 @@ export function pastOf(out: string, listener: Listener, dropped: readonly string
   return { before, memory, written, isOfSubmission };
 }
 
-/** A damaged grades.json doesn't stop a grading, because a grading is what mends it. */
+/** A damaged grades.json doesn't stop a grading, because grading again is the way to repair it. */
 function oldGradesIn(out: string, hasMemory: boolean, listener: Listener): GradesFile | undefined {
   try {
     return hasGrades(out) ? gradesFileIn(out) : undefined;
@@ -52,19 +56,19 @@ function oldGradesIn(out: string, hasMemory: boolean, listener: Listener): Grade
   }
 }
 
-/** Makes the folder for grades. @throws UsageError if a file is in its place, or if it can't be made */
+/** Creates the grades folder. @throws UsageError if the path is a file, or if the folder can't be created */
 export function makeOut(out: string): void {
   if (existsSync(out) && !statSync(out).isDirectory())
     throw new UsageError(`--out ${out} is a file. Name a folder that is empty or new.`);
   writeTyped(out, () => makeFolder(out));
 }
 
-/** A folder that one command works in. It is locked, and its old copies of the submissions wait aside. */
+/** A grades folder that a command is using. It is locked, and its old copies of the submissions are set aside. */
 export class HeldFolder {
   readonly copies: Copies;
   private readonly lock: FolderLock;
 
-  /** @throws UsageError if another grader holds it */
+  /** @throws UsageError if another grader holds the lock */
   constructor(out: string, listener: Listener) {
     this.lock = FolderLock.take(join(out, "lock"));
     try {
@@ -76,7 +80,7 @@ export class HeldFolder {
     }
   }
 
-  /** Without new grades, the old copies return. */
+  /** Releases the lock. If no new grades were written, it restores the old copies. */
   release(): void {
     try {
       this.copies.restore();

@@ -1,4 +1,4 @@
-/** Reads only the names from a folder's grades.json. It does without the schemas, so that a replay starts quickly. */
+/** Reads only the names from a folder's grades.json. It avoids loading the schemas, so that a replay starts quickly. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parsedJson } from "../../base/text/json";

@@ -1,23 +1,31 @@
-/** Reads the grades.json of a folder, and says what a class's grades came to. */
+/** Reads a folder's grades.json, and reports a summary of the grades. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { GRADES_FILE } from "./outputs";
-import { gradesFileSchema, hasAllPoints, isGraded, objectionIn, type Grade, type GradesFile } from "../result";
+import {
+  gradesFileSchema,
+  hasAllPoints,
+  isGraded,
+  objectionIn,
+  unsupportedLabs,
+  type Grade,
+  type GradesFile,
+} from "../result";
 import { MachineFault } from "../../base/fault";
 import { EXIT } from "../../run/outcome";
-import { line, shownLine } from "../../base/text/shown";
+import { line, shownLine, type Shown } from "../../base/text/shown";
 import { parseStored } from "../../base/text/stored";
 import { UsageError } from "../../base/usage-error";
 import { parsedJson } from "../../base/text/json";
 import type { Listener } from "../listener";
 import { counted } from "../../base/text/counted";
 
-/** Whether a grading has come to its end in a folder. */
+/** Returns whether a grading has finished in the folder. */
 export function hasGrades(folder: string): boolean {
   return existsSync(join(folder, GRADES_FILE));
 }
 
-/** What an earlier command wrote into a folder. @throws MachineFault where it isn't what that command wrote */
+/** Reads and validates a folder's grades.json. @throws MachineFault if the file is damaged */
 export function gradesFileIn(folder: string): GradesFile {
   const file = join(folder, GRADES_FILE);
   if (!hasGrades(folder)) throw new UsageError(`There is no ${file}. Name the folder of an earlier grading.`);
@@ -28,14 +36,20 @@ export function gradesFileIn(folder: string): GradesFile {
   );
 }
 
-/** Says how many grades there are, and who has none. @returns the exit code */
+/** Reports how many submissions were graded, and which have no grade. @returns the exit code */
 export function tellGrades(grades: readonly Grade[], out: string, listener: Listener): number {
   const ungraded = grades.filter((each) => !isGraded(each));
   const full = grades.filter(hasAllPoints);
   const file = shownLine(join(out, "grades.csv"));
   listener.result(line`${counted(grades.length, "submission")} graded, ${full.length} with all points: ${file}`);
-  for (const { submission } of ungraded)
-    listener.result(line`${shownLine(submission)} has no grade yet. The same command tries it again.`);
+  for (const grade of ungraded) listener.result(whyUngraded(grade));
   const hasFault = grades.some(({ labs }) => labs.some(({ status }) => status === "fault"));
   return hasFault ? EXIT.testerError : ungraded.length > 0 ? EXIT.unknown : EXIT.pass;
+}
+
+function whyUngraded(grade: Grade): Shown {
+  const name = shownLine(grade.submission);
+  const labs = shownLine(unsupportedLabs(grade).join(", "));
+  if (labs === "") return line`${name} has no grade yet. Run the same command again to retry.`;
+  return line`${name} has no grade: raftlab can't test Lab ${labs} in this submission. Grading again won't help. grades.csv has the reason.`;
 }

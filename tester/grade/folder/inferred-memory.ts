@@ -1,4 +1,4 @@
-/** How a folder without a grading.json was graded, as far as its grades and its other files tell. */
+/** Infers the options of a folder that has no grading.json from its grades and its other files. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isLab, scenariosOf } from "../../course/registry";
@@ -20,7 +20,7 @@ export function inferredMemory(file: GradesFile, folder: string, outputs: readon
   const tests = testsIn(grades);
   const choices = choicesIn({
     labs: isHunt ? undefined : labsOf(grades),
-    // A hunt's grades add up the seeds of the lab part's tests.
+    // A hunt's grade has only the sum of all tests' seeds, so use the provenance.
     seeds: seedsOf(isHunt || tests.length === 0 ? averageSeeds(provenance) : tests.map((test) => test.seedsPlanned)),
     ...scoringOf(file),
     ...withValues({ shard: provenance?.shard }),
@@ -35,7 +35,7 @@ export function inferredMemory(file: GradesFile, folder: string, outputs: readon
   };
 }
 
-/** The provenance says how points were given. Without one, the grades show it. */
+/** Returns the scoring options from the provenance, or infers them from the grades if there is none. */
 function scoringOf({ grades, provenance }: GradesFile): Choices {
   return choicesIn({
     credit: provenance?.labs.at(0)?.credit ?? (testsIn(grades).some(wentOn) ? "fraction" : "all"),
@@ -48,7 +48,7 @@ function testsIn(grades: readonly Grade[]): TestGrade[] {
   return grades.flatMap(({ labs }) => labs.flatMap(({ tests }) => tests));
 }
 
-/** A lab part with fewer than its points was graded on some of its tests. */
+/** Infers --labs. A lab part with less than the usual maximum was graded on only some of its tests. */
 function labsOf(grades: readonly Grade[]): string[] | undefined {
   const parts = (grades.at(0)?.labs ?? []).filter(({ lab }) => isLab(lab));
   const names = parts.flatMap(({ lab, points }) => {
@@ -63,7 +63,7 @@ function averageSeeds(provenance: Provenance | undefined): number[] {
   return provenance?.labs.map(({ seeds, tests }) => seeds / tests) ?? [];
 }
 
-/** --seeds gives all tests one number, and the grade tier doesn't. */
+/** Infers --seeds, which gives every test the same number of seeds. The grade tier doesn't. */
 function seedsOf(numbers: readonly number[]): number | undefined {
   const [first] = numbers;
   return Number.isInteger(first) && first > 0 && numbers.every((each) => each === first) ? first : undefined;
@@ -74,7 +74,7 @@ function wentOn({ verdict, earned, seedsRun, seedsPassed }: TestGrade): boolean 
   return verdict === "fail" && (earned > 0 || seedsRun - seedsPassed > 1);
 }
 
-/** Only --run-all grades a lab part that builds on one that failed. */
+/** Only --run-all grades a lab part that depends on a failed one. */
 function ranWithoutGround({ labs }: Grade): boolean {
   const earned = new Map(labs.map(({ lab, earned, points }) => [lab, points === 0 ? 1 : earned / points]));
   const isGroundless = (lab: string): boolean => failedNeeds(lab, { labs: [], runsAll: false }, earned).length > 0;
@@ -100,8 +100,8 @@ function outputChoices(folder: string, outputs: readonly string[]): Choices {
 }
 
 /**
- * Whether grades may have had hidden seeds without showing it. The oldest don't name their salt, and it shows only in a run
- * that failed.
+ * Returns whether grades may have used hidden seeds without a sign of it. The oldest grades don't record their salt, so only a
+ * failed run reveals a hidden seed.
  */
 export function mayHaveHiddenSeeds({ grades, provenance }: GradesFile): boolean {
   const tests = testsIn(grades);
@@ -110,7 +110,10 @@ export function mayHaveHiddenSeeds({ grades, provenance }: GradesFile): boolean 
   );
 }
 
-/** Whether a plan has other hidden seeds than those on which old grades failed. Only a seed in the same place can tell. */
+/**
+ * Returns whether a plan's hidden seeds differ from those that old grades failed on. It compares only tests that have enough
+ * seeds to include the failed one.
+ */
 export function hasOtherHiddenSeeds({ grades }: GradesFile, plan: Plan): boolean {
   const planned = plan.labs.flatMap(({ tests }) => tests);
   const matches = testsIn(grades)

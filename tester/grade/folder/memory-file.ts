@@ -1,4 +1,4 @@
-/** grading.json: the file in which a graded folder remembers its choices. It never holds the salt. */
+/** grading.json, in which a grades folder remembers its options. It never contains the salt. */
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import * as z from "zod";
@@ -17,14 +17,17 @@ const fileSchema = z.object({
   format: z.literal(FORMAT),
   /** Paths are absolute. */
   choices: z.record(z.string(), z.unknown()),
-  /** The same paths from the folder, with slashes: they hold if the folder has moved together with the files. */
+  /** The same paths relative to the folder, with forward slashes. They stay valid if the folder moves with the files. */
   nearby: z.record(z.string(), z.string()),
   fromSettings: z.array(z.string()),
   salt: z.string().optional(),
   unnamed: z.array(z.string()).optional(),
 });
 
-/** Returns the file's text. Paths in `choices` count from the working directory. @param folder must exist */
+/**
+ * Returns the file's text. Paths in `choices` are relative to the working directory.
+ * @param folder must exist
+ */
 export function memoryText({ choices, fromSettings, salt, unnamed }: Memory, folder: string): string {
   const paths = FILE_CHOICES.flatMap((name): [string, string][] =>
     choices[name] === undefined ? [] : [[name, resolve(choices[name])]],
@@ -43,7 +46,7 @@ export function memoryText({ choices, fromSettings, salt, unnamed }: Memory, fol
   });
 }
 
-/** Somebody may have edited the file, so each value is checked like a typed one. @throws UsageError */
+/** Someone may have edited the file, so each value is validated like a typed option. @throws UsageError */
 function storedChoices(texts: Record<string, unknown>, file: string, dropped: readonly string[]): Choices {
   const choices: Choices = {};
   for (const name of CHOICES) {
@@ -60,9 +63,9 @@ function storedChoices(texts: Record<string, unknown>, file: string, dropped: re
 }
 
 /**
- * Returns what a folder has recorded, or undefined if it has no record.
- * @param dropped the choices that the command names or forgets, whose stored values may be invalid
- * @throws MachineFault if the file is damaged, and UsageError if another value is invalid
+ * Returns a folder's remembered options, or undefined if it has no grading.json.
+ * @param dropped the options that the command sets or forgets, whose stored values may be invalid
+ * @throws MachineFault if the file is damaged, and UsageError if any other value is invalid
  */
 export function memoryIn(folder: string, dropped: readonly string[] = []): Memory | undefined {
   const file = join(folder, MEMORY_FILE);
@@ -78,7 +81,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Memor
     const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
     return path && existsSync(path) ? [[name, path]] : [];
   });
-  // A folder of a kit without the safety cap keeps its way to count points, until the instructor follows the settings.
+  // A folder from a kit without the safety cap stays uncapped until the instructor adds --forget safety-cap.
   const isBeforeCap = texts.safetyCap === undefined;
   return {
     choices: { safetyCap: "none", ...choices, ...(Object.fromEntries(found) as Choices) },

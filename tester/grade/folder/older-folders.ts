@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { folderName } from "../intake/folder-name";
 
-/** It replaced every letter that is not ASCII. The names of all other submissions gave the folders that they give today. */
+/** Returns a submission's folder name in version 0.1, which replaced all non-ASCII letters. ASCII names haven't changed. */
 export function olderFolderName(name: string): string {
   if (/^[ -~]*$/.test(name)) return folderName(name);
   const kept = name.replace(/[^A-Za-z0-9._-]/g, "_").slice(0, 80);
@@ -12,7 +12,7 @@ export function olderFolderName(name: string): string {
   return `${kept.replace(/^\.+|\.+$/g, "_").toLowerCase()}-${tail}`;
 }
 
-/** The folder of a submission within `parent`, whichever version made it; `undefined` if there is none. */
+/** Returns a submission's folder in `parent`, under its current or its old name, or undefined if there is none. */
 export function folderWithin(parent: string, submission: string): string | undefined {
   return [folderName(submission), olderFolderName(submission)]
     .map((name) => join(parent, name))

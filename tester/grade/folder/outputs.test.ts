@@ -14,7 +14,7 @@ const OLD = {
 };
 const NEW = { "grades.json": "74", "grades.csv": "74", "autolab/ada.txt": "74" };
 
-/** As one command does. */
+/** Replaces the folder's outputs, as a grading command does. */
 function replace(folder: string, files: Record<string, string>, inputs: string[] = []): string[] {
   const outputs = new Outputs(folder, listedOutputs(folder) ?? new Map(), new Earlier(folder), inputs);
   return outputs.replace(new Map(Object.entries(files)));

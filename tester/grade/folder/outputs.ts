@@ -1,6 +1,6 @@
 /**
- * The files that raftlab wrote into a graded folder. outputs.json lists them with their hashes, so that a later command can
- * remove its own files and no others, and can tell that somebody has edited one.
+ * Tracks the files that raftlab wrote into a grades folder. outputs.json lists them with their hashes, so that a later command
+ * removes only its own files, and can detect edits.
  */
 import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
@@ -12,10 +12,10 @@ import { writeWholeFile } from "../../base/whole-file";
 import type { Earlier } from "./earlier";
 import { MEMORY_FILE } from "./memory-file";
 
-/** Texts by their path in the folder, with slashes. */
+/** File contents by relative path, with forward slashes. */
 export type OutputFiles = ReadonlyMap<string, string>;
 
-/** SHA-256 by path, hex; `null` for a file that was written before there was a list. */
+/** The SHA-256 of each file in hex, by path. `null` marks a file from a version without outputs.json. */
 export type Written = ReadonlyMap<string, string | null>;
 
 const LIST_FILE = "outputs.json";
@@ -23,10 +23,10 @@ const FORMAT = "raftlab/outputs/1";
 
 export const GRADES_FILE = "grades.json";
 export const GRADEBOOK_FILE = "gradebook.csv";
-/** The gradebook under its older name. A folder that has it keeps getting it. */
+/** The gradebook's old file name. A folder that has this file continues to get it. */
 export const CANVAS_FILE = "canvas.csv";
 
-/** The files with the whole class's numbers. If one of them changes, all are kept. */
+/** The files with the whole class's grades. If one of them changes, all are backed up. */
 const TABLES = [GRADES_FILE, "grades.csv", GRADEBOOK_FILE, CANVAS_FILE];
 
 const listSchema = z.object({
@@ -34,20 +34,20 @@ const listSchema = z.object({
   files: z.record(z.string().regex(/^(?!.*(^|\/)\.\.(\/|$))[^/\\:][^\\:]*$/), z.string()),
 });
 
-/** Returns the folder's list, or undefined if it has none that can be read. No path in it leads out of the folder. */
+/** Reads outputs.json. Returns undefined if it is missing or invalid, or has a path that leads out of the folder. */
 export function listedOutputs(folder: string): Written | undefined {
   const read = listSchema.safeParse(parsedJson(bytesOf(join(folder, LIST_FILE))?.toString("utf8") ?? ""));
   return read.success ? new Map(Object.entries(read.data.files)) : undefined;
 }
 
-/** Returns undefined for anything but a plain file. */
+/** Returns a file's contents, or undefined if the path isn't a regular file. */
 function bytesOf(file: string): Buffer | undefined {
   return existsSync(file) && lstatSync(file).isFile() ? withFile(file, () => readFileSync(file)) : undefined;
 }
 
 /** The outputs of one folder. */
 export class Outputs {
-  /** @param inputs files that the command reads, which stay even if they have an output's name */
+  /** @param inputs files that the command reads; they aren't removed even if they have an output's name */
   constructor(
     private readonly folder: string,
     private written: Written,
@@ -56,9 +56,9 @@ export class Outputs {
   ) {}
 
   /**
-   * Makes `files` the folder's outputs, in their order. It removes every outdated file before it writes a new one, so a
-   * command that is killed leaves files missing, and never old numbers beside new ones.
-   * @returns the paths that were kept in `earlier` because raftlab didn't write them like this
+   * Writes `files` in order, as the folder's new outputs. It removes outdated files first, so a killed command may leave files
+   * missing, but never mixes old and new grades.
+   * @returns the paths that were backed up because someone else wrote or edited them
    */
   replace(files: OutputFiles): string[] {
     const next = new Map([...files].map(([path, text]) => [path, sha256([text])]));
@@ -71,7 +71,7 @@ export class Outputs {
     const hasOldGrades = outdated.some((path) => TABLES.includes(path));
     const tables = hasOldGrades ? [...TABLES, MEMORY_FILE].filter((path) => there.has(path)) : [];
     for (const path of [...tables, ...edited]) this.earlier.copy(path);
-    // These two say how to go on, so each stays until its successor takes its place.
+    // An interrupted grading needs these two files to resume, so they are overwritten but never removed.
     for (const path of outdated) if (path !== GRADES_FILE && path !== MEMORY_FILE) this.remove(path);
     for (const path of this.written.keys()) if (!next.has(path)) this.tidy(path);
     writeWholeFile(join(this.folder, LIST_FILE), jsonFile({ format: FORMAT, files: Object.fromEntries(next) }));
@@ -98,7 +98,7 @@ export class Outputs {
     withFile(file, () => rmSync(file, { force: true }));
   }
 
-  /** Removes the draft that a killed command left of a file, and the folders that are empty without the file. */
+  /** Removes a file's leftover temporary copy, and any of its parent folders that are now empty. */
   private tidy(path: string): void {
     if (existsSync(join(this.folder, `${path}.new`))) this.remove(`${path}.new`);
     for (let above = dirname(path); above !== "."; above = dirname(above)) removeIfEmpty(join(this.folder, above));

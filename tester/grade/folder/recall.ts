@@ -1,4 +1,4 @@
-/** Fills in the options of `raftlab grade` from what the folder remembers, and says so. */
+/** Fills in the options of `raftlab grade` from those that the folder remembers, and reports them. */
 import { existsSync } from "node:fs";
 import { isAbsolute, relative } from "node:path";
 import { DateTime, type Zone } from "luxon";
@@ -28,7 +28,7 @@ import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
 import { isFile } from "./unlisted-outputs";
 
-/** The options that concern the folder's memory. */
+/** The options that interact with the remembered ones. */
 export interface MemoryAsked extends Choices {
   out: string;
   forget?: readonly (Choice | "salt")[];
@@ -36,16 +36,16 @@ export interface MemoryAsked extends Choices {
   only?: string[];
 }
 
-/** The settings that a folder keeps, because its grades depend on them. The others follow raftlab.config.ts. */
+/** The settings that a folder remembers, because its grades depend on them. The others follow raftlab.config.ts. */
 const KEPT_SETTINGS = ["labs", "credit", "safetyCap", "due", "latePenalty"] as const;
 
 const SALT = "salt";
 const COLUMNS = 80;
 
-/** The options of one command, from what was typed, then from the folder, and then from the settings. */
+/** Resolves a command's options. Typed options come first, then remembered ones, then the course's settings. */
 export class Recall<T extends MemoryAsked> {
   options: T & Defaults;
-  /** The zone of the class: the one that was named, or the folder's, or else the machine's. */
+  /** The class's time zone: the typed one, or else the remembered one, or else the machine's. */
   readonly zone: Zone;
   private readonly zoneName: string;
   private readonly forgotten: readonly (Choice | "salt")[];
@@ -69,7 +69,7 @@ export class Recall<T extends MemoryAsked> {
     this.tellOtherSettings();
   }
 
-  /** Stops a command that would lose the folder's salt, its roster or its hunt by accident. @throws UsageError */
+  /** Stops a command that would accidentally drop the folder's salt, roster or hunt. @throws UsageError */
   check(plan: Plan): void {
     this.checkSalt(plan);
     this.checkUnnamed();
@@ -101,13 +101,13 @@ export class Recall<T extends MemoryAsked> {
     }
   }
 
-  /** Returns what the folder is to remember of this command. */
+  /** Returns the options that the folder should remember from this command. */
   memory(salt: string | undefined, dueMs: number | undefined): Memory {
     const named = { ...this.remembered, ...choicesAmong(this.typed), ...this.lists() };
     const all = { ...choicesAmong(this.options, KEPT_SETTINGS), ...named };
     const deadline =
       dueMs === undefined ? { latePenalty: undefined } : { due: instantOf(dueMs, this.zone), timeZone: this.zoneName };
-    // A hunt's key names its lab part.
+    // A hunt's key already names its lab part, so don't store --labs.
     const choices = choicesIn({ ...all, ...deadline, ...(all.hunt === undefined ? {} : { labs: undefined }) });
     const fromSettings = namesIn(choices).filter(
       (name) => KEPT_SETTINGS.some((each) => each === name) && (named[name] === undefined || this.isOldSetting(name)),
@@ -115,7 +115,7 @@ export class Recall<T extends MemoryAsked> {
     return { choices, fromSettings, salt };
   }
 
-  /** Returns the matches of earlier commands together with the typed ones. */
+  /** Returns the remembered matches together with the typed ones. */
   private lists(): Choices {
     const lists = LIST_CHOICES.map(
       (name) => [name, latestOf([this.remembered[name] ?? [], this.typed[name] ?? []].flat())] as const,
@@ -154,13 +154,13 @@ export class Recall<T extends MemoryAsked> {
     for (const each of inLines(words, COLUMNS - 2)) this.listener.note(line`  ${shownLine(each)}`);
   }
 
-  /** An instructor who has edited the settings must hear that the folder doesn't follow them. */
+  /** Warns if the settings have changed, because the folder keeps using the old values. */
   private tellOtherSettings(): void {
     const { zone } = this;
     for (const name of KEPT_SETTINGS.filter((each) => this.isOldSetting(each))) {
       const others = { ...this.remembered, [name]: undefined };
       const set = textsOf(withSettings({ ...choicesIn(others), ...choicesAmong(this.typed) }, zone))[name];
-      // An older folder has the start of the deadline's minute.
+      // An older folder stores the start of the deadline's minute, so accept both forms.
       const forms =
         name === "due" && set ? [deadlineFrom, momentFrom].map((read) => instantOf(read(set, { zone })!, zone)) : [set];
       const isSame = forms.includes(textsOf(this.remembered)[name]);
@@ -179,7 +179,7 @@ function instantOf(ms: number, zone: Zone): string {
   return DateTime.fromMillis(ms, { zone }).toISO({ suppressMilliseconds: true })!;
 }
 
-/** Returns the choices with paths from the working directory, where that is shorter. */
+/** Returns the choices with paths relative to the working directory, where that is shorter. */
 function withShortPaths(choices: Choices): Choices {
   const paths = FILE_CHOICES.flatMap((name) => {
     const path = choices[name];
@@ -196,7 +196,7 @@ function typedForms(name: Choice, text: unknown): string[] {
   });
 }
 
-/** Joins words to lines of at most `width` characters. A longer word has a line to itself. */
+/** Wraps words into lines of at most `width` characters. A longer word gets its own line. */
 function inLines(words: readonly string[], width: number): string[] {
   const lines: string[] = [];
   for (const word of words) {

@@ -1,14 +1,14 @@
-/** Why a command is about to replace the grades of a folder. */
+/** Explains why a command is about to replace a folder's grades. */
 import { few } from "../../base/text/few";
 import { waysChanged, type Provenance } from "../provenance";
 import type { GradesFile } from "../result";
 import { groundOf } from "../execute/grader-kit";
 
-/** What a command asks to have graded again. */
+/** The options that ask for regrading. */
 export interface Again {
   force?: boolean | undefined;
   failed?: boolean | undefined;
-  /** Names of submissions; absent for all. */
+  /** The names of the submissions to regrade. Absent means all. */
   only?: readonly string[] | undefined;
 }
 
@@ -18,7 +18,7 @@ function listed(heading: string, names: readonly string[]): string[] {
   return names.length === 0 ? [] : [`${heading}: ${few(names, NAMES_SHOWN).join(", ")}.`];
 }
 
-/** Returns the reasons in sentences; none if the command grades the same class in the same way. */
+/** Returns the reasons as sentences. The list is empty if the command grades the same class in the same way. */
 export function reasonsToRegrade(before: GradesFile, now: Provenance, again: Again): string[] {
   const { provenance } = before;
   const ways = provenance === undefined ? ["another version of raftlab"] : waysChanged(provenance, now);

@@ -1,4 +1,4 @@
-/** Finds raftlab's own files in a graded folder that has no list of them. */
+/** Finds raftlab's own files in a grades folder that has no outputs.json. */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
@@ -12,10 +12,10 @@ import { CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, type Written } from "./output
 
 export const JOURNAL_FILE = "journal.jsonl";
 
-/** Whether a name in the folder is the one that a submission gave to its pages, its files or its copy. */
+/** Returns whether a file or folder name was derived from a submission's name. */
 export type IsOfSubmission = (name: string) => boolean;
 
-/** Returns the test for the submissions that were ever graded into a folder. */
+/** Returns a predicate that recognizes every submission that was ever graded into the folder. */
 export function submissionsEverIn(folder: string, before: GradesFile | undefined): IsOfSubmission {
   const graded = before?.grades.map(({ submission }) => submission) ?? [];
   const staged = before?.provenance?.submissions.map(({ name }) => name) ?? [];
@@ -31,12 +31,12 @@ function namesInJournal(file: string): string[] {
   return lines.flatMap((line) => lineSchema.safeParse(parsedJson(line)).data?.submission ?? []);
 }
 
-/** A pipe can be read only once, so it counts as no file. */
+/** Returns whether the path is a regular file. A pipe doesn't count, because it can be read only once. */
 export function isFile(path: string): boolean {
   return existsSync(path) && statSync(path).isFile();
 }
 
-/** A file counts as raftlab's if it has the place and the name that raftlab gives one. */
+/** Returns the files that have the location and the name of one of raftlab's outputs. */
 export function unlistedOutputs(folder: string, before: GradesFile | undefined, isOurs: IsOfSubmission): Written {
   if (!existsSync(join(folder, GRADES_FILE))) return new Map();
   const namesIn = (path: string): string[] =>
@@ -54,7 +54,7 @@ export function unlistedOutputs(folder: string, before: GradesFile | undefined, 
     const stems = namesIn(format).flatMap((name) => (name.endsWith(ending) ? [name.slice(0, -ending.length)] : []));
     return stems.filter((stem) => stem === format || isOurs(stem)).map((stem) => `${format}/${stem}${ending}`);
   });
-  // Grades without a provenance come from a version that gave the gradebook another name.
+  // Grades without a provenance come from a version that used the gradebook's old file name.
   const gradebook = before !== undefined && before.provenance === undefined ? CANVAS_FILE : GRADEBOOK_FILE;
   const anonymous = pages("anonymous/", (name) => /^student-\d+$/.test(name));
   const paths = [GRADES_FILE, "grades.csv", gradebook, ...pages("", isOurs), ...anonymous, ...formats];

@@ -1,4 +1,4 @@
-/** For tests: any grade, with names and messages as people and programs write them at their worst. */
+/** For tests: generates arbitrary grades, with the most awkward names and messages. */
 import { labNames } from "../../course/registry";
 import fc from "fast-check";
 import { VIOLATION } from "../../run/result.fixture";

@@ -1,12 +1,12 @@
-/** What an Autolab autograder prints (docs.autolabproject.com, «Guide for Lab Authors»). */
+/** The output of an Autolab autograder (docs.autolabproject.com, "Guide for Lab Authors"). */
 import { line, paragraph, shown, trimmed, type Shown } from "../../base/text/shown";
 import { isGraded, type Grade } from "../result";
 import { itemsOf, labName } from "./item";
 import { labScores } from "./lab-scores";
 
 /**
- * Feedback for people, and then, as the last line, the scores. A problem of the assessment is a lab part, by its name (2a).
- * Feedback is indented: no line of it can be taken for scores.
+ * Returns the feedback, followed by the scores on the last line. Each lab part is one Autolab problem, named like `2a`. The
+ * feedback is indented, so that no line of it can be mistaken for the scores.
  */
 export function autolab(grade: Grade): Shown {
   const hasGrade = grade.labs.map((lab) => isGraded({ labs: [lab] }));

@@ -1,11 +1,11 @@
-/** Classroom 50's result.json (`classroom50/result/v1`, its wiki's «Advanced Autograding»). */
+/** Classroom 50's result.json (`classroom50/result/v1`; see "Advanced Autograding" in its wiki). */
 import { correctionsInWords, rounded, type Grade } from "../result";
 import { itemsOf, type Item } from "./item";
 import { correctionOf } from "./lab-scores";
 import { shown } from "../../base/text/shown";
 import { jsonFile } from "../../base/text/json";
 
-/** Whose result it is. Its runner says so in the environment, and stamps owner, assignment_type and datetime itself. */
+/** Identifies the submission. The runner passes these in the environment, and overwrites owner, assignment_type and datetime. */
 export interface Classroom50Context {
   classroom: string;
   assignment: string;
@@ -20,7 +20,7 @@ export interface Classroom50Context {
   datetime: string;
 }
 
-/** Integers only, as its collector refuses others: points that a fraction of the seeds has earned are rounded down. */
+/** Returns result.json. The collector accepts only integers, so fractional points are rounded down. */
 export function classroom50(grade: Grade, context: Classroom50Context): string {
   const items = itemsOf(grade);
   const passed = items.every(({ status }) => status === "passed");
@@ -32,7 +32,7 @@ export function classroom50(grade: Grade, context: Classroom50Context): string {
   return jsonFile({ schema: "classroom50/result/v1", ...context, score, "max-score": sum("max-score"), tests });
 }
 
-/** The format has no place for a remark but a test without points. It has passed only if all real tests have. */
+/** The format has no field for remarks, so a remark becomes a test without points. It passes only if all real tests pass. */
 function remarkOf(sentence: string, passed: boolean): ReturnType<typeof testOf> {
   return { "test-name": shown(sentence), passed, score: 0, "max-score": 0, message: shown(sentence) };
 }

@@ -9,23 +9,23 @@ import { gradescope, type GradescopeOptions } from "./gradescope";
 import { junit } from "./junit";
 import { prairielearn } from "./prairielearn";
 
-/** What formats need to know besides a grade. */
+/** The inputs that formats need besides a grade. */
 export interface FormatContext {
   gradescope: GradescopeOptions;
   classroom50: Classroom50Context;
-  /** Where the submission lies in its repository. */
+  /** The submission's folder in its repository. */
   folder: string;
-  /** Whether students may read all of hidden runs: what was printed and thrown in them, and their seeds. */
+  /** Whether students may see runs with hidden seeds in full, including the seeds, the output and the errors. */
   showsHiddenRuns: boolean;
 }
 
 interface Format {
-  /** Of a file with one submission. */
+  /** The file extension. */
   ending: string;
   text(grade: Grade, context: FormatContext): string;
-  /** Its platform shows any file as a score, so there must be none where there is no grade. */
+  /** The platform shows any result file as a score, so no file may be written if there is no grade. */
   isAlwaysAScore?: true;
-  /** One file for the whole class, where a platform takes that in place of a file for each submission. */
+  /** Returns one file for the whole class, if the platform wants that instead of one per submission. */
   ofClass?(grades: readonly Grade[]): string;
 }
 
@@ -47,35 +47,35 @@ export type FormatName = keyof typeof FORMATS;
 
 export const FORMAT_NAMES = Object.keys(FORMATS) as FormatName[];
 
-/** Returns the ending of a format's files, without the dot. */
+/** Returns a format's file extension, without the dot. */
 export function endingOf(name: FormatName): string {
   return FORMATS[name].ending;
 }
 
-/** Whether a format has a way to tell its platform that there is no grade. */
+/** Returns whether a format can tell its platform that there is no grade. */
 export function canSayNoGrade(name: FormatName): boolean {
   const format: Format = FORMATS[name];
   return format.isAlwaysAScore !== true;
 }
 
-/** What a platform reads of one submission. */
+/** Returns one submission's result in a platform's format. */
 export function formatted(name: FormatName, grade: Grade, context: FormatContext): string {
   const format: Format = FORMATS[name];
   return format.text(seenBy(grade, context), context);
 }
 
-/** All formats are for students' eyes, or may come before them. */
+/** Removes what students must not see. They may get to read any of the formats. */
 function seenBy(grade: Grade, { showsHiddenRuns }: FormatContext): Grade {
   return withoutHiddenTests(showsHiddenRuns ? grade : forStudents(grade));
 }
 
-/** A file of a class, by its name within the format's folder. */
+/** An output file. Its name is relative to the format's folder. */
 export interface FormatFile {
   name: string;
   text: string;
 }
 
-/** A file for each submission, or one for all of them. */
+/** Returns one file per submission, or one for the whole class if the format supports that. */
 export function classFiles(name: FormatName, grades: readonly Grade[], context: FormatContext): FormatFile[] {
   const { ending, ofClass }: Format = FORMATS[name];
   if (ofClass !== undefined) {

@@ -1,14 +1,14 @@
-/** What GitHub Actions shows of a run: a summary in Markdown, and annotations beside lines of code. */
+/** Output for GitHub Actions: a Markdown summary, and annotations on lines of code. */
 import { displayed, type Displayed } from "../../base/text/displayed";
 import { dressed, joined, line, shown, shownLines, type Shown } from "../../base/text/shown";
 import { correctionsInWords, isGraded, pointsOf, type Grade, type LabGrade, type TestGrade } from "../result";
 import { itemsOf, labName, type Item } from "./item";
 import { cut, oneLine } from "./plain";
 
-/** GitHub drops a summary above 1 MiB: so many characters of each message keep six labs of messages below it. */
+/** The maximum length of a message. It keeps six lab parts under 1 MiB, above which GitHub drops a summary. */
 const MESSAGE_MAX = 4_000;
 
-/** Of one submission, for `$GITHUB_STEP_SUMMARY`. */
+/** Returns one submission's summary, for `$GITHUB_STEP_SUMMARY`. */
 export function githubSummary(grade: Grade): Shown {
   const { earned, points } = pointsOf(grade);
   const items = itemsOf(grade);
@@ -28,11 +28,11 @@ export function githubSummary(grade: Grade): Shown {
     ...rows,
     ...items.filter(({ status }) => status !== "passed").flatMap(details),
   ];
-  // Headings begin with ##, which is no command in a summary.
+  // Headings start with ##, which the runner doesn't treat as a command in a summary.
   return joined([...lines, line``], "\n");
 }
 
-/** Text in which nothing is Markdown or HTML. */
+/** Escapes Markdown and HTML in a text. */
 function cell(text: string): Shown {
   return dressed(oneLine(text), (each) =>
     each.replace(/[\\`*_{}[\]<>()#+!|~&@:-]/g, (character) => `&#${character.codePointAt(0)};`),
@@ -41,12 +41,15 @@ function cell(text: string): Shown {
 
 function details({ name, message }: Item): Shown[] {
   const text = cut(message, MESSAGE_MAX);
-  // Longer than any fence in the text.
+  // The fence must be longer than any run of backticks in the text.
   const fence = shown("`".repeat(Math.max(3, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length + 1))));
   return [line``, line`### ${cell(name)}`, line``, line`${fence}text`, text, fence];
 }
 
-/** Where a submission lies in its repository, so that annotations find its files: `starter`, or `""`. */
+/**
+ * Returns the annotations.
+ * @param folder the submission's folder in its repository, such as `starter` or `""`
+ */
 export function githubAnnotations(grade: Grade, folder: string): Shown {
   const found = displayed(grade.labs).flatMap((lab) => [...problemsOf(lab, folder), ...failuresOf(lab, folder)]);
   const notices = correctionsInWords(grade).map((text) => annotation("notice", { title: "Total" }, shown(text)));
@@ -77,7 +80,7 @@ function failureOf(
   return annotation("error", { ...placeIn(failure.violation.frames, folder), title }, failure.message);
 }
 
-/** The student's own line where an error was thrown: `raft.ts:12:5`, somewhere in the topmost frame that has one. */
+/** Returns the line in the student's code that threw, from the topmost frame with a location such as `raft.ts:12:5`. */
 function placeIn(frames: readonly string[], folder: string): Properties {
   for (const frame of frames) {
     const found = /([^\s()]+\.(?:ts|go)):(\d+)(?::(\d+))?/.exec(frame);
@@ -92,7 +95,7 @@ function within(folder: string, file: string | undefined): string | undefined {
 
 type Properties = Readonly<Record<string, string | number | undefined>>;
 
-/** The one place where a command is meant: what is said in it is data. */
+/** Returns a workflow command. Its message is escaped, so that it can't inject another command. */
 function annotation(level: "error" | "warning" | "notice", properties: Properties, message: Shown): Shown {
   const texts = Object.entries(properties)
     .filter(([, value]) => value !== undefined)
@@ -100,7 +103,7 @@ function annotation(level: "error" | "warning" | "notice", properties: Propertie
   return line`::${level} ${joined(texts, ",")}::${data(message)}\n`;
 }
 
-/** As the runner's own toolkit escapes what a command says, and its properties. */
+/** Escapes a command's message as GitHub's toolkit does. */
 function data(text: Shown): Shown {
   return dressed(shownLines(text), (each) => each.replace(/%/g, "%25").replace(/\r/g, "%0D").replace(/\n/g, "%0A"));
 }

@@ -1,11 +1,11 @@
-/** For tests: a format's text beside the file that says what it must be. */
+/** For tests: reads the golden file with a format's expected output. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** Set to write the files anew, to be read before they are committed. */
+/** Set GOLDEN=write to regenerate the files. Review them before you commit. */
 const isWriting = process.env.GOLDEN === "write";
 
-/** What `golden/NAME` holds; written with `text` when that was asked for. */
+/** Returns the contents of `golden/NAME`. With GOLDEN=write, it first writes `text` there. */
 export function golden(name: string, text: string): string {
   const file = join(__dirname, "golden", name);
   if (isWriting) writeFileSync(file, text);

@@ -58,7 +58,7 @@ test("points that Canvas counts otherwise are said", () => {
 const worth = (submission: string, earned: number, students?: Student[]): Grade =>
   gradeWith([labWith([testWith({ points: 100, earned })])], { submission, ...(students && { students }) });
 
-/** Checks a gradebook that has `_` in front of each grade that belongs there. @returns the notes */
+/** Checks a filled gradebook. In `book`, `_` precedes each grade that should be filled in. @returns the notes */
 function expectFilled(book: string, grades: Grade[], options?: GradebookOptions): string[] {
   const { csv, notes } = fillGradebook(book.replace(/(?<=[,;])_("[\d,]+"|[\d.]+)/g, ""), grades, options);
   expect(csv).toBe(book.replace(/(?<=[,;])_/g, ""));
@@ -176,12 +176,12 @@ test.each([
   expect(() => fillGradebook(book, [ALL], options)).toThrow(sentence);
 });
 
-// A lone half of a surrogate pair is no text that a file could hold.
+// A file can't hold a lone surrogate.
 const anyCell = anyText.map((text) => text.replace(/\p{Cs}/gu, ""));
 const anyName = anyCell.map((text) => `n${text}`.replace(/\s+$/, ""));
 
 test("whatever the names, a gradebook of which nobody is known comes back byte for byte", () => {
-  // `##` and `#REF!` are a spreadsheet's errors, which stop the command.
+  // `##` and `#REF!` are spreadsheet errors, which stop the command.
   const anyRow = fc
     .array(anyCell, { minLength: 4, maxLength: 4 })
     .filter((row) => !row.some((cell) => cell.includes("#")));
@@ -208,7 +208,7 @@ test("whatever the names, each student gets the points and nobody else's cell ch
   const anyNames = fc.uniqueArray(anyName, {
     minLength: 1,
     maxLength: 5,
-    // Names that differ only in letter case or in invisible characters are one name.
+    // Names that differ only in case or in invisible characters count as the same name.
     selector: handleOf,
   });
   fc.assert(

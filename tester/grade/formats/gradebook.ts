@@ -1,4 +1,4 @@
-/** A gradebook that a platform exported, with one column filled, to be imported again. */
+/** Fills in one column of a gradebook that a platform exported, so that it can be imported again. */
 import { sharedStart, type Clues, type Submitter } from "../intake/clues";
 import { TOGETHER } from "../intake/gradescope-export";
 import { Confirmed } from "../roster/match/confirmed";
@@ -26,15 +26,15 @@ import { inQuotes, TableError, type Cell, type Row } from "../roster/table/sheet
 import { listOf, Table, type Column, type Source } from "../roster/table/table";
 
 export interface GradebookOptions {
-  /** The column to fill. Canvas's has a number behind its name, and either part is enough. */
+  /** The column to fill. A Canvas column has a name and a number, and either one is enough. */
   gradebookColumn?: string | undefined;
-  /** The column that has the submissions' names; by default all columns that tell who a student is. */
+  /** The column with the submissions' names. By default, all columns that identify a student are used. */
   gradebookStudent?: string | undefined;
   /** The values of `--gradebook-match`. */
   gradebookMatch?: readonly string[] | undefined;
-  /** The submissions of the class, with what the download and `--match` say about their owners. */
+  /** The class's submissions, with what the download and `--match` say about their authors. */
   held?: readonly (Clues & { name: string; submittedAtMs?: number | undefined })[] | undefined;
-  /** Late days cost points, and a roster says who was late. */
+  /** There is a late penalty, and the roster determines who was late. */
   hasLateRoster?: boolean | undefined;
   /** The submissions for which the command already suggests a `--match`. */
   undecided?: readonly string[] | undefined;
@@ -42,32 +42,33 @@ export interface GradebookOptions {
 
 export interface Filled {
   csv: string;
-  /** Sentences that say what was read of the file, and what wasn't. */
+  /** Sentences that report which parts of the file were used and which were ignored. */
   account: string[];
-  /** What its reader should know, in sentences: who was not found, whose cell was left. */
+  /** Sentences for the instructor, such as who wasn't found and which cells weren't changed. */
   notes: string[];
-  /** Lines about each match that isn't exact. */
+  /** Lines that describe each inexact match. */
   guesses: string[];
-  /** Grades that were written, for one student or for several. */
+  /** The number of grades written. A team's grade counts once. */
   filled: number;
 }
 
-/** A student's row, and the grades that may belong there. */
+/** A student's row, and the grades that were matched to it. */
 interface Entry extends Person {
   row: Row;
-  /** The name in notes. */
+  /** The student's name in messages. */
   label: string;
   grades: Grade[];
-  /** A grade may be this student's, and waits for the instructor. */
+  /** A grade may belong to this student, but the instructor must confirm it. */
   isCandidate?: true;
-  /** The grade has no student in the roster, so it may lack a late penalty. */
+  /** The grade matches no student on the roster, so its late penalty may be missing. */
   isUntimed?: boolean;
-  /** How many submissions the roster knows of, if there are several. One may be in another shard. */
+  /** The student's number of submissions, if there are several. Some may be in another shard. */
   submissions?: number | undefined;
 }
 
 /**
- * Fills the assignment's column. All other cells stay as they are. Titles above the header go, as no platform imports them.
+ * Fills in the assignment's column and leaves all other cells unchanged. It drops any title rows above the header, because no
+ * platform imports them.
  * @throws TableError
  */
 export function fillGradebook(exported: Source, grades: readonly Grade[], options: GradebookOptions = {}): Filled {
@@ -102,7 +103,7 @@ export function fillGradebook(exported: Source, grades: readonly Grade[], option
   };
 }
 
-/** Returns the student whom an id or a login identifies, for each submission that has one. @throws TableError */
+/** Returns the student for each submission that matches one exactly, by id or login. @throws TableError */
 export function studentsIn(exported: Source, options: GradebookOptions): Map<string, Submitter> {
   const { gradebookMatch, held = [] } = options;
   const directory = new Directory(opened(exported, options).entries);
@@ -149,7 +150,7 @@ function columnToFill(table: Table, wanted: string | undefined): Column {
   throw new TableError(`${problem}: name one of its columns with --gradebook-column; there are ${list}`);
 }
 
-/** Returns nothing for a row that is no student's: Canvas's own rows, and its test student, whom an import refuses. */
+/** Returns a row's entry. Canvas's own rows get none, and neither does its test student, whom an import rejects. */
 function entryIn(table: Table, row: Row, student: Column | undefined): Entry[] {
   const person = personIn(table, row);
   const hasIdentity = IDENTITY.some((meaning) => table.columnsOf(meaning).length > 0);
@@ -159,9 +160,9 @@ function entryIn(table: Table, row: Row, student: Column | undefined): Entry[] {
   return label === "" ? [] : [{ ...found, row, label, grades: [] }];
 }
 
-/** Returns a student of whom only one column is known, so that no other column finds them. */
+/** Returns a student with only one column's value, so that no other column can match. */
 function knownBy({ meaning }: Column, text: string, person: Person | undefined): Person {
-  // Moodle's number alone may also be a team's, so it needs the name.
+  // Moodle's number alone could also be a team's, so the name must be kept.
   if (text === person?.participant) return person;
   return {
     name: meaning === "name" ? text : "",
@@ -169,7 +170,7 @@ function knownBy({ meaning }: Column, text: string, person: Person | undefined):
     login: "",
     section: "",
     team: person?.team ?? "",
-    // The column may be Moodle's first, in a language that we don't know.
+    // This may be Moodle's "Participant 40213" column in a language that we don't know.
     handles: [text, /^\D+ (\d+)$/.exec(text)?.[1] ?? ""],
     ids: [],
     logins: [],
@@ -179,7 +180,7 @@ function knownBy({ meaning }: Column, text: string, person: Person | undefined):
   };
 }
 
-/** Adds each grade to the entries of its students. @returns the grades that are nobody's, and lines about the guesses */
+/** Adds each grade to its students' entries. @returns the grades that match no one, and lines that describe the guesses */
 function assign(
   grades: readonly Grade[],
   entries: readonly Entry[],
@@ -221,20 +222,24 @@ function countSubmissions(directory: Directory<Entry>, students: readonly Studen
       entry.submissions = student.submissions;
 }
 
-/** Returns the student whose number in Canvas or Moodle ends the submission's name, if there is one. */
+/** Returns the student whose Canvas or Moodle number ends the submission's name, if there is one. */
 function holdersOf(directory: Directory<Entry>, submission: string, clues: Clues): Entry[] {
   const own = matchOf(directory, submission, { ...clues, confirmed: undefined });
   const isHolder = (entry: Entry): boolean => submission.endsWith(`_${entry.canvasId || participantNumberOf(entry)}`);
   return isExact(own) && own.owners.length === 1 ? own.owners.filter(isHolder) : [];
 }
 
-/** @param clues `confirmed` is about the roster there @param confirmed whose the instructor says it is in the gradebook */
+/**
+ * Finds a grade's students in the gradebook.
+ * @param clues its `confirmed` comes from --match
+ * @param confirmed the student from --gradebook-match
+ */
 function matchIn(directory: Directory<Entry>, grade: Grade, clues: Clues, confirmed: string | undefined): Match<Entry> {
   const { submission, students = [] } = grade;
   if (confirmed === undefined && clues.confirmed === "") return NOBODY;
   const own = matchOf(directory, submission, { ...clues, confirmed });
   if (confirmed !== undefined || students.length === 0) return own;
-  // The roster has said whose it is. The submission's name only helps to find these students here.
+  // The roster has already identified the students. The submission's name only helps to find their rows.
   const identified = own.reasons.length === 0 ? own.owners : [];
   const isNamed = (student: Student, { name }: Entry): boolean =>
     isSameName(student.name, name) ||
@@ -254,7 +259,7 @@ function matchIn(directory: Directory<Entry>, grade: Grade, clues: Clues, confir
   return doubt([...own.owners, ...own.candidates], "its student has another name in the roster") ?? NOBODY;
 }
 
-/** Says why a student's cell stays as it was, or returns undefined if it gets a grade. */
+/** Returns why a student's cell stays unchanged, or undefined if it gets a grade. */
 function whyLeft(table: Table, column: Column, entry: Entry): string | undefined {
   const { label, grades, row } = entry;
   const stays = (why: string): string => `${label} ${why}: the cell stays as it was.`;
@@ -282,7 +287,7 @@ function teamNotes({ name, canvasId, grades: [{ submission, students = [] }] }: 
   return [`Only ${name} gets the grade of ${submission}. For a team, give a --roster with a column "team".`];
 }
 
-/** Returns the points that the platform counts with, as it writes them; empty if it doesn't say. */
+/** Returns the gradebook's maximum points as written there, or "" if it has none. */
 function pointsPossible(table: Table, column: Column): string {
   const own = table.rows.find(({ cells }) => cells.some(({ text }) => keyOf(text) === "pointspossible"));
   if (own !== undefined) return table.peek(own, column);
@@ -290,7 +295,7 @@ function pointsPossible(table: Table, column: Column): string {
   return most === undefined || table.rows.length === 0 ? "" : table.peek(table.rows[0], most);
 }
 
-/** The points that a platform counts with are its own. If they differ from ours, somebody must know. */
+/** Warns if the gradebook's maximum points differ from ours. */
 function scaleNotes(possible: string, { name }: Column, [grade]: readonly Grade[]): string[] {
   if (possible === "" || grade === undefined) return [];
   const { points } = pointsOf(grade);
@@ -302,7 +307,7 @@ function pointsText(grade: Grade, hasComma: boolean): string {
   return String(pointsOf(grade).earned).replace(".", hasComma ? "," : ".");
 }
 
-/** A workbook leaves out the empty cells at the end of a row, and platforms want them. */
+/** Returns a row with the grade filled in. It restores the trailing empty cells, which workbooks omit and platforms need. */
 function withGrade(table: Table, { cells }: Row, { index }: Column, text: string | undefined): readonly Cell[] {
   const least = table.sheet.name !== undefined ? table.columns.length : text === undefined ? 0 : index + 1;
   return Array.from({ length: Math.max(cells.length, least) }, (_, i) => {

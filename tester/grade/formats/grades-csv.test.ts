@@ -9,7 +9,7 @@ import { gradeOf, labWith, LOST_TEST, REJECTED_LAB, testWith } from "../grade.fi
 const rows = (text: string): string[][] => parse(text) as string[][];
 
 const HEAD = ["submission", "status", "points", "of", "2a", "failed", "unknown", "reason", "hash"];
-/** The cells of one submission that has lab 2A. */
+/** Returns the CSV row of a submission with this result for Lab 2A. */
 const rowOf = (lab: LabGrade): Record<string, string> => {
   const [head, row] = rows(gradesCsv([gradeOf("ada", [lab])]));
   expect(head).toEqual(HEAD);

@@ -7,24 +7,24 @@ import type { Student } from "../roster/student";
 import { capInWords } from "../safety-cap";
 import { shortHash } from "../intake/submission";
 
-/** What a spreadsheet shows of a lab part: points, or nothing where there is no grade. */
+/** Returns a lab part's points, or "" if it has no grade. */
 function labCell({ status, earned, tests }: LabGrade): string {
   const isUnknown = tests.some(({ verdict }) => verdict === "unknown");
   return status === "fault" || isUnknown ? "" : String(earned);
 }
 
-/** In one word, or two. */
+/** Returns the value of the status column. */
 export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" {
   if (!isGraded(grade)) return "grade again";
   return grade.labs.some(({ status }) => status === "graded") ? "graded" : "rejected";
 }
 
-/** Whether each of its students has another submission too, so that it is nobody's grade yet. */
+/** Returns whether all of the submission's students also have another submission, so that this one counts for no one yet. */
 function isUnsettled({ students }: Grade): boolean {
   return students?.every(({ submissions }) => submissions !== undefined) ?? false;
 }
 
-/** The tests that took points away, `2b/backup`; a lab that wasn't run or was rejected stands for its tests. */
+/** Returns the tests that didn't pass, such as `2b/backup`. A lab part that wasn't run or was rejected is listed as a whole. */
 function lostIn({ lab, status, tests }: LabGrade): string[] {
   if (status === "fault") return [];
   if (status !== "graded") return [`${lab} ${status}`];
@@ -32,13 +32,13 @@ function lostIn({ lab, status, tests }: LabGrade): string[] {
   return lost.map(({ scenario }) => `${lab}/${scenario}`);
 }
 
-/** What must be graded again. */
+/** Returns the lab part, or those of its tests, that must be graded again. */
 function unknownIn({ lab, status, tests }: LabGrade): string[] {
   if (status === "fault") return [lab];
   return tests.filter(({ verdict }) => verdict === "unknown").map(({ scenario }) => `${lab}/${scenario}`);
 }
 
-/** Why labs or tests have no verdict of their own, and why a part is capped, each reason once. */
+/** Returns the distinct reasons why lab parts or tests have no verdict, and why parts are capped. */
 function reasonsIn({ labs }: Grade): string {
   const reasons = labs.flatMap(({ because, problems: [problem], tests }) => [
     ...(because === undefined ? [] : [because]),
@@ -50,20 +50,20 @@ function reasonsIn({ labs }: Grade): string {
 
 const STUDENT = ["name", "id", "login", "section"] as const;
 
-/** The cells of a submission's students: those of a group stand in one. */
+/** Returns the cells that identify the students. A team's members share each cell. */
 function studentCells(students: readonly Student[] = []): string[] {
   return STUDENT.map((column) => students.map((student) => shownLine(student[column])).join(TOGETHER));
 }
 
-/** Begun days; nothing for what came in time, or `late` where nobody knows how late. */
+/** Returns the days late, rounded up: "" if on time, and `late` if the number is unknown. */
 function lateCell({ lateness }: Grade): string {
   return lateness === undefined ? "" : String(lateness.days ?? "late");
 }
 
-/** Columns that are there only if somebody's total was adjusted. */
+/** These columns appear only if a total was adjusted. */
 const ADJUSTED = ["adjustment", "adjusted because"];
 
-/** The points by which adjustments changed the total, and their reasons. */
+/** Returns the net change that the adjustments made, and their reasons. */
 function adjustmentCells(grade: Grade): (string | number)[] {
   if (grade.adjustments === undefined) return ["", ""];
   const by = rounded(pointsOf(grade).earned - pointsOf({ ...grade, adjustments: [] }).earned);
@@ -71,8 +71,8 @@ function adjustmentCells(grade: Grade): (string | number)[] {
 }
 
 /**
- * grades.csv: a line a submission, in the order given, and then one for each student who handed in nothing; nothing in it
- * differs from run to run. Cells that a spreadsheet would take for a formula are defused.
+ * Returns grades.csv: a row for each submission in the given order, then one for each student who submitted nothing. The output
+ * is deterministic. Cells that a spreadsheet would treat as formulas are escaped.
  */
 export function gradesCsv(grades: readonly Grade[], absent: readonly Student[] = []): string {
   const labs = grades[0]?.labs.map(({ lab }) => lab) ?? [];

@@ -1,4 +1,4 @@
-/** Gradescope's results.json (gradescope-autograders.readthedocs.io, «Autograder Specifications»). */
+/** Gradescope's results.json (gradescope-autograders.readthedocs.io, "Autograder Specifications"). */
 import { displayed } from "../../base/text/displayed";
 import { line, paragraph, type Shown } from "../../base/text/shown";
 import { correctionsInWords, pointsOf, type Grade } from "../result";
@@ -8,22 +8,23 @@ import { jsonFile } from "../../base/text/json";
 
 export const VISIBILITIES = ["visible", "hidden", "after_due_date", "after_published"] as const;
 
-/** When a student sees a test. */
+/** Gradescope's setting for when students can see a test's result. */
 export type Visibility = (typeof VISIBILITIES)[number];
 
 export interface GradescopeOptions {
-  /** What the grading took, seconds. */
+  /** How long the grading took. */
   executionSeconds?: number;
-  /** Where there are hidden seeds: when students may see what came of them. */
+  /** When students may see the results of hidden seeds. Absent if there are none. */
   hidden?: { visibility: Visibility };
-  /** When students may see the points of hidden tests, if there are any. The default is at once. */
+  /** When students may see the points of hidden tests. The default is immediately. */
   hiddenTests?: Visibility;
 }
 
 /**
- * One test a scenario. Where hidden seeds are kept from students, it is two: one says at once, without points, how the
- * open seeds went, and one carries the points and is shown later. Then there is no score at the top either, as Gradescope
- * adds up the tests itself and shows the sum when it may. A hidden test and a safety cap are shown later as a whole.
+ * Returns results.json, with one Gradescope test per scenario. If hidden seeds are revealed later, each scenario gets two: one
+ * shows the result of the open seeds immediately and has no points, and the other has the points and is shown later. The
+ * top-level score is then left out, so that Gradescope adds up the tests and shows the sum at the right time. Hidden tests and
+ * safety caps are shown only later.
  */
 export function gradescope(grade: Grade, { executionSeconds, hidden, hiddenTests }: GradescopeOptions = {}): string {
   const numbered = numberedItems(grade);
@@ -89,7 +90,7 @@ function openTests(number: string, { name, lab, open }: Item): object[] {
   return [{ name: `${name} (open seeds)`, number: `${number}.1`, status, ...shown, tags: [lab] }];
 }
 
-/** Gradescope adds up the tests, so a late penalty and an adjustment must be one of them. */
+/** Gradescope adds up the tests, so the late penalty and the adjustments must appear as a test. */
 function correctionTest(grade: Grade, { visibility }: Hidden): object[] {
   const score = correctionOf(grade);
   if (score === 0) return [];

@@ -8,33 +8,33 @@ import type { Grade, LabGrade, TestGrade } from "../result";
 import { capInWords, keepsPoints, takenByCap } from "../safety-cap";
 import { oneLine } from "./plain";
 
-/** What became of it. `unjudged`: by the machine's fault or the clock's, and to be graded again. */
+/** An item's result. `unjudged` means that a machine error or a timeout prevented a verdict. */
 export type Status = "passed" | "failed" | "unjudged" | "not-run" | "rejected";
 
-/** One line of a score sheet: a test, a safety cap, or a lab part none of whose tests was run. What all formats are made of. */
+/** One line of a score sheet: a test, a safety cap, or a lab part in which no test ran. All formats are built from items. */
 export interface Item {
   lab: Shown;
-  /** `2A: initial election`, on one line. */
+  /** A single line, such as `2A: initial election`. */
   name: Shown;
-  /** The scenario's, `safety cap` or `lab`. Together with `lab` no two are the same. */
+  /** The scenario's name, `safety cap` or `lab`. It is unique within a lab part. */
   key: Shown;
   status: Status;
   /** Negative for a safety cap. */
   earned: number;
   points: number;
-  /** What is to be said of it, for people, plain text. Never empty. */
+  /** The feedback in plain text. It is never empty. */
   message: Shown;
   /** The law that was broken. */
   law?: Shown;
-  /** Absent where the run is hidden. */
+  /** Absent if the run is hidden. */
   token?: Shown;
-  /** What may be said at once while the hidden seeds are secret. Absent if there is nothing to say yet. */
+  /** The result that students may see while the hidden seeds are still secret, if there is one. */
   open?: { status: Status; message: Shown } | undefined;
   /** The whole test is hidden. */
   isHiddenTest?: true;
 }
 
-/** In the order of the labs, and in each of its tests. */
+/** Returns a grade's items, in the order of the lab parts and their tests. */
 export function itemsOf({ labs }: Pick<Grade, "labs">): Item[] {
   return displayed(labs).flatMap((lab) =>
     lab.status === "graded" ? [...lab.tests.map((test) => testItem(lab, test)), ...capItems(lab)] : [labItem(lab)],
@@ -72,10 +72,10 @@ function withNote({ note }: Displayed<TestGrade>, message: Shown): Shown {
   return note === undefined ? message : line`${note}\n\n${message}`;
 }
 
-/** A pass with the open seeds needs open seeds that were run, whatever came of the hidden ones. */
+/** Returns the result of the open seeds alone. It is a pass only if there are open seeds and all of them passed. */
 function openResult(test: Displayed<TestGrade>, whole: NonNullable<Item["open"]>): Item["open"] {
   const { planned, passed } = test.openSeeds ?? openSeedsOfOldGrade(test);
-  // The whole message also says what the test has earned, and so how its hidden seeds went.
+  // Use only the failure's message. The full message includes the points, which reveal how the hidden seeds went.
   if (test.failure !== undefined && !failedOnHiddenSeed(test))
     return { ...whole, message: withNote(test, test.failure.message) };
   if (planned === 0) return undefined;
@@ -84,7 +84,7 @@ function openResult(test: Displayed<TestGrade>, whole: NonNullable<Item["open"]>
   return { status: "failed", message: line`Not passed with the open seeds. Run the test yourself to see why.` };
 }
 
-/** Older grades don't count their open seeds. With two seeds or more the first was open, and a test ended at its first failure. */
+/** Older grades don't count their open seeds. With two or more seeds, the first was open, and a test stopped at a failure. */
 function openSeedsOfOldGrade({ seedsPlanned, seedsRun, seedsPassed, verdict }: TestGrade): {
   planned: number;
   passed: number;
@@ -131,12 +131,14 @@ function testMessage(test: Displayed<TestGrade>): Shown {
 
 const LAB_STATUS = { "not-run": "not-run", rejected: "rejected", fault: "unjudged" } as const;
 
-function labItem({ lab, status, points, because = shown(""), problems }: Displayed<LabGrade>): Item {
-  const again = "The submission isn't at fault: it must be graded again.";
+function labItem({ lab, status, points, because = shown(""), problems, isUnsupported }: Displayed<LabGrade>): Item {
+  const again = isUnsupported
+    ? line`The submission isn't at fault. Grading it again won't help.`
+    : line`The submission isn't at fault: it must be graded again.`;
   const message =
     status === "fault" ? line`Not graded: ${because}\n${again}` : paragraph([because, ...problems.map(problemLine)]);
   const result = { status: LAB_STATUS[status as keyof typeof LAB_STATUS], message };
-  // That a lab part wasn't run may tell how the hidden seeds of another went.
+  // Showing that a lab part wasn't run could reveal how another part's hidden seeds went.
   const open = status === "not-run" ? undefined : result;
   return { lab, key: line`lab`, name: labName(lab), earned: 0, points, ...result, open };
 }

@@ -11,10 +11,10 @@ import { itemsOf } from "./item";
 import { junit } from "./junit";
 import { oneLine } from "./plain";
 
-/** Another schema can be named, Jenkins's junit-10.xsd for one. */
+/** Set JUNIT_XSD to validate against another schema, such as Jenkins's junit-10.xsd. */
 const SCHEMA = process.env.JUNIT_XSD ?? join(__dirname, "junit.xsd");
 
-/** What is wrong with each of these; nothing if all are valid. */
+/** Returns the validation errors of these documents. */
 async function errorsIn(texts: readonly string[]): Promise<string[]> {
   const xml = texts.map((contents, i) => ({ fileName: `${i}.xml`, contents }));
   const { errors } = await validateXML({

@@ -1,11 +1,11 @@
-/** JUnit's XML, as CI servers read it: an element testsuite for each lab part of each submission. */
+/** JUnit XML for CI servers, with one `testsuite` element for each lab part of each submission. */
 import { displayed } from "../../base/text/displayed";
 import { dressed, joined, line, shown, shownLines, type Shown } from "../../base/text/shown";
 import { correctionsInWords, type Grade } from "../result";
 import { itemsOf, labName, type Item, type Status } from "./item";
 import { oneLine } from "./plain";
 
-/** A test without a verdict, and code that can't be judged, are errors; a test that wasn't run is skipped. */
+/** The XML element for each status other than `passed`. */
 const ELEMENT: Readonly<Record<Exclude<Status, "passed">, string>> = {
   failed: "failure",
   unjudged: "error",
@@ -41,7 +41,7 @@ function suite(name: Shown, submission: Shown, items: readonly Item[], remarks: 
 }
 
 function testcase(submission: Shown, { lab, key, name, status, message, law }: Item): Shown[] {
-  // A dot divides packages from classes: a name's own would be taken for one.
+  // JUnit splits class names at dots, so replace the dots in the submission's name.
   const classname = `${submission.replace(/\./g, "_")}.${lab}`;
   const open = element("testcase", { classname, name: key === "lab" ? name : `${key}: ${name}` });
   if (status === "passed") return [line`    ${open}/>`];
@@ -51,7 +51,7 @@ function testcase(submission: Shown, { lab, key, name, status, message, law }: I
   return [line`    ${open}>`, line`      ${inside}`, line`    </testcase>`];
 }
 
-/** Up to its closing bracket. */
+/** Returns an opening tag without its closing bracket. */
 function element(name: string, attributes: Readonly<Record<string, string | number>>): Shown {
   const texts = Object.entries(attributes).map(
     ([key, value]) => line` ${shown(key)}="${escaped(oneLine(String(value)))}"`,

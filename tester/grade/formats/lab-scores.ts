@@ -1,9 +1,9 @@
-/** Scores for platforms that add up parts themselves, and so can't be told a total. */
+/** Computes scores for platforms that add up the parts themselves and don't accept a total. */
 import { pointsOf, rounded, type Grade } from "../result";
 
 /**
- * Returns the points of each lab part, with the late penalty and the adjustments shared out among them. A deduction takes the
- * same share of what each part earned. An addition gives back the same share of what each part lost.
+ * Returns each lab part's points, with the late penalty and the adjustments spread over the parts. A deduction is proportional to
+ * the points that each part earned. An addition is proportional to the points that each part lost.
  */
 export function labScores(grade: Grade): number[] {
   const { earned: total, points: most } = pointsOf(grade);

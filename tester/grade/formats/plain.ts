@@ -1,14 +1,14 @@
 import { line, shownLine, shownLines, type Shown } from "../../base/text/shown";
 
-/** A text that stands in a format on one line. */
+/** Returns a text as one trimmed, printable line. */
 export function oneLine(text: string): Shown {
   return shownLine(text.trim());
 }
 
-/** At most `max` characters, and said so where it is less than all. */
+/** Truncates a text to `max` characters, and adds how many were cut. */
 export function cut(text: Shown, max: number): Shown {
   if (text.length <= max) return text;
-  // Not between the halves of a pair.
+  // Don't split a surrogate pair.
   const kept = text.slice(0, max).replace(/[\uD800-\uDBFF]$/, "");
   return line`${shownLines(kept)}\n… ${text.length - kept.length} more characters`;
 }

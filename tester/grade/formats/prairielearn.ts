@@ -1,4 +1,4 @@
-/** PrairieLearn's results.json (prairielearn.readthedocs.io, «External Grading»). */
+/** PrairieLearn's results.json (prairielearn.readthedocs.io, "External Grading"). */
 import { displayed } from "../../base/text/displayed";
 import { line, paragraph, type Shown } from "../../base/text/shown";
 import { pointsOf, type Grade } from "../result";
@@ -6,13 +6,13 @@ import { itemsOf, labName, type Item } from "./item";
 import { cut } from "./plain";
 import { jsonFile } from "../../base/text/json";
 
-/** It takes no file above 1 MB. */
+/** PrairieLearn rejects larger files. */
 export const PRAIRIELEARN_MAX_BYTES = 1_000_000;
 
-/** Longest message of one test, characters: tried one after the other until the whole is small enough. */
+/** Limits on the length of a test's message. They are tried in order until the file is small enough. */
 const MESSAGE_MAX = [100_000, 10_000, 1_000, 100];
 
-/** Code with errors is not gradable: that costs its author no attempt. Nor is a submission that must be graded again. */
+/** Returns results.json. Rejected and ungraded submissions are marked as not gradable, which costs the student no attempt. */
 export function prairielearn(grade: Grade): string {
   const items = itemsOf(grade);
   for (const max of MESSAGE_MAX) {
@@ -36,7 +36,7 @@ function resultsOf(grade: Grade, items: readonly Item[], max: number) {
   };
 }
 
-/** Why there is no score; none if there is one. Errors of one lab take nothing from the points of another. */
+/** Returns the reasons why there is no score, if any. One rejected lab part doesn't void the points of another. */
 function formatErrors(grade: Grade, max: number): Shown[] {
   const items = itemsOf(grade);
   const isRejected =

@@ -1,7 +1,7 @@
-/** For tests: JSON held against a JSON Schema. */
+/** For tests: validates JSON against a JSON Schema. */
 import Ajv from "ajv/dist/2020";
 
-/** What is wrong with a text, as ajv words it; nothing if it is valid. */
+/** Returns a function that lists ajv's errors for a text. */
 export function validatorOf(schema: object): (text: string) => string[] {
   const validate = new Ajv({ allErrors: true, strict: true, strictRequired: false, strictTypes: false }).compile(
     schema,

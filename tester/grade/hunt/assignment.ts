@@ -1,4 +1,4 @@
-/** What a class handed in: its labs, or a bug hunt with its key. */
+/** The two kinds of assignment: ordinary labs, and a bug hunt with its key. */
 import { exerciseOf, huntKeySchema, huntOf, rosterOf, type HuntKey } from "./hunt-key";
 import { huntGrade } from "./hunt-grade";
 import type { Candidate } from "../intake/candidate";
@@ -13,27 +13,27 @@ import { UsageError } from "../../base/usage-error";
 /** A key holds about 20 KB for each student. */
 const KEY_BYTES_MOST = 256 * 1024 * 1024;
 
-/** The key that `raftlab hunt` wrote. @throws UsageError */
+/** Reads the key that `raftlab hunt` wrote. @throws UsageError */
 export function huntKeyIn(file: string): HuntKey {
   const read = parseStored(huntKeySchema, parsedJson(typedText(file, KEY_BYTES_MOST)));
   if (read.success) return read.data;
   throw new UsageError(`${file} isn't the key.json that raftlab hunt wrote (${objectionIn(read.error)}).`);
 }
 
-/** What a class handed in: its labs, or a bug hunt. */
+/** The parts of grading that differ between labs and a bug hunt. */
 interface Assignment {
-  /** Options that it settles. */
+  /** The options that the assignment dictates. */
   asked: { labs?: string[] };
   roster?: Roster;
-  /** Tells hunts apart. */
+  /** The hunt's fingerprint. */
   hunt?: string;
-  /** What lab parts count in the total, of what the settings say. */
+  /** Returns the weights of the lab parts, given those from the settings. */
   worth(labs: Readonly<Record<string, number>>): Readonly<Record<string, number>>;
-  /** The grades, from what the tests say of each submission. */
+  /** Turns the test results into the assignment's grades. */
   judged(tested: readonly Grade[], candidates: readonly Candidate[], held: readonly HandedIn[]): readonly Grade[];
 }
 
-/** @param file the key of a hunt; `undefined` where labs are graded. @throws UsageError */
+/** @param file a hunt's key, or undefined to grade ordinary labs @throws UsageError */
 export function assignmentFrom(file: string | undefined): Assignment {
   if (file === undefined) return { asked: {}, worth: (labs) => labs, judged: (tested) => tested };
   const key = huntKeyIn(file);

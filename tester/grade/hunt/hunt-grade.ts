@@ -1,4 +1,4 @@
-/** The grade of a bug hunt: points for the fix, by the tests of the lab part, and for the rule, by what was planted. */
+/** Grades a bug hunt. The fix must pass the lab part's tests, and the named rule must match the planted bug. */
 import { sumBy } from "../../base/sum";
 import { sha256 } from "../../base/platform/sha256";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -14,13 +14,13 @@ import type { Exercise } from "./hunt-key";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { stage } from "../intake/staging";
 
-/** What fix and rule are worth. */
+/** The points for the fix and for naming the rule. */
 export const HUNT_POINTS = { fix: 70, rule: 30 } as const;
 
-/** A fix may change or add so many lines: more is another program. No bug of a hunt needs half of them. */
+/** The maximum number of lines that a fix may change or add. No planted bug needs even half as many. */
 export const FIX_LINES_MAX = 20;
 
-/** A program's lines as a compiler sees them: layout, comments and types don't count, nor do files that it doesn't import. */
+/** Returns a program's compiled lines, so that layout, comments, types and unused files don't count. */
 function linesOf(program: Pick<BuildOptions, "entryPoints" | "stdin">): string[] {
   const { outputFiles } = buildSync({
     ...program,
@@ -36,7 +36,7 @@ function linesOf(program: Pick<BuildOptions, "entryPoints" | "stdin">): string[]
   return outputFiles[0].text.split("\n").filter((line) => !/^\s*(\/\/.*)?$/.test(line));
 }
 
-/** The same for a submission. esbuild finds its files by itself here, so it gets a copy with exact imports. */
+/** Returns a submission's compiled lines. esbuild resolves the imports here, so it gets a copy with exact import paths. */
 function linesIn(sources: Sources): string[] {
   const lookup = lookupAmong(sources.files);
   const exact = sources.files.map((file) => ({ name: file.name, text: withExactImports(file, lookup) }));
@@ -49,7 +49,7 @@ function linesIn(sources: Sources): string[] {
   }
 }
 
-/** How many lines of the program in `impl` weren't in `before`, or of those are gone, whichever is more. */
+/** Returns the number of lines added or the number removed between `before` and `impl`, whichever is larger. */
 export function changedLines(before: string, impl: string): number {
   const old = linesOf({ stdin: { contents: before, loader: "ts" } });
   const now = linesIn(new Sources(impl));
@@ -63,7 +63,7 @@ export function changedLines(before: string, impl: string): number {
   return Math.max(old.length, now.length) - kept.length;
 }
 
-/** What a student wrote between the quotes of `rule = "…"`; `undefined` for nothing. */
+/** Returns the normalized name in `rule = "…"`, or undefined if the student left it empty. */
 export function ruleIn(answer: string): string | undefined {
   const named = /\brule\b[^=;]*=\s*(["'`])(.*?)\1/.exec(answer)?.[2];
   const rule = named
@@ -96,7 +96,7 @@ function gradeOfRule(answer: string, { rules, sin }: Exercise): TestGrade {
   return test("rule", "the rule that the program broke", { verdict, note, hash: sha256([named ?? ""]) });
 }
 
-/** Every test of the lab part must pass: a bug that is merely hidden shows in one of them. */
+/** Every test of the lab part must pass, so that a change that only masks the bug fails. */
 function gradeOfFix({ lab, tests }: LabGrade, changed: number): TestGrade {
   const lost = tests.filter(({ verdict }) => verdict !== "pass");
   const unknown = lost.every(({ verdict }) => verdict === "unknown") ? lost.at(0) : undefined;
@@ -118,7 +118,7 @@ function gradeOfFix({ lab, tests }: LabGrade, changed: number): TestGrade {
   };
 }
 
-/** The student's answer about the rule: a file beside the program. */
+/** Returns the text of the file in which the student names the rule. */
 function answerIn(impl: string): string {
   return new Sources(impl).named(HUNT_FILE)?.text ?? "";
 }
@@ -136,9 +136,9 @@ function huntedLab(lab: LabGrade, exercise: Exercise | undefined, impl: string):
 }
 
 /**
- * What a submission earns in a hunt.
- * @param graded its grade by the tests of the hunt's lab part alone
- * @param exercise what its student got; `undefined` for nothing
+ * Returns a submission's grade in a hunt.
+ * @param graded its results on the tests of the hunt's lab part
+ * @param exercise the student's exercise, or undefined if the student got none
  * @param impl the folder with the submission's files
  */
 export function huntGrade(graded: Grade, exercise: Exercise | undefined, impl: string): Grade {

@@ -1,4 +1,4 @@
-/** The key of a bug hunt: which wrong program each student got. `raftlab hunt` writes it, and `raftlab grade` reads it. */
+/** The key of a bug hunt records which buggy program each student got. `raftlab hunt` writes it for `raftlab grade`. */
 import { sha256 } from "../../base/platform/sha256";
 import { stringify } from "csv-stringify/sync";
 import * as z from "zod";
@@ -6,18 +6,18 @@ import type { Clues } from "../intake/clues";
 import { Roster } from "../roster/roster";
 import { studentSchema, type Student } from "../roster/student";
 
-/** What one student got. */
+/** One student's buggy program. */
 const exerciseSchema = z.strictObject({
   student: studentSchema,
   /** The student's folder below `students/`. */
   folder: z.string(),
   /** The program's name in the bank. */
   bug: z.string(),
-  /** What it does wrong, in a sentence. */
+  /** A one-sentence description of the bug. */
   sin: z.string(),
-  /** The names of the rules that it breaks: the planted one, and others that are as true. */
+  /** The accepted answers: the planted rule first, then other rules that the bug also breaks. */
   rules: z.array(z.string()).min(1),
-  /** A run that fails because of it. */
+  /** The token of a run that the bug causes to fail. */
   token: z.string(),
   /** The program, as it was handed out. */
   program: z.string(),
@@ -27,21 +27,21 @@ export type Exercise = z.infer<typeof exerciseSchema>;
 
 export const huntKeySchema = z.strictObject({
   format: z.literal("raftlab/hunt/1"),
-  /** The lab part whose tests the program must pass in the end. */
+  /** The lab part whose tests the fixed program must pass. */
   lab: z.string(),
-  /** Fingerprint of the salt that the programs were drawn with. */
+  /** The fingerprint of the salt that assigned the programs. */
   salt: z.string(),
   exercises: z.array(exerciseSchema).min(1),
 });
 
 export type HuntKey = z.infer<typeof huntKeySchema>;
 
-/** Tells one hunt from another. */
+/** Returns a fingerprint that identifies the hunt. */
 export function huntOf(key: HuntKey): string {
   return sha256([JSON.stringify(key)]).slice(0, 12);
 }
 
-/** Those who got a program, as a roster. */
+/** Returns a roster of the students who got a program. */
 export function rosterOf({ exercises }: Pick<HuntKey, "exercises">): Roster {
   return new Roster(
     stringify(
@@ -51,7 +51,7 @@ export function rosterOf({ exercises }: Pick<HuntKey, "exercises">): Roster {
   );
 }
 
-/** What the owner of a submission got; `undefined` where that is nobody, or several. */
+/** Returns the exercise of the submission's author, or undefined unless it has exactly one author. */
 export function exerciseOf(
   submission: string,
   { exercises }: HuntKey,

@@ -1,19 +1,19 @@
-/** A submission as the grader runs it. */
+/** The form in which the grader runs a submission. */
 import type { ByLanguage } from "../../submission/languages";
 
-/** A submission, ready to be run. In another language than TypeScript, it has the version that builds it. */
+/** A submission that is ready to run. If it isn't in TypeScript, it includes its compiler's version. */
 export interface Candidate extends ByLanguage<string> {
   name: string;
-  /** SHA-256 of the files that were taken, hex. */
+  /** The SHA-256 of the graded files, in hex. */
   hash: string;
-  /** Folder that holds these files and nothing else. */
+  /** The folder that holds exactly these files. */
   impl: string;
-  /** The dialect of Raft that its student has, where each has one of their own. */
+  /** The student's dialect of Raft, if the course assigns them individually. */
   dialect?: string | undefined;
-  /** What was said of its files. */
+  /** Remarks about the files, such as which were ignored. */
   notes: string[];
-  /** Why nothing of it can be graded, in a sentence. */
+  /** Why the whole submission is rejected, as a sentence. */
   problem?: string | undefined;
-  /** Where the machine is to blame for that: what to do, in a sentence. It has no grade then. */
+  /** Set if a machine error prevents grading. The sentence says what to do. */
   fault?: string | undefined;
 }

@@ -8,7 +8,7 @@ let folder: string;
 beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "candidates-"))));
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** What keeps a submission from being copied, and what its fault says. */
+/** Ways in which copying a submission can fail, with the expected message. */
 const OBSTACLES: [what: string, obstruct: (impl: string) => void, fault: RegExp][] = [
   ["nothing", () => undefined, /^undefined$/],
   [
@@ -30,6 +30,6 @@ test.each(OBSTACLES)("%s in the way of the copy: a fault of this submission alon
 
 onLinux("a folder that vanishes while it is written to: graded again by the next run", () => {
   writeFileSync(join(folder, "raft.ts"), "export {};\n");
-  // There every new folder is gone at once.
+  // Creating a folder under /proc fails as if it had been removed immediately.
   expect(candidateOf("ada", folder, "/proc/ada").fault).toMatch(/^The grader's own copy .* copies it anew/);
 });

@@ -10,10 +10,7 @@ import type { HandedIn } from "./handed-in";
 import { stage } from "./staging";
 import { collectSubmission, hashOf, type SubmittedFile } from "./submission";
 
-/**
- * The submissions of a class. What was taken of each lies in `staging/<its folder's name>` afterwards, and nothing else
- * does.
- */
+/** Empties `staging`, copies each submission's graded files into its own folder there, and returns the candidates. */
 export function candidatesOf(
   submissions: readonly Pick<HandedIn, "name" | "path">[],
   staging: string,
@@ -24,12 +21,12 @@ export function candidatesOf(
   return submissions.map(({ name, path }) => candidateOf(name, path, join(staging, folderName(name)), protocol, lent));
 }
 
-/** Most files that are named as not taken. */
+/** The maximum number of ignored files that a note lists. */
 const IGNORED_MAX = 50;
 
 /**
- * One submission, a folder or a zip; what was taken of it for labs about `protocol` lies in `impl` afterwards.
- * @param lent the course's own replica, which takes the place of the student's
+ * Copies the files that the labs about `protocol` need from a folder or a zip into `impl`, and returns the candidate.
+ * @param lent the course's own replica, which replaces the student's
  */
 export function candidateOf(
   name: string,
@@ -57,12 +54,12 @@ function onLoan(own: SubmittedFile[], lent: Loan | undefined): { files: Submitte
   return { files: files ?? own, lending: [note] };
 }
 
-/** Whether the course lends a replica that doesn't fit this submission. */
+/** Returns whether the course's replica (--replica) doesn't fit this submission. */
 export function keepsOwnReplica({ notes }: Candidate): boolean {
   return notes.some((note) => note.startsWith(KEEPS_OWN));
 }
 
-/** Stages files. @returns what went wrong, in a sentence: it concerns this submission only, and the next run tries again */
+/** Stages the files. @returns the error message, if any; it affects only this submission, and the next command retries */
 function stagingFault(files: readonly SubmittedFile[], impl: string): string | undefined {
   try {
     stage(files, impl);
@@ -74,7 +71,7 @@ function stagingFault(files: readonly SubmittedFile[], impl: string): string | u
   }
 }
 
-/** What {@link stage} wrote. @throws KitFault where it isn't there as it was */
+/** Reads back the files that {@link stage} wrote. @throws KitFault if they are missing or have changed */
 export function stagedFiles({ impl, hash }: Candidate): SubmittedFile[] {
   checkSeal(impl, hash);
   return sealedNames(impl).map((name) => ({ name, text: readFileSync(join(impl, name), "utf8") }));

@@ -1,6 +1,6 @@
 /**
- * Gives files from Canvas their own names back. If a student uploads a name again, Canvas adds `-1` to `-7` to it, and after that
- * a UUID. But `figure-8.ts` may also be a file's own name, so the student's imports decide.
+ * Restores the original names of files from Canvas. If a student uploads the same name again, Canvas appends `-1` to `-7`, and
+ * after that a UUID. But `figure-8.ts` could be an original name, so the student's imports decide.
  */
 import { decodeText } from "../../base/text/decode";
 import { LooseFiles } from "./loose-files";
@@ -18,7 +18,7 @@ function stemOf(file: string): string {
   return name.replace(languageOfFile(name) === undefined ? /(\.d)?\.[cm]?[jt]s$/ : /\.\w+$/, "");
 }
 
-/** Returns what a file imports. A file that can't be read imports nothing here, and the submission's reader says why. */
+/** Returns a file's imports, or none if it is unreadable. That error is reported later, when the submission is read. */
 function importsOf(path: string): string[] {
   try {
     const { text } = decodeText(new LooseFiles(new Map([["file", path]])).read(["file"], FILE_BYTES_MAX));
@@ -29,7 +29,10 @@ function importsOf(path: string): string[] {
   }
 }
 
-/** @param uploads one student's files, the oldest first @returns their names, in the same order */
+/**
+ * Returns the original names of the uploads, in the same order.
+ * @param uploads one student's files, the oldest first
+ */
 export function ownNames(uploads: readonly { file: string; path: string }[]): string[] {
   const files = uploads.map(({ file }) => file);
   if (!files.some((file) => VERSION.test(file))) return files;

@@ -1,23 +1,23 @@
-/** What is known about the owner of a submission besides its name. */
+/** Information about a submission's author, besides the submission's name. */
 import type { Student } from "../roster/student";
 
-/** What a platform doesn't say is empty. */
+/** A field is empty if the platform doesn't provide it. */
 export type Submitter = Pick<Student, "name" | "id" | "login">;
 
 export interface Clues {
-  /** The number in the name is this platform's own. */
+  /** The platform whose own user number appears in the submission's name. */
   platform?: "Canvas" | "Moodle" | undefined;
-  /** Gradescope lists them. */
+  /** The authors, as Gradescope lists them. */
   submitters?: readonly Submitter[] | undefined;
-  /** The student whom an id or a login in the name identifies in the gradebook. */
+  /** The gradebook's student whose id or login appears in the submission's name. */
   inGradebook?: Submitter | undefined;
   /** See {@link sharedStart}. */
   start?: string | undefined;
-  /** Whose the instructor says it is; empty for nobody's. */
+  /** The student whom the instructor named with --match. "" means no one. */
   confirmed?: string | undefined;
 }
 
-/** Returns the words with which most names of a class start, such as `raft-labs`, or an empty text. */
+/** Returns the prefix that most submission names share, such as `raft-labs`, or "" if there is none. */
 export function sharedStart(names: readonly string[]): string {
   const counts = new Map<string, number>();
   const starts = names.flatMap((name) => [...name.matchAll(/[-_]/g)].map(({ index }) => name.slice(0, index)));

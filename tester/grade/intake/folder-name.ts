@@ -1,14 +1,14 @@
 import { sha256 } from "../../base/platform/sha256";
 
-/** Longest name of a folder or file that is made from a submission's: some systems carry no more than 255 bytes. */
+/** The maximum length of a file name made from a submission's name. Some file systems allow only 255 bytes. */
 const NAME_MAX = 80;
 
-/** Names that Windows keeps for itself. */
+/** File names that Windows reserves. */
 const RESERVED = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i;
 
 /**
- * A submission's name as that of a folder, on every system: the name itself where it can be one, else its letters and digits,
- * in whatever script, and eight hex digits of its SHA-256, so that no two are alike.
+ * Returns a folder name for a submission that is valid on every system. A safe name is used unchanged. Any other name is
+ * sanitized, and gets eight hex digits of its SHA-256 to keep it unique.
  */
 export function folderName(name: string): string {
   const kept = name

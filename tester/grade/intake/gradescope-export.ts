@@ -1,4 +1,4 @@
-/** What Gradescope's "Export submissions" says of its folders `submission_12345`. */
+/** Reads the metadata that Gradescope's "Export submissions" provides for its `submission_12345` folders. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { parseDocument } from "yaml";
@@ -10,17 +10,17 @@ import type { Submitter } from "./clues";
 
 export const METADATA_FILE = "submission_metadata.yml";
 
-/** The file has the results of every attempt of every student. */
+/** The limit is high because the file has the results of every attempt of every student. */
 const FILE_BYTES_MAX = 256 * 2 ** 20;
-/** Most lines that remain without results and history: about ten for a student. */
+/** The maximum number of lines, not counting results and history. A student needs about ten. */
 const LINES_MAX = 100_000;
 
-/** Between the names of a group that handed in together. */
+/** The separator between the names of a team's members. */
 export const TOGETHER = " + ";
 
-/** What one folder is. */
+/** The metadata of one submission folder. */
 export interface Exported {
-  /** Name and student number, `Ada Lovelace_201`, with {@link TOGETHER} between several. */
+  /** The name and the student number, such as `Ada Lovelace_201`. A team's members are joined with {@link TOGETHER}. */
   owner: string;
   submitters: Submitter[];
   submittedAtMs?: number | undefined;
@@ -31,7 +31,7 @@ const text = z
   .nullish()
   .transform((value) => (value ?? "").replace(/^(~|null)$/, ""));
 
-/** Ruby writes its keys as `:name`. We also take `name`. */
+/** Ruby writes its keys as `:name`. We also accept `name`. */
 function withoutColons(value: unknown): unknown {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).map(([key, each]) => [key.replace(/^:/, ""), each]));
@@ -43,12 +43,12 @@ const entrySchema = z.object({
   created_at: z.union([text, z.object({ utc: z.string() }).transform(({ utc }) => utc)]).optional(),
 });
 
-/** One line of the file, and its number there. */
+/** A line of the file, with its line number. */
 type Line = [number: number, text: string];
 
 /**
- * Leaves out the keys of a submission that aren't read, with all that is below them: results and history are nearly all of the
- * file. It also leaves out `...` and `---`, which Gradescope writes between some submissions.
+ * Returns only the lines that we need. It drops the results and the history, which make up nearly all of the file. It also drops
+ * `...` and `---`, which Gradescope writes between some submissions.
  */
 function linesRead(yaml: string, file: string): Line[] {
   const indent = /^( +)["']?:?submitters["']?:/m.exec(yaml)?.[1] ?? "  ";
@@ -71,7 +71,7 @@ function linesRead(yaml: string, file: string): Line[] {
 
 function entriesIn(file: string): [string, unknown][] {
   const lines = linesRead(withPlainLineEnds(readTextFile(file, FILE_BYTES_MAX).text), file);
-  // Every value stays a text, so that a student's number keeps its zeros.
+  // Parse every value as a string, so that student numbers keep their leading zeros.
   const document = parseDocument(lines.map(([, line]) => line).join("\n"), { schema: "failsafe" });
   const [error] = document.errors;
   if (error !== undefined) {
@@ -93,8 +93,8 @@ function damaged(place: string, what: string): FileError {
 }
 
 /**
- * Returns the folders of an export by name, or none if there is no such file.
- * @throws FileError if it can't be read: the names and the late days depend on it
+ * Returns the metadata by folder name. The map is empty if there is no metadata file.
+ * @throws FileError if the file is unreadable, because the names and the late days depend on it
  */
 export function gradescopeExport(folder: string): ReadonlyMap<string, Exported> {
   const file = join(folder, METADATA_FILE);
@@ -110,7 +110,7 @@ function exported(folder: string, entry: unknown, place: string): Exported {
   // In YAML, a time without a zone is in UTC.
   const submittedAtMs = momentFrom(`${time} Z`) ?? momentFrom(time);
   if (time !== "" && submittedAtMs === undefined) throw damaged(place, `"${time}" is not a time`);
-  // Two students may have the same name, and not everybody has a number.
+  // Two students may have the same name, so a student without a number gets the submission's number.
   const number = folder.replace(/^submission_/, "");
   const owner = submitters.map(({ name, sid }) => `${name || "submission"}_${sid || number}`).join(TOGETHER);
   const listed = submitters.map(({ name, sid, email }) => ({ name, id: sid, login: email }));

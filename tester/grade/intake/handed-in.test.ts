@@ -14,7 +14,7 @@ function put(...names: string[]): void {
     writeFileSync(join(folder, name), `// ${name}`);
   }
 }
-/** Each submission, and the paths or names that count. */
+/** Returns each submission's name, with the paths or file names that are used. */
 const counted = (): [string, string][] =>
   handedIn(folder).submissions.map(({ name, path }) => [
     name,

@@ -1,4 +1,4 @@
-/** What lies in a folder of submissions: whose it is, and which of several counts. */
+/** Lists a folder of submissions: whose each one is, and which one counts if a student has several. */
 import { readdirSync, type Dirent } from "node:fs";
 import { join } from "node:path";
 import { groupBy } from "../../base/group-by";
@@ -11,39 +11,39 @@ import { platformNames, type PlatformName } from "./platform-name";
 import { collectSubmission, isEntryFile } from "./submission";
 import { UsageError } from "../../base/usage-error";
 
-/** What one student handed in. */
+/** One student's or team's submission. */
 export interface HandedIn extends Clues {
-  /** Of an archive without its ending. */
+  /** The submission's name, without an archive's extension. */
   name: string;
-  /** A folder or a file; or files that were handed in one by one, by their own names. */
+  /** A folder or a file, or the paths of separately uploaded files by their original names. */
   path: string | ReadonlyMap<string, string>;
-  /** The platform says that it was late. */
+  /** The platform marked the submission as late. */
   isLate: boolean;
-  /** Where the platform says it: milliseconds since 1970. */
+  /** The submission time in milliseconds since 1970, if the platform provides it. */
   submittedAtMs?: number | undefined;
 }
 
-/** What a folder of submissions holds. */
+/** The contents of a folder of submissions. */
 export interface Holdings {
-  /** By code units, and not by a host's locale. */
+  /** Sorted by code unit, so that the order doesn't depend on the locale. */
   submissions: HandedIn[];
-  /** What doesn't count, as its owner has handed in something else. */
+  /** Files that are ignored because the same student submitted something else. */
   strays: string[];
-  /** Texts and links that were typed into the platform. They are no submissions. */
+  /** Texts and links that were typed into the platform. They don't count as submissions. */
   texts: string[];
-  /** Folders of Gradescope's that its list doesn't have, so that nobody knows whose they are. */
+  /** Gradescope folders that are missing from its metadata, so their authors are unknown. */
   unlisted: string[];
 }
 
-/** What systems leave in folders, and is nobody's. */
+/** System files that aren't submissions. */
 const LITTER = ["__MACOSX", "Thumbs.db", "desktop.ini", METADATA_FILE];
 
-/** One name in the folder. */
+/** One file or subfolder of the folder. */
 interface Entry extends Omit<PlatformName, "platform">, Partial<Omit<Exported, "owner">> {
   platform?: PlatformName["platform"];
   name: string;
   path: string;
-  /** A folder or a zip. */
+  /** The entry is a folder or a zip, not a single source file. */
   isWhole: boolean;
 }
 
@@ -56,9 +56,9 @@ function entryOf(folder: string, entry: Dirent, said: Exported | PlatformName | 
 }
 
 /**
- * Returns everything in a folder of submissions.
- * @throws UsageError if somebody has two folders or zips, and neither is newer
- * @throws FileError if Gradescope's list can't be read
+ * Lists a folder of submissions.
+ * @throws UsageError if a student has two folders or zips, and neither is newer
+ * @throws FileError if Gradescope's metadata is unreadable
  */
 export function handedIn(folder: string): Holdings {
   const found = readdirSync(folder, { withFileTypes: true }).filter(
@@ -87,7 +87,7 @@ export function handedIn(folder: string): Holdings {
   };
 }
 
-/** Returns the newest folder or zip, or the files that were handed in one by one after it, the oldest first. */
+/** Returns the newest folder or zip, or else the separate files that were uploaded after it, the oldest first. */
 function newestOf(owner: string, entries: readonly Entry[]): Entry[] {
   const inOrder = withoutOtherZips(entries).sort((a, b) => a.order - b.order || (a.name < b.name ? -1 : 1));
   const [whole, other] = inOrder.filter(({ isWhole }) => isWhole).reverse();
@@ -103,7 +103,7 @@ function newestOf(owner: string, entries: readonly Entry[]): Entry[] {
   return later.length > 0 ? later : inOrder.slice(0, 1);
 }
 
-/** A student may upload a zip of logs or pictures beside the code. It must not take the code's place. */
+/** Drops zips without code. A student may upload a zip of logs or pictures, and it must not replace the code. */
 function withoutOtherZips(entries: readonly Entry[]): Entry[] {
   if (entries.length === 1 || entries[0].platform === undefined) return [...entries];
   const hasCode = ({ path }: Entry): boolean => collectSubmission(path).problem === undefined;

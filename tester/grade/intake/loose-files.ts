@@ -2,11 +2,11 @@ import { basename, dirname } from "node:path";
 import { FolderTree } from "../../submission/folder-tree";
 import { Unreadable, type Item, type Path, type Tree } from "../../submission/tree";
 
-/** Files that a student handed in one by one, as if they lay in one folder. */
+/** Presents separately uploaded files as one folder. */
 export class LooseFiles implements Tree {
   readonly strays = [];
 
-  /** @param paths where each file lies, by its own name */
+  /** @param paths each file's path, by its original name */
   constructor(private readonly paths: ReadonlyMap<string, string>) {}
 
   list(): Item[] {
@@ -20,6 +20,6 @@ export class LooseFiles implements Tree {
   }
 
   close(): void {
-    // Each file was closed when it had been read.
+    // There is nothing to close: read() closes each file.
   }
 }

@@ -1,4 +1,4 @@
-/** Opens the folder of submissions that somebody named. */
+/** Opens the folder of submissions that the user named. */
 import { existsSync, statSync } from "node:fs";
 import { showName } from "../../submission/file-name";
 import { METADATA_FILE } from "./gradescope-export";
@@ -9,7 +9,7 @@ import { joined, line, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
 
-/** Names that are told. */
+/** The maximum number of names that a message lists. */
 const NAMES_SHOWN = 5;
 
 /** Lists the first few names for a message. */
@@ -18,8 +18,8 @@ export function someNames(names: readonly string[]): Shown {
 }
 
 /**
- * Returns what a folder of submissions holds, and says what of it is nobody's submission.
- * @throws UsageError if there is no folder, if it has two submissions of one name, or if a platform's list can't be read
+ * Lists a folder of submissions, and reports the entries that are ignored or have no known author.
+ * @throws UsageError if the folder is missing, if two submissions have the same name, or if a platform's metadata is unreadable
  */
 export function submissionsIn(folder: string, listener: Listener): Holdings {
   if (!existsSync(folder) || !statSync(folder).isDirectory())

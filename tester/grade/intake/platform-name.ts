@@ -1,6 +1,6 @@
-/** The names that platforms give to what students hand in. */
+/** Parses the file names that Canvas and Moodle give to submissions. */
 
-/** What such a name says. */
+/** The parts of such a file name. */
 export interface PlatformName {
   platform: "Canvas" | "Moodle";
   /** The student or the team, with a number: `lovelaceada_12345`. */
@@ -8,16 +8,16 @@ export interface PlatformName {
   /** The file's name, to which Canvas may have added a version; empty for a folder. */
   file: string;
   isLate: boolean;
-  /** Grows with each file that is handed in; 0 where the platform doesn't say. */
+  /** Increases with each upload. It is 0 if the platform gives no order. */
   order: number;
-  /** It is a text or a link that was typed into the platform, and no file. */
+  /** The entry is a text or a link that was typed into the platform, not an uploaded file. */
   isText: boolean;
 }
 
-/** `Ada Lovelace_40213_assignsubmission_file`, a folder, or the same with a file's name behind it. */
+/** Matches a folder such as `Ada Lovelace_40213_assignsubmission_file`, optionally followed by a file name. */
 const MOODLE = /^(.+?)_assignsubmission_([a-z]+)_?(.*)$/s;
 
-/** `lovelaceada_LATE_12345_67890_raft.ts`: student, attachment, and the file. */
+/** Matches `lovelaceada_LATE_12345_67890_raft.ts`: the student, the user id, the attachment id and the file. */
 const CANVAS = /^(?<who>.*?)_(?<late>LATE_)?(?<user>\d+)_(?<attachment>\d+)_(?<file>.+)$/s;
 const CANVAS_LATE = /^(?<who>.*?)_(?<late>LATE_)(?<user>\d+)_(?<attachment>\d+)_(?<file>.+)$/s;
 /** `team_4_12345_67890_raft.ts`. Canvas leaves a number only at the end of a name. */
@@ -41,7 +41,7 @@ function canvasName(pattern: RegExp, name: string): PlatformName | undefined {
   };
 }
 
-/** Returns two readings for a name with three numbers in a row: the first may end a team's name, or the last begin a file's. */
+/** Returns the possible readings. Three numbers in a row give two: the extra one may end a team's name or start a file's. */
 function readingsOf(name: string): PlatformName[] {
   const [, owner, plugin, file] = MOODLE.exec(name) ?? [];
   if (owner !== undefined)
@@ -54,8 +54,8 @@ function readingsOf(name: string): PlatformName[] {
 }
 
 /**
- * Chooses between two readings. The attachments of one download have similar numbers. If there is none to compare with, a
- * number of up to three digits is a team's.
+ * Chooses the reading whose attachment id is closer to the others in the download. If there are no others, a number of up to
+ * three digits is assumed to be a team's.
  */
 function likelier([plain, numbered]: readonly PlatformName[], usualOrder: number | undefined): PlatformName {
   if (usualOrder === undefined) return /_\d{1,3}$/.test(plain.owner) && numbered.order > plain.order ? numbered : plain;
@@ -63,7 +63,7 @@ function likelier([plain, numbered]: readonly PlatformName[], usualOrder: number
   return distance(numbered) < distance(plain) ? numbered : plain;
 }
 
-/** Reads the names of one download, as Canvas or Moodle makes them. Other names are left out. */
+/** Parses the Canvas and Moodle file names in one download, and skips all other names. */
 export function platformNames(names: readonly string[]): ReadonlyMap<string, PlatformName> {
   const all = names.map((name) => ({ name, readings: readingsOf(name) })).filter(({ readings }) => readings.length > 0);
   const orders = all.flatMap(({ readings: [{ order }, other] }) => (other === undefined && order > 0 ? [order] : []));

@@ -1,4 +1,4 @@
-/** What becomes of a submission whose staged copy isn't what it was: a fault of the machine, which the next run repairs. */
+/** A staged copy that has been damaged is a machine fault, and the next command repairs it. */
 import { execFileSync } from "node:child_process";
 import { appendFileSync, chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -17,7 +17,7 @@ import { Witness } from "../execute/witness";
 import { onUnix } from "../../base/platform/systems.fixture";
 
 jest.setTimeout(240_000);
-// Each case has an executor of its own, and the machine is well: its control runs would take most of the time.
+// Each case has its own executor, so skip the control runs, which would take most of the time.
 jest.spyOn(Witness.prototype, "vouch").mockResolvedValue();
 
 const found = findStrict();
@@ -51,7 +51,7 @@ async function graded(candidate: Candidate, sandbox: Sandbox): Promise<LabGrade>
   return done!.result;
 }
 
-/** What the machine may do to a staged folder. */
+/** Ways in which a staged folder can be damaged. */
 const MISHAPS: [what: string, happen: (impl: string) => void][] = [
   ["the folder is gone", (impl) => rmSync(impl, { recursive: true })],
   ["a file is gone", (impl) => rmSync(join(impl, "raft.ts"))],
@@ -73,11 +73,11 @@ function mkfifo(path: string): void {
   execFileSync("mkfifo", [path]);
 }
 
-/** Root reads everything, unless a sandbox has taken that from it: then nothing is wrong. */
+/** Root can read any file unless a sandbox drops that privilege, so missing permissions may do no harm. */
 const mayBeRead = (what: string, { kind }: Sandbox): boolean =>
   what.includes("can't be read") && process.getuid?.() === 0 && kind !== "strict";
 
-/** A sandbox changes only what can be read: within one CI takes a mishap of each sort, and `make test-long` all of them. */
+/** A sandbox affects only what is readable. CI therefore tries one mishap of each kind in it, and `make test-long` tries all. */
 const ONE_IN = 4;
 
 describe.each(SANDBOXES)("sandbox $kind", (sandbox) => {
@@ -118,7 +118,7 @@ test("a fault is forgotten by the executor, which asks the machine again", async
   executor.close();
 });
 
-/** What somebody may hand in: never the machine's fault. */
+/** Malicious submissions, which must never count as machine faults. */
 const HOSTILE: [what: string, write: (path: string) => void][] = [
   ["nothing", () => undefined],
   ["a folder raft.ts", (path) => mkdirSync(join(path, "raft.ts"))],

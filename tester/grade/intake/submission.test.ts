@@ -12,7 +12,7 @@ import { onUnix } from "../../base/platform/systems.fixture";
 const scratch = mkdtempSync(join(tmpdir(), "handed-in-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-/** A folder with these files. */
+/** Returns a new folder with these files. */
 function folderWith(files: Record<string, string | Buffer>): string {
   const folder = mkdtempSync(join(scratch, "one-"));
   for (const [name, contents] of Object.entries(files)) {

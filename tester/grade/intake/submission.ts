@@ -1,4 +1,4 @@
-/** What a grader takes of what a student hands in: a folder, a zip, or single files. tester/submission/ has the rule. */
+/** Collects the files to grade from a folder, a zip or separate uploads. tester/submission/ decides which files count. */
 import { lstatSync } from "node:fs";
 import { join } from "node:path";
 import { few } from "../../base/text/few";
@@ -18,36 +18,36 @@ import { serviceFiles } from "../../course/roles";
 export { FILE_BYTES_MAX } from "../../submission/source-text";
 export { isEntryFile, type SubmittedFile } from "../../submission/take";
 
-/** Most names of a zip that are shown, of those that lie in none of its folders. */
+/** The maximum number of zip entries with invalid paths that a note lists. */
 const STRAYS_MAX = 20;
 
-/** SHA-256 of files, names and contents, hex: a submission's hash wherever one is shown. */
+/** Returns the submission's hash: the SHA-256 of its files' names and contents, in hex. */
 export function hashOf(files: readonly SubmittedFile[]): string {
   return sealOf(files.map(({ name, text }) => ({ name, contents: text })));
 }
 
-/** A submission's hash for people: `raftlab replay --expect submission:…` takes it. */
+/** Shortens a submission's hash for display. `raftlab replay --expect submission:…` accepts this form. */
 export function shortHash(hash: string): string {
   return hash.slice(0, 12);
 }
 
-/** What is taken of a folder or a zip, and what isn't. */
+/** The files to grade from a folder or a zip, and the files that were ignored. */
 export interface Submission extends Taken {
-  /** Where the files lie; absent for those of a zip. */
+  /** The folder that holds the files. Absent for a zip. */
   folder?: string | undefined;
-  /** Where the machine is to blame for the problem, and not whoever handed it in: what to do, in one sentence. */
+  /** Set if the machine caused the problem, not the student. The sentence says what to do. */
   fault?: string | undefined;
 }
 
-/** What lies at a path, and how one came there. */
+/** An opened submission, with notes on how it was found. */
 interface Found {
   tree: Tree;
   notes: string[];
-  /** Of a folder that is none of a zip alone. */
+  /** Absent unless the files are in a real folder. */
   folder?: string | undefined;
 }
 
-/** @throws Refusal for what is neither a folder nor a zip */
+/** @throws Refusal if the path is neither a folder nor a zip */
 function treeAt(path: string | ReadonlyMap<string, string>): Found {
   if (typeof path !== "string") return { tree: new LooseFiles(path), notes: [] };
   const found = lstatSync(path, { throwIfNoEntry: false });
@@ -80,11 +80,11 @@ function collectFrom({ tree, notes, folder }: Found, protocol: string): Submissi
 }
 
 /**
- * What a grader takes of a folder, or of a zip of one. A folder whose only code is one zip is that zip. Of a copy of the
- * handout it takes the files of starter/. It reads, and runs and writes nothing. It follows no link, at the top neither. What
- * is wrong with the submission is said in the result, never thrown.
- * @param path or the paths of loose files, by their names
- * @param protocol what the labs are about for which it is handed in
+ * Collects the files to grade from a folder or a zip. If a folder's only code is one zip, it uses that zip. From a copy of the
+ * handout, it uses only starter/. It runs nothing, writes nothing and never follows a link. Problems with the submission are
+ * returned, not thrown.
+ * @param path a folder or a zip, or the paths of separate files by their names
+ * @param protocol the protocol of the labs that are being graded
  */
 export function collectSubmission(
   path: string | ReadonlyMap<string, string>,

@@ -1,15 +1,15 @@
-/** A class without names: to show in a lecture, or to somebody who must not know the students. */
+/** Removes the names from a class's grades, so that the report can be shown in a lecture or to an outsider. */
 import { createHash } from "node:crypto";
 import { withholdRuns } from "../hidden-run";
 import { labWithoutHiddenTests } from "../hidden-test";
 import type { Grade, LabGrade } from "../result";
 
-/** Nothing of it tells the order of names. */
+/** Returns a sort key that doesn't reveal the alphabetical order of the names. */
 function orderOf({ submission, submissionHash }: Grade): string {
   return createHash("sha256").update(`${submissionHash}\n${submission}`).digest("hex");
 }
 
-/** The same points and verdicts under numbers, and nothing that a submission had a say in: no files, output or messages. */
+/** Returns the same points and verdicts under numbered names, without any text from the submissions. */
 export function withoutNames(grades: readonly Grade[]): Grade[] {
   const digits = String(grades.length).length;
   const inOrder = [...grades].sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
@@ -24,7 +24,7 @@ export function withoutNames(grades: readonly Grade[]): Grade[] {
   }));
 }
 
-/** A compiler quotes the code, and a reason names files. */
+/** Removes compiler errors and reasons, because they quote code and name files. */
 function withoutReasons({ because, ...lab }: LabGrade): LabGrade {
   return { ...lab, problems: [], ...(lab.status === "not-run" ? { because } : {}) };
 }

@@ -1,19 +1,19 @@
-/** One test of the class. */
+/** One test, with the class's results on it. */
 export interface TestColumn {
   lab: string;
   scenario: string;
   title: string;
   points: number;
-  /** Submissions of which it was run. */
+  /** The number of submissions that the test ran on. */
   ran: number;
-  /** These make up `ran`. */
+  /** This count and the next three add up to `ran`. */
   passed: number;
   failed: number;
   notStarted: number;
   unknown: number;
 }
 
-/** What the class page's script reads. */
+/** The data that the class report's script reads. */
 export interface ClassData {
   tests: Pick<TestColumn, "lab" | "scenario" | "title" | "ran" | "passed">[];
   causes: string[];
@@ -22,12 +22,12 @@ export interface ClassData {
 
 export interface SubmissionData {
   name: string;
-  /** Its page, as a link. */
+  /** The link to the submission's page. */
   page: string;
-  /** `null`: no grade yet. */
+  /** `null` if the submission has no grade yet. */
   points: number | null;
-  /** What became of each test, a letter of {@link MARKS} each. */
+  /** One letter of {@link MARKS} for each test. */
   marks: string;
-  /** Number of the test, number of the cause, and what follows lab and scenario in the token. */
+  /** For each failure: the test's index, the cause's index, and the part of the token after the lab and the scenario. */
   failures: [test: number, cause: number, run: string][];
 }

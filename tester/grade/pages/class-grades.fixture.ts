@@ -1,4 +1,4 @@
-/** A class that never was, for tests and pictures of the pages: nothing that grades anybody imports this. */
+/** A made-up class for tests and screenshots of the pages. The grader never imports this file. */
 import { defaultLabs } from "../../course/registry";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -6,7 +6,7 @@ import { uniformInt } from "pure-rand/distribution/uniformInt";
 import { xoroshiro128plus } from "pure-rand/generator/xoroshiro128plus";
 import type { Grade, LabGrade, TestGrade } from "../result";
 
-/** Names as folders can have them. */
+/** Awkward names that a folder can have. */
 export const ODD_NAMES = [
   '=HYPERLINK("http://x")',
   "<script>alert(1)</script>",
@@ -90,12 +90,12 @@ interface SampleTest {
   scenario: string;
   title: string;
   points: number;
-  /** 0 to 100. */
+  /** From 0 (everyone passes) to 100. */
   hardness: number;
   cause: number;
 }
 
-/** The tests that there are, with points that add up to 100 a lab. */
+/** Returns the lab part's real tests, with points that add up to 100. */
 function testsOf(lab: string, dice: Dice): SampleTest[] {
   const folder = join(__dirname, "..", "..", "..", "labs", lab, "scenarios");
   const names = readdirSync(folder).map((file) => file.replace(/\.ts$/, ""));
@@ -108,7 +108,7 @@ function testsOf(lab: string, dice: Dice): SampleTest[] {
   }));
 }
 
-/** `count` submissions, the same for the same seed: right, wrong, half done, rejected, spoiled, with names of every kind. */
+/** Returns `count` grades of every kind: correct, buggy, unfinished, rejected and ungraded. The seed determines them. */
 export function sampleGrades(count: number, seed = 1): Grade[] {
   const dice = new Dice(seed);
   const planned = defaultLabs().map((lab) => ({ lab, tests: testsOf(lab, dice) }));

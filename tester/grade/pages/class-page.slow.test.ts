@@ -19,7 +19,7 @@ const PARTS = { script: "run();", style: "p{}" };
 const implOf = (name: string) => `grades/submissions/${folderName(name)}`;
 const dataOf = (grades: readonly Grade[]) => classDataOf(grades, columnsOf(grades), clustersOf(grades));
 const allTests = (grades: readonly Grade[]) => grades.flatMap(({ labs }) => labs.flatMap(({ tests }) => tests));
-/** Every test that anybody's grade names. */
+/** The number of distinct tests in the class's grades. */
 const TESTS = new Set(
   CLASS.flatMap(({ labs }) => labs.flatMap(({ lab, tests }) => tests.map(({ scenario }) => `${lab}/${scenario}`))),
 ).size;
@@ -58,7 +58,7 @@ describe("the points", () => {
     expect(title).toBe(
       `300 submissions: median ${medianOf(graded.map((each) => pointsOf(each).earned))} of ${pointsOf(graded[0]).points} points`,
     );
-    expect(sentences.join(" ")).toContain(`${300 - graded.length} have no grade yet`);
+    expect(sentences.join(" ")).toContain(`leaves out ${300 - graded.length} submissions without a grade`);
   });
 });
 
@@ -140,6 +140,12 @@ describe("the page", () => {
     expect(Buffer.byteLength(classPage(failing, { ...PARTS, implOf }))).toBeLessThan(3_000_000);
   });
 
+  test("it starts with whom to look at, the distribution and the mistakes, also for a small class", () => {
+    const firstOf = (text: string) => [...text.matchAll(/<section id="([\w-]+)">/g)].slice(0, 3).map(([, id]) => id);
+    expect(firstOf(page)).toEqual(["attention", "points", "causes"]);
+    expect(firstOf(classPage(CLASS.slice(0, 3), { ...PARTS, implOf }))).toEqual(["attention", "submissions", "causes"]);
+  });
+
   test("the same grades give the same page", () => {
     expect(classPage(sampleGrades(30), { ...PARTS, implOf })).toBe(classPage(sampleGrades(30), { ...PARTS, implOf }));
   });
@@ -170,7 +176,7 @@ describe("the page", () => {
   });
 });
 
-/** A lab of which every test fails, each seed another. */
+/** Returns a lab part in which every test fails, each with a different seed. */
 function failedWholly(lab: Grade["labs"][number]): Grade["labs"][number] {
   const { lab: name } = lab;
   const tests = columnsOf(CLASS).filter((each) => each.lab === name);

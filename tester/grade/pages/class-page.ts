@@ -4,6 +4,7 @@ import type { Grade } from "../result";
 import type { Student } from "../roster/student";
 import { absentSection } from "./sections/absent-section";
 import { adjustmentsSection } from "./sections/adjustments-section";
+import { attentionSection } from "./sections/attention-section";
 import { causesSection } from "./sections/causes-section";
 import { clustersOf, lawsOf } from "./failure-clusters";
 import { headlineOf } from "./headline";
@@ -17,30 +18,33 @@ import { columnsOf } from "./test-column";
 import { lawsSection, testsSection } from "./sections/tests-section";
 import { thoroughnessSection } from "./sections/thoroughness-section";
 
-/** What the class's page depends on besides the grades. */
+/** The class report's inputs besides the grades. */
 export interface ClassPageOptions extends PageParts {
-  /** A submission's folder, as commands name it; none in a report without names. */
+  /** Returns a submission's folder for use in commands, or undefined in an anonymous report. */
   implOf: (submission: string) => string | undefined;
-  /** Anybody may see it. */
+  /** The report has no names, so anyone may see it. */
   isAnonymous?: boolean;
-  /** Who of the roster handed in nothing. A page without names only counts them. */
+  /** The students on the roster who submitted nothing. An anonymous report only counts them. */
   absent?: readonly Student[] | undefined;
 }
 
 const SECTIONS = {
+  attention: "Attention",
   points: "Points",
-  submissions: "Submissions",
-  absent: "Nothing handed in",
-  adjustments: "Adjustments",
-  heat: "Tests × submissions",
-  causes: "Causes",
+  causes: "Mistakes",
   tests: "Tests",
   laws: "Laws",
-  thoroughness: "Thoroughness",
-  "left-out": "Without a verdict",
+  heat: "Heat map",
+  submissions: "Submissions",
+  "left-out": "Missing results",
+  absent: "No submission",
+  adjustments: "Adjustments",
 };
 
-/** report.html: a class at a glance, for its instructor. One file that loads nothing; the submissions' pages lie beside it. */
+/**
+ * Returns report.html, the instructor's overview. It shows whom to look at, how the points are distributed, and what the class
+ * got wrong, in that order. The page is self-contained, and links to the submissions' pages.
+ */
 export function classPage(
   grades: readonly Grade[],
   { script, style, implOf, isAnonymous = false, absent = [] }: ClassPageOptions,
@@ -48,17 +52,24 @@ export function classPage(
   const tests = columnsOf(grades);
   const clusters = clustersOf(grades);
   const { title, sentences } = headlineOf(grades, absent.length);
+  const named = isAnonymous ? [] : absent;
+  const histograms = pointsSection(grades);
+  const submissions = grades.length === 0 ? "" : submissionsSection(grades);
+  // A small class has no histograms, so its table of submissions shows how the points are distributed.
+  const [distribution, reference] = histograms === "" ? [submissions, ""] : [histograms, submissions];
   const sections = [
-    ...(grades.length === 0 ? [] : [pointsSection(grades), submissionsSection(grades)]),
-    isAnonymous ? "" : absentSection(absent),
-    adjustmentsSection(grades),
-    heatSection(grades.length, tests),
+    grades.length === 0 ? "" : attentionSection(grades, named),
+    distribution,
     causesSection(clusters, { grades, implOf }),
     testsSection(tests),
     lawsSection(lawsOf(grades)),
-    // Students see the page without names, and a program could spell a hidden seed with these figures.
-    isAnonymous ? "" : thoroughnessSection(grades),
+    heatSection(grades.length, tests),
+    reference,
     leftOutSection(grades),
+    absentSection(named),
+    adjustmentsSection(grades),
+    // Students see the anonymous report, and a program could encode a hidden seed in these numbers.
+    isAnonymous ? "" : thoroughnessSection(grades),
   ];
   const main = sections.filter((section) => section !== "").join("\n");
   const body = `${isAnonymous ? "" : `${BANNER}\n`}<header>
@@ -73,6 +84,9 @@ ${main}
 }
 
 function navigation(main: string): string {
-  const links = Object.entries(SECTIONS).filter(([id]) => main.includes(`<section id="${id}">`));
+  const placeOf = ([id]: [string, string]): number => main.indexOf(`<section id="${id}">`);
+  const links = Object.entries(SECTIONS)
+    .filter((each) => placeOf(each) >= 0)
+    .sort((a, b) => placeOf(a) - placeOf(b));
   return `<nav aria-label="On this page">${links.map(([id, title]) => `<a href="#${id}">${title}</a>`).join(" ")}</nav>`;
 }

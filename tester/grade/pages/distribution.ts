@@ -1,14 +1,14 @@
-/** A class's points, in bins. */
+/** One bar of a histogram of points. */
 export interface Bin {
   /** `0`, `1–9`, …, `100`. */
   label: string;
   count: number;
 }
 
-/** Bins between nothing and everything, at most. */
+/** The maximum number of bins between zero and full points. */
 const BETWEEN_MAX = 10;
 
-/** The middle one, or halfway between the two in the middle; `undefined` of none. */
+/** Returns the median, or undefined for an empty list. */
 export function medianOf(values: readonly number[]): number | undefined {
   if (values.length === 0) return undefined;
   const sorted = [...values].sort((a, b) => a - b);
@@ -16,13 +16,16 @@ export function medianOf(values: readonly number[]): number | undefined {
   return sorted.length % 2 === 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
 }
 
-/** Nothing and everything have bins of their own. `most`: what was to be had, at least 1. */
+/**
+ * Returns a histogram in which zero and full points have their own bins.
+ * @param most the maximum points, at least 1
+ */
 export function distributionOf(values: readonly number[], most: number): Bin[] {
   const between = Math.min(BETWEEN_MAX, most);
   const bins = Array.from({ length: between }, (_, i): Bin => {
     const low = i === 0 ? 1 : Math.ceil((most * i) / between);
     const high = Math.ceil((most * (i + 1)) / between) - 1;
-    // Of few points there is a bin for fractions below 1.
+    // If the maximum is small, the first bin holds only fractions below 1.
     const label = low > high ? `<${low}` : low === high ? String(low) : `${low}–${high}`;
     return { label, count: 0 };
   });

@@ -1,31 +1,31 @@
 import { groupBy } from "../../base/group-by";
 import { pointsOf, type Grade, type TestGrade } from "../result";
 
-/** Failures of one test by one cause. */
+/** The failures of one test that have the same cause. */
 export interface TestCluster {
   lab: string;
   scenario: string;
   title: string;
-  /** Numbers of the submissions, ascending. */
+  /** The indexes of the submissions, in ascending order. */
   submissions: number[];
-  /** The one with the most points, as least else is wrong with it: its run shows the cause best. */
+  /** A run of the submission with the most points. That submission has the fewest other bugs, so it shows the cause best. */
   example: { submission: number; token: string };
 }
 
-/** Failures of a class that have one cause. */
+/** All failures in a class that have the same cause. */
 export interface Cluster {
-  /** The rule that was broken first, or else the law. */
+  /** The first rule that was broken, or the law's title if the diagnosis found none. */
   cause: string;
-  /** Where the law stands in the paper; several, or none, if the failures differ. */
+  /** The sections of the paper that state the broken laws. There may be several, or none. */
   sources: string[];
-  /** Of all its tests: numbers of the submissions, each once, ascending. */
+  /** The indexes of all affected submissions, in ascending order and without duplicates. */
   submissions: number[];
   failures: number;
-  /** The most failed first. */
+  /** The test that most submissions failed comes first. */
   tests: TestCluster[];
 }
 
-/** A law, and whom it caught. */
+/** A law, with counts of its violations in the class. */
 export interface LawCount {
   title: string;
   source: string;
@@ -37,7 +37,7 @@ export interface LawCount {
 /** One failed test of one submission. */
 interface Failed {
   submission: number;
-  /** Of the submission. */
+  /** The submission's total. */
   points: number;
   lab: string;
   test: TestGrade;
@@ -60,7 +60,7 @@ function unique<T>(all: readonly T[]): T[] {
   return [...new Set(all)];
 }
 
-/** Failures put together by cause, then by test; the causes of most submissions first, of equals those of most failures. */
+/** Groups the failures by cause, and then by test. Causes are sorted by the number of submissions, then of failures. */
 export function clustersOf(grades: readonly Grade[]): Cluster[] {
   const clusters = [...groupBy(failuresOf(grades), ({ failure }) => failure.cause)].map(([cause, own]): Cluster => ({
     cause,
@@ -86,7 +86,7 @@ function testCluster(own: readonly Failed[]): TestCluster {
   };
 }
 
-/** The laws that were broken, those of most submissions first. */
+/** Returns the broken laws, sorted by the number of submissions that broke them. */
 export function lawsOf(grades: readonly Grade[]): LawCount[] {
   const byTitle = groupBy(failuresOf(grades), ({ failure }) => failure.violation.title);
   const laws = [...byTitle].map(([title, own]): LawCount => ({

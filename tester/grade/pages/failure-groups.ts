@@ -1,16 +1,16 @@
-/** Puts the failed tests of one lab part together by cause, so that a student's page tells each cause once. */
+/** Groups the failed tests of one lab part by cause, so that a student's page explains each cause once. */
 import { groupBy } from "../../base/group-by";
 import { failedOnHiddenSeed } from "../hidden-run";
 import type { LabGrade, TestGrade } from "../result";
 
-/** Tests that didn't pass for one reason. */
+/** Tests that failed for the same reason. */
 export interface FailureGroup {
   /** The test whose failure is shown in full. */
   shown: TestGrade;
   others: TestGrade[];
 }
 
-/** A test without a failure, or with a note of its own, stands alone. */
+/** Returns the grouping key. A test with no failure, or with its own note, gets its own group. */
 function keyOf({ failure, note, scenario, verdict }: TestGrade): string {
   return failure === undefined || note !== undefined ? `test ${scenario}` : `${verdict} ${failure.cause}`;
 }

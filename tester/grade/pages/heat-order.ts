@@ -1,20 +1,20 @@
 import type { ClassData, TestColumn } from "./class-data";
 
-/** Of those of which it was run, the share that doesn't pass; 0 where it wasn't run at all. */
+/** Returns the share of submissions that ran the test and didn't pass it, or 0 if none ran it. */
 export function failureRate({ ran, passed }: Pick<TestColumn, "ran" | "passed">): number {
   return ran === 0 ? 0 : (ran - passed) / ran;
 }
 
-/** The most failed first; of equals, in the order given. */
+/** Sorts tests by failure rate, the highest first. Ties keep their order. */
 export function mostFailedFirst<T extends Pick<TestColumn, "ran" | "passed">>(tests: readonly T[]): T[] {
   return [...tests].sort((a, b) => failureRate(b) - failureRate(a));
 }
 
-/** In which order the heat map shows submissions, and tests. */
+/** The orders in which the heat map can show submissions (rows) and tests (columns). */
 export type RowOrder = "points" | "name";
 export type ColumnOrder = "lab" | "rate";
 
-/** Numbers of the submissions, the one on top first. Of equal points, and of names, in the order given; no grade yet: last. */
+/** Returns the submissions' indexes from top to bottom. Ties keep their order, and ungraded submissions sort last by points. */
 export function rowsBy(order: RowOrder, { submissions }: ClassData): number[] {
   const rows = submissions.map((_, i) => i);
   if (order === "name") return rows;
@@ -22,7 +22,7 @@ export function rowsBy(order: RowOrder, { submissions }: ClassData): number[] {
   return rows.sort((a, b) => pointsOf(b) - pointsOf(a));
 }
 
-/** Numbers of the tests, the leftmost first: the most failed first, of all or of each lab. */
+/** Returns the tests' indexes from left to right, sorted by failure rate overall or within each lab part. */
 export function columnsBy(order: ColumnOrder, { tests }: ClassData): number[] {
   const sorted = mostFailedFirst(tests.map(({ lab, ran, passed }, number) => ({ lab, ran, passed, number })));
   if (order === "lab") {

@@ -1,4 +1,4 @@
-/** What became of one test of one submission, as a letter in data, and a sign and a word for people. */
+/** The possible results of a test. The key appears in the page's data, and the sign and the word appear on the page. */
 export const MARKS = {
   p: { sign: "✓", word: "passed" },
   f: { sign: "✕", word: "failed" },

@@ -2,12 +2,12 @@ import { escape } from "../../report/markup";
 import { pageLink } from "./student-folder";
 import { visibleName } from "./visible-name";
 
-/** A submission's name as markup. Whatever direction it runs in, it turns nothing around it. */
+/** Returns a submission's name as markup. A right-to-left name doesn't reorder the text around it. */
 export function nameMarkup(name: string): string {
   return `<bdi>${escape(visibleName(name))}</bdi>`;
 }
 
-/** With a link to the submission's page, from the class's. */
+/** Returns the name as a link from the class report to the submission's page. */
 export function nameLink(name: string): string {
   return `<a href="${escape(pageLink(name))}">${nameMarkup(name)}</a>`;
 }

@@ -1,4 +1,4 @@
-/** The pages in a real browser. */
+/** Tests the pages in a real browser. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -6,11 +6,13 @@ import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import type { Grade } from "../result";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../../report/chromium";
+import { graveFaults } from "../../report/accessibility.fixture";
+import { gradeWith, labWith, MIXED_GRADE, testWith, UNJUDGED_GRADE } from "../grade.fixture";
 import { writeReports } from "./reports.fixture";
 import { sampleGrades } from "./class-grades.fixture";
 
 const CLASS = sampleGrades(300);
-/** Elements of the page. Its map has 38,400 cells, and is one element. */
+/** The limit on DOM elements. The heat map has 38,400 cells, but is a single element. */
 const ELEMENTS_MAX = 20_000;
 
 const folder = mkdtempSync(join(tmpdir(), "grades-"));
@@ -33,6 +35,9 @@ if (!hasChromium) {
     mkdirSync(join(own, "timelines"), { recursive: true });
     writeFileSync(join(own, "timelines", `${token.replaceAll("/", "-")}.html`), "<title>here</title>");
     writeReports(CLASS, folder, { showHidden: true });
+    const thoroughness = { runs: 9, situations: 8, once: 7, unseen: 0.1 };
+    const passing = gradeWith([labWith([testWith()], { points: 100, earned: 100, thoroughness })]);
+    writeReports([passing, MIXED_GRADE, UNJUDGED_GRADE], join(folder, "small"), { showHidden: true });
     browser = await launchChromium();
     page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
     page.on("request", (request) => requests.push(request.url()));
@@ -48,6 +53,17 @@ if (!hasChromium) {
 
   test("it has a bounded number of elements", async () => {
     expect(await page.locator("*").count()).toBeLessThan(ELEMENTS_MAX);
+  });
+
+  test.each(["light", "dark"] as const)("axe finds no serious fault in the %s scheme", async (colorScheme) => {
+    const small = await browser.newPage({ colorScheme, viewport: { width: 400, height: 850 } });
+    await small.goto(pathToFileURL(join(folder, "small", "report.html")).href);
+    expect(await graveFaults(small)).toEqual([]);
+    expect(await small.evaluate("document.documentElement.scrollWidth")).toBe(400);
+    expect(await small.locator("#thoroughness").isVisible()).toBe(false);
+    await small.getByRole("link", { name: "How thoroughly" }).click();
+    expect(await small.locator("#thoroughness").isVisible()).toBe(true);
+    await small.close();
   });
 
   test("submissions are sorted and filtered", async () => {
@@ -82,6 +98,7 @@ if (!hasChromium) {
   test("all whom a cause hit are named when asked for", async () => {
     const cluster = page.locator("details.cluster").first();
     const count = Number(/(\d+) submissions/.exec((await cluster.locator("summary").textContent())!)![1]);
+    await cluster.locator("summary").click();
     const names = cluster.locator("> p").first();
     await names.locator("button").click();
     expect(await names.locator("a").count()).toBe(count);

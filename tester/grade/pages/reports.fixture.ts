@@ -1,4 +1,4 @@
-/** For tests: the pages of a class, written into a folder. */
+/** For tests: writes the pages of a class into a folder. */
 import { join } from "node:path";
 import type { Grade } from "../result";
 import { writeWholeFile } from "../../base/whole-file";

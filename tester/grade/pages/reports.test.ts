@@ -29,7 +29,7 @@ test("the class page lists who handed in nothing, and the one without names coun
   const pageOf = (isAnonymous: boolean): string =>
     reportFiles([FULL_GRADE], folder, { showHidden: false, isAnonymous, absent }).get("report.html")!;
   expect(pageOf(false)).toContain("<td><bdi>Dov &#60;b&#62;Tal</bdi></td><td><bdi>4</bdi></td></tr>");
-  expect(pageOf(true)).toContain("1 student handed in nothing.");
+  expect(pageOf(true)).toContain("1 student submitted nothing.");
   expect(pageOf(true)).not.toContain("Dov");
 });
 

@@ -1,4 +1,4 @@
-/** Makes the pages of a class. */
+/** Builds the class report and the submissions' pages. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { parseToken } from "../../course/token";
@@ -12,23 +12,22 @@ import { classPage } from "./class-page";
 import { PAGE_FOLDERS, pageFolder } from "./student-folder";
 import { studentPage } from "./student-page";
 
-/** What the pages show. */
 export interface ReportOptions {
-  /** Students' pages tell all of hidden runs. */
+  /** Students' pages show runs with hidden seeds in full. */
   showHidden: boolean;
-  /** Of grades without names: no page is only for the instructor, and no command names a submission. */
+  /** The grades have no names, so no page is marked as instructor-only, and no command names a submission. */
   isAnonymous?: boolean;
-  /** Who of the roster handed in nothing. */
+  /** The students on the roster who submitted nothing. */
   absent?: readonly Student[] | undefined;
 }
 
-/** The folder of a submission's pictures, beside its page. */
+/** The name of the folder that holds a submission's timelines, next to its page. */
 export const TIMELINES = "timelines";
 
 /**
- * Returns the pages by their path in `folder`: `report.html` for the class, and for each submission
- * `students/<folder>/index.html`, which its student may have, and `instructor/<folder>/index.html`, which tells all. They link
- * to the timelines that are in `folder`. The same grades give the same bytes.
+ * Returns the pages by their path in `folder`. The class gets `report.html`. Each submission gets `students/<folder>/index.html`
+ * for the student, and `instructor/<folder>/index.html`, which hides nothing. The pages link to the timelines that exist in
+ * `folder`. The same grades always give the same bytes.
  */
 export function reportFiles(
   grades: readonly Grade[],
@@ -61,13 +60,13 @@ export function reportFiles(
   return pages;
 }
 
-/** Where a failed run's picture lies beside a submission's page, if there is one. */
+/** Returns the path of a run's timeline relative to the submission's page, or undefined for an invalid token. */
 export function timelineFile(token: string): string | undefined {
   const name = parseToken(token);
   return name && `${TIMELINES}/${name.lab}-${name.scenario}-${name.seed}.html`;
 }
 
-/** A link from the page in `folder` to a picture that lies `beside` it, or in another such place. */
+/** Returns the link from the page in `folder` to a test's timeline under the prefix `beside`, if that file exists. */
 function timelineIn(folder: string, beside: string, { failure }: TestGrade): string | undefined {
   const file = failure && timelineFile(failure.token);
   return file !== undefined && existsSync(join(folder, beside, file)) ? `${beside}${file}` : undefined;

@@ -1,19 +1,19 @@
-/** The pages of a class: a folder for each submission, once for its student and once for the instructor. */
+/** The layout of the pages: each submission has one folder for the student and one for the instructor. */
 import { folderName } from "../intake/folder-name";
 
-/** Who reads a page. Folders of these names lie beside the class's page; only `students` may be given away. */
+/** The folders next to the class report, one for each audience. Only `students` may be shared. */
 export const PAGE_FOLDERS = ["students", "instructor"] as const;
 export type Reader = (typeof PAGE_FOLDERS)[number];
 
-/** The folder of one submission's page and pictures, from the folder of the grades. */
+/** Returns the folder of a submission's page and timelines, relative to the grades folder. */
 export function pageFolder(reader: Reader, submission: string): string {
   return `${reader}/${folderName(submission)}`;
 }
 
-/** The instructor's page of a submission, as a link from the class's. */
+/** Returns the link from the class report to the instructor's page for a submission. */
 export function pageLink(submission: string): string {
   return `${pageFolder("instructor", submission)}/index.html`;
 }
 
-/** What every page says that is not for students. Its style is its own, as a timeline has another style sheet. */
-export const BANNER = `<p role="note" style="max-width:none;margin:0 0 .75rem;padding:.4rem .75rem;background:#8a1c13;color:#fff;font:600 14px/1.4 system-ui,sans-serif">For the instructor only: this page shows hidden seeds and tests. The pages for students are in the folder “students”.</p>`;
+/** The warning on every instructor-only page. Its style is inline, because timelines use a different style sheet. */
+export const BANNER = `<p role="note" style="max-width:none;margin:0 0 .75rem;padding:.4rem .75rem;background:#8a1c13;color:#fff;font:600 14px/1.4 system-ui,sans-serif">For the instructor only: this page shows hidden seeds and tests. The students’ pages are in the “students” folder.</p>`;

@@ -17,20 +17,20 @@ import { BANNER } from "./student-folder";
 import { markOf } from "./test-column";
 import { visibleName } from "./visible-name";
 
-/** What a student's page depends on besides the grade. */
+/** The inputs of a submission's page besides the grade. */
 export interface StudentPageOptions {
   style: string;
-  /** On the instructor's page: the submission's folder, as commands name it. A student's page has none. */
+  /** The submission's folder for use in commands. Only the instructor's page has it. */
   impl?: string | undefined;
-  /** Whether it tells all of hidden runs: never in what students get, if the next class is graded with the same salt. */
+  /** Show runs with hidden seeds in full. Never set this for students if a later class will use the same salt. */
   showHidden: boolean;
-  /** The picture of a test's failed run, as a link from this page; `undefined` where there is none. */
+  /** Returns the link to the timeline of a test's failed run, or undefined if there is none. */
   timelineOf: (test: TestGrade) => string | undefined;
 }
 
 /**
- * The page of one submission: points, verdicts, and all of each failure, but for what a hidden run would give away to its
- * student. It tells of nobody else, and runs nothing.
+ * Returns the page of one submission: its points, verdicts and failures, without the details that would reveal a hidden seed. The
+ * page mentions no other student and has no script.
  */
 export function studentPage(all: Grade, options: StudentPageOptions): string {
   const grade = options.showHidden ? all : forStudents(all);
@@ -54,7 +54,7 @@ ${[...failedSection(labs, options), ...labs.map(labSection)].join("\n")}
 }
 
 function hashLine(hash: string): string {
-  return `<p class="faint">Files with the hash <code>${escape(shortHash(hash))}</code>: <code>raftlab submit-check</code> shows that of yours.</p>`;
+  return `<p class="faint">The graded files have the hash <code>${escape(shortHash(hash))}</code>. Run <code>raftlab submit-check</code> to see the hash of your files.</p>`;
 }
 
 function pointsTable(labs: readonly LabGrade[]): string {
@@ -66,7 +66,7 @@ function pointsTable(labs: readonly LabGrade[]): string {
     return `<tr><th scope="row"><a href="#lab-${lab.lab}">Lab ${lab.lab.toUpperCase()}</a></th><td class="number">${points}</td><td class="faint">of ${lab.points}</td><td>${escape(tests)}</td></tr>`;
   });
   return `<table class="lines points">
-<thead class="unseen"><tr><th>lab</th><th>points</th><th>to be had</th><th>tests</th></tr></thead>
+<thead class="unseen"><tr><th>lab</th><th>points</th><th>maximum</th><th>tests</th></tr></thead>
 <tbody>
 ${rows.join("\n")}
 </tbody>
@@ -77,15 +77,16 @@ const STATUS_WORDS = {
   graded: "",
   "not-run": "Not run.",
   rejected: "Rejected.",
-  fault: "No grade yet: a fault of ours.",
+  fault: "No grade yet: the grader had an error.",
 };
 
-function statusWords({ status, because = "" }: LabGrade): string {
-  // What a machine's fault says concerns its owner.
+function statusWords({ status, because = "", isUnsupported }: LabGrade): string {
+  if (isUnsupported) return "No grade: raftlab can’t test this lab part in this submission.";
+  // The details of a machine error are meant for the instructor, so leave them out.
   return status === "fault" ? STATUS_WORDS.fault : `${STATUS_WORDS[status]} ${because}`;
 }
 
-/** What took points away, before all else: nothing where nothing did. */
+/** Returns the section that explains the lost points, or nothing if none were lost. */
 function failedSection(labs: readonly LabGrade[], options: StudentPageOptions): string[] {
   const hasTimeline = (test: TestGrade): boolean =>
     test.failure !== undefined && options.timelineOf(test) !== undefined;
@@ -94,7 +95,7 @@ function failedSection(labs: readonly LabGrade[], options: StudentPageOptions): 
     ...failureGroups(lab, hasTimeline).map((group) => groupArticle(lab, group, options)),
   ]);
   if (articles.length === 0) return [];
-  return [`<section id="failed">\n<h2>What to look at</h2>\n${articles.join("\n")}\n</section>`];
+  return [`<section id="failed">\n<h2>What went wrong</h2>\n${articles.join("\n")}\n</section>`];
 }
 
 function problemsArticle(lab: LabGrade): string {
@@ -151,11 +152,11 @@ function testHeading(lab: LabGrade, test: TestGrade): string {
   return `${sign} ${escape(test.title)} <span class="faint">${escape(where)}, ${word}</span>`;
 }
 
-/** Without a diagnosis, the tests are known to share only the law that they break. */
+/** Without a diagnosis, we know only that the tests break the same law. */
 function causeHeading(lab: LabGrade, { scenario, failure }: TestGrade, tests: number): string {
   const { sign, word } = MARKS[markOf(lab, scenario)];
-  const shared = failure!.cause === failure!.violation.title ? "One law" : "One cause";
-  return `${sign} ${shared}, ${tests} tests: ${escape(failure!.cause)} <span class="faint">Lab ${lab.lab.toUpperCase()}, ${word}</span>`;
+  const shared = failure!.cause === failure!.violation.title ? "break the same law" : "have the same cause";
+  return `${sign} ${tests} tests ${shared}: ${escape(failure!.cause)} <span class="faint">Lab ${lab.lab.toUpperCase()}, ${word}</span>`;
 }
 
 function testParts(lab: LabGrade, test: TestGrade, options: StudentPageOptions): string[] {
@@ -171,7 +172,7 @@ function cappingRun({ cappedBy, failure }: TestGrade): string {
   return `<p>In another run, ${whyCapped(cappedBy)}: <code>${escape(cappedBy.token)}</code>.</p>`;
 }
 
-/** One line for a test whose cause another test shows. */
+/** Returns one line for a test whose cause is already explained by another test. */
 function otherTest(lab: LabGrade, test: TestGrade, options: StudentPageOptions): string {
   const isWithheld = failedOnHiddenSeed(test) && !options.showHidden;
   const timeline = isWithheld ? undefined : options.timelineOf(test);
@@ -180,19 +181,19 @@ function otherTest(lab: LabGrade, test: TestGrade, options: StudentPageOptions):
   return `<li id="${escape(anchorOf(lab, test))}">${escape(test.title)}: ${run}${link}${cappingRun(test)}</li>`;
 }
 
-/** A test ends at the first seed that fails, unless each seed earns its share. */
+/** Describes a test's seeds. A test stops at the first failing seed, unless each seed earns a share of the points. */
 function seedsWords(test: TestGrade): string {
   const { verdict, seedsRun, seedsPassed, seedsPlanned } = test;
   if (isMasked(test)) return "not shown";
   if (verdict === "pass") return `all ${seedsPlanned} passed`;
-  if (keepsPoints(test)) return `${seedsRun} run; only an audit or a walk failed`;
+  if (keepsPoints(test)) return `${seedsRun} run; only an audit or a run with random faults failed`;
   if (seedsPassed === seedsRun) return `${seedsRun} of ${seedsPlanned} run`;
   if (seedsPassed === seedsRun - 1) return `stopped at seed ${seedsRun} of ${seedsPlanned}`;
   return `${seedsPassed} of ${seedsPlanned} passed`;
 }
 
-/** The end of a message says how to replay it: here that stands below, for the folder at hand. */
-function withoutWayOn(message: string): string {
+/** Removes the replay command from a message. The page adds its own, with the right folder. */
+function withoutReplay(message: string): string {
   const end = message.lastIndexOf("\n  Replay:");
   return end < 0 ? message : message.slice(0, end).trimEnd();
 }
@@ -204,13 +205,13 @@ function failureParts({ lab }: LabGrade, test: TestGrade, options: StudentPageOp
     return [
       `<pre class="message">${escapeLines(outline)}</pre>`,
       `<p>This run’s seed is hidden, and so is everything that the program printed and threw.</p>`,
-      `<p>More seeds may show the same: ${commandMarkup(more)}</p>`,
+      `<p>To look for the same failure, run more seeds: ${commandMarkup(more)}</p>`,
     ];
   }
   const timeline = options.timelineOf(test);
   const link = timeline === undefined ? "" : ` <a href="${escape(timeline)}">Timeline of this run</a>`;
   return [
-    `<pre class="message">${escapeLines(withoutWayOn(message))}</pre>`,
+    `<pre class="message">${escapeLines(withoutReplay(message))}</pre>`,
     `<p>Token <code>${escape(token)}</code>.${link}</p>`,
     `<p>Replay: ${replayMarkup(token, options.impl ?? DEFAULT_IMPL)}</p>`,
     ...(isOnline(lab) && !test.hidden

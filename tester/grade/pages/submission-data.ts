@@ -5,7 +5,7 @@ import { pageLink } from "./student-folder";
 import { markOf } from "./test-column";
 import { visibleName } from "./visible-name";
 
-/** A class as its page's script reads it: small, as it holds something for each test of each submission. */
+/** Returns the data for the class report's script. It is compact, because it covers each test of each submission. */
 export function classDataOf(
   grades: readonly Grade[],
   tests: readonly TestColumn[],

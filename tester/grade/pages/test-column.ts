@@ -1,11 +1,11 @@
-/** The columns of the class page: each test, and how the class did in it. */
+/** The class report's tests, with the class's results on each. */
 import type { Grade, LabGrade, TestGrade } from "../result";
 import type { TestColumn } from "./class-data";
 import type { Mark } from "./mark";
 
 const COUNTED = { pass: "passed", fail: "failed", "not-started": "notStarted", unknown: "unknown" } as const;
 
-/** All tests that were run of anybody, by lab, in the order of the first submission that has them. */
+/** Returns every test that appears in a grade, grouped by lab part, in order of first appearance. */
 export function columnsOf(grades: readonly Grade[]): TestColumn[] {
   const labs = new Map<string, Map<string, TestColumn>>();
   for (const { lab, tests } of grades.flatMap((grade) => grade.labs)) {
@@ -25,7 +25,7 @@ function enter(columns: Map<string, TestColumn>, lab: string, { scenario, title,
   column[COUNTED[verdict]]++;
 }
 
-/** `2b/backup`. */
+/** Returns a name such as `2b/backup`. */
 export function nameOfTest({ lab, scenario }: Pick<TestColumn, "lab" | "scenario">): string {
   return `${lab}/${scenario}`;
 }
@@ -33,7 +33,7 @@ export function nameOfTest({ lab, scenario }: Pick<TestColumn, "lab" | "scenario
 const OF_VERDICT = { pass: "p", fail: "f", unknown: "u", "not-started": "s", "not-run": "n" } as const;
 const OF_STATUS = { graded: "n", "not-run": "n", rejected: "r", fault: "x" } as const;
 
-/** What became of a test; a lab part that has no tests speaks for them. */
+/** Returns a test's mark. If the test has no result, the lab part's status decides. */
 export function markOf(lab: LabGrade | undefined, scenario: string): Mark {
   const test = lab?.tests.find((each) => each.scenario === scenario);
   return test === undefined ? OF_STATUS[lab?.status ?? "not-run"] : OF_VERDICT[test.verdict];

@@ -1,4 +1,4 @@
-/** The pictures of failed runs beside the submissions' pages: which are wanted, which are there, and how one is made. */
+/** Chooses, finds and draws the timelines of failed runs, which are stored next to the submissions' pages. */
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, rmSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -27,40 +27,40 @@ import { withAccount } from "../../explain/explain";
 import { groundOf, type GraderKit } from "../execute/grader-kit";
 import type { Grading } from "../../settings";
 
-/** Of which failed tests: the first of each lab part, all, or none. */
+/** Which failed tests get a timeline: the first of each lab part, all, or none. */
 type TimelineChoice = Grading["pages"]["timelines"];
 
-/** One picture that is wanted. */
+/** A timeline that the grades folder should contain. */
 export interface WantedTimeline {
   submission: string;
-  /** SHA-256 of its files, hex. */
+  /** The SHA-256 of the submission's files, in hex. */
   hash: string;
   lab: string;
   test: TestGrade;
   token: string;
-  /** Who may see it: of hidden runs only the instructor. */
+  /** Who may see the timeline. Only the instructor may see hidden runs. */
   reader: Reader;
-  /** Where it belongs, from the folder of the grades. */
+  /** The path relative to the grades folder. */
   file: string;
-  /** Names all that it is a function of: what a file is known by to be this picture, and whole. */
+  /** A hash of everything that the timeline depends on. A file that ends with this key is complete and up to date. */
   key: string;
 }
 
-/** How pictures are made: nothing of this changes them. */
+/** The resources for drawing timelines. */
 export interface TimelineMeans {
-  /** Where the grades are, and the submissions' files. */
+  /** The folder with the grades and the copies of the submissions. */
   folder: string;
   atOnce: number;
   confinement: Confinement;
-  /** What a page is built of. */
+  /** The script and the style sheet of a timeline page. */
   parts: PageParts;
   signal: AbortSignal;
   done(): void;
 }
 
 /**
- * The pictures of a class. Of a run that the watchdog ended there is none, as it has no trace. Those of hidden runs lie
- * where no student looks, unless `showHidden`. Those of hidden tests always do.
+ * Returns the timelines that a class should have. A run that the watchdog killed has no trace, so it gets none. Timelines of
+ * hidden tests go to the instructor's folder, and so do those of hidden seeds, unless `showHidden` is set.
  */
 export function wantedTimelines(
   grades: readonly Grade[],
@@ -72,14 +72,14 @@ export function wantedTimelines(
     grade.labs.flatMap(({ lab, tests }) => {
       const drawn = tests.filter(hasTrace);
       const open = drawn.filter((test) => !test.hidden && (showHidden || !failedOnHiddenSeed(test)));
-      // The first one for its student, and the first one of all.
+      // Choose the first failure overall, and the first that the student may see.
       const chosen = choice === "first" ? drawn.filter((test) => test === drawn[0] || test === open[0]) : drawn;
       return chosen.map((test) => wanted(grade, lab, test, kit, open.includes(test) ? "students" : "instructor"));
     }),
   );
 }
 
-/** What ended before its first event, or by the watchdog, has no trace, and its violation no event. */
+/** A run that ended before its first event, or that the watchdog killed, has no trace. Its violation has `n` = 0. */
 function hasTrace({ verdict, failure }: TestGrade): boolean {
   return verdict === "fail" && failure !== undefined && failure.violation.n > 0;
 }
@@ -98,22 +98,22 @@ function wanted(
   return { submission, hash: submissionHash, lab, test, token, reader, file, key };
 }
 
-/** A page's last line. It is written last, so that whoever finds it has the whole page. */
+/** Returns a timeline's last line. A file that has this line was written completely. */
 function lastLine(key: string): string {
   return `<!-- raftlab timeline ${key} -->\n`;
 }
 
-/** Returns the key in a page's last line, or undefined for a file that is no whole picture. */
+/** Returns the key in a file's last line, or undefined if the file isn't a complete timeline. */
 function keyIn(path: string): string | undefined {
   if (!existsSync(path) || !statSync(path).isFile()) return undefined;
   const end = readPart(path, -lastLine("0".repeat(64)).length).toString("utf8");
   return /^<!-- raftlab timeline ([0-9a-f]{64}) -->\n$/.exec(end)?.[1];
 }
 
-/** The name that {@link timelineFile} gives a picture, and that of its draft. */
+/** Matches the file names from {@link timelineFile}, and their temporary `.new` files. */
 const PICTURE = /^[a-z0-9-]+-\d+\.html(\.new)?$/;
 
-/** Removes the pictures that aren't wanted: of earlier files, of another choice, half a one. Other people's files stay. */
+/** Removes timelines that are outdated, incomplete or no longer wanted. Files that raftlab didn't write stay. */
 export function removeOtherTimelines(all: readonly WantedTimeline[], folder: string): void {
   const known = new Map(all.map(({ file, key }) => [join(folder, file), key]));
   const within = (path: string): string[] =>
@@ -129,21 +129,21 @@ export function removeOtherTimelines(all: readonly WantedTimeline[], folder: str
   }
 }
 
-/** Those that aren't there yet. */
+/** Returns the timelines that still have to be drawn. */
 export function missingTimelines(all: readonly WantedTimeline[], folder: string): WantedTimeline[] {
   return all.filter(({ file, key }) => keyIn(join(folder, file)) !== key);
 }
 
-/** A picture that there isn't. */
+/** A timeline that couldn't be drawn. */
 export interface MissedTimeline {
   wanted: WantedTimeline;
-  /** The machine's fault, in a sentence; without one, the run didn't fail as before. */
+  /** The machine error, as a sentence. If it is absent, the run didn't fail in the same way again. */
   fault?: string;
 }
 
 /**
- * Makes pictures: each run is run once more, as it was graded, and must fail again as it did.
- * @returns those that couldn't be made; what was given up is none of them
+ * Draws timelines. Each run is repeated under the same conditions, and must fail in the same way.
+ * @returns the timelines that couldn't be drawn, not counting canceled ones
  */
 export async function makeTimelines(all: readonly WantedTimeline[], means: TimelineMeans): Promise<MissedTimeline[]> {
   const limit = pLimit(means.atOnce);
@@ -203,11 +203,11 @@ async function pageOf(wanted: WantedTimeline, means: TimelineMeans): Promise<str
   if (result?.shown?.violation?.what !== failure!.violation.what) return undefined;
   if (result.trace !== undefined && result.trace.length > TRACE_MAX) return undefined;
   try {
-    // A grading's pages show no code: the run may be a hidden one.
+    // Timelines in a grades folder show no source code, because the run may be hidden.
     const page = pageOfRun(withAccount({ ...result, code: undefined }), DEFAULT_IMPL, parts);
     return wanted.reader === "students" ? page : page?.replace("<body>", () => `<body>\n${BANNER}`);
   } catch {
-    // The trace is a child's word, and makes no sense.
+    // The trace comes from an untrusted child process, and is malformed.
     return undefined;
   }
 }

@@ -1,9 +1,9 @@
 import { cutShown, shownLine, type Shown } from "../../base/text/shown";
 
-/** Beyond this a name is cut: a file's can be so long that nothing beside it is seen. */
+/** Longer names are shortened, so that they don't crowd out the rest of a row. */
 const NAME_MAX = 80;
 
-/** A submission's name in a line. */
+/** Returns a submission's name as one short, printable line. */
 export function visibleName(name: string): Shown {
   return cutShown(shownLine(name), NAME_MAX);
 }

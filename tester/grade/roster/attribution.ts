@@ -1,4 +1,4 @@
-/** Whose each grade is, and how late it came: what the roster and the platform say beside the tests. */
+/** Adds each grade's students and lateness, from the roster and the platform. */
 import { latenessOf } from "./deadline";
 import type { HandedIn } from "../intake/handed-in";
 import { latenessInWords, type Lateness, type LateRule } from "./lateness";
@@ -16,29 +16,29 @@ interface Double {
   submissions: string[];
 }
 
-/** The grades of a class, and who of the roster handed in nothing. */
+/** A class's grades with their students, and the problems found in matching them. */
 export interface Attributed {
   grades: Grade[];
-  /** `undefined` without a roster. */
+  /** The students who submitted nothing, or undefined without a roster. */
   absent: Student[] | undefined;
-  /** Submissions that are nobody's in the roster. */
+  /** Submissions that match no student on the roster. */
   strangers: string[];
   /** Submissions that have no owner until the instructor confirms one of these students. */
   undecided: Map<string, Student[]>;
-  /** Lines about each match that isn't exact. */
+  /** Lines that describe each inexact match. */
   guesses: string[];
   doubles: Double[];
-  /** Submissions that can't be held against the deadline, because nobody says when they came. */
+  /** Submissions whose time is unknown, so they can't be compared with the deadline. */
   untimed: string[];
-  /** Submissions whose platform has a time so far from the deadline that the deadline's year may be wrong. */
+  /** Submissions whose time is so far from the deadline that the deadline's year may be wrong. */
   remote: string[];
 }
 
-/** What a course says beside its tests. */
+/** The inputs to a grade that don't come from the tests. */
 export interface Course {
   late: LateRule;
   roster?: Roster | undefined;
-  /** What whole lab parts count in the total; where it doesn't say, their own points. */
+  /** The weight of each lab part in the total. A part that isn't listed counts with its own points. */
   worth?: Readonly<Record<string, number>>;
 }
 
@@ -48,7 +48,7 @@ interface Owned extends HandedIn {
   candidates: readonly Enrolled[];
 }
 
-/** @param held the whole class, whatever part of it was graded */
+/** @param held the whole class, even if only one shard was graded */
 export function attribute(
   grades: readonly Grade[],
   held: readonly HandedIn[],
@@ -93,13 +93,13 @@ function guessesIn(held: readonly HandedIn[], { directory }: Roster): string[] {
   return held.flatMap((each) => {
     const match = matchOf(directory, each.name, each);
     if (each.confirmed === undefined) return matchInWords(each.name, match, { directory, option: "--match" });
-    // The gradebook reports on the ids that only it knows.
+    // Mismatches with ids that only the gradebook knows are reported when the gradebook is filled in.
     const own = matchOf(directory, each.name, { ...each, confirmed: undefined, inGradebook: undefined });
     return overruledInWords(each.name, match.owners, isExact(own) ? own.owners : []);
   });
 }
 
-/** The download's own time counts first. A team's files are those that its last member handed in. */
+/** Finds a submission's students and time. The platform's time comes first, or else the team's latest time on the roster. */
 function owned(submitted: HandedIn, roster: Roster | undefined): Owned {
   const { owners, candidates } = roster === undefined ? NOBODY : matchOf(roster.directory, submitted.name, submitted);
   const times = owners.flatMap(({ submittedAtMs }) => submittedAtMs ?? []);
@@ -130,7 +130,7 @@ function weighed(grade: Grade, worth: Readonly<Record<string, number>>): Grade {
   return { ...grade, worth: Object.fromEntries(others.map(({ lab }) => [lab, worth[lab]])) };
 }
 
-/** A team has the time of the member who has most. */
+/** A team gets the longest extension of any member. */
 function latenessFor(submitted: Owned, rule: LateRule): Lateness | undefined {
   const extensions = submitted.owners.length === 0 ? [""] : submitted.owners.map(({ extension }) => extension);
   const each = extensions.map((extension) => latenessOf({ ...submitted, extension }, rule));

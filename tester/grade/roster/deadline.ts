@@ -1,11 +1,14 @@
-/** A student's own deadline, and how many days after it a submission came. */
+/** Computes a student's individual deadline, and how many days late a submission is. */
 import type { Zone } from "luxon";
 import type { Lateness, LateRule } from "./lateness";
 import { daysAfter, momentFrom } from "./parse-date";
 
 const HOUR_MS = 3_600_000;
 
-/** Returns the time that an extension names. @param extension as a roster gives it: days, hours, a time, or nothing */
+/**
+ * Returns the deadline after an extension.
+ * @param extension from the roster: days, hours, a time, or ""
+ */
 export function extendedTo(extension: string, dueMs: number, zone?: Zone): number {
   if (extension === "") return dueMs;
   const [, count, unit] = /^([\d.]+) (days|hours)$/.exec(extension) ?? [];
@@ -16,18 +19,18 @@ export function extendedTo(extension: string, dueMs: number, zone?: Zone): numbe
   return moment;
 }
 
-/** What is known of the time at which something was handed in. */
+/** The known facts about when a submission arrived. */
 interface Submitted {
-  /** The platform says that it was late. */
+  /** The platform marked the submission as late. */
   isLate: boolean;
   submittedAtMs?: number | undefined;
   extension: string;
 }
 
-/** Returns undefined for what came in time. */
+/** Returns undefined if the submission was on time. */
 export function latenessOf({ isLate, submittedAtMs, extension }: Submitted, rule: LateRule): Lateness | undefined {
   if (submittedAtMs === undefined || rule.dueMs === undefined) return isLate ? { percent: 0 } : undefined;
-  // An extension never shortens the time.
+  // An extension never makes the deadline earlier.
   const deadline = Math.max(rule.dueMs, extendedTo(extension, rule.dueMs, rule.zone));
   let days = Math.max(0, Math.floor((submittedAtMs - deadline) / (24 * HOUR_MS)) - 1);
   while (daysAfter(deadline, days, rule.zone) < submittedAtMs) days++;

@@ -3,23 +3,22 @@ import * as z from "zod";
 import type { TimeHabits } from "./parse-date";
 
 export const latenessSchema = z.object({
-  /** Begun days after the student's own deadline; absent where nobody knows the time. */
+  /** The days after the student's individual deadline, rounded up. Absent if the time is unknown. */
   days: z.number().int().positive().optional(),
   /** The share of the points that this costs, in percent. */
   percent: z.number().min(0).max(100),
 });
 
-/** Of a submission that is late. */
 export type Lateness = z.infer<typeof latenessSchema>;
 
-/** When a submission is late, and what a day costs. */
+/** The deadline and the late penalty. */
 export interface LateRule extends TimeHabits {
   dueMs?: number | undefined;
-  /** Points that each begun day costs, in percent of those earned: 0 for none. */
+  /** The penalty for each day or part of a day, in percent of the points earned. */
   percentADay: number;
 }
 
-/** For its student, in a sentence. */
+/** Returns a sentence for the student. */
 export function latenessInWords({ days, percent }: Lateness): string {
   if (days === undefined) return "It was handed in late.";
   const cost = percent === 0 ? "" : `, which costs ${percent} % of its points`;

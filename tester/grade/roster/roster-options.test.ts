@@ -39,7 +39,7 @@ test.each([
 });
 
 test("times are read and days are counted in the zone of the class, whatever the machine's is", () => {
-  // Chicago's clocks go back on 1 November, so the first late day has 25 hours. There, CST has one meaning.
+  // Chicago's clocks go back on November 1, so the first late day has 25 hours. In that zone, CST is unambiguous.
   const late = lateRuleFrom({ ...ASKED, due: "2026-10-31 23:59" }, zoneNamed("America/Chicago"));
   writeFileSync(
     file,

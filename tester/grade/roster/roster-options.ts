@@ -1,4 +1,4 @@
-/** The roster and the rule for late submissions, and what they say of a class. */
+/** Reads the roster and the late penalty from the options, and reports the problems found in matching a class. */
 import type { Zone } from "luxon";
 import type { Attributed } from "./attribution";
 import { showName } from "../../submission/file-name";
@@ -28,8 +28,8 @@ export function lateRuleFrom({ due, latePenalty = 0, dateOrder }: Choices, zone?
 }
 
 /**
- * Reads the table in a file that somebody named. The result's account also says if the encoding is a guess.
- * @param kind what the file should be
+ * Reads a table from a file. The returned `account` also warns if the encoding was guessed.
+ * @param kind the kind of table, for error messages
  * @throws UsageError
  */
 export function readTable<T extends { account: readonly string[] }>(
@@ -49,16 +49,13 @@ export function readTable<T extends { account: readonly string[] }>(
   }
 }
 
-/** Says what was read of a table, and what wasn't. */
+/** Reports which parts of a table were used and which were ignored. */
 export function tellAccount(heading: Shown, account: readonly string[], listener: Listener): void {
   listener.note(heading);
   for (const sentence of account) listener.note(line`  ${shownLine(sentence)}`);
 }
 
-/**
- * Returns the roster in a file, if one is named.
- * @throws UsageError if the file is no roster, before anything is graded
- */
+/** Reads the roster, if a file is given. @throws UsageError if the file isn't a valid roster */
 export function rosterFrom(file: string | undefined, options: TimeOptions, listener: Listener): Roster | undefined {
   if (file === undefined) return undefined;
   // eslint-disable-next-line no-restricted-syntax -- the date decides only a note about times in the future
@@ -68,7 +65,7 @@ export function rosterFrom(file: string | undefined, options: TimeOptions, liste
   return roster;
 }
 
-/** Names that are told. */
+/** The maximum number of names that a message lists. */
 const NAMES_SHOWN = 10;
 
 function nameOf({ name, login, id }: Student): Shown {
@@ -79,7 +76,7 @@ function listOf(names: readonly Shown[]): Shown {
   return joined(few(names, NAMES_SHOWN), "; ");
 }
 
-/** Says who is missing or has several submissions, which matches are guesses, and which times are missing or odd. */
+/** Reports missing and duplicate submissions, guessed matches, and missing or suspicious times. */
 export function tellRoster(attributed: Attributed, listener: Listener): void {
   const { undecided, strangers, guesses, doubles, untimed, remote } = attributed;
   const suggested = new Set([...undecided.values()].flat().map(studentKey));

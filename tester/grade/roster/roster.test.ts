@@ -8,7 +8,7 @@ Kim Lee,204,kl4,B,
 Kim Lee,205,kl5,B,
 `;
 
-/** The logins, or else names, of those whose a submission is. */
+/** Returns the logins, or else the names, of a submission's authors. */
 const ownersIn = (text: string, submission: string): string[] =>
   new Roster(text).ownersOf(submission).map(({ login, name }) => login || name);
 
@@ -22,7 +22,7 @@ test.each([
   ["lovelaceada_5012", ["al1"]],
   ["hopper-murraygrace_5013", ["gh2"]],
   ["علي حسن_40214", ["ah3"]],
-  // The number is Ali's.
+  // The number belongs to Ali.
   ["Ada Lovelace_203", []],
   ["Kim Lee_205", ["kl5"]],
   ["Kim Lee_5019", []],

@@ -1,4 +1,4 @@
-/** The roster of a class, and whose a submission is. */
+/** Reads the roster of a class. */
 import type { Clues } from "../intake/clues";
 import { Directory } from "./match/directory";
 import { matchOf } from "./match/owners";
@@ -9,26 +9,26 @@ import { listOf, Table, type Source } from "./table/table";
 import type { TimeOptions } from "./table/time-column";
 import { RosterTimes, type Times } from "./table/times";
 
-/** One student of the roster. */
+/** A student on the roster. */
 export interface Enrolled extends Person, Times {
-  /** The dialect of Raft that this student has; empty for the course's own. */
+  /** The student's dialect of Raft, or "" for the course's default. */
   dialect: string;
 }
 
-/** The roles of those who hand in nothing. Any other role is a student's. */
+/** Matches staff roles. Anyone with another role counts as a student. */
 const STAFF =
   /^(ta$|teach|instruct|tutor|grader|reader|observer|designer|admin|manager|staff|non-editing|trainer|dozent|enseignant|profes)/i;
 
-/** A student, and the row that has them. */
+/** A student, with their row in the table. */
 interface Listed {
   row: Row;
   student: Enrolled;
 }
 
-/** Finds students by what platforms and people call their submissions. */
+/** The students of a class, who can be looked up by the names of their submissions. */
 export class Roster {
   readonly students: readonly Enrolled[];
-  /** Sentences that say what was read of the file, and what wasn't. */
+  /** Sentences that report which parts of the file were used and which were ignored. */
   readonly account: readonly string[];
   readonly directory: Directory<Enrolled>;
 
@@ -51,7 +51,7 @@ export class Roster {
     ];
   }
 
-  /** Whose a submission of this name is: one student, a team, or nobody. */
+  /** Returns the authors of the submission with this name: one student, a team, or no one. */
   ownersOf(submission: string, clues?: Clues): readonly Enrolled[] {
     return matchOf(this.directory, submission, clues).owners;
   }
@@ -73,8 +73,9 @@ function listedIn(table: Table, row: Row, times: RosterTimes): Listed[] {
 }
 
 /**
- * A student may be listed twice, or once for each section. Rows that have only a name can be namesakes, and stay.
- * @throws RowError if two rows with one number or login differ in anything else
+ * Merges repeated rows, because a student may be listed once per section. Rows with only a name may be different students, so
+ * they stay.
+ * @throws RowError if two rows with the same id or login conflict
  */
 function withoutRepeats(listed: readonly Listed[]): Listed[] {
   const seen = new Map<string, Listed>();

@@ -63,7 +63,7 @@ test("only a guess at the encoding is called one", () => {
 const MAIN = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"';
 const RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
 
-/** The least that a workbook has. Style 1 is a day, 2 a day with a time, and 3 a number with four digits. */
+/** Returns a minimal workbook. Style 1 is a date, 2 a date with a time, and 3 a four-digit number. */
 function workbook(sheet: string, properties = "", more: Record<string, string> = {}): Uint8Array {
   const parts = {
     "[Content_Types].xml": `<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Override PartName="/xl/workbook.xml" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.main+xml"/><Override PartName="/xl/styles.xml" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.styles+xml"/></Types>`,
@@ -135,7 +135,7 @@ test("a file that is too large is refused, and so is a workbook that unpacks to 
   expect(() => spreadsheetIn(file)).toThrow("is too large: the limit is 16 MB.");
 });
 
-/** The parts of a workbook whose sheets lie in these files. */
+/** Returns the parts of a workbook whose sheets are stored in these files. */
 function sheetsIn(files: readonly string[]): Record<string, string> {
   const sheets = files.map((_, i) => `<sheet name="S${i}" sheetId="${i + 1}" r:id="r${i}"/>`);
   const targets = files.map((file, i) => `<Relationship Id="r${i}" Type="${RELATIONS}/worksheet" Target="${file}"/>`);

@@ -4,10 +4,10 @@ import { TableError } from "./table/sheet";
 import type { Source } from "./table/table";
 import { workbookSheets } from "./table/workbook";
 
-/** Most bytes of a roster or a gradebook. */
+/** The size limit for a roster or a gradebook. */
 const FILE_BYTES_MAX = 16 * 2 ** 20;
 
-/** How files start, in hex. */
+/** File signatures, in hex. */
 const ZIP = /^504b0[35]0[46]/;
 const OLD_OFFICE = /^d0cf11e0/;
 const BYTE_ORDER_MARK = /^(efbbbf|fffe|feff)/;

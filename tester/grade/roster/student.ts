@@ -1,4 +1,4 @@
-/** A student, as grades name them. */
+/** A student, as stored in grades. */
 import * as z from "zod";
 
 export const studentSchema = z.object({
@@ -6,14 +6,14 @@ export const studentSchema = z.object({
   id: z.string(),
   login: z.string(),
   section: z.string(),
-  /** How many submissions are this student's, if there are several. None of them is then the student's grade. */
+  /** The student's number of submissions, if there are several. None of them then counts as the student's grade. */
   submissions: z.number().int().min(2).optional(),
 });
 
-/** As the roster has it; what it doesn't have is empty. */
+/** A field is empty if the roster doesn't have it. */
 export type Student = z.infer<typeof studentSchema>;
 
-/** What tells a student from the others of a class, as far as the roster has it. */
+/** Returns the best available key to distinguish a student from the rest of the class. */
 export function studentKey({ login, id, name }: Student): string {
   return login || id || name;
 }

@@ -1,11 +1,11 @@
-/** The address of a queue's Redis, and what may be shown of it: never the password. */
+/** The address of a queue's Redis server. */
 import { UsageError } from "../../../base/usage-error";
 
 export interface QueueAddress {
-  /** As typed, for the connection alone. */
+  /** The address as typed. It may contain the password, so use it only to connect. */
   url: string;
   password: string | undefined;
-  /** For messages: the scheme, host and port, or the path of a socket. */
+  /** The address for messages, without the password: the scheme, host and port, or the path of a socket. */
   shown: string;
 }
 
@@ -14,9 +14,9 @@ const UNREADABLE =
   "In a password, write # as %23, % as %25, / as %2F and ? as %3F.";
 
 /**
- * Takes every form that ioredis takes: a URL, one without its scheme, a port, and the path of a socket.
- * @param password counts if the address has none
- * @throws UsageError, which doesn't repeat the address: any part of it may be the password
+ * Parses every form that ioredis accepts: a URL with or without its scheme, a port, or the path of a socket.
+ * @param password is used if the address has none
+ * @throws UsageError, which doesn't quote the address, because any part of it may be the password
  */
 export function queueAddress(url: string, password?: string): QueueAddress {
   if (/^(\d+$|\/(?!\/))/.test(url)) {
@@ -28,7 +28,7 @@ export function queueAddress(url: string, password?: string): QueueAddress {
   return { url, password: own || password, shown: `${parsed.protocol}//${parsed.host}` };
 }
 
-/** A Redis may repeat a command that it refuses, and so the password. */
+/** Redis may quote a rejected command in its error, including the password. */
 export function withoutPassword(text: string, { password }: QueueAddress): string {
   return password ? text.replaceAll(password, "…") : text;
 }
@@ -38,7 +38,7 @@ function parsedUrl(url: string): URL {
   if (!URL.canParse(whole)) throw new UsageError(UNREADABLE);
   const parsed = new URL(whole);
   const others = [...parsed.searchParams].filter(([name]) => name !== "password" && name !== "username");
-  // A #, / or ? in a password ends the host early. The start of the password would then be taken for the host.
+  // A #, / or ? in a password ends the host early, so the start of the password would be parsed as the host.
   const isCut = [parsed.pathname, parsed.hash, ...others.flat()].some((part) => part.includes("@"));
   if (isCut || parsed.hostname === "") throw new UsageError(UNREADABLE);
   decoded(parsed.username);

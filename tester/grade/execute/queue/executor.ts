@@ -1,6 +1,6 @@
 /**
- * The grader's side of a queue. The grader knows which lab parts it waits for, and Redis only holds a copy of that list. So
- * the grader compares the two again and again: it takes what is done, and adds what is missing.
+ * The grader's side of a queue. The grader owns the list of pending lab parts, and Redis holds only a copy. The grader polls
+ * Redis, collects the finished jobs, and adds the missing ones.
  */
 import { sha256 } from "../../../base/platform/sha256";
 import type { Job, JobsOptions, JobType, Queue } from "bullmq";
@@ -19,17 +19,17 @@ import { queueName, type GradingJob } from "./job";
 import { briefly, connect, packages, refusalTeller, type Tell } from "./redis";
 import { versionsIn, type GraderKit } from "../grader-kit";
 
-/** How often the grader compares its list with the queue, ms. */
+/** How often the grader polls the queue. */
 const LOOK_EVERY_MS = 250;
-/** How often it asks whether a worker is there, ms. */
+/** How often the grader checks that a worker is connected. */
 const COUNT_EVERY_MS = 10_000;
-/** How long Redis keeps a result that no grader takes, s. */
+/** How long Redis keeps a result that no grader collects, in seconds. */
 const KEPT_S = 7 * 24 * 3_600;
-/** A job can't carry the results of a whole class. It has so many of the submission's own. */
+/** A job can't carry the results of a whole class, so it gets at most this many of the submission's own. */
 const EARLIER_MAX = 3;
 
 const JOB_OPTIONS: JobsOptions = {
-  // A job that the machine or the kit spoiled is tried so often.
+  // A job is retried if it fails because of the machine or the kit.
   attempts: 3,
   removeOnComplete: { age: KEPT_S },
   removeOnFail: { age: KEPT_S },
@@ -41,12 +41,12 @@ const ANYWHERE: JobType[] = ["waiting", "active", "delayed", ...ENDED];
 /** A lab part that the grader waits for. */
 interface Waiter {
   job: GradingJob;
-  /** Whether this grader has added the job, and not an earlier one that was stopped. */
+  /** True if this grader added the job. Otherwise the job may be left over from an interrupted grader. */
   isHandedOut: boolean;
   settle(done: Done | undefined): void;
 }
 
-/** Hands lab parts out, and waits for what comes of them. */
+/** Puts lab parts in the queue, and waits for their results. */
 export class QueueExecutor {
   private readonly waiting = new Map<string, Waiter>();
   private readonly timers: NodeJS.Timeout[];
@@ -63,7 +63,7 @@ export class QueueExecutor {
     private readonly tell: Tell,
   ) {
     this.refused = refusalTeller(address, tell);
-    // The connection tells its own errors.
+    // The connection already reports its errors.
     queue.on("error", () => undefined);
     this.timers = [
       setInterval(() => void this.look(), LOOK_EVERY_MS),
@@ -72,7 +72,7 @@ export class QueueExecutor {
     signal.addEventListener("abort", () => this.giveUp());
   }
 
-  /** @throws UsageError when there is no Redis at the address */
+  /** @throws UsageError if it can't connect to Redis */
   static async open(address: QueueAddress, kit: GraderKit, signal: AbortSignal, tell: Tell): Promise<QueueExecutor> {
     const redis = await connect(address, tell);
     const queue = new (packages().bull.Queue)<GradingJob, Done>(queueName(kit), { connection: redis });
@@ -82,9 +82,9 @@ export class QueueExecutor {
   }
 
   /**
-   * @param key names the job: a grader that was killed finds its jobs again by it
-   * @param earlier results of the same plan, the newest first
-   * @returns `undefined` when it was given up; the job stays in the queue, and its result is taken by the next grader
+   * @param key identifies the job, so that a restarted grader can find it again
+   * @param earlier results for the same plan, the newest first
+   * @returns undefined if it was canceled; the job stays in the queue, and the next grader collects its result
    */
   async execute(
     candidate: Candidate,
@@ -131,20 +131,20 @@ export class QueueExecutor {
       await this.takeEnded();
       await this.addMissing();
     } catch (error) {
-      // Nothing is lost: the next look starts from the grader's own list again.
+      // Nothing is lost, because the next poll starts from the grader's own list.
       this.refused(error);
     } finally {
       this.isLooking = false;
     }
   }
 
-  /** Reads the names of all jobs that have ended, so the results of other graders hide none. */
+  /** Collects results. It lists all finished jobs, so that other graders' results can't crowd out ours. */
   private async takeEnded(): Promise<void> {
     for (const id of await this.queue.getRanges(ENDED, 0, -1)) {
       const waiter = this.waiting.get(id);
       const job = waiter && (await this.queue.getJob(id));
       if (waiter === undefined || job?.finishedOn === undefined) continue;
-      // A job that failed for an earlier grader is only removed, and so it is added again.
+      // A job that failed for an earlier grader is only removed, so that addMissing queues it again.
       if (waiter.isHandedOut || job.returnvalue !== null) {
         this.waiting.delete(id);
         waiter.settle(resultOf(job, waiter.job.lab));
@@ -164,7 +164,7 @@ export class QueueExecutor {
   }
 }
 
-/** The files of a submission, or why they can't be read. */
+/** Returns the files of a submission, or why they can't be read. */
 function readStaged(candidate: Candidate): Pick<GradingJob, "files"> | { fault: string } {
   try {
     return { files: stagedFiles(candidate) };
@@ -173,7 +173,7 @@ function readStaged(candidate: Candidate): Pick<GradingJob, "files"> | { fault: 
   }
 }
 
-/** What a worker says of a lab part, held against the plan before it is believed. */
+/** Returns a worker's result after validating it against the plan. */
 function resultOf(job: Job<GradingJob, Done>, lab: LabPlan): Done {
   const done = doneSchema.safeParse(job.returnvalue);
   const objection = done.success ? planObjection(done.data.result, lab) : undefined;

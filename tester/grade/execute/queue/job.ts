@@ -1,21 +1,21 @@
-/** What the grader and the workers of a queue agree on: its name, and what a job holds. */
+/** The contract between the grader and the workers: the queue's name and the contents of a job. */
 import { LANGUAGES } from "../../../submission/languages";
 import type { LabPlan } from "../../plan";
 import { versionsIn, type GraderKit } from "../grader-kit";
 import type { Earlier } from "../reuse";
 
-/** What a worker needs to grade a lab part. */
+/** Everything that a worker needs to grade a lab part. */
 export interface GradingJob {
   submission: string;
   hash: string;
   files: { name: string; text: string }[];
   problem?: string | undefined;
   lab: LabPlan;
-  /** Earlier results of this submission, which may be of the same program. */
+  /** Earlier results of this submission, which may be for the same program. */
   earlier?: Earlier[] | undefined;
 }
 
-/** Workers of another kit, Node or compiler would come to other traces or messages: they never see these jobs. */
+/** The name includes the kit, Node and compiler versions, because other versions would give different traces or messages. */
 export function queueName(kit: GraderKit): string {
   const name = `raftlab-${kit.hash.slice(0, 16)}${(kit.explanations ?? "").slice(0, 8)}-node${kit.nodeMajor}`;
   return [name, ...versionsIn(kit).map((version) => version.replace(/[^\w.]/g, "-"))].join("-");

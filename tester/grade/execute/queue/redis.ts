@@ -3,16 +3,16 @@ import type { Redis, RedisOptions } from "ioredis";
 import { withoutPassword, type QueueAddress } from "./address";
 import { UsageError } from "../../../base/usage-error";
 
-/** How long the first connection may take, ms. */
+/** The timeout for the first connection. */
 const CONNECT_MS = 5_000;
-/** The pause before another try to reach a Redis that has gone, ms. */
+/** The delay between attempts to reconnect. */
 const RETRY_MS = 500;
-/** How long a closed connection may keep the process alive, ms. */
+/** How long a closed connection may keep the process alive. */
 const DISCONNECT_MS = 200;
-/** How long to wait for an answer that isn't needed, ms. */
+/** The timeout for a reply that we can do without. */
 const ANSWER_MS = 2_000;
 
-/** Says a sentence to the person who started the command. */
+/** Prints a sentence for the user. */
 export type Tell = (sentence: string) => void;
 
 /** @throws UsageError if the packages aren't installed */
@@ -26,8 +26,8 @@ export function packages(): { bull: typeof import("bullmq"); redis: typeof impor
 }
 
 /**
- * Returns a connection that waits for a Redis that has gone, as long as it takes, and says so.
- * @throws UsageError if the first try fails
+ * Returns a connection that reconnects forever, and reports when Redis goes down or comes back.
+ * @throws UsageError if the first attempt fails
  */
 export async function connect(address: QueueAddress, tell: Tell): Promise<Redis> {
   await tryOnce(address);
@@ -46,7 +46,7 @@ export async function connect(address: QueueAddress, tell: Tell): Promise<Redis>
   return redis;
 }
 
-/** Returns a listener that tells each error that Redis answers with once, such as a full memory. */
+/** Returns a listener that reports each kind of Redis error once, such as running out of memory. */
 export function refusalTeller(address: QueueAddress, tell: Tell): (error: unknown) => void {
   const told = new Set<string>();
   return (error) => {
@@ -58,7 +58,7 @@ export function refusalTeller(address: QueueAddress, tell: Tell): (error: unknow
   };
 }
 
-/** Waits for work that needs Redis, but not for ever: a Redis that has gone answers nothing. */
+/** Waits for `work` with a timeout, because Redis may be down. Returns undefined on a timeout or an error. */
 export async function briefly<T>(work: Promise<T>): Promise<T | undefined> {
   let timer: NodeJS.Timeout | undefined;
   const tired = new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), ANSWER_MS)));
@@ -71,7 +71,7 @@ type Patience = Omit<RedisOptions, "replyMapping">;
 
 function client({ url, password }: QueueAddress, options: Patience): Redis {
   const redis = new (packages().redis.Redis)(url, { ...options, lazyConnect: true, disconnectTimeout: DISCONNECT_MS });
-  // A URL with a user's name and no password sets an empty one.
+  // A URL with a user name but no password sets an empty password, so override it here.
   if (password !== undefined) redis.options.password = password;
   return redis;
 }

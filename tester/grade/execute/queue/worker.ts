@@ -1,4 +1,4 @@
-/** A worker of a queue: it grades the lab parts that graders have added, and hands back what it can't finish. */
+/** A queue worker. It grades the lab parts that graders have queued, and returns unfinished jobs to the queue. */
 import type { Job } from "bullmq";
 import pLimit from "p-limit";
 import { once } from "node:events";
@@ -12,28 +12,27 @@ import { queuesOf, type GradingJob } from "./job";
 import { briefly, connect, packages, refusalTeller, type Tell } from "./redis";
 import type { GraderKit } from "../grader-kit";
 
-/** A worker that says nothing for so long is taken for dead, and its job is given to another, ms. */
+/** A worker that is silent for this long is presumed dead, and another worker gets its job. */
 const LOCK_MS = 30_000;
-/** How often a job may lose its worker: machines are switched off, and nobody's grade hangs on it. */
+/** How often a job may lose its worker. The limit is high, so that shutting down machines doesn't cost a grade. */
 const STALLED_MAX = 20;
 
 type Executor = Pick<LocalExecutor, "check" | "execute" | "close">;
 
 export interface WorkerMeans {
   kit: GraderKit;
-  /** Lab parts at a time. */
+  /** The number of lab parts to grade in parallel. */
   atOnce: number;
-  /** Makes what grades on this machine. It gives up at the signal that it gets. */
+  /** Creates the local executor, which stops when `signal` aborts. */
   executorFor(signal: AbortSignal): Executor;
   signal: AbortSignal;
   tell: Tell;
 }
 
 /**
- * Grades lab parts from the queue until the signal. It takes none before the machine has passed the control run.
- * @throws UsageError when there is no Redis at the address
- * @throws MachineFault when a control run fails, or the system's error, such as a full disk; the worker's jobs are back in the
- * queue then
+ * Grades lab parts from the queue until the signal aborts. It starts only after the control run has passed.
+ * @throws UsageError if it can't connect to Redis
+ * @throws MachineFault if a control run fails, or a system error such as a full disk; its jobs return to the queue first
  */
 export async function work(address: QueueAddress, means: WorkerMeans): Promise<void> {
   const redis = await connect(address, means.tell);
@@ -54,7 +53,7 @@ export async function work(address: QueueAddress, means: WorkerMeans): Promise<v
     for (const worker of workers) worker.on("error", refused);
     means.tell(`Waiting for lab parts from ${address.shown}, ${means.atOnce} at a time. Ctrl-C ends this.`);
     await shift.ended();
-    // A job that isn't handed back by then returns to the queue when its lock runs out.
+    // A job that isn't returned in time goes back to the queue when its lock expires.
     await briefly(Promise.all(workers.map((worker) => worker.close())));
   } finally {
     shift.executor.close();
@@ -63,14 +62,14 @@ export async function work(address: QueueAddress, means: WorkerMeans): Promise<v
   shift.throwIfBroken();
 }
 
-/** The time from a worker's start until it is told to end, or its machine fails. */
+/** A worker's lifetime, from its start until it is stopped or its machine fails. */
 class Shift {
   readonly executor: Executor;
   private readonly broken = new AbortController();
   private readonly signal: AbortSignal;
-  /** By job. After Redis has lost a job and the grader has added it again, a worker can get the same job twice. */
+  /** The jobs in progress. If Redis loses a job and the grader adds it again, a worker can receive it twice. */
   private readonly underWay = new Map<string, Promise<Done | undefined>>();
-  /** Holds for the jobs of all queues together. */
+  /** One concurrency limit for all queues. */
   private readonly limit: pLimit.Limit;
 
   constructor(private readonly means: WorkerMeans) {
@@ -87,7 +86,7 @@ class Shift {
     this.broken.signal.throwIfAborted();
   }
 
-  /** @throws Error whose message is what the grader is told, after the job's last attempt */
+  /** @throws Error, whose message the grader receives after the job's last attempt */
   async take(job: Job<GradingJob, Done>, token: string | undefined): Promise<Done> {
     const id = `${job.queueName} ${job.id}`;
     const grading =
@@ -95,12 +94,12 @@ class Shift {
     this.underWay.set(id, grading);
     const done = await grading;
     if (done !== undefined) return done;
-    // This costs the job none of its attempts.
+    // This doesn't use up one of the job's attempts.
     await job.moveToWait(token);
     throw new (packages().bull.WaitingError)();
   }
 
-  /** @returns `undefined` if the shift has ended, or ends because of this job */
+  /** @returns undefined if the worker is stopping, possibly because of this job */
   private async grade(job: GradingJob): Promise<Done | undefined> {
     if (this.signal.aborted) return undefined;
     try {
@@ -119,6 +118,7 @@ class Shift {
     stage(files, impl);
     const done = await this.executor.execute({ name: submission, hash, impl, notes: [], problem }, lab, earlier);
     if (done === undefined) return undefined;
+    if (done.result.isUnsupported) return done;
     if (done.result.status === "fault") throw new Error(done.result.because);
     this.means.tell(`${submission} ${lab.lab}: ${done.result.earned} of ${done.result.points} points`);
     return done;

@@ -1,4 +1,4 @@
-/** Shows the submissions that are asked for, and how many they are. */
+/** Connects the filter controls to the table of submissions, and shows how many rows match. */
 export function filterSubmissions(): void {
   const name = document.getElementById("filter-name") as HTMLInputElement;
   const status = document.getElementById("filter-status") as HTMLSelectElement;

@@ -1,21 +1,21 @@
-/** How large the cells of the heat map are, and what is beside them. Lengths in CSS px. */
+/** The layout of the heat map. Lengths are in CSS pixels. */
 export interface Grid {
-  /** Of a cell. */
+  /** The size of one cell. */
   widthPx: number;
   heightPx: number;
-  /** Where the cells begin: room for names at the left, and over the columns. */
+  /** The offset of the first cell, which leaves room for the row and column labels. */
   leftPx: number;
   topPx: number;
   rows: number;
   columns: number;
 }
 
-/** `whole`: everybody in one view, if that leaves something to see. `names`: large enough for signs and names. */
+/** `whole` fits the class into the view, as far as the cells stay visible. `names` leaves room for signs and names. */
 export type Size = "whole" | "names";
 
 const CELL_PX = 18;
 const SMALLEST = { widthPx: 3, heightPx: 2 };
-/** Names are legible in rows of this height, and over columns of this width. */
+/** The smallest row height or column width at which a label is legible. */
 export const LEGIBLE_PX = 11;
 
 /** Fits the grid into a view. */
@@ -30,7 +30,7 @@ export function gridFor(size: Size, view: { widthPx: number; heightPx: number },
   return { widthPx, heightPx: fit(view.heightPx - topPx - 1, rows, SMALLEST.heightPx), leftPx, topPx, rows, columns };
 }
 
-/** The cell at a point of the grid; `undefined` beside it. */
+/** Returns the cell at a point, or undefined if the point is outside the grid. */
 export function cellAt(grid: Grid, xPx: number, yPx: number): { row: number; column: number } | undefined {
   const column = Math.floor((xPx - grid.leftPx) / grid.widthPx);
   const row = Math.floor((yPx - grid.topPx) / grid.heightPx);

@@ -1,4 +1,4 @@
-/** The class page's map of submissions and tests. */
+/** The class report's heat map of submissions and tests. */
 import { element, find } from "../../../report/element";
 import type { ClassData } from "../class-data";
 import { columnsBy, rowsBy, type ColumnOrder, type RowOrder } from "../heat-order";
@@ -7,7 +7,7 @@ import { cellAt, gridFor, type Grid, type Size } from "./grid";
 import { HeatPainter } from "./heat-painter";
 import { linkTo } from "./names";
 
-/** Steps of the keys, in rows and columns; pages of rows. */
+/** How far each key moves the selection, in rows and columns. */
 const STEPS: Readonly<Record<string, readonly [rows: number, columns: number]>> = {
   ArrowUp: [-1, 0],
   ArrowDown: [1, 0],
@@ -19,10 +19,10 @@ const STEPS: Readonly<Record<string, readonly [rows: number, columns: number]>> 
   End: [0, Infinity],
 };
 
-/** Room for a scrollbar and the frame's own lines. */
+/** Room for a scrollbar and the frame's border. */
 const SCROLLBAR_PX = 20;
 
-/** What the heat map shows, and of which cell it tells. */
+/** Handles the heat map's order, scrolling and selection. */
 export class HeatMap {
   private readonly frame = find("heat-frame");
   private readonly painter: HeatPainter;
@@ -58,7 +58,7 @@ export class HeatMap {
         this.rows.length,
         this.columns.length,
       );
-    // A small class needs no more room than its rows take at their largest.
+    // Shrink the frame for a small class.
     const largest = gridIn(Infinity);
     frame.style.maxHeight = `${largest.topPx + this.rows.length * largest.heightPx + SCROLLBAR_PX}px`;
     this.grid = gridIn(frame.clientHeight);
@@ -69,7 +69,7 @@ export class HeatMap {
     this.drawSoon();
   }
 
-  /** Once a frame at most, however often it is asked for. */
+  /** Schedules a redraw, at most one per animation frame. */
   private drawSoon(): void {
     if (this.isDue) return;
     this.isDue = true;
@@ -97,12 +97,12 @@ export class HeatMap {
   private point(event: MouseEvent, how: "hover" | "choose"): void {
     const { left, top } = this.frame.getBoundingClientRect();
     const [x, y] = [event.clientX - left - this.frame.clientLeft, event.clientY - top - this.frame.clientTop];
-    // Names stay where they are while the cells scroll under them.
+    // The labels stay in place and cover the cells that scroll under them.
     if (x < this.grid.leftPx || y < this.grid.topPx) return;
     const cell = cellAt(this.grid, x + this.frame.scrollLeft, y + this.frame.scrollTop);
     if (cell === undefined) return;
     if (how === "choose") this.choose(cell);
-    else this.tell(cell);
+    else this.describe(cell);
   }
 
   private key(event: KeyboardEvent): void {
@@ -125,7 +125,7 @@ export class HeatMap {
     const yPx = grid.topPx + cell.row * grid.heightPx;
     frame.scrollLeft = nearest(frame.scrollLeft, xPx + grid.widthPx - frame.clientWidth, xPx - grid.leftPx);
     frame.scrollTop = nearest(frame.scrollTop, yPx + grid.heightPx - frame.clientHeight, yPx - grid.topPx);
-    this.tell(cell);
+    this.describe(cell);
     this.drawSoon();
   }
 
@@ -133,7 +133,7 @@ export class HeatMap {
     return this.data.submissions[this.rows[row]];
   }
 
-  private tell({ row, column }: { row: number; column: number }): void {
+  private describe({ row, column }: { row: number; column: number }): void {
     const submission = this.submissionAt(row);
     const number = this.columns[column];
     const { lab, scenario, title, ran, passed } = this.data.tests[number];
@@ -141,7 +141,7 @@ export class HeatMap {
     const failure = submission.failures.find(([test]) => test === number);
     const why = failure === undefined ? "" : `: ${this.data.causes[failure[1]]} (${lab}/${scenario}/${failure[2]})`;
     const points = submission.points === null ? "no grade yet" : `${submission.points} points`;
-    const of = ran === 0 ? "" : ` ${passed} of ${ran} pass it.`;
+    const of = ran === 0 ? "" : ` ${passed} of ${ran} submissions passed this test.`;
     const strong = element("b", "", `${sign} ${word}`);
     find("heat-cell").replaceChildren(
       linkTo(submission),
@@ -152,7 +152,7 @@ export class HeatMap {
   }
 }
 
-/** What of [low, high] is nearest to where one is. */
+/** Clamps `at` to [low, high]. */
 function nearest(at: number, low: number, high: number): number {
   return Math.min(Math.max(at, low), Math.max(low, high));
 }

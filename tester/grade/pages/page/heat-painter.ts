@@ -3,25 +3,25 @@ import { MARKS, type Mark } from "../mark";
 import { visibleName } from "../visible-name";
 import { LEGIBLE_PX, type Grid } from "./grid";
 
-/** What is to be drawn. */
+/** The state of the heat map that the painter draws. */
 export interface Picture {
   grid: Grid;
-  /** The part that is in view, and how far it is scrolled. */
+  /** The size and the scroll offset of the visible area. */
   view: { widthPx: number; heightPx: number; xPx: number; yPx: number };
-  /** Numbers of submissions and tests, in the order shown. */
+  /** The indexes of the submissions and the tests, in display order. */
   rows: readonly number[];
   columns: readonly number[];
   chosen: { row: number; column: number } | undefined;
   isByLab: boolean;
 }
 
-/** Colours of a mark, as the legend's swatches have them, so that they follow the page's. */
+/** The colors of a mark. They are read from the legend, so they follow the page's color scheme. */
 interface Colours {
   paper: string;
   ink: string;
 }
 
-/** Fills the canvas with what is in view, and nothing else. */
+/** Draws the visible part of the heat map on the canvas. */
 export class HeatPainter {
   private readonly context: CanvasRenderingContext2D;
   private colours = new Map<string, Colours>();
@@ -104,7 +104,7 @@ export class HeatPainter {
     const { context } = this;
     const { paper, ink } = this.colours.get(mark)!;
     const { xPx, yPx, widthPx, heightPx } = box;
-    // Whole pixels, so that no seams show; lines between cells where there is room for them.
+    // Round to whole pixels to avoid seams. Leave a gap between cells if they are large enough.
     const [left, top] = [Math.round(xPx), Math.round(yPx)];
     const [gapX, gapY] = [widthPx > 4 ? 1 : 0, heightPx > 4 ? 1 : 0];
     context.fillStyle = paper;
@@ -177,7 +177,7 @@ export class HeatPainter {
     context.restore();
   }
 
-  /** A text in so much room, isolated so that its direction turns nothing around it. */
+  /** Shortens a text to fit `roomPx`, and isolates it so that right-to-left text doesn't reorder its surroundings. */
   private cut(text: string, roomPx: number): string {
     const isolated = (part: string) => `\u2068${part}\u2069`;
     if (this.context.measureText(text).width <= roomPx) return isolated(text);
@@ -193,7 +193,7 @@ export class HeatPainter {
   }
 }
 
-/** Numbers of the cells of `count` that are in view, of which so much is scrolled away. */
+/** Returns the indexes of the visible rows or columns. */
 function inView(count: number, sizePx: number, scrolledPx: number, viewPx: number): number[] {
   const first = Math.max(0, Math.floor(scrolledPx / sizePx));
   const end = Math.min(count, Math.ceil((scrolledPx + viewPx) / sizePx));

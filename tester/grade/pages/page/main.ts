@@ -1,4 +1,4 @@
-/** What runs in the class's page: sorting, filtering, the heat map, and names that are asked for. */
+/** The class report's script: sorting, filtering, the heat map, and expanding lists of names. */
 import type { ClassData } from "../class-data";
 import { HeatMap } from "./heat-map";
 import { filterSubmissions } from "./filter";

@@ -2,7 +2,7 @@ import { element } from "../../../report/element";
 import type { ClassData, SubmissionData } from "../class-data";
 import { visibleName } from "../visible-name";
 
-/** Puts the names of a cause's submissions where «and 12 more» stands, when that is pressed. */
+/** Makes each "and 12 more" button expand to the full list of submissions. */
 export function nameThem(data: ClassData): void {
   for (const button of document.querySelectorAll<HTMLButtonElement>("button.more")) {
     button.addEventListener("click", () => {
@@ -27,7 +27,7 @@ function nameOfNumber({ tests }: ClassData, number: number): string {
   return `${tests[number].lab}/${tests[number].scenario}`;
 }
 
-/** A submission's name, with a link to its page. */
+/** Returns a submission's name as a link to its page. */
 export function linkTo({ name, page }: SubmissionData): HTMLElement {
   return Object.assign(element("a", "", element("bdi", "", visibleName(name))), { href: page });
 }

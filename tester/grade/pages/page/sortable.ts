@@ -1,10 +1,10 @@
-/** What a cell is sorted by. */
+/** Returns a cell's sort key. */
 function valueOf(row: HTMLTableRowElement, column: number): string {
   const cell = row.cells[column];
   return cell.dataset.value ?? cell.textContent ?? "";
 }
 
-/** Makes the heads of a table sort it: numbers from the largest, texts from the first letter, and then the other way. */
+/** Makes the column headers sort the table. Numbers start descending and texts ascending, and a second click reverses that. */
 export function makeSortable(table: HTMLTableElement): void {
   const heads = [...table.tHead!.rows[0].cells];
   for (const [column, head] of heads.entries()) {

@@ -1,10 +1,10 @@
-/** The class page's list of students who handed in nothing. */
+/** The class report's list of students who submitted nothing. */
 import { isolated, table } from "../../../report/markup";
 import type { Student } from "../../roster/student";
 
 const COLUMNS = ["name", "id", "login", "section"] as const;
 
-/** Returns nothing if everybody handed in. A column that is empty for all of them is left out. */
+/** Returns "" if everyone submitted. Empty columns are left out. */
 export function absentSection(absent: readonly Student[]): string {
   if (absent.length === 0) return "";
   const columns = COLUMNS.filter((column) => absent.some((student) => student[column] !== ""));
@@ -13,9 +13,9 @@ export function absentSection(absent: readonly Student[]): string {
     (student) => `<tr>${columns.map((column) => `<td>${isolated(student[column])}</td>`).join("")}</tr>`,
   );
   return `<section id="absent">
-<h2>Nothing handed in</h2>
-<p>These students are in the roster and have no submission. They have no grade, and no figure on this page counts them.</p>
-<div class="frame" tabindex="0" role="region" aria-label="Nothing handed in">
+<h2>Students without a submission</h2>
+<p>These students are on the roster but submitted nothing. They have no grade, and the statistics on this page leave them out.</p>
+<div class="frame" tabindex="0" role="region" aria-label="Students without a submission">
 ${table('class="lines"', head, rows)}
 </div>
 </section>`;

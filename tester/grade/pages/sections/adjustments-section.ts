@@ -1,4 +1,4 @@
-/** The class page's list of totals that the instructor adjusted. */
+/** The class report's list of totals that the instructor adjusted. */
 import { isolated, table } from "../../../report/markup";
 import { adjustmentInWords } from "../../adjustment";
 import { isGraded, pointsOf, type Grade } from "../../result";
@@ -6,7 +6,7 @@ import { nameLink } from "../name";
 
 const HEAD = `<th scope="col">submission</th><th scope="col" class="number">before</th><th scope="col" class="number">after</th><th scope="col">why</th>`;
 
-/** Returns nothing if no total was adjusted. */
+/** Returns "" if no total was adjusted. */
 export function adjustmentsSection(grades: readonly Grade[]): string {
   const rows = grades.filter(({ adjustments }) => adjustments !== undefined).map(rowOf);
   if (rows.length === 0) return "";

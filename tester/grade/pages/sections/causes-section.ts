@@ -7,41 +7,44 @@ import { nameLink } from "../name";
 import { testMarkup } from "./tests-section";
 import { nameOfTest } from "../test-column";
 
-/** Names that stand there at once; all of more come when asked for. */
+/** The number of names shown before an "and N more" button. */
 const NAMES_SHOWN = 4;
-/** Tests of a cause that have a line of their own, and causes that are shown: the page is bounded, whatever the class does. */
+/** Limits on the tests per cause and on the causes, which keep the page small for any class. */
 const TESTS_SHOWN = 12;
 const CAUSES_SHOWN = 40;
 
-/** What a cause's markup is made with. */
+const INTRODUCTION =
+  "Each line names a requirement that submissions broke, the most common first. Open a line to see the students and an example run.";
+
 interface Context {
   grades: readonly Grade[];
-  /** The submission's folder, as commands name it. */
+  /** Returns a submission's folder for use in commands. */
   implOf: (submission: string) => string | undefined;
 }
 
-/** What went wrong in the class, by cause and then by test: whom it hit, and a run to look at. */
+/** Lists the class's failures by cause and then by test, with the affected submissions and an example run. */
 export function causesSection(clusters: readonly Cluster[], context: Context): string {
   const shown = clusters.slice(0, CAUSES_SHOWN);
   const rest = clusters.length - shown.length;
-  const more =
-    rest === 0 ? "" : `\n<p>And ${counted(rest, "cause")} more, each of no more submissions than the last.</p>`;
-  const none = clusters.length === 0 ? "\n<p>No test failed.</p>" : "";
+  const more = rest === 0 ? "" : `\n<p>The list leaves out the ${counted(rest, "least common cause")}.</p>`;
+  const introduction = clusters.length === 0 ? "No test failed." : INTRODUCTION;
   return `<section id="causes">
-<h2>Failures, by cause</h2>${none}
+<h2>What the class got wrong</h2>
+<p class="faint">${introduction}</p>
 ${shown.map((cluster, number) => clusterMarkup(cluster, number, context)).join("\n")}${more}
 </section>`;
 }
 
-const TEST_HEADS = `<th scope="col">test</th><th scope="col" class="number">submissions</th><th scope="col">who</th><th scope="col">a run to look at: of the one with the most points</th>`;
+const TEST_HEADS = `<th scope="col">Test</th><th scope="col" class="number">Submissions</th><th scope="col">Who</th><th scope="col">Example run</th>`;
 
 function clusterMarkup(cluster: Cluster, number: number, context: Context): string {
   const { cause, sources, submissions, failures, tests } = cluster;
   const source = sources.length === 1 ? ` <span class="faint">${escape(sources[0])}</span>` : "";
-  const counts = `${counted(submissions.length, "submission")}, ${counted(failures, "failed test")}`;
+  const share = ((submissions.length / context.grades.length) * 100).toFixed(1);
+  const count = `<span class="count">${counted(submissions.length, "submission")}<span class="bar" style="width:${share}%"></span></span>`;
   const rows = tests.slice(0, TESTS_SHOWN).map((test) => testRow(test, number, context));
-  return `<details class="cluster"${number < 3 ? " open" : ""}>
-<summary><b>${escape(cause)}</b>${source} <span class="counts">${counts}</span></summary>
+  return `<details class="cluster">
+<summary>${count} <span><b>${escape(cause)}</b>${source} <span class="counts">${counted(failures, "failed test")}</span></span></summary>
 <p>${whoMarkup(submissions, { cause: number }, context)}</p>
 ${table('class="lines"', TEST_HEADS, rows)}${otherTests(tests.slice(TESTS_SHOWN))}
 </details>`;

@@ -1,43 +1,44 @@
 import { groupBy } from "../../../base/group-by";
+import { counted } from "../../../base/text/counted";
 import { escape, table } from "../../../report/markup";
 import { problemLine } from "../../../report/problems";
+import { dependsOnMachine } from "../../execute/repetition";
 import type { Grade, LabGrade } from "../../result";
 import { nameLink } from "../name";
 
-/** A line of a list: whose, which labs, why. */
+/** One row of a list: the submission, its lab parts or test, and the reason. */
 interface Line {
   submission: string;
   what: string;
   because: string;
 }
 
-/** More lines than these are folded away. */
+/** A list with more rows than this starts collapsed. */
 const OPEN_MAX = 20;
 
-/** Submissions whose grade isn't what their tests say: the machine's faults, unknown tests, rejected code, labs not run. */
+const RETRY = "Run the same command again to retry.";
+
+/** Lists the lab parts and tests that have no regular result, with the reason for each. */
 export function leftOutSection(grades: readonly Grade[]): string {
   const lists = [
-    list(
-      "No grade yet: a fault of the machine or the kit",
-      "The same command tries them again.",
-      linesOf(grades, "fault"),
-    ),
-    list("No grade yet: a test is unknown", "The same command tries them again.", unknownOf(grades)),
-    list("It depends on the machine: a repeated run had another result", "These tests earn nothing.", notedOf(grades)),
-    list("Rejected: no test of it counts", "0 points.", linesOf(grades, "rejected")),
-    list("Not run, as what it stands on failed", "0 points.", linesOf(grades, "not-run")),
+    list("No grade: raftlab can’t test the lab part", "Grading again won’t help.", linesOf(grades, "unsupported")),
+    list("No grade yet: the machine or the kit had an error", RETRY, linesOf(grades, "fault")),
+    list("No grade yet: a test has no verdict", RETRY, unknownOf(grades)),
+    list("Not repeatable: the same run gave two different results", "These tests earn 0 points.", notedOf(grades)),
+    list("Rejected: no test could run", "These lab parts earn 0 points.", linesOf(grades, "rejected")),
+    list("Not run: an earlier lab part failed", "These lab parts earn 0 points.", linesOf(grades, "not-run")),
   ].filter((markup) => markup !== "");
   if (lists.length === 0) return "";
   return `<section id="left-out">
-<h2>Without a verdict</h2>
+<h2>Why some results are missing</h2>
 ${lists.join("\n")}
 </section>`;
 }
 
-/** A submission's labs of one status, those with the same reason in one line. */
-function linesOf(grades: readonly Grade[], status: LabGrade["status"]): Line[] {
+/** Returns a row for each submission's lab parts with this status. Parts with the same reason share a row. */
+function linesOf(grades: readonly Grade[], status: LabGrade["status"] | "unsupported"): Line[] {
   return grades.flatMap(({ submission, labs }) => {
-    const own = labs.filter((each) => each.status === status);
+    const own = labs.filter((each) => (each.isUnsupported ? "unsupported" : each.status) === status);
     return [...groupBy(own, reasonOf)].map(([because, same]) => ({
       submission,
       what: same.map(({ lab }) => lab).join(" "),
@@ -62,11 +63,11 @@ function unknownOf(grades: readonly Grade[]): Line[] {
   );
 }
 
-/** A line a lab: the tests that a repetition found out. */
+/** Returns a row for each lab part with tests that gave a different result when they were repeated. */
 function notedOf(grades: readonly Grade[]): Line[] {
   return grades.flatMap(({ submission, labs }) =>
     labs.flatMap(({ lab, tests }) => {
-      const noted = tests.filter(({ note }) => note !== undefined);
+      const noted = tests.filter(dependsOnMachine);
       if (noted.length === 0) return [];
       const because = noted.map(({ scenario, failure }) => failure?.token ?? `${lab}/${scenario}`).join(", ");
       return [{ submission, what: lab, because }];
@@ -82,7 +83,7 @@ function list(title: string, consequence: string, lines: readonly Line[]): strin
   );
   const submissions = new Set(lines.map(({ submission }) => submission)).size;
   return `<details${lines.length <= OPEN_MAX ? " open" : ""}>
-<summary><b>${title}</b> <span class="counts">${submissions} · ${consequence}</span></summary>
-${table('class="lines"', `<th scope="col">submission</th><th scope="col">what</th><th scope="col">why</th>`, rows)}
+<summary><b>${title}</b> <span class="counts">${counted(submissions, "submission")}. ${consequence}</span></summary>
+${table('class="lines"', `<th scope="col">submission</th><th scope="col">lab or test</th><th scope="col">why</th>`, rows)}
 </details>`;
 }

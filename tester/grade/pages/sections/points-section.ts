@@ -3,13 +3,13 @@ import { counted } from "../../../base/text/counted";
 import { isGraded, pointsOf, rounded, type Grade } from "../../result";
 import { distributionOf, medianOf, type Bin } from "../distribution";
 
-/** One picture: points of a lab part, or of all. */
+/** One histogram, for a lab part or for the total. */
 interface Panel {
   title: string;
-  /** Of those that have a number. */
+  /** The points of the submissions that have a grade. */
   values: number[];
   most: number;
-  /** Of `values`, how many are 0 because it was not run or was rejected. */
+  /** Phrases such as "3 rejected", which count the zeros of lab parts that weren't tested. */
   idle: string[];
 }
 
@@ -34,15 +34,15 @@ function panelsOf(grades: readonly Grade[]): Panel[] {
   return total.values.join() === labs[0].values.join() ? labs : [{ ...total, title: "Total" }, ...labs];
 }
 
-/** Of fewer submissions the table says it all. */
+/** A smaller class gets no histograms, because the table of submissions is enough. */
 const SUBMISSIONS_MIN = 12;
 
-/** How the points are distributed, of all labs and of each: nothing of a small class. */
+/** Returns histograms of the total and of each lab part, or "" for a small class. */
 export function pointsSection(grades: readonly Grade[]): string {
   if (grades.length < SUBMISSIONS_MIN) return "";
   const panels = panelsOf(grades).filter(({ most }) => most > 0);
   return `<section id="points">
-<h2>Points</h2>
+<h2>How the points are distributed</h2>
 <div class="panels">
 ${panels.map(panelMarkup).join("\n")}
 </div>
@@ -55,10 +55,10 @@ function panelMarkup({ title, values, most, idle }: Panel): string {
   const median = medianOf(values);
   const said = [
     median === undefined ? "no grade yet" : `median ${rounded(median)} of ${most}`,
-    ...(idle.length === 0 ? [] : [`${idle.join(" and ")} with 0`]),
+    ...(idle.length === 0 ? [] : [idle.join(", ")]),
   ];
   return `<table class="histogram">
-<caption><b>${title}</b> <span class="faint">${escape(said.join(", "))}</span></caption>
+<caption><b>${title}</b> <span class="faint">${escape(said.join("; "))}</span></caption>
 <thead class="unseen"><tr><th>points</th><th>submissions</th></tr></thead>
 <tbody>
 ${bins.map((bin) => binMarkup(bin, highest)).join("\n")}

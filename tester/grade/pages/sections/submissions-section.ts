@@ -1,14 +1,14 @@
-/** The class page's table of submissions. */
+/** The class report's table of submissions. */
 import { escape, table } from "../../../report/markup";
 import { statusOf } from "../../formats/grades-csv";
 import { TOGETHER } from "../../intake/gradescope-export";
-import { hasAllPoints, isGraded, pointsOf, type Grade, type LabGrade } from "../../result";
+import { hasAllPoints, isGraded, pointsOf, unsupportedLabs, type Grade, type LabGrade } from "../../result";
 import { nameLink } from "../name";
 import { visibleName } from "../visible-name";
 
 const STATUS_WORDS = { graded: "graded", rejected: "rejected", "grade again": "no grade yet" } as const;
 
-/** All submissions, to be sorted and filtered. */
+/** Returns a table of all submissions that the reader can sort and filter. */
 export function submissionsSection(grades: readonly Grade[]): string {
   const labs = grades[0].labs.map(({ lab, points }) => ({ title: lab, most: points }));
   const columns = [{ title: "total", most: pointsOf(grades[0]).points }, ...labs];
@@ -21,9 +21,9 @@ export function submissionsSection(grades: readonly Grade[]): string {
     ...(hasLate ? [sortHead("days late", "number")] : []),
   ];
   return `<section id="submissions">
-<h2>Submissions</h2>
+<h2>Points of each submission</h2>
 <div class="controls">
-<label>Name has <input type="search" id="filter-name" autocomplete="off" spellcheck="false"></label>
+<label>Search by name <input type="search" id="filter-name" autocomplete="off" spellcheck="false"></label>
 <label>Show <select id="filter-status">${filterOptions(grades)}</select></label>
 <span id="filter-count" class="faint" aria-live="polite"></span>
 </div>
@@ -37,7 +37,7 @@ ${table(
 </section>`;
 }
 
-/** A head that sorts its column, if the script runs. */
+/** Returns a column header that the page's script turns into a sort button. */
 export function sortHead(title: string, kind: "number" | "", below = "", order = "none"): string {
   const more = below === "" ? "" : ` <span class="faint">${escape(below)}</span>`;
   return `<th scope="col" class="${kind}" aria-sort="${order}"><button type="button">${escape(title)}${more}</button></th>`;
@@ -49,18 +49,18 @@ function filterOptions(grades: readonly Grade[]): string {
   return [...options].map(([kind, found]) => `<option value="${kind}">${kind} (${found})</option>`).join("");
 }
 
-/** What a submission can be chosen by. */
+/** Returns the filter options that match a submission. */
 function kindsOf(grade: Grade): string[] {
   const isPartlyRun = grade.labs.some(({ status }) => status === "not-run");
   return [
-    STATUS_WORDS[statusOf(grade)],
-    ...(hasAllPoints(grade) ? ["all points"] : []),
+    unsupportedLabs(grade).length > 0 ? "no grade" : STATUS_WORDS[statusOf(grade)],
+    ...(hasAllPoints(grade) ? ["full points"] : []),
     ...(isPartlyRun ? ["labs not run"] : []),
     ...(grade.adjustments === undefined ? [] : ["adjusted"]),
   ];
 }
 
-/** Names in the roster, where a platform or a student called the submission something else. */
+/** Returns the students' names from the roster, which may differ from the submission's name. */
 function studentsOf({ students = [] }: Grade): string {
   return students.map(({ name }) => name).join(TOGETHER);
 }
@@ -85,7 +85,7 @@ function rowOf(grade: Grade, more: readonly ((grade: Grade) => string)[]): strin
 }
 
 function labCell(lab: LabGrade): string {
-  if (!isGraded({ labs: [lab] })) return numberCell(-1, "?", lab.because ?? "a test is unknown");
+  if (!isGraded({ labs: [lab] })) return numberCell(-1, "?", lab.because ?? "A test has no verdict.");
   if (lab.status === "graded") return numberCell(lab.earned, String(lab.earned));
   const word = lab.status === "rejected" ? "rejected" : "not run";
   return numberCell(0, `<span class="faint">${word}</span>`, lab.because);

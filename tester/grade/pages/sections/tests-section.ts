@@ -5,7 +5,7 @@ import type { TestColumn } from "../class-data";
 import { failureRate, mostFailedFirst } from "../heat-order";
 import { nameOfTest } from "../test-column";
 
-/** All tests, the most failed first, and those that say nothing of anybody as all pass or none does. */
+/** Returns the table of tests, the most failed first, and lists the tests that everyone or no one passed. */
 export function testsSection(tests: readonly TestColumn[]): string {
   if (tests.length === 0) return "";
   const heads = ["points", "run", "passed", "failed", "not started", "unknown"].map((title) =>
@@ -13,9 +13,10 @@ export function testsSection(tests: readonly TestColumn[]): string {
   );
   return `<section id="tests">
 <h2>Tests, most failed first</h2>
+<p class="faint">The numbers for a test count only the submissions that it ran on.</p>
 ${extremes(tests)}
 <div class="frame" tabindex="0" role="region" aria-label="Tests">
-${table('class="sortable lines"', `${sortHead("don’t pass", "number", "of those run", "descending")}${sortHead("test", "")}${heads.join("")}`, mostFailedFirst(tests).map(rowOf))}
+${table('class="sortable lines"', `${sortHead("not passed", "number", "", "descending")}${sortHead("test", "")}${heads.join("")}`, mostFailedFirst(tests).map(rowOf))}
 </div>
 </section>`;
 }
@@ -28,7 +29,7 @@ function rowOf(test: TestColumn): string {
   return `<tr><td class="rate" data-value="${rate.toFixed(4)}"><span class="track">${bar}<span class="value">${share}</span></span></td><td>${testMarkup(test)}</td>${counts.map((each) => `<td class="number" data-value="${each}">${each || "·"}</td>`).join("")}</tr>`;
 }
 
-/** `2b/backup` and its title. */
+/** Returns a test's name, such as `2b/backup`, and its title. */
 export function testMarkup(test: Pick<TestColumn, "lab" | "scenario" | "title">): string {
   return `<span class="test">${escape(nameOfTest(test))}</span> <span class="faint">${escape(test.title)}</span>`;
 }
@@ -37,24 +38,24 @@ function extremes(tests: readonly TestColumn[]): string {
   const run = tests.filter(({ ran }) => ran > 0);
   const all = run.filter(({ ran, passed }) => passed === ran);
   const none = run.filter(({ passed }) => passed === 0);
-  return `${listed("Everyone passes", all)}
-${listed("No one passes", none)}`;
+  return `${listed("Passed by everyone", all)}
+${listed("Passed by no one", none)}`;
 }
 
-/** More tests than these are folded away. */
+/** A list with more tests than this starts collapsed. */
 const OPEN_MAX = 12;
 
 function listed(title: string, tests: readonly TestColumn[]): string {
-  if (tests.length === 0) return `<p><b>${title}:</b> none of them.</p>`;
+  if (tests.length === 0) return `<p><b>${title}:</b> none.</p>`;
   const names = tests.map((test) => `<span class="test">${escape(nameOfTest(test))}</span>`);
-  const said = `${names.join(", ")}. <span class="faint">Of those of whom it was run.</span>`;
+  const said = `${names.join(", ")}.`;
   const head = `<b>${title} (${tests.length})</b>`;
   return tests.length > OPEN_MAX
     ? `<details><summary>${head}</summary><p>${said}</p></details>`
     : `<p>${head}: ${said}</p>`;
 }
 
-/** The laws that were broken, those of most submissions first. */
+/** Returns the table of broken laws. */
 export function lawsSection(laws: readonly LawCount[]): string {
   if (laws.length === 0) return "";
   const rows = laws.map(
@@ -64,8 +65,8 @@ export function lawsSection(laws: readonly LawCount[]): string {
   const heads = [
     sortHead("law", ""),
     sortHead("submissions", "number", "", "descending"),
-    sortHead("failed tests", "number", "of all submissions"),
-    sortHead("in tests", "number"),
+    sortHead("failures", "number"),
+    sortHead("distinct tests", "number"),
   ];
   return `<section id="laws">
 <h2>Laws, most broken first</h2>

@@ -1,12 +1,12 @@
-/** The part of the class page that says how much the runs have seen of the programs that passed. */
+/** The class report's estimate of how thoroughly the passing submissions were tested. A link reveals it. */
 import { escape, table } from "../../../report/markup";
 import { unseenText, type Thoroughness } from "../../../run/thoroughness";
 import type { Grade } from "../../result";
 import { medianOf } from "../distribution";
 
-const HEADS = ["passed", "runs", "situations", "met once", "new", "new, at most"];
+const HEADS = ["submissions", "runs", "situations", "seen once", "new (median)", "new (highest)"];
 
-/** A row for each lab part that somebody passed. A failure is certain, so only a pass needs an estimate. */
+/** Returns a row for each lab part that someone passed. A failure is certain, so only a pass needs an estimate. */
 export function thoroughnessSection(grades: readonly Grade[]): string {
   const passed = grades.flatMap(({ labs }) => labs).filter(({ earned, points }) => earned === points);
   const rows = [...new Set(passed.map(({ lab }) => lab))].sort().flatMap((lab) => {
@@ -15,9 +15,10 @@ export function thoroughnessSection(grades: readonly Grade[]): string {
   });
   if (rows.length === 0) return "";
   const heads = HEADS.map((title) => `<th class="number">${title}</th>`).join("");
-  return `<section id="thoroughness">
-<h2>How thorough a pass is</h2>
-<p>A situation says who is up, who leads, who lags, and which messages are late. "New" estimates how many of the situations in one more run would be new. The figures are medians of the submissions with all points. They aren't the chance of a bug: <code>raftlab search</code> looks further.</p>
+  return `<p class="aside"><a href="#thoroughness">How thoroughly were the passing submissions tested?</a></p>
+<section id="thoroughness">
+<h2>How thoroughly the passing submissions were tested</h2>
+<p>A situation is a summary of the cluster’s state: which servers are up, which one leads, which ones lag, and which messages are late. “New” estimates the share of situations in one more run that no earlier run has reached. The numbers are medians over the submissions with full points. They don’t give the probability of a bug. To test further, use <code>raftlab search</code>.</p>
 <div class="frame" tabindex="0" role="region" aria-label="Thoroughness">
 ${table('class="lines"', `<th>lab</th>${heads}`, rows)}
 </div>

@@ -1,11 +1,11 @@
-/** The matches that an instructor has settled with `--match` or `--gradebook-match`: `mary-ann=mstone`. */
+/** The matches that an instructor has confirmed with `--match` or `--gradebook-match`, such as `mary-ann=mstone`. */
 import { shownLine } from "../../../base/text/shown";
 import { nearest, UsageError } from "../../../base/usage-error";
 import type { Clues } from "../../intake/clues";
 import type { Directory, Known } from "./directory";
 import { confirmedOwners } from "./owners";
 
-/** A submission's name as the command prints it, so that the printed option works. */
+/** Normalizes a submission's name as the command prints it, so that a suggested option can be pasted. */
 function keyOf(submission: string): string {
   return shownLine(submission.normalize("NFC"));
 }
@@ -27,7 +27,7 @@ function bySubmission(texts: readonly string[]): Map<string, string> {
 export class Confirmed {
   private readonly texts: ReadonlyMap<string, string>;
 
-  /** @param texts as typed */
+  /** @param texts the option's values, as typed */
   constructor(
     readonly option: "--match" | "--gradebook-match",
     texts: readonly string[] = [],
@@ -35,18 +35,18 @@ export class Confirmed {
     this.texts = bySubmission(texts);
   }
 
-  /** Returns whose a submission is, as typed; empty for nobody's, and undefined if the instructor hasn't said. */
+  /** Returns a submission's student as typed, "" for no one, or undefined if the instructor gave no match. */
   of(submission: string): string | undefined {
     const text = this.texts.get(keyOf(submission));
     return text === undefined ? undefined : partsOf(text)[1];
   }
 
-  /** Returns the submissions, each with the instructor's word among its clues. */
+  /** Returns the submissions, each with the instructor's match added to its clues. */
   addedTo<T extends { name: string }>(submissions: readonly T[]): (T & Clues)[] {
     return submissions.map((each) => ({ ...each, confirmed: this.of(each.name) }));
   }
 
-  /** @throws UsageError if one names no submission of the class */
+  /** @throws UsageError if a match names an unknown submission */
   checkSubmissions(names: readonly string[]): void {
     const known = new Set(names.map(keyOf));
     for (const [submission, text] of this.texts) {
@@ -59,7 +59,7 @@ export class Confirmed {
     }
   }
 
-  /** @throws UsageError if the table doesn't have the student of one of these submissions */
+  /** @throws UsageError if a match for one of these submissions names a student who isn't in the table */
   checkStudents<T extends Known>(names: readonly string[], directory: Directory<T>, table: string): void {
     for (const name of names) {
       const who = this.of(name);

@@ -3,10 +3,10 @@ import type { Student } from "../student";
 import type { Person } from "../table/person";
 import { handleOf, mailboxOf, plainSpellingsOf, squeezed, teamOf, turnsOf, wordsOf } from "./spellings";
 
-/** A student of a roster has all of this, and one of a grade only name, id and login. */
+/** A student from a roster has all of these fields. One from a grade has only name, id and login. */
 export type Known = Pick<Student, "name" | "id" | "login"> & Partial<Person>;
 
-/** Each submission is compared with all of its namesakes, so we keep no more. */
+/** The limit on people with the same name. Each submission is compared with all of them, so this bounds the work. */
 const NAMESAKES_MAX = 50;
 
 /** Returns a function that finds people by a key. The index is built on first use, as most classes need only one. */
@@ -41,12 +41,12 @@ export function participantNumberOf({ participant = "" }: Known): string {
 }
 
 export class Directory<T extends Known> {
-  /** By any id, login or e-mail address. Two students may have the same number, in different columns. */
+  /** Finds people by any id, login or email address. Two students may have the same number in different columns. */
   readonly byHandle;
   readonly byMailbox;
   readonly byCanvasId;
   readonly byParticipant;
-  /** By a platform's name for a submission. */
+  /** Finds people by the platform's name for their submission. */
   readonly bySubmission;
   readonly byWord;
   readonly hasCanvasIds: boolean;
@@ -73,13 +73,13 @@ export class Directory<T extends Known> {
     this.hasCanvasIds = people.some(({ canvasId }) => canvasId);
   }
 
-  /** Accents count only if somebody's name has the same ones. */
+  /** Finds people by name. It ignores accents unless someone's name matches with them. */
   byName(name: string): readonly T[] {
     const found = this.bySpelling(name);
     return found.length > 0 ? found : [...new Set(plainSpellingsOf(name).flatMap(this.byPlainSpelling))];
   }
 
-  /** Returns whom an instructor means: an id or a login decides, and otherwise a whole name or the start of an address. */
+  /** Finds the people whom an instructor means: by id or login, or else by full name or the start of an email address. */
   called(text: string): readonly T[] {
     const found = this.byHandle(text);
     return found.length > 0 ? found : [...new Set([...this.byName(text), ...this.byMailbox(text)])];
@@ -90,7 +90,7 @@ export class Directory<T extends Known> {
     return [person.login, ...handlesOf(person), person.name].find((text) => this.called(text).length === 1);
   }
 
-  /** Returns the members, unless two teams are spelled nearly alike and neither exactly so. */
+  /** Returns a team's members. If several teams have nearly this name, only an exact match counts. */
   team(name: string): readonly T[] {
     const members = this.byTeam(name);
     const spelling = ({ team = "" }: T): string => handleOf(team);

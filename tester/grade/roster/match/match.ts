@@ -1,30 +1,30 @@
-/** What came of looking for the owners of a submission, and how an instructor is told. */
+/** The result of matching a submission to students, and the messages that report it. */
 import { inQuotes } from "../table/sheet";
 import type { Directory, Known } from "./directory";
 
-/** It is exact if it has no reasons. */
+/** A match is exact if it has no `reasons`. */
 export interface Match<T> {
-  /** They get the grade. */
+  /** The students who get the grade. */
   readonly owners: readonly T[];
-  /** They may be meant, and get nothing until the instructor confirms it. */
+  /** Possible authors, who get no grade until the instructor confirms them. */
   readonly candidates: readonly T[];
-  /** Why it is a guess or why the candidates get nothing, in clauses that follow "because". */
+  /** Why the match is a guess or why the candidates get no grade, as clauses that follow "because". */
   readonly reasons: readonly string[];
 }
 
 export const NOBODY: Match<never> = { owners: [], candidates: [], reasons: [] };
 
-/** Returns undefined for an empty list, like the next two, so that another rule can follow. */
+/** Returns an exact match. Like `doubt` and `guess`, it returns undefined for an empty list, so that the next rule can run. */
 export function exact<T>(owners: readonly T[]): Match<T> | undefined {
   return owners.length === 0 ? undefined : { ...NOBODY, owners };
 }
 
-/** Nobody gets the grade. */
+/** Returns a match with only candidates, so no one gets the grade. */
 export function doubt<T>(candidates: readonly T[], reason: string): Match<T> | undefined {
   return candidates.length === 0 ? undefined : { owners: [], candidates, reasons: [reason] };
 }
 
-/** One person gets the grade, and the instructor is told why. If several fit, nobody does. */
+/** Returns a match that gives one person the grade, with a reason for the instructor. If several fit, no one gets it. */
 export function guess<T>(found: readonly T[], reason: string): Match<T> | undefined {
   if (found.length !== 1) return doubt(found, `${found.length} students fit it equally well`);
   return { owners: found, candidates: [], reasons: [reason] };
@@ -44,18 +44,18 @@ export function labelOf({ name, login, id, handles = [] }: Known): string {
   return name || login || id || (handles.at(0) ?? "");
 }
 
-/** Tells namesakes apart: `Kim Lee (kl4)`. */
+/** Returns a label that distinguishes students with the same name: `Kim Lee (kl4)`. */
 export function fullLabelOf(person: Known): string {
   const handle = person.login || person.id;
   return person.name === "" || handle === "" ? labelOf(person) : `${person.name} (${handle})`;
 }
 
-/** Whether an id, a login or the instructor has decided it. */
+/** Returns whether an id, a login or the instructor decided the match. */
 export function isExact({ owners, reasons }: Match<unknown>): boolean {
   return owners.length > 0 && reasons.length === 0;
 }
 
-/** Returns a line if a submission goes to other students than those whom its id or login names. */
+/** Returns a warning if a submission is assigned to someone other than the student whom its id or login identifies. */
 export function overruledInWords(submission: string, owners: readonly Known[], identified: readonly Known[]): string[] {
   if (owners.length === 0 || identified.length === 0 || identified.some((each) => owners.includes(each))) return [];
   const [given, named] = [owners, identified].map((people) => people.map(fullLabelOf).join(" and "));
@@ -64,13 +64,13 @@ export function overruledInWords(submission: string, owners: readonly Known[], i
 
 const CANDIDATES_SHOWN = 3;
 
-/** Students choose the names of their folders, so a shell must find nothing to run in one. */
+/** Quotes a word for the shell. Students choose their folder names, so a name must not be able to run a command. */
 function shellWord(text: string): string {
   if (/^[\p{L}\p{N}_./:@+,=-]+$/u.test(text)) return text;
   return /["$`\\!]/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : `"${text}"`;
 }
 
-/** Returns the lines about a match that isn't exact, with the option that settles it. */
+/** Returns the lines that describe an inexact match, with the option that confirms it. */
 export function matchInWords<T extends Known>(
   submission: string,
   { owners, candidates, reasons }: Match<T>,

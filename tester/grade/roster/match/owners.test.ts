@@ -31,7 +31,7 @@ const CASES: [submission: string, expected: string, clues?: Clues][] = [
   ["M.Stone", "mstone?"],
   ["kim", "(kl4) (kl7)"],
   ["Kim Lee", "(kl4) (kl7)"],
-  // A part of a name gives nobody a grade.
+  // A partial name gives no one a grade.
   ["mary-ann", "(mstone) (ann)"],
   ["mary_ann", "(mstone) (ann)"],
   ["lee-ann", "(kl4) (kl7) (ann)"],
@@ -43,7 +43,7 @@ const CASES: [submission: string, expected: string, clues?: Clues][] = [
   ["raft-labs-ann", "ann?"],
   ["lab2_ann", "ann?"],
   ["consensus-ann", "ann?", { start: "consensus" }],
-  // Another id outweighs an equal name, but a platform's own number is no id.
+  // A different id overrides a matching name, but a platform's own number isn't an id.
   ["Ann Reed_999", "(ann)"],
   ["Ann Reed_206", "ann?", { platform: "Moodle" }],
   ["reedann_999", "ann?", { platform: "Canvas" }],

@@ -1,4 +1,4 @@
-/** Finds the students whose submission has a given name. An id or a login decides, and all else is a guess or a doubt. */
+/** Matches a submission's name to students. Only an id or a login is certain. Anything else is a guess or a suggestion. */
 import { TOGETHER } from "../../intake/gradescope-export";
 import type { Clues } from "../../intake/clues";
 import { participantNumberOf, type Directory, type Known } from "./directory";
@@ -6,10 +6,10 @@ import { doubt, exact, fullLabelOf, guess, isExact, labelOf, NOBODY, together, t
 import { SAME_NAME, sameStudent } from "./same-student";
 import { handleOf, isSameName, mayBeOne, wordsOf } from "./spellings";
 
-/** How the name of an assignment may end: `raft-labs`, `lab2`, `lab-2b`. */
+/** Matches the end of an assignment's name, such as `raft-labs`, `lab2` or `lab-2b`. */
 const ASSIGNMENT = /(^|[-_ ])(raft|paxos|(labs?|assignment|homework|hw|project|pset)([-_ ]?\d+[a-z]?)?|\d[a-z])$/i;
 
-/** @param clues what the download and the instructor say besides the name */
+/** @param clues additional information from the download and from the instructor */
 export function matchOf<T extends Known>(directory: Directory<T>, submission: string, clues: Clues = {}): Match<T> {
   if (clues.confirmed !== undefined) return exact(confirmedOwners(directory, clues.confirmed)) ?? NOBODY;
   const own = matchOfName(directory, submission, clues);
@@ -17,11 +17,11 @@ export function matchOf<T extends Known>(directory: Directory<T>, submission: st
   return isDecided || clues.inGradebook === undefined ? own : throughGradebook(directory, clues.inGradebook, own);
 }
 
-/** A gradebook's row links a platform's number to an id and a login. They outweigh the name of the submission. */
+/** Matches through the gradebook, which links a platform's number to an id and a login. These override the submission's name. */
 function throughGradebook<T extends Known>(directory: Directory<T>, student: Known, own: Match<T>): Match<T> {
   const linked = sameStudent(directory, student);
   if (isExact(linked)) return linked;
-  // An equal name is no news about a student whom the submission's own number has ruled out.
+  // A matching name adds nothing if the submission's own number has already ruled that student out.
   if (linked === NOBODY || (linked.reasons.includes(SAME_NAME) && own.candidates.length === 1)) return own;
   return { ...linked, reasons: [`the gradebook lists it for ${fullLabelOf(student)}`, ...linked.reasons] };
 }
@@ -34,7 +34,7 @@ function matchOfName<T extends Known>(directory: Directory<T>, submission: strin
   return search.whole(submission) ?? together(parts.map((part) => search.one(part)));
 }
 
-/** Returns whom `--match` names: a student, a team, or several students with `+` between them. Nobody if one is unclear. */
+/** Returns the people in a `--match` value: a student, a team, or several students joined by `+`. Empty if one is ambiguous. */
 export function confirmedOwners<T extends Known>(directory: Directory<T>, who: string): readonly T[] {
   const found = directory.called(who);
   if (found.length > 0) return found.length === 1 ? found : [];
@@ -48,13 +48,13 @@ class OwnerFinder<T extends Known> {
     private readonly clues: Clues,
   ) {}
 
-  /** A name with a `+` in it may be one student's or one team's. */
+  /** Matches a name with a `+` as a whole, because it may be the name of one student or one team. */
   whole(submission: string): Match<T> | undefined {
     if (!submission.includes(TOGETHER)) return undefined;
     return this.identified(submission) ?? exact(this.directory.team(submission.replace(/_\d+$/, "")));
   }
 
-  /** Gradescope's own table of grades has the number that ends the name of a student without an id. */
+  /** Matches a Gradescope submitter. A student without an id is found by the submission number, which Gradescope's table has. */
   submitter(student: Known, part: string): Match<T> {
     const match = sameStudent(this.directory, student);
     const listed = student.id === "" ? this.directory.bySubmission(part.slice(part.lastIndexOf("_") + 1)) : [];
@@ -82,7 +82,7 @@ class OwnerFinder<T extends Known> {
     );
   }
 
-  /** An id or a login decides, but the instructor must see it if the same text may mean somebody else. */
+  /** Matches by id or login. The match is reported as a guess if the same text could also mean someone else. */
   private byHandleOf(owner: T, name: string): Match<T> | undefined {
     const { directory } = this;
     const others = {
@@ -108,7 +108,7 @@ class OwnerFinder<T extends Known> {
   private numbered(submission: string): Match<T> | undefined {
     const { directory } = this;
     const [, name, number] = /^(.+)_([^_\s]+)$/.exec(submission) ?? [];
-    // Canvas's anonymous grading makes up a code, which may look like a number.
+    // Canvas's anonymous grading generates a code, which may look like a number.
     if (name === undefined || name === "anon") return undefined;
     const looksLikeCanvas = this.looksLikeCanvas(submission);
     const isCanvasId = looksLikeCanvas && directory.hasCanvasIds;
@@ -131,7 +131,7 @@ class OwnerFinder<T extends Known> {
     return platform === undefined ? /^[^\s\p{Lu}]+_\d+$/u.test(submission) : platform === "Canvas";
   }
 
-  /** Whether the number in a submission's name is of a kind that this person has, and isn't theirs. */
+  /** Returns whether the person has a number of the same kind as the one in the submission's name, but a different one. */
   private hasOtherNumber(person: T, number: string, looksLikeCanvas: boolean): boolean {
     const { platform } = this.clues;
     if (participantNumberOf(person) !== "")
@@ -139,7 +139,7 @@ class OwnerFinder<T extends Known> {
     return platform === undefined && (person.ids ?? []).some((id) => handleOf(id).length === handleOf(number).length);
   }
 
-  /** A platform's number, or a team's, may be anybody's id by chance. So the rest of the name must not speak against it. */
+  /** A platform's or a team's number may equal a student's id by chance, so the rest of the name must be compatible. */
   private byNumberAlone(name: string, numbered: readonly T[]): Match<T> | undefined {
     const isTeam = /^(team|group|gruppe)$/i.test(name) || this.clues.platform === "Moodle";
     const fits = (person: T): boolean =>
@@ -150,7 +150,7 @@ class OwnerFinder<T extends Known> {
   /** GitHub Classroom names a repository after the assignment and the login, `raft-labs-ada-l`. But `mary-ann` isn't Ann's. */
   private afterAssignment(name: string): Match<T> | undefined {
     const { start = "" } = this.clues;
-    // A start that all names have is the assignment's, unless it is somebody's name.
+    // A prefix that the submissions share is the assignment's name, unless it is a student's name.
     const isShared = (text: string): boolean =>
       text !== "" &&
       `${start}-`.startsWith(`${text}-`) &&
@@ -161,12 +161,12 @@ class OwnerFinder<T extends Known> {
     return guess(this.directory.byHandle(end ?? ""), "a login or id follows the assignment's name");
   }
 
-  /** Finds those of whom the instructor may think. None of them gets the grade. */
+  /** Suggests students whose name or id matches only a part of the submission's name. None of them gets the grade. */
   private partial(name: string): Match<T> | undefined {
     const lists = wordsOf(name).map(this.directory.byWord);
     const [rarest = []] = lists.filter(({ length }) => length > 0).sort((a, b) => a.length - b.length);
     const pieces = cutsOf(name).flatMap(([before, after]) => [after, before]);
-    // A platform's number suggests nobody.
+    // A platform's own number says nothing about a student's id.
     const isClue = (piece: string, person: T): boolean =>
       /\D/.test(piece) || (this.clues.platform === undefined && participantNumberOf(person) === "");
     const withHandle = pieces.flatMap((piece) =>
@@ -180,10 +180,10 @@ class OwnerFinder<T extends Known> {
   }
 }
 
-/** A word that more students have suggests none of them. */
+/** A word that occurs in more students' names than this suggests none of them. */
 const FEW = 3;
 
-/** Returns each way to cut a name at a hyphen, an underscore or a blank, the shortest start first. */
+/** Returns each way to split a name at a hyphen, an underscore or a space, the shortest prefix first. */
 function cutsOf(name: string): [before: string, after: string][] {
   return [...name.matchAll(/[-_ ]/g)].map(({ index }) => [name.slice(0, index), name.slice(index + 1)]);
 }

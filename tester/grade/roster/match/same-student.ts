@@ -1,4 +1,4 @@
-/** Finds a student of one table in another one: of a roster in a gradebook, or of Gradescope's list in a roster. */
+/** Finds a student from one table in another: from a roster in a gradebook, or from Gradescope's metadata in a roster. */
 import { isParticipant } from "../table/person";
 import type { Directory, Known } from "./directory";
 import { doubt, exact, guess, labelOf, NOBODY, type Match } from "./match";
@@ -6,16 +6,16 @@ import { handleOf, isSameName, mailboxOf, mayBeOne } from "./spellings";
 
 export const SAME_NAME = "the name is the same";
 
-/** Returns what speaks against it that these are one student: `id`, `login`, both or nothing. */
+/** Returns the fields in which two records conflict: `id`, `login`, both or neither. */
 function differences({ id, login }: Known, { ids = [], logins = [] }: Known): string[] {
   const differs = (own: string, others: readonly string[]): boolean =>
     own !== "" && others.length > 0 && !others.some((other) => handleOf(other) === handleOf(own));
-  // An address says nothing about a login, and a platform's own number nothing about an id.
+  // An email address can't be compared with a login, nor a platform's own number with an id.
   const alike = logins.filter((other) => other.includes("@") === login.includes("@"));
   return [...(!isParticipant(id) && differs(id, ids) ? ["id"] : []), ...(differs(login, alike) ? ["login"] : [])];
 }
 
-/** An id or a login decides. Another id or login outweighs an equal name. */
+/** Matches by id or login first. A matching name doesn't count if the id or the login differs. */
 export function sameStudent<T extends Known>(directory: Directory<T>, student: Known): Match<T> {
   return byIdOrLogin(directory, student) ?? byLikeness(directory, student) ?? NOBODY;
 }

@@ -1,8 +1,8 @@
-/** Which spellings of an id, a login, a name or a team are the same. */
+/** Normalizes ids, logins, names and team names, so that different spellings compare as equal. */
 import { keyOf } from "../table/columns";
 import { cleaned } from "../table/sheet";
 
-/** Logins are compared in any case. Spreadsheets drop the zeros in front of a number, and some programs add `.0`. */
+/** Normalizes an id or a login. It ignores case, leading zeros (which spreadsheets drop) and a trailing `.0`. */
 export function handleOf(text: string): string {
   return cleaned(text)
     .normalize("NFC")
@@ -10,12 +10,12 @@ export function handleOf(text: string): string {
     .replace(/^0*([1-9]\d*|0)(\.0+)?$/, "$1");
 }
 
-/** Returns the part of an e-mail address before the `@`; empty for any other text. */
+/** Returns the part of an email address before the `@`, or "" for any other text. */
 export function mailboxOf(text: string): string {
   return text.includes("@") ? handleOf(text.slice(0, text.indexOf("@"))) : "";
 }
 
-/** Returns the letters and digits, in any script. */
+/** Returns only the letters and digits, in lowercase. It handles every script. */
 export function squeezed(text: string): string {
   return text
     .normalize("NFC")
@@ -23,16 +23,16 @@ export function squeezed(text: string): string {
     .replace(/[^\p{L}\p{M}\p{N}]/gu, "");
 }
 
-/** Only so many words of a name are looked at one by one. */
+/** The maximum number of words of a name that are considered. */
 const WORDS_MAX = 12;
 
-/** A name whichever of its words comes first: platforms write `Ada Lovelace`, `Lovelace, Ada` and `lovelaceada`. */
+/** Returns every rotation of a name's words, because platforms write `Ada Lovelace`, `Lovelace, Ada` and `lovelaceada`. */
 export function turnsOf(name: string): string[] {
   const words = name.split(/[\s,/]+/).map(squeezed);
   return words.slice(0, WORDS_MAX).map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(""));
 }
 
-/** How people type the letters that aren't a letter with an accent. */
+/** The ASCII spellings of letters that Unicode doesn't split into a base letter and an accent. */
 const TYPED: Readonly<Record<string, string>> = {
   ß: "ss",
   æ: "ae",
@@ -45,7 +45,7 @@ const TYPED: Readonly<Record<string, string>> = {
   ı: "i",
 };
 
-/** Returns a name without accents: `Müller` is `muller` or `mueller`. The marks of other scripts are letters, and stay. */
+/** Returns a name's spellings without accents: `Müller` gives `muller` and `mueller`. Marks in other scripts are kept. */
 export function plainSpellingsOf(name: string): string[] {
   const letters = name
     .toLowerCase()
@@ -55,7 +55,7 @@ export function plainSpellingsOf(name: string): string[] {
   return [...new Set(spellings.map((each) => each.replace(/[\u0300-\u036f]/g, "")))];
 }
 
-/** Accents and the order of the words don't matter. */
+/** Compares two names, ignoring accents and which word comes first. */
 export function isSameName(one: string, other: string): boolean {
   const turns = plainSpellingsOf(other).flatMap(turnsOf);
   return squeezed(one) !== "" && plainSpellingsOf(one).some((each) => turns.includes(squeezed(each)));
@@ -67,15 +67,15 @@ export function wordsOf(name: string): string[] {
   return words.filter((word) => word.length > 1);
 }
 
-/** Whether two names may be one person's: one is missing, or a word of one is a part of the other. */
+/** Returns whether two names could belong to one person: one is empty, or a word of one occurs in the other. */
 export function mayBeOne(one: string, other: string): boolean {
   const isIn = (name: string, whole: string): boolean => wordsOf(name).some((word) => keyOf(whole).includes(word));
   return one === "" || other === "" || keyOf(one) === keyOf(other) || isIn(one, other) || isIn(other, one);
 }
 
-/** A roster may say `4` where the platform says `Team 4`. Dots stay, so that `1.1` isn't `11`. */
+/** Normalizes a team's name. A roster may say `4` for `Team 4`. Separated digits stay apart, so that `1.1` isn't `11`. */
 export function teamOf(text: string): string {
-  // Moodle escapes `&` for a page, and then drops it from a folder's name.
+  // Moodle escapes `&` as `&amp;`, and then drops the `&` from folder names.
   const name = text.replace(/&?amp;/g, "");
   return (squeezed(name.replace(/(?<=\d)\D+(?=\d)/g, "x")) || name).replace(/^(team|group|gruppe)(?=\d)/, "");
 }

@@ -1,6 +1,6 @@
-/** What the columns of rosters and gradebooks are called: by us, by platforms, and in other languages. */
+/** The column names that rosters and gradebooks use, on different platforms and in different languages. */
 
-/** For each meaning its names. If a row has something under several of them, the first name counts. */
+/** The column names for each meaning. If a row has values in several such columns, the name listed first wins. */
 const NAMES = {
   name: `name, student, student name, full name, display name, sortable name, vollständiger name, nom complet, nom,
     nombre completo, nome completo, nome, volledige naam, naam, imię i nazwisko, fullständigt namn, namn, navn, koko nimi,
@@ -24,7 +24,7 @@ const NAMES = {
   section: `section, sections, section name, abschnitt, sección`,
   team: `group, groups, group name, team, team name, gruppe, gruppen, groupe, équipe, grupo, equipo, gruppo, groep, grupa,
     grupp, ryhmä, группа, グループ`,
-  /** A platform's name for a submission. The members of a team have the same. */
+  /** A platform's name for a submission, which a team's members share. */
   submission: `submission id, student repository name`,
   role: `role, roles, rolle, rôle, rol`,
   dialect: `dialect`,
@@ -32,7 +32,7 @@ const NAMES = {
     extension hours, extension in hours, extra hours, extension date, extension due date, extension until, extended to,
     extended until, extended deadline, extended due date, deadline extension, verlängerung, fristverlängerung,
     verlängertes abgabeende, erweitertes abgabedatum, prolongation, date de prolongation, prórroga, proroga, uitstel`,
-  /** A student's own deadline, which counts if there is no extension. */
+  /** A student's individual deadline, which applies if there is no extension. */
   deadline: `due date, due, deadline, fälligkeitsdatum, abgabetermin`,
   submitted: `submitted, submission time, submission timestamp, submitted at, submitted on, submission date, date submitted,
     time submitted, submit time, handed in, handed in at, turned in, last modified (submission), zuletzt geändert (abgabe),
@@ -46,7 +46,7 @@ const NAMES = {
 
 export type Meaning = keyof typeof NAMES;
 
-/** The meanings that tell who a student is. */
+/** The kinds of columns that identify a student. */
 export const IDENTITY: readonly Meaning[] = ["name", "first", "last", "id", "login"];
 
 /** Returns the letters and digits of a text, in lower case and without accents. */
@@ -57,7 +57,7 @@ export function keyOf(text: string): string {
     .replace(/[^\p{L}\p{N}]/gu, "");
 }
 
-/** What a column's name means. A lower rank counts first. */
+/** The meaning of a column name. The column with the lower rank takes priority. */
 export interface Known {
   meaning: Meaning;
   rank: number;
@@ -69,7 +69,7 @@ const KNOWN: ReadonlyMap<string, Known> = new Map(
   ),
 );
 
-/** Canvas writes an assignment's number behind its name. Its totals may have a year there. */
+/** Canvas puts an assignment's number after its name. Its columns of totals may have a year there, so they are excluded. */
 const ASSIGNMENT = /^(?!.*(?:Current|Final|Override) (?:Score|Points|Grade) )(.*)\((\d+)\)$/s;
 
 /** Returns the name and the number of a Canvas assignment, or undefined for any other column. */
@@ -78,15 +78,15 @@ export function assignmentIn(name: string): [name: string, number: string] | und
   return found === null ? undefined : [found[1].trim(), found[2]];
 }
 
-/** Returns the remark in brackets at the end of a column's name, such as a unit or a time zone. */
+/** Returns the remark in parentheses or brackets at the end of a column's name, such as a unit or a time zone. */
 export function remarkIn(name: string): string {
   return /[([]([^()[\]]*)[)\]]$/.exec(name)?.[1].trim() ?? "";
 }
 
-/** No name of a column is longer, and a cell that is takes long to compare. */
+/** No real column name is longer, and a long cell would be slow to compare. */
 const NAME_CHARS_MAX = 200;
 
-/** Case, accents, punctuation and a remark in brackets don't matter. */
+/** Looks up a column name, ignoring case, accents, punctuation and any remark in parentheses. */
 export function knownAs(name: string): Known | undefined {
   if (name.length > NAME_CHARS_MAX || assignmentIn(name) !== undefined) return undefined;
   return KNOWN.get(keyOf(name)) ?? KNOWN.get(keyOf(name.replace(/[([].*/s, "")));

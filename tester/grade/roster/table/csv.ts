@@ -1,4 +1,4 @@
-/** Reads and writes CSV with any separator and any line ends. */
+/** Reads and writes CSV with any separator and any line endings. */
 import { CsvError, parse, type Options } from "csv-parse/sync";
 import {
   CELLS_MAX,
@@ -12,25 +12,22 @@ import {
   type Sheet,
 } from "./sheet";
 
-/** A comma; a semicolon where numbers have commas; a tab in Excel's "Unicode Text"; a bar from databases. */
+/** Semicolons come from locales with a decimal comma, tabs from Excel's "Unicode Text", and bars from databases. */
 const SEPARATORS = [",", ";", "\t", "|"];
 
-/** One file may have all of them. The first is that of a file which was converted twice. */
+/** One file may mix these. The first one occurs in files that were converted twice. */
 const LINE_ENDS = ["\r\r\n", "\r\n", "\n", "\r"];
 
-/** Excel's own line for the separator, `sep=;`. */
+/** Matches the line with which Excel declares the separator, such as `sep=;`. */
 const SEPARATOR_LINE = /^"?sep=(.)"?[,;\t]*(?:\r*\n|\r)/i;
 
-/** The separator is chosen by this many characters at the start. */
+/** The number of characters at the start of the file that are used to detect the separator. */
 const SAMPLE_CHARS = 65_536;
 
-/** Ways to read quotes, the strictest first: by the standard, with blanks around them, and in the middle of a cell. */
+/** Ways to parse quotes, the strictest first: standard, with surrounding spaces, and with quotes inside a cell. */
 const QUOTINGS: readonly Options[] = [{}, { trim: true }, { trim: true, relax_quotes: true }];
 
-/**
- * @param scoreOf says how much a row looks like the header; the separator that gives the best row counts
- * @throws TableError
- */
+/** @param scoreOf rates how much a row looks like the header; the separator that gives the best row wins @throws TableError */
 export function csvSheet(text: string, scoreOf: (cells: readonly string[]) => number): Sheet {
   const mark = text.startsWith("\uFEFF") ? "\uFEFF" : "";
   const [line = "", named] = SEPARATOR_LINE.exec(text.slice(mark.length)) ?? [];
@@ -53,7 +50,7 @@ function separatorIn(text: string, scoreOf: (cells: readonly string[]) => number
   return SEPARATORS[chosen.indexOf(Math.max(...chosen))];
 }
 
-/** Leaves out the empty rows at the end, of which a spreadsheet may write a million. */
+/** Removes trailing empty rows. A spreadsheet may write a million of them. */
 function withoutEmptyEnd(text: string, separator: string): string {
   let end = text.length;
   for (let at = text.length - 1; at >= 0 && `\r\n\x1a${separator}`.includes(text[at]); at--)
@@ -74,7 +71,7 @@ function rowsIn(text: string, delimiter: string, firstNumber: number): Row[] {
   let rowsRead = 0;
   for (const quoting of QUOTINGS) {
     try {
-      // The library's types don't know that `cast` makes the cells.
+      // The library's types don't reflect that `cast` returns cells.
       const records = parse(text, { ...options, ...quoting }) as unknown as Cell[][];
       if (records.length > ROWS_MAX) throw tooManyRows();
       return records.map((cells, i) => ({ number: firstNumber + i, cells }));

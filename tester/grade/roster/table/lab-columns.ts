@@ -9,13 +9,13 @@ export interface Labs {
   all: readonly string[];
 }
 
-/** The columns that count for one lab part. */
+/** The columns that apply to one lab part. */
 export interface LabColumns {
   lab: string;
   columns: readonly Column[];
 }
 
-/** `2A`, `Lab 2`, or an assignment that is none of ours, such as `HW3`. */
+/** Matches `2A`, `Lab 2`, or another assignment's name, such as `HW3`. */
 const NUMBERED =
   /(?<!\p{L})(?:hw|homework|assignment|project|pset)[ _-]?\d+|(?<!\p{L})lab[ _-]?\d+[a-z]?|(?<![\d+])\d[a-z]/u;
 
@@ -27,7 +27,7 @@ export class LabNames {
     this.pattern = new RegExp(`(?:${[...known, NUMBERED.source].join("|")})(?![\\p{L}\\d])`, "giu");
   }
 
-  /** Whether a column's name has a lab part or another assignment in it. */
+  /** Returns whether a column's name mentions a lab part or another assignment. */
   isSpecial(column: Column): boolean {
     return this.namedBy(column).length > 0;
   }
@@ -38,7 +38,7 @@ export class LabNames {
 
   /**
    * Returns the columns with this meaning for each graded lab part: its own, and those that name no lab part.
-   * @throws TableError if only other lab parts have one, because a course may number its labs in another way
+   * @throws TableError if only other lab parts have such a column, because the course may number its labs differently
    */
   columnsOf(table: Table, meaning: Meaning): LabColumns[] {
     const all = table.columns.filter((column) => this.meaningOf(column) === meaning);
@@ -52,7 +52,7 @@ export class LabNames {
     });
   }
 
-  /** Returns what a column means apart from its lab part. */
+  /** Returns a column's meaning, ignoring any lab part in its name. */
   meaningOf({ name, meaning }: Column): Meaning | undefined {
     if (meaning !== undefined || assignmentIn(name) !== undefined) return meaning;
     return knownAs(name.replace(this.pattern, " "))?.meaning;
@@ -62,7 +62,7 @@ export class LabNames {
     return (name.match(this.pattern) ?? []).map((text) => keyOf(text).replace(/^lab/, ""));
   }
 
-  /** `Lab 2` is for all of its parts. */
+  /** A column for `Lab 2` applies to all parts of that lab. */
   private isFor(column: Column, lab: string): boolean {
     return this.namedBy(column).some((named) => named === keyOf(lab) || named === lab.replace(/(?<=\d)[a-z]$/, ""));
   }

@@ -1,11 +1,11 @@
-/** Collects the cells of a roster whose times are too far from the deadline to be believed. */
+/** Collects the roster's cells whose times are suspiciously far from the deadline. */
 import { few } from "../../../base/text/few";
 import { RowError, type Row } from "./sheet";
 import type { Column, Table } from "./table";
 import { NEAR_MS } from "./time-column";
 
 const DAY_MS = 86_400_000;
-/** A time that is further from the deadline counts, but is named. Beyond {@link NEAR_MS}, its year must be wrong. */
+/** A time further from the deadline than this gets a warning. Beyond {@link NEAR_MS}, it is an error. */
 const USUAL_MS = 60 * DAY_MS;
 const ROWS_SHOWN = 20;
 
@@ -15,12 +15,12 @@ export class OddDates {
 
   constructor(private readonly table: Table) {}
 
-  /** Sentences about the cells that count although they are odd. */
+  /** The warnings about cells that were used although they look odd. */
   get notes(): string[] {
     return few([...this.odd], ROWS_SHOWN);
   }
 
-  /** @param afterMs how long after the deadline the cell's time is @returns whether the distance is usual */
+  /** @param afterMs the cell's time minus the deadline @returns whether the distance is normal */
   checkDistance(row: Row, column: Column, afterMs: number, { isDate = true } = {}): boolean {
     if (Math.abs(afterMs) <= USUAL_MS) return true;
     const clause = `is ${Math.round(Math.abs(afterMs) / DAY_MS)} days ${afterMs < 0 ? "before" : "after"} the deadline`;
@@ -33,7 +33,7 @@ export class OddDates {
     this.odd.add(`Check ${this.table.sentenceAt(row, column, clause)}.`);
   }
 
-  /** @throws RowError with all cells that can't be meant */
+  /** @throws RowError that lists the cells whose dates must be wrong */
   refuseWrong(): void {
     if (this.wrong.size > 0)
       throw new RowError(`${few([...this.wrong], ROWS_SHOWN).join(",\n")}: check the year, here and in --due`);

@@ -1,44 +1,44 @@
-/** Who a row of a roster or a gradebook is. */
+/** Reads the person in a row of a roster or a gradebook. */
 import { keyOf, type Meaning } from "./columns";
 import type { Row } from "./sheet";
 import type { Column, Table } from "./table";
 
-/** What the table doesn't have is empty. */
+/** A field is empty if the table doesn't have it. */
 export interface Person {
   name: string;
   id: string;
   login: string;
   section: string;
   team: string;
-  /** All numbers, logins and e-mail addresses. */
+  /** All of the person's ids, logins and email addresses. */
   handles: readonly string[];
-  /** The numbers that another table may have too: not those of Canvas or Moodle. */
+  /** The ids that another table may share, which excludes Canvas's and Moodle's own numbers. */
   ids: readonly string[];
   logins: readonly string[];
-  /** Canvas names files after this number. */
+  /** The number that Canvas puts in file names. */
   canvasId: string;
-  /** The `Participant 40213` of Moodle, in any language. */
+  /** Moodle's identifier, such as `Participant 40213`, in any language. */
   participant: string;
-  /** What a platform calls this person's submission. */
+  /** The platform's names for this person's submission. */
   submissionNames: readonly string[];
 }
 
 /** The meanings of the columns that a person is read from. */
 export const PERSONAL: readonly Meaning[] = ["name", "first", "last", "id", "login", "section", "team", "submission"];
 
-/** A word and a number. The word is longer than the letters in front of a student's number are. */
+/** Matches a word and a number. The word must be longer than the letter prefix of a student id. */
 const PARTICIPANT = /^(?:\p{L}[\p{L}\p{M}/*:.() ]{5,40}|\p{Lo}{2,6}) ?\d+$/u;
 
 export function isParticipant(id: string): boolean {
   return PARTICIPANT.test(id);
 }
 
-/** The rows of Canvas itself: the points to be had, and a student who doesn't exist. */
+/** Matches Canvas's own rows: the maximum points, and its test student. */
 const NOBODY = /^(points possible|student, test)$/i;
-/** That student in a gradebook with split names. */
+/** Canvas's test student, in a gradebook with separate columns for first and last names. */
 const TEST_STUDENT = "Test Student";
 
-/** In some languages "Name" is only one of the two names. */
+/** Returns the full name. In some languages, the "Name" column holds only the first or the last name. */
 function nameIn(table: Table, row: Row): string {
   const [name, first, last] = (["name", "first", "last"] as const).map((meaning) => table.value(row, meaning));
   if (name === "") return `${first} ${last}`.trim();
@@ -62,7 +62,7 @@ function canvasIdIn(table: Table, row: Row): string {
   return column === undefined ? "" : table.text(row, column);
 }
 
-/** Returns undefined for a row that is nobody. @throws RowError */
+/** Returns undefined if the row isn't a person. @throws RowError */
 export function personIn(table: Table, row: Row): Person | undefined {
   const all = (meaning: Meaning): string[] =>
     table

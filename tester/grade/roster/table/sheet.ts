@@ -1,8 +1,8 @@
-/** The cells of a file, before anybody knows which row is the header. */
+/** The raw cells of a file, before the header row is identified. */
 
 export interface Cell {
   readonly text: string;
-  /** Whether it stood in quotes. A gradebook is written back as it was. */
+  /** Whether the cell was quoted, so that a gradebook can be written back unchanged. */
   readonly quoted: boolean;
 }
 
@@ -12,35 +12,35 @@ export interface Row {
   readonly cells: readonly Cell[];
 }
 
-/** How a CSV file is written. */
+/** The formatting of a CSV file. */
 export interface Layout {
-  /** The byte order mark, or nothing. */
+  /** The byte order mark, or "". */
   readonly mark: string;
   readonly separator: string;
   readonly lineEnd: string;
-  /** What follows the last row: a line end, and maybe empty rows. */
+  /** The text after the last row: a line ending, and possibly empty rows. */
   readonly closing: string;
 }
 
 export interface Sheet {
   readonly rows: readonly Row[];
   readonly layout: Layout;
-  /** A workbook's sheet has a name. Its cells can't have shifted, as those of a CSV file can. */
+  /** Only a workbook's sheet has a name. Unlike in a CSV file, a stray separator can't shift its cells. */
   readonly name?: string;
 }
 
-/** Most cells of a table. A gradebook of 3,000 students and 300 assignments has fewer. */
+/** The maximum number of cells. A gradebook with 3,000 students and 300 assignments has fewer. */
 export const CELLS_MAX = 1_000_000;
 
-/** Most rows of a table. Each becomes a student, a line of grades.csv and a line of the report. */
+/** The maximum number of rows. Each becomes a student, a line of grades.csv and a line of the report. */
 export const ROWS_MAX = 100_000;
 
-/** A file is no table, or not the one that is needed. The message is a clause that says what to do. */
+/** The file isn't a table of the expected kind. The message is a clause that says what to do. */
 export class TableError extends Error {
   override readonly name = "TableError";
 }
 
-/** One row or cell can't be read, or could mean two things. The message starts with its place. */
+/** A row or a cell is unreadable or ambiguous. The message starts with its location. */
 export class RowError extends TableError {}
 
 export function tooManyRows(): TableError {
@@ -51,7 +51,7 @@ export function tooManyCells(): TableError {
   return new TableError(`it has more than ${CELLS_MAX.toLocaleString("en-US")} cells, which is the limit`);
 }
 
-/** Removes invisible characters, the blanks around a text, and the `="…"` that keeps Excel from dropping zeros. */
+/** Removes invisible characters, surrounding whitespace, and the `="…"` that keeps Excel from dropping zeros. */
 export function cleaned(text: string): string {
   return text
     .replace(/[\u200b\ufeff]/g, "")
@@ -65,7 +65,7 @@ export function lettersOf(column: number): string {
   return (column < 26 ? "" : lettersOf(Math.floor(column / 26) - 1)) + String.fromCharCode(65 + (column % 26));
 }
 
-/** Most characters of a cell that a message repeats. */
+/** The maximum number of characters of a cell that a message quotes. */
 const QUOTED_MAX = 60;
 
 /** Puts a cell's text in quotes, for a message. */

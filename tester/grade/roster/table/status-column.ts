@@ -1,4 +1,4 @@
-/** Moodle's worksheet has an extension in its column Status: `Submitted for grading - Extension granted until: …`. */
+/** Reads extensions from the Status column of Moodle's worksheet: `Submitted for grading - Extension granted until: …`. */
 import { readingsOf } from "../time/readings";
 import { keyOf } from "./columns";
 import { isParticipant } from "./person";
@@ -8,15 +8,15 @@ import { TimeColumn, type TimeOptions } from "./time-column";
 
 const NAMES = ["status", "statut", "estado", "estatus", "stato"];
 
-/** In Moodle's status only the extension has a date, in any language. Lateness is a duration there. */
+/** In any language, only the extension in Moodle's status contains a date. Lateness appears as a duration. */
 const DATE = /\p{Nd}{4}|\p{Nd}:\p{Nd}{2}/u;
-/** Any other table's status must say that it is an extension. */
+/** In other tables, the status must mention an extension explicitly. */
 const EXTENSION = /\bexten[sd].*[1-9]/i;
 
-/** No time has more words. */
+/** The maximum number of words in a date with a time. */
 const WORDS_MAX = 12;
 
-/** Returns the time that ends a text, or an empty text. */
+/** Returns the date and time at the end of a text, or "" if there is none. */
 function timeAtEnd(text: string, { zone }: TimeOptions): string {
   const words = text.split(/:\s+|：|\s+/).slice(-WORDS_MAX);
   return words.map((_, i) => words.slice(i).join(" ")).find((end) => readingsOf(end, zone).length > 0) ?? "";
@@ -26,7 +26,7 @@ export class StatusColumn {
   /** Reads the extension's time. */
   readonly times: TimeColumn;
 
-  /** Returns undefined unless a status has an extension. */
+  /** Returns undefined unless some row's status has an extension. */
   static of(table: Table, options: TimeOptions): StatusColumn | undefined {
     const column = table.columns.find(({ name }) => NAMES.includes(keyOf(name)));
     if (column === undefined) return undefined;
@@ -53,7 +53,7 @@ export class StatusColumn {
     return this.extensionsIn(row).length > 0;
   }
 
-  /** Moodle joins the parts of a status with dashes, and older versions with line ends. */
+  /** Moodle separates the parts of a status with dashes. Older versions use newlines. */
   private extensionsIn(row: Row): string[] {
     const parts = this.table.text(row, this.column).split(/ -(?: |$)|[\r\n]/);
     return parts

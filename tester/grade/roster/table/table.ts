@@ -1,4 +1,4 @@
-/** A table of students: it finds the header among title rows, and refuses rows whose cells may have shifted. */
+/** A table of students. It finds the header below any title rows, and rejects rows whose cells may have shifted. */
 import { few } from "../../../base/text/few";
 import { counted } from "../../../base/text/counted";
 import { IDENTITY, keyOf, knownAs, type Meaning } from "./columns";
@@ -22,20 +22,20 @@ export type Source = string | readonly Sheet[];
 
 export interface Column {
   readonly index: number;
-  /** As the header has it. */
+  /** The name as written in the header. */
   readonly name: string;
   readonly meaning: Meaning | undefined;
 }
 
-/** The header is among this many rows at the top. */
+/** The number of rows at the top that are searched for the header. */
 const TOP_ROWS = 50;
-/** A message lists this many columns. */
+/** The maximum number of columns that a message lists. */
 const COLUMNS_SHOWN = 30;
 
-/** Most characters of a cell that something depends on. */
+/** The maximum length of a cell whose value is used. */
 const VALUE_CHARS_MAX = 5_000;
 
-/** What a spreadsheet writes where a formula has failed. */
+/** Matches the text that a spreadsheet writes for a failed formula. */
 const FAILED_FORMULA = /^#(N\/A|NV|#+|[A-Z/0]+[!?])$/;
 
 /** A line below the students, such as `Total: 31` or `31 students`. */
@@ -49,7 +49,7 @@ function isEmpty(row: Row): boolean {
   return textsOf(row).every((text) => text === "");
 }
 
-/** Counts the known names in a row. A header has at least one that tells who a student is. */
+/** Counts the known column names in a row. Returns 0 unless one of them identifies a student. */
 function scoreOf(texts: readonly string[], named: readonly string[]): number {
   const names = texts.map((text) => cleaned(text).replace(/^"|"$/g, ""));
   const meanings = names.map((name) => (named.includes(keyOf(name)) ? "id" : knownAs(name)?.meaning));
@@ -57,7 +57,7 @@ function scoreOf(texts: readonly string[], named: readonly string[]): number {
   return known.some((meaning) => IDENTITY.includes(meaning)) ? known.length : 0;
 }
 
-/** Returns the row with most known names, and on a tie the first. */
+/** Returns the row with the most known column names. The first row wins a tie. */
 function headerOf({ rows }: Sheet, named: readonly string[]): Row | undefined {
   const top = rows.slice(0, TOP_ROWS);
   const scores = top.map((row) => scoreOf(textsOf(row), named));
@@ -87,10 +87,7 @@ export class Table {
   readonly skipped: readonly Row[];
   private readonly byMeaning = new Map<Meaning, Column[]>();
 
-  /**
-   * @param named more names by which the header is known
-   * @throws TableError
-   */
+  /** @param named additional column names that identify the header @throws TableError */
   constructor(source: Source, named: readonly string[] = []) {
     const keys = named.map(keyOf).filter(Boolean);
     const sheets = typeof source === "string" ? [csvSheet(source, (cells) => scoreOf(cells, keys))] : source;
@@ -113,7 +110,7 @@ export class Table {
     if (this.sheet.name === undefined) this.checkShifts();
   }
 
-  /** Returns the columns with this meaning, the one that counts most first. */
+  /** Returns the columns with this meaning, in order of priority. */
   columnsOf(meaning: Meaning): readonly Column[] {
     if (!this.byMeaning.has(meaning)) {
       const columns = this.columns.filter((column) => column.meaning === meaning);
@@ -123,12 +120,12 @@ export class Table {
     return this.byMeaning.get(meaning)!;
   }
 
-  /** Returns a cell's text as it is, whatever it says. */
+  /** Returns a cell's text without validating it. */
   peek({ cells }: Row, { index }: Column): string {
     return cleaned(cells.at(index)?.text ?? "");
   }
 
-  /** Returns the text of a cell that something depends on. @throws RowError if it is no value */
+  /** Returns a cell's text after validating it. @throws RowError if it is a spreadsheet error or is too long */
   text(row: Row, column: Column): string {
     const text = this.peek(row, column);
     if (FAILED_FORMULA.test(text)) throw this.errorAt(row, column, "is a spreadsheet's error: write the value there");
@@ -137,7 +134,7 @@ export class Table {
     return text;
   }
 
-  /** Returns the first text that a row has with this meaning. @throws RowError if two columns of one name differ */
+  /** Returns the row's first nonempty value with this meaning. @throws RowError if two columns with the same name differ */
   value(row: Row, meaning: Meaning): string {
     const [first, ...others] = this.columnsOf(meaning).filter((column) => this.text(row, column) !== "");
     if (first === undefined) return "";
@@ -147,7 +144,10 @@ export class Table {
     return text;
   }
 
-  /** Names a cell and quotes it. @param clause what follows the cell's text */
+  /**
+   * Returns a message that locates and quotes a cell.
+   * @param clause the words that follow the cell's text
+   */
   sentenceAt(row: Row, column: Column, clause: string): string {
     const place = `row ${row.number}, cell ${lettersOf(column.index)}${row.number} (${inQuotes(column.name)})`;
     return `${place}: ${inQuotes(this.peek(row, column))} ${clause}`;
@@ -157,13 +157,13 @@ export class Table {
     return new RowError(this.sentenceAt(row, column, clause));
   }
 
-  /** Two cells of a row say different things. */
+  /** Returns the error for two cells of a row that contradict each other. */
   conflictAt(row: Row, column: Column, other: Column): RowError {
     const cell = `${inQuotes(this.peek(row, other))} in cell ${lettersOf(other.index)}${row.number}`;
     return this.errorAt(row, column, `differs from ${cell}: keep one of the two`);
   }
 
-  /** Says in sentences what was read of the file, and what wasn't. */
+  /** Returns sentences that report which columns were used, and which columns and rows were ignored. */
   account(used: readonly Column[]): string[] {
     const nameOf = ({ name, index }: Column): string => name || `column ${lettersOf(index)}`;
     const isThere = (column: Column): boolean => column.name !== "" || this.rows.some((row) => this.peek(row, column));
@@ -183,17 +183,17 @@ export class Table {
     if (row.number < this.header.number) return true;
     const texts = textsOf(row);
     if (this.columns.every(({ name, index }) => name.toLowerCase() === (texts[index] ?? "").toLowerCase())) return true;
-    // A line of dashes is nobody, and neither is a row of sums.
+    // Skip a line of dashes and a row of totals.
     if (/^[-=_*`~ ]+$/.test(texts.join("")) || /^(totals?|summe|average):?$/i.test(texts[0])) return true;
     const isAlone = this.columns.length > 1 && texts.filter(Boolean).length === 1;
     return isAlone && FOOTER.test(texts[0]) && !FAILED_FORMULA.test(texts[0]);
   }
 
-  /** A separator within a cell moves all later cells of its row to the right. @throws RowError */
+  /** Detects an unquoted separator in a cell, which shifts all later cells of the row to the right. @throws RowError */
   private checkShifts(): void {
     const { separator } = this.sheet.layout;
     const width = this.columns.map(({ name }) => name !== "").lastIndexOf(true) + 1;
-    // Some programs end every row with a separator. A blank behind a comma is rather that of "Quill, Ada".
+    // Some programs end every row with a separator. But a space after a comma suggests an unquoted name like "Quill, Ada".
     const isEven = this.rows.every(({ cells }) => cells.length === this.rows[0].cells.length);
     for (const row of this.rows) {
       const texts = textsOf(row);

@@ -1,4 +1,4 @@
-/** Reads the times in one column. Its cells share an order of day and month, and its name may give their zone. */
+/** Reads the times in one column. All cells use the same order of day and month, and the header may give their zone. */
 import type { Zone } from "luxon";
 import type { TimeHabits } from "../parse-date";
 import type { DateOrder } from "../time/day";
@@ -9,18 +9,18 @@ import type { Labs } from "./lab-columns";
 import { inQuotes, TableError, type Row } from "./sheet";
 import type { Column, Table } from "./table";
 
-/** A date is believed within this time of the deadline. Further away, its year is wrong, or is rather the day. */
+/** A date is plausible within this distance from the deadline. Beyond it, the year is wrong or was swapped with the day. */
 export const NEAR_MS = 300 * 86_400_000;
 
-/** What the command was told. */
+/** The command's options that affect how times are read. */
 export interface TimeOptions extends TimeHabits {
   dueMs?: number | undefined;
   labs?: Labs;
-  /** Nobody has handed in later than this. */
+  /** The current time. A later submission time gets a warning. */
   nowMs?: number;
 }
 
-/** An order of day and month, and who says so. */
+/** An order of day and month, and where it came from. */
 interface Order {
   is: DateOrder;
   source: string;
@@ -32,7 +32,7 @@ function orderIn({ name }: Column): Order | undefined {
   return first === undefined ? undefined : { is: /m/i.test(first) ? "month-first" : "day-first", source: "the header" };
 }
 
-/** Reads a remark such as `(UTC)`. @throws TableError if it can mean several zones */
+/** Reads a remark such as `(UTC)`. @throws TableError if the zone is ambiguous */
 function zoneIn({ name }: Column, own: Zone | undefined): Zone | undefined {
   const words = [remarkIn(name), ...remarkIn(name).split(/[\s,]+/)];
   const zone = words.map((word) => zoneFrom(word, own)).find((found) => found !== undefined);
@@ -70,7 +70,7 @@ export class TimeColumn {
     return this.zone !== undefined || orderIn(this.column) !== undefined;
   }
 
-  /** Returns undefined if the cell has no time in it. @throws RowError if it can mean two times */
+  /** Returns the cell's time, or undefined if it has none. @throws RowError if the time is ambiguous */
   read(row: Row): Reading | undefined {
     const all = this.readings(row);
     const fitting = all.filter(({ order }) => order === undefined || order === (this.order?.is ?? order));
@@ -98,7 +98,7 @@ export class TimeColumn {
     }
   }
 
-  /** A cell such as `12/19/2026` decides for the whole column. */
+  /** An unambiguous date, such as `12/19/2026`, decides the order for the whole column. */
   private orderOfCells(): Order | undefined {
     for (const row of this.table.rows) {
       const [{ order } = { order: undefined }, other] = this.readings(row);

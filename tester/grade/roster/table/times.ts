@@ -1,4 +1,4 @@
-/** Reads a roster's extensions and times of handing in. A cell that can't be read never counts as empty. */
+/** Reads a roster's extensions and submission times. An unreadable cell is an error, and never counts as empty. */
 import { SystemZone, type DateTime } from "luxon";
 import { extendedTo, latenessOf } from "../deadline";
 import { deadlineOf } from "../time/readings";
@@ -10,7 +10,7 @@ import { StatusColumn } from "./status-column";
 import type { Column, Table } from "./table";
 import { TimeColumn, type TimeOptions } from "./time-column";
 
-/** What people and platforms write for "nothing". */
+/** Matches the ways in which users and platforms write "no value". */
 const NOTHING = /^([-–—]*|n\/?a|none|null|nan|no|false|keine|nein|not submitted|no submission|missing)$/i;
 
 const UNITS: readonly [unit: "days" | "hours", times: number, words: RegExp][] = [
@@ -19,10 +19,10 @@ const UNITS: readonly [unit: "days" | "hours", times: number, words: RegExp][] =
   ["days", 7, /^(w|weeks?|wochen?|semaines?|semanas?)$/],
 ];
 
-/** A unit in a column's name that we can't count in. */
+/** Matches the units in a column's name that we don't support. */
 const OTHER_UNIT = /\b(min|mins|minutes?|minuten|seconds?|months?|business|working|school|werktage)\b/i;
 
-/** A column that we don't know, but that may have this meaning. */
+/** Patterns for unrecognized columns that may hold extensions or submission times. */
 const SUSPECT = {
   extension: /extens|extend|^ext$|extra(time|day|hour)|grace|slipday|latedays?|verlanger|prolong|prorog|prorrog/,
   submitted: /submit|submiss|handedin|turnedin|timestamp|upload|abgabe|entrega|remis|^(date|time|datum|zeit)/,
@@ -32,7 +32,7 @@ function unitIn(words: readonly string[]): (typeof UNITS)[number] | undefined {
   return UNITS.find(([, , pattern]) => words.some((word) => pattern.test(keyOf(word))));
 }
 
-/** Reads `3`, `+3 days` or `48 h`. A bare number has the unit in the column's name, or else it is days. */
+/** Parses `3`, `+3 days` or `48 h`. A bare number uses the unit in the column's name, or else days. */
 function spanFrom(text: string, { name }: Column): string | undefined {
   const [, number, word] = /^\+? ?(\d{1,3}(?:[.,]\d\d?)?) ?(\p{L}*)\.?$/u.exec(text) ?? [];
   if (number === undefined || (word === "" && OTHER_UNIT.test(name))) return undefined;
@@ -42,18 +42,18 @@ function spanFrom(text: string, { name }: Column): string | undefined {
   const found = word === "" ? (unitIn(named) ?? UNITS[0]) : unitIn([word]);
   if (found === undefined) return undefined;
   const count = Number(number.replace(",", ".")) * found[1];
-  // 9.12 is no number of days, but a date without its year.
+  // Allow only halves: 9.12 is probably a date without its year.
   return Number.isInteger(count * 2) ? `${count} ${found[0]}` : undefined;
 }
 
 export interface Times {
-  /** `3 days`, `48 hours` or a time with its offset; empty for none. */
+  /** `3 days`, `48 hours`, a time with its UTC offset, or "" for no extension. */
   extension: string;
   /** Milliseconds since 1970. */
   submittedAtMs?: number | undefined;
 }
 
-/** The columns with one meaning that count for one lab part. */
+/** The columns with one meaning that apply to one lab part. */
 interface ForLab {
   lab: string;
   columns: readonly TimeColumn[];
@@ -68,7 +68,7 @@ export class RosterTimes {
   private readonly odd: OddDates;
   private hasReadLocalTime = false;
 
-  /** Without a deadline, nothing depends on the times of handing in, and they aren't read. @throws TableError */
+  /** Submission times are read only if there is a deadline. @throws TableError */
   constructor(
     private readonly table: Table,
     private readonly options: TimeOptions,
@@ -94,7 +94,7 @@ export class RosterTimes {
     );
   }
 
-  /** Call it after the last row. @returns sentences about the zone and about odd dates @throws RowError */
+  /** Call this after the last row. @returns notes about the time zone and about odd dates @throws RowError */
   end(): string[] {
     this.odd.refuseWrong();
     const { name } = this.options.zone ?? SystemZone.instance;
@@ -126,7 +126,7 @@ export class RosterTimes {
     }));
   }
 
-  /** A grade has one number of late days, so all of its lab parts must say the same. @throws RowError */
+  /** Returns the row's value, which must be the same for all lab parts, since a grade has one late penalty. @throws RowError */
   private agreed<T>(row: Row, labs: readonly ForLab[], read: (column: TimeColumn) => T): T | undefined {
     const values = labs.map(({ columns }) => this.valueIn(row, columns, read));
     const [first, ...others] = values.map((value) => (/^0 /.test(String(value)) ? undefined : value));
@@ -139,7 +139,7 @@ export class RosterTimes {
     );
   }
 
-  /** Returns what these columns say in a row. @throws RowError if they differ */
+  /** Returns the row's value in these columns. @throws RowError if they differ */
   private valueIn<T>(row: Row, columns: readonly TimeColumn[], read: (column: TimeColumn) => T): T | undefined {
     const filled = columns.filter(({ column }) => !NOTHING.test(this.table.text(row, column)));
     const values = filled.map(read);
@@ -148,7 +148,7 @@ export class RosterTimes {
     return values.at(0);
   }
 
-  /** @param isGranted false for a column of deadlines, which a platform fills for everybody */
+  /** @param isGranted false for a column of deadlines, which a platform fills in for every student */
   private extensionIn(row: Row, times: TimeColumn, { isGranted }: { isGranted: boolean }): string {
     const { column } = times;
     const { dueMs, zone } = this.options;
@@ -162,7 +162,7 @@ export class RosterTimes {
     if (reading === undefined)
       throw this.table.errorAt(row, column, "is neither a number of days nor a time such as 2026-12-07 23:59");
     this.hasReadLocalTime ||= !reading.hasZone && times.zone === undefined;
-    // A spreadsheet adds `:00` to the time that somebody types.
+    // A spreadsheet adds `:00` to a typed time, so zero seconds count as no seconds.
     const deadline = deadlineOf({ ...reading, hasSeconds: reading.moment.second > 0 });
     const afterMs = deadline.toMillis() - (dueMs ?? deadline.toMillis());
     if (this.odd.checkDistance(row, column, afterMs) && afterMs < 0 && isGranted)
@@ -192,7 +192,7 @@ export class RosterTimes {
       latenessOf({ isLate: false, submittedAtMs: at.toMillis(), extension }, { dueMs, zone, percentADay: 0 })?.days;
     if (!hasTime && daysLate(moment.plus({ minutes: 1 })) !== daysLate(moment.set({ hour: 23, minute: 59 })))
       throw this.table.errorAt(row, times.column, "has no time of day, and the late days depend on it: add the time");
-    // Every time between the deadline of the class and the student's own is usual.
+    // Any time between the class's deadline and the student's own is normal.
     const atMs = moment.toMillis();
     const afterMs =
       atMs <= dueMs! ? atMs - dueMs! : Math.max(0, atMs - Math.max(dueMs!, extendedTo(extension, dueMs!, zone)));
@@ -201,7 +201,7 @@ export class RosterTimes {
     return (hasTime ? moment : moment.set({ hour: 12 })).toMillis();
   }
 
-  /** `Extension (votes)` and `Extension (log)` may be for two assignments. @throws TableError */
+  /** Rejects columns such as `Extension (votes)` and `Extension (log)`, which may be for two assignments. @throws TableError */
   private checkRemarks(): void {
     const isLabelled = ({ column, hasFormat }: TimeColumn): boolean =>
       !hasFormat &&
@@ -216,7 +216,7 @@ export class RosterTimes {
       );
   }
 
-  /** To ignore such a column would change points in silence. @throws TableError */
+  /** Rejects an unrecognized column that looks relevant, because ignoring it would silently change grades. @throws TableError */
   private checkSuspects(meaning: keyof typeof SUSPECT, known: readonly ForLab[]): void {
     const isMissing = known.some(({ columns }) => columns.length === 0);
     const hasValue = (column: Column): boolean =>

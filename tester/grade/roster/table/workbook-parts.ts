@@ -1,14 +1,14 @@
-/** Unpacks a workbook, and holds it to the limits before the library reads it. The library has no limits of its own. */
+/** Unpacks a workbook and checks its size before the library reads it. The library has no limits of its own. */
 import { Unzip, UnzipInflate } from "fflate";
 import { CELLS_MAX, TableError, tooManyCells } from "./sheet";
 
-/** Most bytes of a workbook's parts when they are unpacked. */
+/** The maximum unpacked size of a workbook. */
 export const UNPACKED_BYTES_MAX = 32 * 2 ** 20;
 const SHEETS_MAX = 200;
 const PARTS_MAX = 10_000;
-/** Excel has no more rows. */
+/** Excel's own limit on rows. */
 const EXCEL_ROWS = 2 ** 20;
-/** We unpack this much at a time. It can grow a thousandfold before we count it. */
+/** We unpack this much at a time. The pieces are small because each can grow a thousandfold before we check its size. */
 const PIECE_BYTES = 4_096;
 
 export function tooLargeUnpacked(): TableError {
@@ -26,7 +26,7 @@ export function workbookParts(bytes: Uint8Array): Record<string, Uint8Array> {
   return Object.fromEntries([...parts].map(([name, xml]) => [name, bytesOf(xml)]));
 }
 
-/** Returns each part with one character for each byte. It counts the bytes, because the sizes that a zip states may be wrong. */
+/** Returns each part as a Latin-1 string. It counts the unpacked bytes, because the sizes in a zip's headers may be wrong. */
 function unpacked(bytes: Uint8Array): Map<string, string> {
   const parts = new Map<string, Uint8Array[]>();
   let unpackedBytes = 0;
@@ -51,7 +51,7 @@ function unpacked(bytes: Uint8Array): Map<string, string> {
   return new Map(texts.map(([name, pieces]) => [name, Buffer.concat(pieces).toString("latin1")]));
 }
 
-/** The library reads a part once for each sheet that names it. @throws TableError */
+/** Limits the sheets. The library parses a part again for each sheet that refers to it. @throws TableError */
 function checkSheets(workbook: string, relations: string): void {
   const ids = (workbook.match(/<(?:\w+:)?sheet\s[^<>]*>/g) ?? []).map((tag) => /\s\w+:id=["']([^"']*)/.exec(tag)?.[1]);
   if (ids.length > SHEETS_MAX) throw new TableError(`it has more than ${SHEETS_MAX} sheets, which is the limit`);
@@ -66,7 +66,7 @@ function checkSheets(workbook: string, relations: string): void {
     throw new TableError("it is a damaged workbook (two sheets share their cells): save it again");
 }
 
-/** Counts each row up to its last cell, as a CSV file would have it. */
+/** Counts the cells as in a CSV file, including the empty ones before each row's last cell. */
 function cellsIn(xml: string): number {
   let cells = 0;
   let column = 0;
@@ -81,7 +81,7 @@ function cellsIn(xml: string): number {
   return cells;
 }
 
-/** The library spreads a link, a shared formula or an array formula over each cell of its range. Only the values matter here. */
+/** Removes the ranges of links and formulas, which the library would copy into every cell. We need only the values. */
 function withoutRanges(xml: string): string {
   return xml
     .replace(/<(?:\w+:)?hyperlink\s[^<>]*>/g, "")

@@ -4,15 +4,15 @@ import type { Range, SheetJSWorkSheet } from "node-xlsx";
 import { CELLS_MAX, TableError, tooManyCells, type Layout, type Row, type Sheet } from "./sheet";
 import { tooLargeUnpacked, UNPACKED_BYTES_MAX, workbookParts } from "./workbook-parts";
 
-/** A gradebook that came as a workbook is written like this. */
+/** The CSV layout for writing a gradebook that was read from a workbook. */
 const LAYOUT: Layout = { mark: "", separator: ",", lineEnd: "\n", closing: "\n" };
 
-/** A cell, as SheetJS gives it. */
+/** A cell as SheetJS returns it. */
 interface Value {
-  /** `z` is a cell without a value, and `e` an error such as #N/A. */
+  /** The cell's type: `z` has no value, and `e` is an error such as #N/A. */
   t: string;
   v?: string | number | boolean | Date;
-  /** What the spreadsheet shows. */
+  /** The formatted text. */
   w?: string;
   /** The formula. */
   f?: string;
@@ -23,7 +23,7 @@ export function workbookSheets(bytes: Uint8Array): Sheet[] {
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- it is large, and only a workbook needs it
   const { parse } = require("node-xlsx") as typeof import("node-xlsx");
   const sheets: SheetJSWorkSheet[] = [];
-  // We take each sheet's own cells. The library would walk the whole range, which may have billions of empty ones.
+  // Capture each sheet and read its cells ourselves. The library would visit the whole range, which may have billions of cells.
   const range = (sheet: SheetJSWorkSheet): string => {
     sheets.push(sheet);
     return "A1:A1";
@@ -39,7 +39,7 @@ export function workbookSheets(bytes: Uint8Array): Sheet[] {
   }
 }
 
-/** What all sheets together have used of the limits. */
+/** Tracks the total size of all sheets against the limits. */
 class Size {
   private cells = 0;
   private chars = 0;
@@ -47,7 +47,7 @@ class Size {
   /** @throws TableError */
   add(cells: number, chars = 0): void {
     if ((this.cells += cells) > CELLS_MAX) throw tooManyCells();
-    // A workbook stores a text once, however many cells have it.
+    // A workbook stores a repeated text only once, so its cells can be much larger than the file.
     if ((this.chars += chars) > UNPACKED_BYTES_MAX) throw tooLargeUnpacked();
   }
 }
@@ -76,15 +76,15 @@ function fillMerged(values: Value[][], merges: readonly Range[], size: Size): vo
 }
 
 function textOf({ t: type, v: value, w: shown = "", f: formula }: Value): string {
-  // A formula that was never computed isn't an empty cell.
+  // A formula that was never computed must not look like an empty cell.
   if (type === "z" || value === undefined) return formula === undefined ? "" : `=${formula}`;
   if (type === "e") return shown || "#VALUE!";
   if (typeof value === "object") return timeOf(value, shown);
-  // A student's number may be shown with zeros in front. Any other format may hide digits.
+  // Keep the leading zeros that a format adds to a student id. Ignore any other format, because it may hide digits.
   return typeof value === "number" && /^0\d+$/.test(shown) && Number(shown) === value ? shown : String(value);
 }
 
-/** A workbook has no time zones. Midnight is a day without a time, unless the cell shows the time. */
+/** Formats a date without a zone, since workbooks have none. Midnight means a date alone, unless the cell shows a time. */
 function timeOf(value: Date, shown: string): string {
   const text = new Date(Math.round(value.getTime() / 1_000) * 1_000).toISOString().slice(0, 19).replace("T", " ");
   return shown.includes(":") ? text : text.replace(" 00:00:00", "");

@@ -1,21 +1,21 @@
-/** Days as people write them: `2026-12-09`, `9.12.2026`, `12/9/26`, `Mittwoch, 9. Dezember 2026`. */
+/** Parses dates such as `2026-12-09`, `9.12.2026`, `12/9/26` and `Mittwoch, 9. Dezember 2026`. */
 import { Info } from "luxon";
 
 export const DATE_ORDERS = ["day-first", "month-first"] as const;
 export type DateOrder = (typeof DATE_ORDERS)[number];
 
-/** One way to read a text. The calendar may not have this day. */
+/** One way to read a date. It may not be a valid calendar date. */
 export interface Day {
   year: number;
   month: number;
   day: number;
-  /** Set if the text is read this way only in one order of day and month. */
+  /** Set if this reading assumes a particular order of day and month. */
   order?: DateOrder;
   /** The year has two digits, so it may also be the day. */
   isShort?: boolean;
 }
 
-/** English comes first, and the names of the others are looked up only when they are needed. */
+/** English comes first. The month names of the other languages are loaded only when needed. */
 const LANGUAGES = "en de fr es it pt nl sv da nb fi pl cs ca ru uk tr".split(" ");
 
 /** Words between the parts of a date. */
@@ -48,7 +48,7 @@ function wordsOf(locale: string): Words {
   return wordsByLanguage.get(locale)!;
 }
 
-/** Reads the name of a month, which may follow that of a weekday. */
+/** Parses a month's name, which may follow a weekday's name. */
 function monthFrom(words: readonly string[]): number | undefined {
   if (words.length > 2) return undefined;
   for (const language of LANGUAGES) {
@@ -74,7 +74,7 @@ function fromNumbers(text: string): Day[] {
   if (first === undefined) return [];
   if (first.length === 4) return dayOf(first, second, third);
   const dayFirst = dayOf(third, second, first);
-  // Nobody who puts the month first writes dots.
+  // Dates with dots always have the day first.
   if (separator === "." || Number(first) === Number(second)) return dayFirst;
   return [
     ...dayFirst.map((day): Day => ({ ...day, order: "day-first" })),
@@ -82,7 +82,7 @@ function fromNumbers(text: string): Day[] {
   ];
 }
 
-/** Returns each way to read a day: none if the text is no day, and two for `12/9/2026`. */
+/** Returns each way to read a date: none for an invalid text, and two for `12/9/2026`. */
 export function daysFrom(text: string): Day[] {
   const plain = text
     .toLowerCase()

@@ -1,11 +1,11 @@
-/** Takes a text apart into day, time and zone, and returns every moment that it can mean. */
+/** Splits a text into date, time and zone, and returns every point in time that it can mean. */
 import { DateTime, type Zone } from "luxon";
 import { daysFrom, type Day } from "./day";
 import { isAmbiguousZone, zoneFrom } from "./zone";
 
 /** One way to read a text. */
 export interface Reading extends Pick<Day, "order" | "isShort"> {
-  /** For a day without a time, this is its start. */
+  /** For a date without a time, this is the start of the day. */
   moment: DateTime;
   hasTime: boolean;
   hasSeconds: boolean;
@@ -17,16 +17,16 @@ export interface Reading extends Pick<Day, "order" | "isShort"> {
 const CLOCK =
   /(?:^|(?<=\d)T|[ ,])(\d\d?)(?:[:h.](\d\d)(?:[:.](\d\d)(?:[.,]\d+)?)?(?![\d/]|\.\d)|(?= ?[ap]\.? ?m\b))(?: ?([ap])\.? ?m\b\.?| (?:Uhr|h)\b)?/gi;
 
-/** What may be a zone. An offset may have the zone's name behind it. */
+/** Matches a possible time zone. An offset may be followed by the zone's name. */
 const ZONE = /^ ?(?:((?:UTC|GMT)? ?[+-]\d\d?(?::?\d\d)?)(?: ?[([].*[)\]]| [A-Z]{3,4}\b)?|\(?([A-Z][\w/+-]*)\)?)/i;
 
-/** Excel counts days from here. Only the numbers of this century are taken for days. */
+/** Excel's serial dates count days from `start`. Only numbers in this century are accepted as dates. */
 const SERIAL = { start: DateTime.utc(1899, 12, 30), min: 36_526, max: 73_050 };
 
-/** No time is longer. */
+/** The maximum length of a date with a time. */
 const TEXT_CHARS_MAX = 120;
 
-/** Writes the times that are one number in the usual way: Excel's days, Unix's seconds, and ISO's basic format. */
+/** Rewrites Excel serial dates, Unix timestamps and ISO's basic format in the usual notation. */
 function spelledOut(text: string): string {
   const usual = "yyyy-MM-dd HH:mm:ss";
   const days = /^\d{5}([.,]\d+)?$/.test(text) ? Number(text.replace(",", ".")) : 0;
@@ -50,9 +50,9 @@ function withoutClock(text: string): Parts {
   return isZone(zone) ? { day, zone } : { day: text };
 }
 
-/** Returns undefined for a time that no clock shows, such as 13:00 AM. */
+/** Returns undefined for an impossible time, such as 13:00 AM. */
 function partsOf(text: string): Parts | undefined {
-  // With dots, a time may look like the start of a day, and so it must come last.
+  // A time with dots looks like the start of a date, so it isn't accepted at the start of the text.
   const found = [...text.matchAll(CLOCK)].filter(({ 0: all, index }) => index > 0 || !/^\d+\./.test(all)).at(-1);
   if (found === undefined) return withoutClock(text);
   const [all, hours, minute = "0", second, half] = found;
@@ -70,16 +70,16 @@ function isZone(text: string): boolean {
   return isAmbiguousZone(text) || zoneFrom(text) !== undefined;
 }
 
-/** A text is no time. The message is a clause that follows the text. */
+/** A text isn't a valid time. The message is a clause that follows the quoted text. */
 export class TimeError extends Error {
   override readonly name = "TimeError";
 }
 
 /**
- * Returns no reading for what is no time, and two if day and month can be exchanged.
- * @param own the zone of the class; by default the machine's
- * @param otherwise the zone of a text that names none
- * @throws TimeError if the name of its zone has several meanings
+ * Returns the readings of a time: none for an invalid text, and two if day and month can be swapped.
+ * @param own the class's time zone; by default the machine's
+ * @param otherwise the zone for a text without one
+ * @throws TimeError if the zone's name is ambiguous
  */
 export function readingsOf(text: string, own?: Zone, otherwise = own): Reading[] {
   const plain = text.normalize("NFKC").replace(/\s+/g, " ").replace(/[−–]/g, "-").trim();
@@ -96,7 +96,7 @@ export function readingsOf(text: string, own?: Zone, otherwise = own): Reading[]
   });
 }
 
-/** A deadline is the last second that it names: `23:59` includes that minute, and a day includes all of its hours. */
+/** Returns the last second of a deadline: `23:59` includes that whole minute, and a date includes the whole day. */
 export function deadlineOf({ moment, hasTime, hasSeconds }: Reading): DateTime {
   if (!hasTime) return moment.endOf("day").startOf("second");
   return hasSeconds ? moment : moment.plus({ seconds: 59 });

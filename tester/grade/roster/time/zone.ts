@@ -1,7 +1,7 @@
-/** Time zones as people write them: `Z`, `-05:00`, `GMT+1`, `PST`, `Europe/Berlin`. */
+/** Parses time zones such as `Z`, `-05:00`, `GMT+1`, `PST` and `Europe/Berlin`. */
 import { DateTime, FixedOffsetZone, IANAZone, SystemZone, type Zone } from "luxon";
 
-/** The abbreviations that have one meaning, with their hours east of Greenwich. */
+/** The unambiguous abbreviations, with their UTC offsets in hours. */
 const HOURS: ReadonlyMap<string, number> = new Map(
   Object.entries({
     "Z UT UTC GMT WET": 0,
@@ -28,7 +28,7 @@ const HOURS: ReadonlyMap<string, number> = new Map(
   }).flatMap(([names, hours]) => names.split(" ").map((name): [string, number] => [name, hours])),
 );
 
-/** These follow daylight saving time. */
+/** The abbreviations that follow daylight saving time. */
 const REGIONS: ReadonlyMap<string, string> = new Map([
   ["ET", "America/New_York"],
   ["CT", "America/Chicago"],
@@ -36,7 +36,7 @@ const REGIONS: ReadonlyMap<string, string> = new Map([
   ["PT", "America/Los_Angeles"],
 ]);
 
-/** Each of these names several zones, in hours. It counts only if the class is in one of them. */
+/** The ambiguous abbreviations, with their possible offsets in hours. One is accepted only if the class is in such a zone. */
 const AMBIGUOUS: ReadonlyMap<string, readonly number[]> = new Map([
   ["CST", [-6, 8]],
   ["IST", [5.5, 1, 2]],
@@ -50,13 +50,13 @@ export function isAmbiguousZone(text: string): boolean {
   return AMBIGUOUS.has(text.toUpperCase());
 }
 
-/** TZ may hold a rule that has no name, or the path of a file on this machine. */
+/** Returns the machine's zone. TZ is used if it is a name or a POSIX rule, but not if it is the path of a local file. */
 export function machineZoneName(): string {
   const { TZ = "" } = process.env;
   return /^[a-z<]/i.test(TZ) ? TZ : SystemZone.instance.name;
 }
 
-/** Returns the zone of a class, as Node reads the name in TZ. There, `CST-8` counts hours west of Greenwich. */
+/** Returns the named zone, interpreted as Node interprets TZ. In that notation, `CST-8` is 8 hours ahead of UTC. */
 export function zoneNamed(name: string): Zone {
   if (name === machineZoneName()) return SystemZone.instance;
   const region = name.replace(/^(posix|right)\//, "");
@@ -68,7 +68,7 @@ export function zoneNamed(name: string): Zone {
 function ownOf(abbreviation: string, zone: Zone): number | undefined {
   const meanings = AMBIGUOUS.get(abbreviation);
   if (meanings === undefined) return undefined;
-  // In winter and in summer, in hours.
+  // The zone's offsets in January and July, in hours.
   const offsets = [1, 7].map((month) => DateTime.local({ zone }).set({ month }).offset / 60);
   // British and Irish summer time have the offset that most of Europe has in winter.
   const isOwn = (hours: number): boolean => hours === (hours === 1 ? Math.max(...offsets) : Math.min(...offsets));
@@ -76,7 +76,10 @@ function ownOf(abbreviation: string, zone: Zone): number | undefined {
   return isAmerican ? -6 : meanings.find(isOwn);
 }
 
-/** Returns undefined for a text that is no zone, or that may be several. @param own the zone of the class */
+/**
+ * Returns undefined if the text isn't a zone or is ambiguous.
+ * @param own the class's time zone
+ */
 export function zoneFrom(text: string, own: Zone = SystemZone.instance): Zone | undefined {
   const upper = text.toUpperCase();
   const [, sign, hours, minutes = "0"] = OFFSET.exec(upper) ?? [];

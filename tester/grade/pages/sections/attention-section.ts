@@ -1,0 +1,93 @@
+/** The first section of the class report: the students whom the instructor should look at, and why. */
+import { isolated, table } from "../../../report/markup";
+import { dependsOnMachine } from "../../execute/repetition";
+import { isGraded, pointsOf, unsupportedLabs, type Grade } from "../../result";
+import type { Student } from "../../roster/student";
+import { takenByCap } from "../../safety-cap";
+import { nameLink } from "../name";
+
+/** A reason to look at a submission. */
+interface Concern {
+  title: string;
+  /** Markup that explains the title, or says what to do. */
+  advice: string;
+  applies: (grade: Grade) => boolean;
+}
+
+const DETAILS = '<a href="#left-out">Details</a>';
+
+/** The most urgent concern comes first. A submission is listed only under the first one that applies. */
+const CONCERNS: readonly Concern[] = [
+  {
+    title: "No grade",
+    advice: `raftlab can’t test a lab part, so grading again won’t help. ${DETAILS}`,
+    applies: (grade) => unsupportedLabs(grade).length > 0,
+  },
+  {
+    title: "No grade yet",
+    advice: `Run the same command again. ${DETAILS}`,
+    applies: (grade) => !isGraded(grade),
+  },
+  {
+    title: "Several submissions",
+    advice: "Remove the ones that don’t count, and grade again.",
+    applies: ({ students = [] }) => students.some(({ submissions }) => submissions !== undefined),
+  },
+  {
+    title: "Rejected",
+    advice: `The tests of at least one lab part couldn’t run. ${DETAILS}`,
+    applies: ({ labs }) => labs.some(({ status }) => status === "rejected"),
+  },
+  {
+    title: "Not repeatable",
+    advice: `The same run gave two different results. ${DETAILS}`,
+    applies: ({ labs }) => labs.some(({ tests }) => tests.some(dependsOnMachine)),
+  },
+  {
+    title: "Under half the points",
+    advice: "Each name links to the student’s failures.",
+    applies: (grade) => pointsOf(grade).earned < pointsOf(grade).points / 2,
+  },
+  {
+    title: "Safety cap",
+    advice: "The cap lowered the points of a lab part.",
+    applies: ({ labs }) => labs.some((lab) => takenByCap(lab) > 0),
+  },
+];
+
+/** Longer lists of names are collapsed after this many. */
+const NAMES_SHOWN = 8;
+
+const HEAD = ["why", "who", "note"].map((title) => `<th scope="col">${title}</th>`).join("");
+
+/** @param absent the students without a submission whom the page may name */
+export function attentionSection(grades: readonly Grade[], absent: readonly Student[]): string {
+  const lowestFirst = [...grades].sort((a, b) => pointsOf(a).earned - pointsOf(b).earned);
+  const rows = CONCERNS.flatMap((concern) => {
+    const listed = lowestFirst.filter((grade) => CONCERNS.find(({ applies }) => applies(grade)) === concern);
+    return rowOf(concern, listed.map(nameWithPoints));
+  });
+  const missing = rowOf(
+    { title: "No submission", advice: 'These students are on the roster. <a href="#absent">Details</a>' },
+    absent.map(({ name, login, id }) => isolated(name || login || id)),
+  );
+  const all = [...rows, ...missing];
+  const none = "<p>Every submission has a grade, and at least half the points.</p>";
+  return `<section id="attention">
+<h2>Who needs your attention</h2>
+${all.length === 0 ? none : table('class="lines attention"', HEAD, all)}
+</section>`;
+}
+
+function nameWithPoints(grade: Grade): string {
+  const points = isGraded(grade) ? `&nbsp;<span class="faint">(${pointsOf(grade).earned})</span>` : "";
+  return `<span class="entry">${nameLink(grade.submission)}${points}</span>`;
+}
+
+function rowOf({ title, advice }: Omit<Concern, "applies">, names: readonly string[]): string[] {
+  if (names.length === 0) return [];
+  const rest = names.slice(NAMES_SHOWN);
+  const more = rest.length === 0 ? "" : `<details><summary>${rest.length} more</summary>${rest.join(", ")}</details>`;
+  const who = `${names.slice(0, NAMES_SHOWN).join(", ")}${more}`;
+  return [`<tr><th scope="row">${title}: ${names.length}</th><td>${who}</td><td class="faint">${advice}</td></tr>`];
+}
