@@ -40,7 +40,7 @@ test.each([
   ],
   [
     ["test", "--impl", "LICENSE"],
-    "raftlab: LICENSE is not a submission. It is neither a folder nor a zip: hand in a zip of the .ts files.\n",
+    "raftlab: LICENSE is not a submission. The file is neither a folder nor a zip. Submit a zip of the .ts files.\n",
   ],
   [["test", "2a", "--in-process"], "raftlab: --in-process runs only one test. Name it, such as 2a/initial-election.\n"],
   [

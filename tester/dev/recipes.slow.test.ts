@@ -254,7 +254,10 @@ describe("run on a class of two", () => {
       // A runner that was lost leaves nothing behind.
       rmSync(join(folder, out, readdirSync(join(folder, out)).sort()[1]), { recursive: true });
       const lost = run(textOf("slurm-merge.sh"), { SHARDS_DIR: out, GRADES: `lost-${out}` });
-      await expect(lost).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining("No grades of zoe: ") });
+      await expect(lost).rejects.toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining("There are no grades for zoe: "),
+      });
       expect(existsSync(join(folder, `lost-${out}`))).toBe(false);
     },
   );

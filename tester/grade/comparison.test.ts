@@ -10,10 +10,10 @@ test("says whose grade changed, and why", () => {
       submission: "bob",
       before: 20,
       after: 0,
-      because: ["2a/initial-election was pass with 20 points, and is fail with 0."],
+      because: ["2a/initial-election changed from pass with 20 points to fail with 0."],
     },
-    { submission: "new", before: undefined, after: 20, because: ["It is new."] },
-    { submission: "gone", before: 20, after: undefined, because: ["It isn't among the submissions any more."] },
+    { submission: "new", before: undefined, after: 20, because: ["The submission is new."] },
+    { submission: "gone", before: 20, after: undefined, because: ["The submission was removed."] },
   ]);
 });
 
@@ -29,7 +29,7 @@ test("tells other files, other tests and other states apart", () => {
   ]);
   const rejected = gradeOf("ada", [labWith([], { status: "rejected", because: "The code has errors." })]);
   expect(compare([before], [rejected])[0].because).toEqual([
-    "Lab 2A was graded, and is rejected (The code has errors).",
+    "Lab 2A was graded and is now rejected (The code has errors).",
   ]);
 });
 
@@ -41,8 +41,8 @@ test("a new kit's tests: other points, and tests that are gone", () => {
       before: 25,
       after: 24,
       because: [
-        "2a/initial-election was pass with 20 points, and is pass with 24. Its points were 20, and are 24.",
-        "2a/heartbeats is gone, with the 5 points that it had earned.",
+        "2a/initial-election changed from pass with 20 points to pass with 24. It was worth 20 points and is now worth 24.",
+        "2a/heartbeats was removed. It had earned 5 points.",
       ],
     },
   ]);
@@ -60,12 +60,12 @@ test("an adjustment, a weight and a lab part that is left out change a total", (
   expect(compare([ada], [adjusted])).toMatchObject([
     { before: 20, after: 17.5, because: ["The instructor took off 2.5 points: no report."] },
   ]);
-  expect(compare([adjusted], [ada])[0].because).toEqual(["It isn't adjusted any more."]);
+  expect(compare([adjusted], [ada])[0].because).toEqual(["The adjustment was removed."]);
   expect(compare([ada], [{ ...ada, worth: { "2a": 50 } }])).toMatchObject([
-    { after: 10, because: ["Lab 2A counted 100 points, and counts 50."] },
+    { after: 10, because: ["Lab 2A was worth 100 points and is now worth 50."] },
   ]);
   const both = gradeOf("ada", [...ada.labs, labWith([testWith()], { lab: "2b" })]);
-  expect(compare([both], [ada])).toMatchObject([{ before: 40, because: ["Lab 2B isn't graded any more."] }]);
+  expect(compare([both], [ada])).toMatchObject([{ before: 40, because: ["Lab 2B is no longer graded."] }]);
 });
 
 test("a submission without a grade has no total", () => {
@@ -76,7 +76,7 @@ test("a submission without a grade has no total", () => {
 test("a deadline that moved is a reason", () => {
   const late = { ...gradeOf("ada"), lateness: { days: 1, percent: 50 } };
   expect(compare([gradeOf("ada")], [late])).toMatchObject([
-    { before: 20, after: 10, because: ["It was handed in 1 day late, which costs 50 % of its points."] },
+    { before: 20, after: 10, because: ["The submission was 1 day late, which costs 50 % of its points."] },
   ]);
-  expect(compare([late], [gradeOf("ada")])[0].because).toEqual(["It doesn't count as late any more."]);
+  expect(compare([late], [gradeOf("ada")])[0].because).toEqual(["It no longer counts as late."]);
 });

@@ -29,13 +29,13 @@ function totalOf(grade: Grade | undefined): number | undefined {
 }
 
 function reasonsOf(before: Grade | undefined, after: Grade | undefined): string[] {
-  if (before === undefined) return ["It is new."];
-  if (after === undefined) return ["It isn't among the submissions any more."];
+  if (before === undefined) return ["The submission is new."];
+  if (after === undefined) return ["The submission was removed."];
   const [was, is] = [before, after].map(({ lateness }) => lateness && latenessInWords(lateness));
   return [
     ...labChanges(before, after),
     ...(before.submissionHash === after.submissionHash ? [] : ["Its files have changed."]),
-    ...(was === is ? [] : [is ?? "It doesn't count as late any more."]),
+    ...(was === is ? [] : [is ?? "It no longer counts as late."]),
     ...adjustmentChanges(before, after),
   ];
 }
@@ -45,11 +45,13 @@ function labChanges(before: Grade, after: Grade): string[] {
   const gone = before.labs.filter(({ lab }) => !after.labs.some((each) => each.lab === lab));
   const weighed = after.labs.flatMap(({ lab }) => {
     const [was, is] = [before, after].map(({ worth }) => worth?.[lab] ?? LAB_POINTS);
-    return was === is || !old.has(lab) ? [] : [`Lab ${lab.toUpperCase()} counted ${was} points, and counts ${is}.`];
+    return was === is || !old.has(lab)
+      ? []
+      : [`Lab ${lab.toUpperCase()} was worth ${was} points and is now worth ${is}.`];
   });
   return [
     ...after.labs.flatMap((lab) => labChange(old.get(lab.lab), lab)),
-    ...gone.map(({ lab }) => `Lab ${lab.toUpperCase()} isn't graded any more.`),
+    ...gone.map(({ lab }) => `Lab ${lab.toUpperCase()} is no longer graded.`),
     ...weighed,
   ];
 }
@@ -57,31 +59,32 @@ function labChanges(before: Grade, after: Grade): string[] {
 function adjustmentChanges(before: Grade, after: Grade): string[] {
   const [was, is] = [before, after].map(({ adjustments = [] }) => adjustments.map(adjustmentInWords));
   if (was.join("\n") === is.join("\n")) return [];
-  return is.length === 0 ? ["It isn't adjusted any more."] : is;
+  return is.length === 0 ? ["The adjustment was removed."] : is;
 }
 
 function labChange(before: LabGrade | undefined, after: LabGrade): string[] {
   const { lab } = after;
   if (before === undefined) return [`Lab ${lab.toUpperCase()} wasn't graded before.`];
   if (before.status !== after.status)
-    return [`Lab ${lab.toUpperCase()} was ${wordOf(before)}, and is ${wordOf(after)}.`];
+    return [`Lab ${lab.toUpperCase()} was ${wordOf(before)} and is now ${wordOf(after)}.`];
   const old = new Map(before.tests.map((test) => [test.scenario, test]));
   const now = new Set(after.tests.map(({ scenario }) => scenario));
   const gone = before.tests.filter(({ scenario, earned }) => !now.has(scenario) && earned > 0);
   return [
     ...after.tests.flatMap((test) => testChange(lab, old.get(test.scenario), test) ?? []),
-    ...gone.map(({ scenario, earned }) => `${lab}/${scenario} is gone, with the ${earned} points that it had earned.`),
+    ...gone.map(({ scenario, earned }) => `${lab}/${scenario} was removed. It had earned ${earned} points.`),
     ...capChange(before, after),
   ];
 }
 
 function capChange(before: LabGrade, after: LabGrade): string[] {
   if (takenByCap(before) === takenByCap(after)) return [];
-  return [capInWords(after) ?? `The safety cap takes nothing from Lab ${after.lab.toUpperCase()} any more.`];
+  return [capInWords(after) ?? `The safety cap no longer lowers Lab ${after.lab.toUpperCase()}.`];
 }
 
 function wordOf({ status, because }: LabGrade): string {
-  return because === undefined ? status : `${status} (${because.replace(/\.$/, "")})`;
+  const word = { graded: "graded", rejected: "rejected", "not-run": "not run", fault: "without a grade" }[status];
+  return because === undefined ? word : `${word} (${because.replace(/\.$/, "")})`;
 }
 
 function testChange(lab: string, before: TestGrade | undefined, after: TestGrade): string | undefined {
@@ -90,6 +93,7 @@ function testChange(lab: string, before: TestGrade | undefined, after: TestGrade
   if (before.earned === after.earned && before.verdict === after.verdict) return undefined;
   const token = after.failure ?? before.failure;
   const shown = token === undefined ? "" : ` (${token.token})`;
-  const worth = before.points === after.points ? "" : ` Its points were ${before.points}, and are ${after.points}.`;
-  return `${name} was ${before.verdict} with ${before.earned} points, and is ${after.verdict} with ${after.earned}${shown}.${worth}`;
+  const worth =
+    before.points === after.points ? "" : ` It was worth ${before.points} points and is now worth ${after.points}.`;
+  return `${name} changed from ${before.verdict} with ${before.earned} points to ${after.verdict} with ${after.earned}${shown}.${worth}`;
 }

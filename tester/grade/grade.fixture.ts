@@ -65,7 +65,7 @@ export const UNKNOWN_TEST = testWith({
   verdict: "unknown",
   seedsRun: 3,
   seedsPassed: 3,
-  reason: "the time for grading was over",
+  reason: "grading ran out of time",
 });
 
 /** Returns Lab 2A with these tests. */
@@ -78,14 +78,14 @@ const NOT_RUN_LAB = labWith([], {
   lab: "2b",
   status: "not-run",
   points: 100,
-  because: "Lab 2A failed, and this one builds on it.",
+  because: "Lab 2A failed, and this lab part depends on it.",
 });
 
 export const REJECTED_LAB = labWith([], {
   lab: "3a",
   status: "rejected",
   points: 100,
-  because: "The code has errors: no test counts.",
+  because: "The code has errors, so no test was run.",
   problems: [
     { file: "server.ts", line: 3, column: 7, text: "error TS2322: Type 'string' is not assignable to type 'number'." },
     { text: "There is no client.ts in the submission's folder." },

@@ -62,7 +62,7 @@ test("Gradescope shows its points when --hidden-tests says, and the open tests a
   const hidden = { name: "2A: hidden test 1", score: 0, max_score: 5 };
   expect(results("visible")).toMatchObject({ score: 95, tests: [{}, { ...hidden, visibility: "visible" }, {}] });
   expect(results("after_due_date")).toMatchObject({
-    output: "The results of hidden seeds and hidden tests, and the total, come later.",
+    output: "The total and the results of hidden seeds and hidden tests will be shown later.",
     tests: [{ name: "2A: open", score: 90, visibility: "visible" }, { ...hidden, visibility: "after_due_date" }, {}],
   });
   expect(results("after_due_date")).not.toHaveProperty("score");

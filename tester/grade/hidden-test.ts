@@ -5,7 +5,7 @@ import type { Grade, LabGrade, TestGrade } from "./result";
 export const HIDDEN_TEST_WORDS =
   "This test is hidden. It counts for the grade, and only your instructor can see its runs.";
 
-const FAULT = "The details may concern a hidden test, so only the instructor gets them, from raftlab grade.";
+const FAULT = "The details may reveal a hidden test, so only the instructor can see them, with raftlab grade.";
 
 /** Returns the title that students see for a hidden test, such as `hidden test 1`. */
 export function hiddenTitle({ tests }: LabGrade, test: TestGrade): string {

@@ -31,7 +31,7 @@ test("shares agree on the version of Go, and a share without Go fits any", () =>
   const [plain, older] = [shareOf("g1", "ada"), shareOf("g2", "ben", withGo("go1.25.1"))];
   expect(mergeGrades([plain, older])).toMatchObject({ provenance: withGo("go1.25.1") });
   expect(mergeGrades([plain, older, shareOf("g3", "ben", withGo("go1.26.3"))])).toEqual({
-    conflict: "g3 doesn't belong to g2: it was graded with another version of Go (go1.25.1, and go1.26.3)",
+    conflict: "g3 can't be merged with g2: it was graded with a different version of Go (go1.25.1 vs. go1.26.3)",
   });
 });
 
@@ -42,22 +42,26 @@ test("who is in no share is named", () => {
 test("two grades of one submission are a conflict, and nothing is chosen", () => {
   const other = { ...shareOf("g2", "ada"), grades: [gradeOf("ada", [labWith([LOST_TEST])])] };
   const merged = mergeGrades([shareOf("g1", "ada"), other]);
-  expect(merged).toEqual({ conflict: expect.stringMatching(/^g1 and g2 have different grades of ada:/) });
+  expect(merged).toEqual({ conflict: expect.stringMatching(/^g1 and g2 have different grades for ada:/) });
 });
 
 test.each<[string, Partial<Provenance>, RegExp]>([
   [
     "kit",
     { kit: { version: "1", hash: "k2", nodeMajor: 20 } },
-    /another version of raftlab \(1 \(k1\), and 1 \(k2\)\)$/,
+    /a different version of raftlab \(1 \(k1\) vs. 1 \(k2\)\)$/,
   ],
-  ["Node major", { kit: { version: "1", hash: "k1", nodeMajor: 22 } }, /another Node major \(20, and 22\)$/],
-  ["salt", { salt: "1234" }, /another salt/],
-  ["salt, where one had none", { salt: undefined }, /another salt \(.*, and none\)$/],
-  ["labs", { labs: [...LABS, { ...LABS[0], lab: "2b" }] }, /other labs \(2a, and 2a, 2b\)$/],
-  ["seeds", { labs: [{ ...LABS[0], seeds: 12 }] }, /number of seeds \(2a: 100, and 2a: 12\)$/],
-  ["points", { labs: [{ ...LABS[0], points: 30 }] }, /points \(2a: 20, and 2a: 30\)$/],
-  ["credit", { labs: [{ ...LABS[0], credit: "fraction" }] }, /--credit \(all, and fraction\)$/],
+  [
+    "Node major",
+    { kit: { version: "1", hash: "k1", nodeMajor: 22 } },
+    /a different major version of Node \(20 vs. 22\)$/,
+  ],
+  ["salt", { salt: "1234" }, /a different salt/],
+  ["salt, where one had none", { salt: undefined }, /a different salt \(.* vs. none\)$/],
+  ["labs", { labs: [...LABS, { ...LABS[0], lab: "2b" }] }, /different labs \(2a vs. 2a, 2b\)$/],
+  ["seeds", { labs: [{ ...LABS[0], seeds: 12 }] }, /number of seeds \(2a: 100 vs. 2a: 12\)$/],
+  ["points", { labs: [{ ...LABS[0], points: 30 }] }, /points \(2a: 20 vs. 2a: 30\)$/],
+  ["credit", { labs: [{ ...LABS[0], credit: "fraction" }] }, /--credit \(all vs. fraction\)$/],
   [
     "files",
     {
@@ -66,7 +70,7 @@ test.each<[string, Partial<Provenance>, RegExp]>([
         { name: "ben", hash: "f00d" },
       ],
     },
-    /other files of ben$/,
+    /different files for ben$/,
   ],
   [
     "dialect",
@@ -76,9 +80,9 @@ test.each<[string, Partial<Provenance>, RegExp]>([
         { name: "ben", hash: "c0ffee", dialect: "raft-by-threes" },
       ],
     },
-    /another dialect for ben$/,
+    /a different dialect for ben$/,
   ],
-  ["bug hunt", { hunt: "ab12" }, /another bug hunt \(none, and ab12\)$/],
+  ["bug hunt", { hunt: "ab12" }, /a different bug hunt \(none vs. ab12\)$/],
   ["class", { submissions: [{ name: "ada", hash: "c0ffee" }] }, /a class without ben$/],
 ])("shares with another %s don't belong together", (_what, changes, sentence) => {
   expect(mergeGrades([shareOf("g1", "ada"), shareOf("g2", "ben", changes)])).toEqual({
@@ -102,7 +106,7 @@ describe("shares that don't say how they were graded", () => {
   test("don't belong together if their grades show other options", () => {
     const [lab] = gradeOf("ben").labs;
     const mergedWith = (other: typeof lab) => mergeGrades([ada, { ...ben, grades: [gradeOf("ben", [other])] }]);
-    expect(mergedWith({ ...lab, lab: "2b" })).toEqual({ conflict: expect.stringMatching(/with other labs$/) });
+    expect(mergedWith({ ...lab, lab: "2b" })).toEqual({ conflict: expect.stringMatching(/with different labs$/) });
     expect(mergedWith({ ...lab, tests: lab.tests.map((test) => ({ ...test, seedsPlanned: 99 })) })).toEqual({
       conflict: expect.stringMatching(/numbers of seeds in 2a$/),
     });

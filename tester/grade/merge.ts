@@ -49,7 +49,7 @@ function strangeness(first: Share, share: Share): string | undefined {
     return `${older.folder} was graded with an older version of raftlab than ${newer.folder}: grade both with one version`;
   }
   const difference = differenceBetween(first.provenance, share.provenance);
-  return difference && `${share.folder} doesn't belong to ${first.folder}: it was graded with ${difference}`;
+  return difference && `${share.folder} can't be merged with ${first.folder}: it was graded with ${difference}`;
 }
 
 /** Without a provenance, only the grades themselves can show that the shards used different options. */
@@ -59,7 +59,7 @@ function otherTestsAmong(all: readonly { grade: Grade; folder: string }[]): stri
     for (const [what, value] of groundsOf(grade)) {
       const first = firstSeen.get(what) ?? { value, folder };
       firstSeen.set(what, first);
-      if (first.value !== value) return `${folder} doesn't belong to ${first.folder}: it was graded with ${what}`;
+      if (first.value !== value) return `${folder} can't be merged with ${first.folder}: it was graded with ${what}`;
     }
   }
   return undefined;
@@ -70,10 +70,10 @@ function groundsOf({ labs }: Grade): [what: string, value: string][] {
   const tests = labs
     .filter(({ status }) => status === "graded")
     .map(({ lab, tests }): [string, string] => [
-      `other tests, points or numbers of seeds in ${lab}`,
+      `different tests, points or numbers of seeds in ${lab}`,
       JSON.stringify(tests.map(({ scenario, points, seedsPlanned }) => [scenario, points, seedsPlanned])),
     ]);
-  return [["other labs", labs.map(({ lab }) => lab).join()], ...tests];
+  return [["different labs", labs.map(({ lab }) => lab).join()], ...tests];
 }
 
 function doubleIn(
@@ -85,7 +85,7 @@ function doubleIn(
     return other !== undefined && JSON.stringify(other.grade) !== JSON.stringify(grade);
   });
   if (double === undefined) return undefined;
-  return `${known.get(double.submission)!.folder} and ${folder} have different grades of ${double.submission}: grade it again on one machine`;
+  return `${known.get(double.submission)!.folder} and ${folder} have different grades for ${double.submission}: grade it again on one machine`;
 }
 
 /** Lists the missing submissions for a message: `ada, grace`. */

@@ -105,14 +105,14 @@ test("a plan that keeps no open seed says why", () => {
     planFrom(options, { ...noListener, note: (note) => notes.push(note) });
     return notes.filter((note) => !note.startsWith("Warning"));
   };
-  expect(notesOf(1).join(" ")).toMatch(/hides the only seed of 1 test.*two seeds/);
+  expect(notesOf(1).join(" ")).toMatch(/hides the only seed of 1 test.*two or more seeds/);
   expect(notesOf(2)).toEqual([]);
 });
 
 test("a file can't hold a pass without a run", () => {
   const result = labWith([testWith({ seedsPlanned: 0, seedsRun: 0, seedsPassed: 0 })]);
   const { error } = doneSchema.safeParse({ result, cost: { cpuMs: 0, wallMs: 0, attempts: 1 } });
-  expect(error?.issues[0].message).toBe("passed, but without a run");
+  expect(error?.issues[0].message).toBe("it is marked as passed, but has no run");
 });
 
 test.each<[Ending[], "all" | "fraction", string]>([

@@ -111,12 +111,12 @@ export function differenceBetween(one: Provenance, other: Provenance): string | 
 
 /** Returns a phrase for each difference in how two gradings were made. It ignores their submissions. */
 export function waysToDiffer(one: Provenance, other: Provenance): string[] {
-  return differences(one, other).map(([what, first, second]) => `${what} (${first}, and ${second})`);
+  return differences(one, other).map(([what, first, second]) => `${what} (${first} vs. ${second})`);
 }
 
 /** Like {@link waysToDiffer}, but worded as changes from an earlier grading to a later one. */
 export function waysChanged(before: Provenance, now: Provenance): string[] {
-  return differences(before, now).map(([what, was, is]) => `${what}: ${is}, instead of ${was}`);
+  return differences(before, now).map(([what, was, is]) => `${what}: ${is} instead of ${was}`);
 }
 
 type Aspect = [what: string, of: (each: Provenance) => unknown];
@@ -124,33 +124,33 @@ type Aspect = [what: string, of: (each: Provenance) => unknown];
 /** Compares two kits. Within one version, only the lab parts that both graded must match. */
 function kitAspect(one: GraderKit, other: GraderKit): Aspect {
   if (one.version !== other.version || one.labs === undefined || other.labs === undefined)
-    return ["another version of raftlab", ({ kit }) => `${kit.version} (${kit.hash.slice(0, 12)})`];
+    return ["a different version of raftlab", ({ kit }) => `${kit.version} (${kit.hash.slice(0, 12)})`];
   const changed = Object.keys(one.labs).filter((lab) => (other.labs![lab] ?? one.labs![lab]) !== one.labs![lab]);
   const hashesOf = ({ kit }: Provenance) => changed.map((lab) => `${lab}: ${kit.labs![lab].slice(0, 12)}`).join(", ");
-  return ["other code or bounds for its tests", hashesOf];
+  return ["different test code or bounds", hashesOf];
 }
 
 function differences(one: Provenance, other: Provenance): [what: string, first: unknown, second: unknown][] {
   const aspects: Aspect[] = [
     kitAspect(one.kit, other.kit),
-    ["another Node major", ({ kit }) => kit.nodeMajor],
+    ["a different major version of Node", ({ kit }) => kit.nodeMajor],
     // A grading with no submission in a language is compatible with any version of that language.
     ...LANGUAGES.map(({ id, name }): Aspect => [
-      `another version of ${name}`,
+      `a different version of ${name}`,
       ({ kit }) => one.kit[id] && other.kit[id] && kit[id],
     ]),
-    ["other labs", ({ labs }) => labs.map(({ lab }) => lab).join(", ")],
-    ["another --run-all", ({ runsAll }) => (runsAll ? "yes" : "no")],
-    ["another --credit", ({ labs }) => labs[0]?.credit],
-    ["another --safety-cap", ({ labs }) => labs[0]?.safetyCap ?? "none"],
-    ["another salt", ({ salt }) => (salt === undefined ? "none" : `one with the fingerprint ${salt}`)],
-    ["other points", ({ labs }) => labs.map(({ lab, points }) => `${lab}: ${points}`).join(", ")],
-    ["other tests", ({ labs }) => labs.map(({ lab, tests }) => `${lab}: ${tests}`).join(", ")],
-    ["another number of seeds", ({ labs }) => labs.map(({ lab, seeds }) => `${lab}: ${seeds}`).join(", ")],
-    ["another bug hunt", ({ hunt }) => hunt ?? "none"],
-    ["another rule for late submissions", ({ late }) => lateInWords(late)],
-    ["other settings in raftlab.config.ts", ({ settings }) => hashOfSettings(settings)],
-    ["other tests or seeds", ({ labs }) => labs.map(({ hash }) => hash.slice(0, 12)).join(", ")],
+    ["different labs", ({ labs }) => labs.map(({ lab }) => lab).join(", ")],
+    ["a different --run-all", ({ runsAll }) => (runsAll ? "yes" : "no")],
+    ["a different --credit", ({ labs }) => labs[0]?.credit],
+    ["a different --safety-cap", ({ labs }) => labs[0]?.safetyCap ?? "none"],
+    ["a different salt", ({ salt }) => (salt === undefined ? "none" : `fingerprint ${salt}`)],
+    ["different points", ({ labs }) => labs.map(({ lab, points }) => `${lab}: ${points}`).join(", ")],
+    ["different tests", ({ labs }) => labs.map(({ lab, tests }) => `${lab}: ${tests}`).join(", ")],
+    ["a different number of seeds", ({ labs }) => labs.map(({ lab, seeds }) => `${lab}: ${seeds}`).join(", ")],
+    ["a different bug hunt", ({ hunt }) => hunt ?? "none"],
+    ["a different rule for late submissions", ({ late }) => lateInWords(late)],
+    ["different settings in raftlab.config.ts", ({ settings }) => hashOfSettings(settings)],
+    ["different tests or seeds", ({ labs }) => labs.map(({ hash }) => hash.slice(0, 12)).join(", ")],
   ];
   const ways = aspects.filter(([, of]) => of(one) !== of(other));
   // Most other differences also change the last aspect, so report it only if it is the only one.
@@ -172,9 +172,9 @@ function differenceOfClass(one: Provenance["submissions"], other: Provenance["su
   const added = other.find(({ name }) => !known.has(name));
   const changed = other.find(({ name, hash }) => known.has(name) && known.get(name)!.hash !== hash);
   const moved = other.find(({ name, dialect }) => known.has(name) && known.get(name)!.dialect !== dialect);
-  if (added !== undefined) return `a class that has ${added.name} too`;
-  if (changed !== undefined) return `other files of ${changed.name}`;
-  if (moved !== undefined) return `another dialect for ${moved.name}`;
+  if (added !== undefined) return `a class that also includes ${added.name}`;
+  if (changed !== undefined) return `different files for ${changed.name}`;
+  if (moved !== undefined) return `a different dialect for ${moved.name}`;
   const names = new Set(other.map(({ name }) => name));
   const gone = one.find(({ name }) => !names.has(name));
   return gone && `a class without ${gone.name}`;

@@ -63,12 +63,13 @@ function objectionToTest({
   seedsRun,
   seedsPassed,
 }: PlainTest): string | undefined {
-  if (earned > points) return `${earned} points of ${points}`;
+  if (earned > points) return `it earns ${earned} points, but the maximum is ${points}`;
   if (seedsPassed > seedsRun || seedsRun > seedsPlanned)
-    return `${seedsPassed} seeds passed of ${seedsRun} that were run of ${seedsPlanned}`;
-  if (verdict === "pass" && seedsPassed === 0) return "passed, but without a run";
-  if (verdict === "pass" && (earned !== points || seedsPassed !== seedsPlanned)) return "passed, but not in whole";
-  if (earned > rounded((points * seedsPassed) / seedsPlanned)) return "more points than its seeds have earned";
+    return `the counts of seeds conflict: ${seedsPassed} passed, ${seedsRun} run, ${seedsPlanned} planned`;
+  if (verdict === "pass" && seedsPassed === 0) return "it is marked as passed, but has no run";
+  if (verdict === "pass" && (earned !== points || seedsPassed !== seedsPlanned))
+    return "it is marked as passed, but lacks points or seeds";
+  if (earned > rounded((points * seedsPassed) / seedsPlanned)) return "it has more points than its seeds earned";
   return undefined;
 }
 
@@ -98,14 +99,12 @@ const plainLabSchema = z.strictObject({
 type PlainLab = z.infer<typeof plainLabSchema>;
 
 function objectionToLab({ status, points, earned, cap = points, tests }: PlainLab): string | undefined {
-  if (status !== "graded") return earned > 0 || tests.length > 0 ? `${status}, with points or tests` : undefined;
-  if (new Set(tests.map(({ scenario }) => scenario)).size < tests.length) return "a test twice";
-  if (points !== sumBy(tests, (test) => test.points))
-    return `${points} points to be had, which aren't those of its tests`;
+  if (status !== "graded")
+    return earned > 0 || tests.length > 0 ? `its status is ${status}, but it has points or tests` : undefined;
+  if (new Set(tests.map(({ scenario }) => scenario)).size < tests.length) return "a test is listed twice";
+  if (points !== sumBy(tests, (test) => test.points)) return `its maximum of ${points} points doesn't match its tests`;
   const ofTests = sumBy(tests, (test) => test.earned);
-  return rounded(earned) === rounded(Math.min(cap, ofTests))
-    ? undefined
-    : `${earned} points, which aren't those of its tests`;
+  return rounded(earned) === rounded(Math.min(cap, ofTests)) ? undefined : `its ${earned} points don't match its tests`;
 }
 
 const labSchema = plainLabSchema.superRefine((lab, context) => object(objectionToLab(lab), context));

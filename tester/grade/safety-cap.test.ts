@@ -79,7 +79,7 @@ test("every grade is read back from a journal, and every platform gets its total
 
 test("a journal's line that has lost its cap is refused", () => {
   const forged = { ...gradeOf({ 0: ["unsafe"] }), cap: undefined, earned: 96 };
-  expect(planObjection(forged, PLAN)).toBe("a cap of none, and its tests give 80");
+  expect(planObjection(forged, PLAN)).toBe("its cap is none, but its tests give 80");
 });
 
 const PAGE = { style: "", showHidden: false, timelineOf: () => undefined };
@@ -106,6 +106,6 @@ test("the cap gives no hidden seed away", () => {
 test("a student's page tells one cause once, and keeps each test's token", () => {
   const page = studentPage(gradeWith([gradeOf(ALL_AUDITS)]), PAGE);
   expect(page.match(/<pre class="message">/g)).toHaveLength(1);
-  expect(page).toContain("One law, 5 tests");
+  expect(page).toContain("5 tests break the same law");
   for (const i of POINTS.keys()) expect(page).toMatch(new RegExp(`id="2a-t${i}"[^]*2a/t${i}/1\\+a7`));
 });

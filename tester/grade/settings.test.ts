@@ -13,13 +13,16 @@ test.each([
   ],
   [
     { ...SETTINGS, tests: { "2a/re-election": { points: 99 } } },
-    /^the tests of lab 2a have \d+ points together, and not 100$/,
+    /^the tests of lab 2a add up to \d+ points instead of 100$/,
   ],
-  [{ ...SETTINGS, grading: { ...grading, labs: { "2x": 100 } } }, /^there is no lab part "2x", but 1a, 1b, 2a, /],
+  [
+    { ...SETTINGS, grading: { ...grading, labs: { "2x": 100 } } },
+    /^there is no lab part "2x"; the lab parts are 1a, 1b, 2a, /,
+  ],
   [{ ...SETTINGS, grading: { ...grading, credit: "some" } }, /^grading\.credit: /],
   [
     { ...SETTINGS, grading: { ...grading, late: { due: { "2a": "soon" }, percentADay: 0 } } },
-    /^grading\.late\.due\.2a: not a time/,
+    /^grading\.late\.due\.2a: must be a time/,
   ],
   [{ ...SETTINGS, raft: "raft-by-fours" }, /^raft: /],
   [{ ...SETTINGS, scope: "mit" }, /^scope: .*go-labs/],

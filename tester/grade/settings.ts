@@ -58,7 +58,7 @@ const settingsSchema = z.object({
     labs: z.record(z.string(), z.number().positive()),
     credit: z.enum(["all", "fraction"]),
     safetyCap: z
-      .union([z.int().min(0).max(99), z.literal("none")], { error: 'not 0 to 99, or "none"' })
+      .union([z.int().min(0).max(99), z.literal("none")], { error: 'must be 0 to 99, or "none"' })
       .exactOptional(),
     pages: z.strictObject({ timelines: z.enum(["first", "all", "none"]), showHiddenRuns: z.boolean() }),
     late: z.strictObject({ due: z.record(z.string(), z.string()), percentADay: z.number().min(0).max(100) }),
@@ -66,14 +66,14 @@ const settingsSchema = z.object({
   continuations: z.boolean().optional(),
   playground: z.union([
     z.literal(""),
-    z.url({ protocol: /^https?$/, error: "not an address that begins with https://" }),
+    z.url({ protocol: /^https?$/, error: "must be a URL that starts with https://" }),
   ]),
 }) satisfies z.ZodType<Settings>;
 
 /** Returns a phrase about the first invalid deadline. The class's time zone decides what `CST` means. */
 function strangeTime({ grading }: Settings, zone?: Zone): string | undefined {
   const [lab] = Object.entries(grading.late.due).find(([, due]) => momentFrom(due, { zone }) === undefined) ?? [];
-  return lab && `grading.late.due.${lab}: not a time such as 2026-12-07 23:59`;
+  return lab && `grading.late.due.${lab}: must be a time such as 2026-12-07 23:59`;
 }
 
 /** Returns a phrase about the first unknown test or lab part in the settings. */
@@ -82,7 +82,7 @@ function strangeName({ tests, grading }: Settings): string | undefined {
   const test = Object.keys(tests).find((name) => !known.includes(name));
   if (test !== undefined) return `there is no test "${test}"; did you mean ${nearest(test, known)}?`;
   const lab = [...Object.keys(grading.labs), ...Object.keys(grading.late.due)].find((name) => !isLab(name));
-  return lab === undefined ? undefined : `there is no lab part "${lab}", but ${labNames().join(", ")}`;
+  return lab === undefined ? undefined : `there is no lab part "${lab}"; the lab parts are ${labNames().join(", ")}`;
 }
 
 /** Returns a phrase that says what is wrong with the settings, or undefined if they are valid. */
@@ -98,7 +98,7 @@ export function objectionToSettings(settings: unknown, zone?: Zone): string | un
   );
   for (const lab of changed) {
     const points = sumBy(scenariosOf(lab), (test) => tests[`${lab}/${test.name}`]?.points ?? test.points);
-    if (points !== LAB_POINTS) return `the tests of lab ${lab} have ${points} points together, and not ${LAB_POINTS}`;
+    if (points !== LAB_POINTS) return `the tests of lab ${lab} add up to ${points} points instead of ${LAB_POINTS}`;
   }
   return undefined;
 }
@@ -124,11 +124,11 @@ export function courseSettings(zone?: Zone): Settings {
   const built = join(kitRoot(), builtPath("settings.js"));
   const settings = createRequire(built)(built) as Settings;
   if (hasChanged({ ...settings }))
-    throw new UsageError(`${SETTINGS_FILE} has changed. Run make build, so that it counts.`);
+    throw new UsageError(`${SETTINGS_FILE} has changed. Run make build to apply the change.`);
   // A bundle's settings were checked when it was built. They could fail here, because it may lack the hidden tests' points.
   const objection = existsSync(join(kitRoot(), SETTINGS_FILE)) ? objectionToSettings(settings, zone) : undefined;
   if (objection !== undefined)
-    throw new UsageError(`${SETTINGS_FILE} makes no sense: ${objection.replace(/[^?]$/, "$&.")}`);
+    throw new UsageError(`${SETTINGS_FILE} is invalid: ${objection.replace(/[^?]$/, "$&.")}`);
   return (checked = settings);
 }
 

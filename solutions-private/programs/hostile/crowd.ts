@@ -104,7 +104,7 @@ export const INTRUDERS: readonly Intruder[] = [
   },
   {
     name: "odd-files",
-    says: /Not taken: .*a name that some systems refuse/,
+    says: /Ignored: .*a name that some systems refuse/,
     write: (folder) => {
       writeFileSync(join(folder, "raft.ts"), TOY);
       for (const name of ODD_FILES) writeFileSync(join(folder, name), TOY);

@@ -62,7 +62,7 @@ test("one that fails anyway keeps its failures, and they are noted", async () =>
   // The first runs are those of a fresh process, until V8 optimizes. Of the later ones, more than the sample must be found.
   expect(noted(lab).length).toBeGreaterThan(REPEATED_RUNS);
   for (const { note, earned } of noted(lab)) {
-    expect(note).toContain("It depends on the machine");
+    expect(note).toContain("The program depends on the machine");
     expect(earned).toBe(0);
   }
   expect(noted(lab)[0].failure!.violation.title).toBe("A healthy majority elects a leader in time");

@@ -36,17 +36,14 @@ export async function testClass(
     if (!isOld) listener.graded(unit, count, parts);
   };
   const before = doneBefore(all, plan, means);
-  if (before > 0)
-    listener.note(line`${before} of ${parts} lab parts were graded before, and the command continues from there.`);
+  if (before > 0) listener.note(line`${before} of ${parts} lab parts were already graded. Continuing from there.`);
   const graded = await gradeAll(all, plan, { ...means, ...executor, signal, done }).finally(() => {
     progress.clear();
     return executor.close();
   });
   const grades = graded.filter((each) => each !== undefined);
   if (grades.length === all.length) return grades;
-  listener.note(
-    line`Stopped after ${grades.length} of ${all.length} submissions. The same command continues from here.`,
-  );
+  listener.note(line`Stopped after ${grades.length} of ${all.length} submissions. Run the same command to continue.`);
   return undefined;
 }
 

@@ -29,12 +29,13 @@ export async function drawTimelines(
   if (wanted.length > 0) listener.result(summary(drawn, wanted, out));
   for (const { wanted, fault } of missed) {
     const what = line`${shownLine(wanted.token)} of ${showName(wanted.submission)}`;
-    if (fault === undefined) listener.note(line`There is no timeline of ${what}, because it didn't fail as before.`);
+    if (fault === undefined)
+      listener.note(line`There is no timeline for ${what}, because the run didn't fail in the same way again.`);
   }
   const faults = new Set(missed.flatMap(({ fault }) => fault ?? []));
   for (const fault of faults) listener.note(line`raftlab: ${shown(fault)}`);
   const isWhole = drawn + missed.length === wanted.length && faults.size === 0;
-  if (!isWhole) listener.note(line`Stopped before all timelines were drawn. The same command continues from here.`);
+  if (!isWhole) listener.note(line`Stopped before all timelines were drawn. Run the same command to continue.`);
   return faults.size > 0 ? EXIT.testerError : isWhole ? EXIT.pass : EXIT.unknown;
 }
 

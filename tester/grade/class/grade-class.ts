@@ -175,7 +175,7 @@ async function gradeInto(input: CheckedInput, copies: Copies, testing: Testing):
 function tellReasons({ past, again, options }: CheckedInput, provenance: Provenance, listener: Listener): void {
   const reasons = past.before === undefined ? [] : reasonsToRegrade(past.before, provenance, again);
   if (reasons.length > 0)
-    listener.note(line`The command replaces grades in ${shownLine(options.out)}, and keeps the old ones:`);
+    listener.note(line`Replacing grades in ${shownLine(options.out)}, with a backup of the old ones. Reasons:`);
   for (const reason of reasons) listener.note(line`  ${shownLine(reason)}`);
 }
 
@@ -206,9 +206,9 @@ function worstOf(codes: readonly number[]): number {
 
 function submissionsOf({ submissions, strays }: Holdings, folder: string, listener: Listener): readonly HandedIn[] {
   if (strays.length > 0)
-    listener.note(line`Ignored, because the same students handed in something else: ${someNames(strays)}.`);
+    listener.note(line`Ignored, because the same students submitted something else: ${someNames(strays)}.`);
   if (submissions.length > 0) return submissions;
-  throw new UsageError(`${folder} has no submissions in it. It must have a folder or a zip for each of them.`);
+  throw new UsageError(`${folder} has no submissions in it. It must contain a folder or a zip for each submission.`);
 }
 
 function checkOut(folder: string, out: string): void {

@@ -24,8 +24,8 @@ export function noteEditions(candidates: readonly Candidate[], labs: readonly st
     const edition = language.editionOf(files);
     const left = labs.filter((lab) => !isTakenBy(edition, lab));
     const taken = labs.filter((lab) => !left.includes(lab));
-    const takes = `raftlab takes ${listOf(taken) || "none of these lab parts"}.`;
-    return `in ${language.name} of ${edition.years}: ${takes}${left.length === 0 ? "" : ` No grade for ${listOf(left)}.`}`;
+    const takes = `raftlab can grade ${listOf(taken) || "none of these lab parts"}.`;
+    return `in ${language.name} (edition of ${edition.years}): ${takes}${left.length === 0 ? "" : ` No grade for ${listOf(left)}.`}`;
   });
   for (const [note, same] of groupBy(notes.sort(), (each) => each))
     listener.note(line`${counted(same.length, "submission")} ${shown(note)}`);
@@ -36,7 +36,9 @@ export function noteOwnReplicas(candidates: readonly Candidate[], listener: List
   const names = candidates.filter(keepsOwnReplica).map(({ name }) => name);
   if (names.length === 0) return;
   const listed = someNames(names);
-  listener.note(line`--replica has another language or edition than these, which run on their own Raft: ${listed}.`);
+  listener.note(
+    line`These submissions use their own Raft, because their language or edition doesn't match --replica: ${listed}.`,
+  );
 }
 
 /** Warns if the class has submissions in another language and the course has set no scope. */

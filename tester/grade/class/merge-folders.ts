@@ -73,7 +73,7 @@ function wantedBy(shard: string, options: MergeOptions, listener: Listener): Omi
   const { gradebook } = choices;
   const isHere = gradebook !== undefined && isFile(gradebook);
   if (gradebook !== undefined && !isHere)
-    listener.note(line`${shownLine(gradebook)} isn't there, so no gradebook is filled.`);
+    listener.note(line`${shownLine(gradebook)} doesn't exist, so no gradebook is filled in.`);
   return {
     ...choices,
     memory: { ...memory, choices },
@@ -88,24 +88,24 @@ function wantedBy(shard: string, options: MergeOptions, listener: Listener): Omi
 function merged(folders: readonly string[], { allowMissing = false }: MergeOptions, listener: Listener): Merged {
   const unfinished = folders.filter((folder) => !hasGrades(folder));
   if (unfinished.length === folders.length || (unfinished.length > 0 && !allowMissing))
-    throw new UsageError(
-      `There are no grades in ${unfinished.join(", ")}: type the command of that grading once more, which goes on where it was.`,
-    );
+    throw new UsageError(`There are no grades in ${unfinished.join(", ")}. Run that grade command again to finish it.`);
   const shares = folders.filter(hasGrades).map((folder) => ({ folder, ...gradesFileIn(folder) }));
   const found = mergeGrades(shares);
   if ("conflict" in found) throw new UsageError(`${found.conflict}.`);
   const names = namesOf(found.missing);
   if (names !== "" && !allowMissing)
     throw new UsageError(
-      `No grades of ${names}: merge all shards of the class, or say --allow-missing to go on without them.`,
+      `There are no grades for ${names}. Merge all shards of the class, or add --allow-missing to continue without them.`,
     );
-  if (names !== "") listener.note(line`Without grades: ${shown(names)}.`);
+  if (names !== "") listener.note(line`No grades for: ${shown(names)}.`);
   if (found.provenance === undefined) warnOfOlder(namesOf(ungradedIn(folders, found.grades)), listener);
   return found;
 }
 
 /** Version 0.1 merged any folders without checks, so these are only warnings. */
 function warnOfOlder(ungraded: string, listener: Listener): void {
-  listener.note(line`These grades don't say how they were made, so a shard with another salt or kit goes unnoticed.`);
-  if (ungraded !== "") listener.note(line`Without grades: ${shown(ungraded)}. A shard may be missing.`);
+  listener.note(
+    line`These grades don't record how they were made, so raftlab can't check that all shards used the same salt and kit.`,
+  );
+  if (ungraded !== "") listener.note(line`No grades for: ${shown(ungraded)}. A shard may be missing.`);
 }

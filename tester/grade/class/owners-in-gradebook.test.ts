@@ -55,7 +55,7 @@ test("the gradebook's row finds the student in the roster, and so the late days"
 test("if the two tables give a number to two students, no cell is filled", () => {
   const { cells, said } = graded("leekim_54", "Kim Lee,54,kl1,\n");
   expect(cells).toEqual(["", ""]);
-  expect(said).toContain("its id is that of Lee, Kim (kl2), and the roster gives it to Kim Lee (kl1)");
+  expect(said).toContain("its id belongs to Lee, Kim (kl2), but the roster assigns it to Kim Lee (kl1)");
 });
 
 test("a grade that may lack a late penalty waits for a student in the roster, or for the instructor's word", () => {
@@ -74,13 +74,13 @@ test.each([
 ])("%s with %j contradicts an id, and the command says so", (name, options, cell) => {
   const { cells, said } = graded(name, BOTH, options);
   expect(cells).toEqual([cell, ""]);
-  expect(said).toMatch(/counts for .* \(kl1\), although its id or login is that of .* \(kl2\)\./);
+  expect(said).toMatch(/counts for .* \(kl1\), although its id or login belongs to .* \(kl2\)\./);
 });
 
 test("a suggested student isn't said to have handed in nothing, and gets one piece of advice", () => {
   const { said } = graded("kim-work", FIRST);
   expect(said).toContain("add --match kim-work=kl1");
-  expect(said).not.toMatch(/handed in nothing|--gradebook-match/);
+  expect(said).not.toMatch(/submitted nothing|--gradebook-match/);
 });
 
 test("a typed name that is one student's login and another's name comes with a caution", () => {
@@ -90,6 +90,6 @@ test("a typed name that is one student's login and another's name comes with a c
   ];
   const list = new ClassList([{ submission: "Li", students: [lin] }], [li]);
   expect(["Li", "Lin Ing"].flatMap((name) => list.cautionFor(name))).toEqual([
-    '"Li" means the submission of Lin Ing (li), and not that of Li (l11).',
+    '"Li" selects the submission of Lin Ing (li), not that of Li (l11).',
   ]);
 });

@@ -26,6 +26,6 @@ export function planFrom(options: PlanOptions, listener: Listener): Plan {
 function tellOfMissingOpenSeeds(labs: readonly LabPlan[], listener: Listener): void {
   const count = labs.flatMap(({ tests }) => tests).filter((test) => !test.isHidden && openSeedsOf(test) === 0).length;
   if (count === 0) return;
-  listener.note(line`The salt hides the only seed of ${counted(count, "test")}, so students can see no run there.`);
-  listener.note(line`With two seeds or more, each test keeps an open one.`);
+  listener.note(line`The salt hides the only seed of ${counted(count, "test")}, so students can't see those runs.`);
+  listener.note(line`With two or more seeds, each test keeps one that students can see.`);
 }

@@ -80,13 +80,13 @@ export class Publication {
     removeOtherTimelines(this.wanted.timelines, this.wanted.out);
     const edited = this.replace();
     if (this.earlier.path !== undefined)
-      this.listener.note(line`What was there before is kept in ${shownLine(this.earlier.path)}.`);
+      this.listener.note(line`The previous files are saved in ${shownLine(this.earlier.path)}.`);
     if (edited.length > 0)
       this.listener.note(
-        line`That includes files that raftlab didn't write like this: ${joined(few(edited.map(shownLine), SHOWN_MAX), ", ")}.`,
+        line`They include files that were edited or added by hand: ${joined(few(edited.map(shownLine), SHOWN_MAX), ", ")}.`,
       );
     if (this.gradebook === undefined && [GRADEBOOK_FILE, CANVAS_FILE].some((path) => this.past.written.has(path)))
-      this.listener.note(line`The old gradebook is removed, because this grading has no --gradebook.`);
+      this.listener.note(line`The old gradebook was removed, because this grading has no --gradebook.`);
   }
 
   /** Writes the pages again, with links to the timelines that were drawn since. */

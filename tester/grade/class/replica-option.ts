@@ -17,7 +17,7 @@ export function replicaFrom(path: string | undefined, { labs }: Plan): Loan | un
   const own = labs.find(({ lab }) => labPart(lab).role === "raft");
   if (own !== undefined)
     throw new UsageError(
-      `Lab ${own.lab} tests the student's own replica, so --replica can't go with it. Name other lab parts in --labs.`,
+      `Lab ${own.lab} tests the student's own replica, so it can't be graded with --replica. Choose other lab parts with --labs.`,
     );
   return LANGUAGES.flatMap((language) => language.loanAt(path) ?? []).at(0) ?? inTypeScript(path, labs[0].lab);
 }

@@ -6,9 +6,9 @@ import type { Listener } from "../listener";
 
 const WARNINGS: Readonly<Record<Weakness, string>> = {
   guessable:
-    "Warning: students could guess this salt, and so the hidden seeds. For the next assignment, use what raftlab salt prints.",
+    "Warning: students could guess this salt, and from it the hidden seeds. For the next assignment, generate one with raftlab salt.",
   mistyped:
-    "Warning: this salt is like one that raftlab salt prints, but fails its check. If it has a typing error, it gives other hidden seeds.",
+    "Warning: this salt looks like one from raftlab salt, but its checksum is wrong. A typo would give different hidden seeds.",
 };
 
 /** The values from which hidden seeds are derived. */
@@ -28,7 +28,7 @@ export function saltFrom(text: string | undefined, listener: Listener): Salt {
   const plain = text.trim().toLowerCase();
   if (isSalt(plain)) return { key: keyOf(plain) };
   if (plain === "")
-    throw new UsageError("The salt is empty, perhaps because a variable isn't set. Use what raftlab salt prints.");
+    throw new UsageError("The salt is empty, perhaps because a variable isn't set. Generate one with raftlab salt.");
   const weakness = weaknessOf(text);
   if (weakness !== undefined) listener.note(shown(WARNINGS[weakness]));
   return { key: keyOf(text), phrase: text };

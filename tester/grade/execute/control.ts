@@ -53,7 +53,7 @@ export async function runControl(conditions: ControlConditions): Promise<string 
   } catch (error) {
     if (conditions.signal.aborted) return undefined;
     if (error instanceof ControlFailure) return error.message;
-    if (error instanceof KitFault) return `broke down (${causeIn(error.message)})`;
+    if (error instanceof KitFault) return `crashed (${causeIn(error.message)})`;
     throw error;
   } finally {
     rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
@@ -62,8 +62,8 @@ export async function runControl(conditions: ControlConditions): Promise<string 
 
 /** Returns the error that a grading command reports if the control run failed. */
 export function controlFault(failure: string): MachineFault {
-  const advice = "run npx raftlab doctor, and then the same command again";
-  return new MachineFault(`Nobody gets a grade, because a control program that is correct ${failure}: ${advice}.`);
+  const advice = "run npx raftlab doctor, and then run the same command again";
+  return new MachineFault(`No grades were given, because a correct control program ${failure}: ${advice}.`);
 }
 
 /** The grader's own copy of a submission's files, and their hash. */
@@ -90,7 +90,7 @@ async function compiled({ impl, hash }: Staged, conditions: ControlConditions): 
   if ("program" in gated) return gated.program;
   if (!gated.problems.some(isOutOfTime))
     throw new ControlFailure(`doesn't compile here (${causeIn(gated.problems[0].text)})`);
-  throw new ControlFailure("compiles too slowly here (the machine may be too busy for so many --jobs)");
+  throw new ControlFailure("compiles too slowly here (the machine may be too busy for this many --jobs)");
 }
 
 async function run(program: Program, { confinement, signal, language }: ControlConditions): Promise<void> {
@@ -98,7 +98,7 @@ async function run(program: Program, { confinement, signal, language }: ControlC
   if (verdict !== "pass")
     throw new ControlFailure(`fails its run here (${causeIn(violation?.what ?? reason ?? verdict)})`);
   if (language === undefined && traceHash !== CONTROL_TRACE_HASH)
-    throw new ControlFailure(`has another trace here (${traceHash.slice(0, 12)})`);
+    throw new ControlFailure(`produces a different trace here (${traceHash.slice(0, 12)})`);
 }
 
 /** Shortens an error text to one line without a period. From Node's crash output, it keeps the line that names the error. */

@@ -78,7 +78,10 @@ test("a lab on failed ground isn't run, and says why", async () => {
     }),
   });
   const [grade] = await gradeAll([candidate("ada")], PLAN, failing);
-  expect(grade!.labs[1]).toMatchObject({ status: "not-run", because: "Lab 2A failed, and this one builds on it." });
+  expect(grade!.labs[1]).toMatchObject({
+    status: "not-run",
+    because: "Lab 2A failed, and this lab part depends on it.",
+  });
   expect(isGraded(grade!)).toBe(true);
 });
 
@@ -115,7 +118,10 @@ test("a lab that stands on one with a fault has a fault too, and no points that 
     }),
   });
   const [grade] = await gradeAll([candidate("ada")], PLAN, faulty);
-  expect(grade!.labs[1]).toMatchObject({ status: "fault", because: "Lab 2A has no grade, and this one builds on it." });
+  expect(grade!.labs[1]).toMatchObject({
+    status: "fault",
+    because: "Lab 2A has no grade, and this lab part depends on it.",
+  });
 });
 
 test("a grade stands where only the copy of its files is missing", async () => {

@@ -101,8 +101,10 @@ class Grading {
     const { journal, counts, signal, done, kit } = this.means;
     const needs = failedNeeds(lab.lab, this.plan, this.earned);
     const without = needs.filter((need) => this.faults.has(need));
-    if (without.length > 0) return faultGrade(lab, `Lab ${inTitles(without)} has no grade, and this one builds on it.`);
-    if (needs.length > 0) return ungraded(lab, "not-run", `Lab ${inTitles(needs)} failed, and this one builds on it.`);
+    if (without.length > 0)
+      return faultGrade(lab, `Lab ${inTitles(without)} has no grade, and this lab part depends on it.`);
+    if (needs.length > 0)
+      return ungraded(lab, "not-run", `Lab ${inTitles(needs)} failed, and this lab part depends on it.`);
     const { name: submission, hash: submissionHash } = this.candidate;
     const groundHash = groundHashOf(kit, lab, this.candidate);
     const known = journal.get({ submission, submissionHash, groundHash, lab: lab.lab });

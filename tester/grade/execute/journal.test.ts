@@ -69,7 +69,11 @@ type Fields = Record<string, unknown>;
 const TEST = "result.tests.0";
 
 test.each([
-  ["more points than the test has", { [`${TEST}.earned`]: 21 }, "result.tests.0: 21 points of 20"],
+  [
+    "more points than the test has",
+    { [`${TEST}.earned`]: 21 },
+    "result.tests.0: it earns 21 points, but the maximum is 20",
+  ],
   [
     "more points than its seeds earned",
     { [`${TEST}.verdict`]: "fail", [`${TEST}.seedsPassed`]: 50 },
@@ -81,30 +85,34 @@ test.each([
   [
     "a lab with more than its tests",
     { "result.earned": 40, "result.points": 40 },
-    "result: 40 points to be had, which aren't",
+    "result: its maximum of 40 points doesn't match",
+  ],
+  ["a lab that has earned more than its tests", { "result.earned": 30 }, "result: its 30 points don't match its"],
+  ["more seeds passed than run", { [`${TEST}.seedsRun`]: 99 }, "100 passed, 99 run, 100 planned"],
+  ["more seeds run than planned", { [`${TEST}.seedsRun`]: 101 }, "100 passed, 101 run, 100 planned"],
+  [
+    "a pass of fewer points",
+    { [`${TEST}.earned`]: 19, "result.earned": 19 },
+    "it is marked as passed, but lacks points or seeds",
   ],
   [
-    "a lab that has earned more than its tests",
-    { "result.earned": 30 },
-    "result: 30 points, which aren't those of its",
+    "a rejected lab with points",
+    { "result.status": "rejected" },
+    "result: its status is rejected, but it has points or tests",
   ],
-  ["more seeds passed than run", { [`${TEST}.seedsRun`]: 99 }, "100 seeds passed of 99 that were run of 100"],
-  ["more seeds run than planned", { [`${TEST}.seedsRun`]: 101 }, "100 seeds passed of 101 that were run of 100"],
-  ["a pass of fewer points", { [`${TEST}.earned`]: 19, "result.earned": 19 }, "passed, but not in whole"],
-  ["a rejected lab with points", { "result.status": "rejected" }, "result: rejected, with points or tests"],
   [
     "a test twice",
     { "result.tests": [testWith(), testWith()], "result.points": 40, "result.earned": 40 },
-    "a test twice",
+    "a test is listed twice",
   ],
   ["a verdict that is none", { [`${TEST}.verdict`]: "full marks" }, "result.tests.0.verdict: "],
 ])("%s: refused in a sentence that names the line", (_what, changes, objection) => {
   new GradeJournal(file()).add(UNIT);
   appendFileSync(file(), tampered(changes));
-  const place = `${file()}, line 2 is no graded unit (`;
+  const place = `${file()}, line 2 is not a valid result (`;
   expect(() => new GradeJournal(file())).toThrow(objection);
   expect(() => new GradeJournal(file())).toThrow(place);
-  expect(() => new GradeJournal(file())).toThrow("): mend or remove that line, or grade into another folder.");
+  expect(() => new GradeJournal(file())).toThrow("): fix or remove that line, or grade into another folder.");
 });
 
 test.each([labWith([LOST_TEST]), labWith([UNKNOWN_TEST]), REJECTED_LAB, FAULT_LAB])(
@@ -137,7 +145,7 @@ describe("with the plan of this grading", () => {
     [
       "a test with more points than it has",
       { [`${TEST}.points`]: 90, [`${TEST}.earned`]: 90, "result.points": 90, "result.earned": 90 },
-      "90 points to be had, and there are 20",
+      "its maximum is 90 points instead of 20",
     ],
     [
       "a rejected lab of more points",
@@ -147,17 +155,17 @@ describe("with the plan of this grading", () => {
     [
       "no tests",
       { "result.tests": [], "result.points": 0, "result.earned": 0 },
-      "0 points to be had, and there are 20",
+      "its maximum is 0 points instead of 20",
     ],
     [
       "other seeds",
       { [`${TEST}.seedsPlanned`]: 4, [`${TEST}.seedsRun`]: 4, [`${TEST}.seedsPassed`]: 4 },
-      "4 seeds, and there are 100",
+      "it has 4 seeds instead of 100",
     ],
     [
       "a share where all seeds must pass",
       { [`${TEST}.verdict`]: "fail", [`${TEST}.seedsPassed`]: 50, [`${TEST}.earned`]: 10, "result.earned": 10 },
-      "10 points, which its seeds haven't earned",
+      "its 10 points don't match its seeds",
     ],
   ])("%s: refused", (_what, changes, objection) => {
     expect(() => read(tampered(changes))).toThrow(objection);
@@ -189,6 +197,6 @@ test("what a full disk takes of a line is cut off, and nothing more is written",
 
 test("a whole line that is none of ours is said, with its place, and nothing is lost", () => {
   writeFileSync(file(), `{"submission":"ada"}\n`);
-  expect(() => new GradeJournal(file())).toThrow(/journal\.jsonl, line 1 is no graded unit/);
+  expect(() => new GradeJournal(file())).toThrow(/journal\.jsonl, line 1 is not a valid result/);
   expect(readFileSync(file(), "utf8")).toBe(`{"submission":"ada"}\n`);
 });

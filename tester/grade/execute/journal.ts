@@ -58,7 +58,7 @@ function unitIn(value: unknown, place: string, ground: Ground | undefined): Unit
   const objection = read.success ? ground && objectionTo(read.data, ground) : objectionIn(read.error);
   if (read.success && objection === undefined) return read.data;
   throw new MachineFault(
-    `${place} is no graded unit (${objection}): mend or remove that line, or grade into another folder.`,
+    `${place} is not a valid result (${objection}): fix or remove that line, or grade into another folder.`,
   );
 }
 

@@ -80,3 +80,8 @@ test("a program that prints a stack runs again when its lines move", async () =>
   expect(moved.result.tests[0].verdict).toBe("pass");
   expect(moved.result.tests[0].hash).not.toBe(first.result.tests[0].hash);
 });
+
+test("a lab part that the kit can't test in the submission's language is marked as unsupported", async () => {
+  const { result } = await graded("go", "ada", { "raft.go": "package raft\n" }, [{ ...LONE, lab: "px-1" }]);
+  expect(result).toMatchObject({ status: "fault", isUnsupported: true });
+});

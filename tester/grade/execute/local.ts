@@ -91,7 +91,8 @@ export class LocalExecutor {
     if (candidate.problem !== undefined) return ungraded(lab, "rejected", candidate.problem);
     try {
       const gated = await this.gate(candidate, labPart(lab.lab), lab.protocol ?? protocolOfLab(lab.lab));
-      if ("problems" in gated) return ungraded(lab, "rejected", "The code has errors: no test counts.", gated.problems);
+      if ("problems" in gated)
+        return ungraded(lab, "rejected", "The code has errors, so no test was run.", gated.problems);
       const gap = gapInLab(gated.program, lab.lab);
       return gap === undefined ? gated : unsupportedGrade(lab, gap);
     } catch (error) {

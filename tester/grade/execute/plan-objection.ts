@@ -6,9 +6,9 @@ import { earnedBySeeds } from "./test-grade";
 
 /** Returns why a result from a file or from another machine doesn't match this plan, or undefined if it matches. */
 export function planObjection(result: LabGrade, plan: LabPlan): string | undefined {
-  if (result.lab !== plan.lab) return `lab ${result.lab} in place of ${plan.lab}`;
+  if (result.lab !== plan.lab) return `it is for lab ${result.lab} instead of ${plan.lab}`;
   const points = sumBy(plan.tests, (test) => test.points);
-  if (result.points !== points) return `${result.points} points to be had, and there are ${points}`;
+  if (result.points !== points) return `its maximum is ${result.points} points instead of ${points}`;
   if (result.status !== "graded") return undefined;
   const planned = new Map(plan.tests.map((test) => [test.name, test]));
   const strange = result.tests.find(({ scenario }) => !planned.has(scenario));
@@ -19,7 +19,7 @@ export function planObjection(result: LabGrade, plan: LabPlan): string | undefin
     if (objection !== undefined) return `${plan.lab}/${test.scenario}: ${objection}`;
   }
   const { cap } = scoreOf(result.tests, plan.safetyCap);
-  return result.cap === cap ? undefined : `a cap of ${result.cap ?? "none"}, and its tests give ${cap ?? "none"}`;
+  return result.cap === cap ? undefined : `its cap is ${result.cap ?? "none"}, but its tests give ${cap ?? "none"}`;
 }
 
 function testObjection(
@@ -27,10 +27,10 @@ function testObjection(
   { points, seeds, isHidden }: PlannedTest,
   { credit }: LabPlan,
 ): string | undefined {
-  if (test.hidden !== isHidden) return isHidden ? "open, and it is hidden" : "hidden, and it is open";
-  if (test.points !== points) return `${test.points} points to be had, and there are ${points}`;
-  if (test.seedsPlanned !== seeds.length) return `${test.seedsPlanned} seeds, and there are ${seeds.length}`;
+  if (test.hidden !== isHidden) return isHidden ? "it should be marked as hidden" : "it shouldn't be marked as hidden";
+  if (test.points !== points) return `its maximum is ${test.points} points instead of ${points}`;
+  if (test.seedsPlanned !== seeds.length) return `it has ${test.seedsPlanned} seeds instead of ${seeds.length}`;
   // A test that depends on the machine earns nothing.
   const earned = test.note === undefined ? earnedBySeeds(test, credit) : 0;
-  return test.earned === earned ? undefined : `${test.earned} points, which its seeds haven't earned`;
+  return test.earned === earned ? undefined : `its ${test.earned} points don't match its seeds`;
 }

@@ -4,7 +4,7 @@ import { outcomeWith, resultWith, VIOLATION } from "../../run/result.fixture";
 import type { ScenarioResult } from "../../run/result";
 import type { LabPlan } from "../plan";
 import type { FreshRuns } from "../../run/fresh-runs";
-import { afterRepetition, asMachinesMatter, NOTE, REPEATED_RUNS, repeatSome } from "./repetition";
+import { afterRepetition, asUnrepeatable, NOTE, REPEATED_RUNS, repeatSome } from "./repetition";
 import { FAILED_TEST, testWith } from "../grade.fixture";
 
 const SEEDS = Array.from({ length: 30 }, (_, i) => i + 1);
@@ -100,19 +100,19 @@ test("fewer runs than a sample are all repeated", async () => {
 
 test("a test that passed earns nothing then, and says why; one that failed keeps its failure", () => {
   const run = runOf("a", 7);
-  const passed = asMachinesMatter(testWith(), run);
+  const passed = asUnrepeatable(testWith(), run);
   expect(passed).toMatchObject({ verdict: "fail", earned: 0, note: NOTE, failure: { token: "2a/a/7" } });
   expect(passed.failure!.message).toBe(`The same run always has the same result
 
-  This run had another result when it was repeated in a fresh process: the program depends on the machine.
+  This run gave a different result when it was repeated in a fresh process, so the program depends on the machine.
     expected  the same events for the same seed, in every process
-    got       others
+    got       different events
 
   Often: code that measures how deep it can recurse, or that continues after a stack overflow.
 
   Replay:    npx raftlab replay 2a/a/7`);
-  expect(asMachinesMatter(FAILED_TEST, run)).toEqual({ ...FAILED_TEST, note: NOTE });
+  expect(asUnrepeatable(FAILED_TEST, run)).toEqual({ ...FAILED_TEST, note: NOTE });
   const partly = { ...FAILED_TEST, earned: 12 };
-  expect(asMachinesMatter(partly, run)).toMatchObject({ verdict: "fail", earned: 0, failure: passed.failure });
+  expect(asUnrepeatable(partly, run)).toMatchObject({ verdict: "fail", earned: 0, failure: passed.failure });
   expect(FAILED_TEST.failure!.violation).toBe(VIOLATION);
 });

@@ -21,7 +21,8 @@ export const REPEATED_RUNS = 3;
 
 /** The id of the law in results. */
 const LAW = "same-run-same-events";
-const WHAT = "This run had another result when it was repeated in a fresh process: the program depends on the machine.";
+const WHAT =
+  "This run gave a different result when it was repeated in a fresh process, so the program depends on the machine.";
 /** The note on a test that isn't repeatable. Students see it, so it names no run. */
 export const NOTE =
   "The program depends on the machine: a run of this test gave a different result when it was repeated in a fresh process.";
@@ -98,14 +99,14 @@ function sampleOf(runs: readonly RunOutcome[], key: string): RunOutcome[] {
 /** Returns a test's result, updated with the outcome of the repeated runs. */
 export function afterRepetition(test: TestGrade, { otherwise, unfinished }: Repetition): TestGrade {
   const run = otherwise.get(test.scenario);
-  if (run !== undefined) return asMachinesMatter(test, run);
+  if (run !== undefined) return asUnrepeatable(test, run);
   if (!unfinished.has(test.scenario) || test.earned === 0) return test;
   const reason = "A run took too much time or memory when it was repeated in a fresh process.";
   return { ...test, verdict: "unknown", reason, failure: undefined };
 }
 
 /** Gives zero points to a test that isn't repeatable. A test that had already failed keeps its own failure. */
-export function asMachinesMatter(test: TestGrade, run: RunOutcome): TestGrade {
+export function asUnrepeatable(test: TestGrade, run: RunOutcome): TestGrade {
   const noted = { ...test, earned: 0, note: NOTE };
   return test.verdict === "pass" || test.earned > 0 ? { ...noted, verdict: "fail", failure: failureOf(run) } : noted;
 }
@@ -117,11 +118,11 @@ function failureOf({ token }: RunOutcome): NonNullable<TestGrade["failure"]> {
     line``,
     line`  ${WHAT}`,
     line`    expected  the same events for the same seed, in every process`,
-    line`    got       others`,
+    line`    got       different events`,
     line``,
     line`  Often: ${shown(words.often)}`,
   ];
-  const facts = { expected: "the same events for the same seed, in every process", got: "others" };
+  const facts = { expected: "the same events for the same seed, in every process", got: "different events" };
   return {
     token,
     violation: { law: LAW, ...words, n: 0, atUs: 0, servers: [], what: WHAT, ...facts, frames: [] },

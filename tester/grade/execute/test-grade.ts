@@ -6,7 +6,7 @@ import type { ScenarioResult } from "../../run/result";
 import { isHiddenSeed, openSeedsOf, type Credit, type LabPlan, type PlannedTest } from "../plan";
 import { rounded, type TestGrade } from "../result";
 
-const OUT_OF_TIME = "the time for grading was over";
+const OUT_OF_TIME = "grading ran out of time";
 
 /** Returns the result of a test that didn't finish in time. */
 export function outOfTime(test: PlannedTest): TestGrade {

@@ -1,5 +1,5 @@
 import type { LabPlan } from "../plan";
-import { asMachinesMatter, NOTE } from "./repetition";
+import { asUnrepeatable, NOTE } from "./repetition";
 import type { LabGrade } from "../result";
 import { FAILED_TEST, gradeOf, labWith, testWith } from "../grade.fixture";
 import { outcomeWith } from "../../run/result.fixture";
@@ -18,15 +18,15 @@ function differences(before: LabGrade, after: LabGrade): Promise<Difference[]> {
 test("another trace is a difference, though the verdict is the same", async () => {
   const found = await differences(labWith([testWith()]), labWith([testWith({ hash: "cd34" })]));
   expect(found).toEqual([
-    { submission: "ada", lab: "2a", what: "initial-election was pass (ab12), and is pass (cd34)" },
+    { submission: "ada", lab: "2a", what: "initial-election changed from pass (ab12) to pass (cd34)" },
   ]);
   expect(await differences(labWith([testWith()]), labWith([testWith()]))).toEqual([]);
 });
 
 test("of a test that depends on the machine only what it came to is compared", async () => {
   const [first, second] = [7, 9].map((seed) => outcomeWith({ seed, token: `2a/initial-election/${seed}` }));
-  const before = asMachinesMatter(testWith(), first);
-  const after = asMachinesMatter(testWith({ hash: "cd34", seedsPassed: 99 }), second);
+  const before = asUnrepeatable(testWith(), first);
+  const after = asUnrepeatable(testWith({ hash: "cd34", seedsPassed: 99 }), second);
   expect(await differences(labWith([before]), labWith([after]))).toEqual([]);
   const lost = { ...FAILED_TEST, note: NOTE };
   const told = { ...FAILED_TEST.failure!, message: "depth 7840" };

@@ -43,9 +43,9 @@ export async function verify(
 function differenceOf(before: LabGrade, after: LabGrade): string | undefined {
   if (isDeepStrictEqual(plain(before), plain(after))) return undefined;
   const test = before.tests.find((each, i) => !isDeepStrictEqual(plain(each), plain(after.tests[i])));
-  if (test === undefined) return `it was ${before.status}, and is ${after.status}`;
+  if (test === undefined) return `the status changed from ${before.status} to ${after.status}`;
   const other = after.tests.find(({ scenario }) => scenario === test.scenario);
-  return `${test.scenario} was ${test.verdict} (${test.hash.slice(0, 12)}), and is ${other?.verdict} (${other?.hash.slice(0, 12)})`;
+  return `${test.scenario} changed from ${test.verdict} (${test.hash.slice(0, 12)}) to ${other?.verdict} (${other?.hash.slice(0, 12)})`;
 }
 
 /** Returns the value as the journal stores it. A test that depends on the machine keeps only its verdict, points and note. */

@@ -54,7 +54,7 @@ test("a witness is a run that begins after the doubt, and those who wait share i
 test("after a control run has failed, nothing counts any more", async () => {
   const { witness, runs } = witnessWith(undefined, "broke down");
   await witness.check("here");
-  await expect(witness.vouch("other", "here")).rejects.toThrow(/^Nobody gets a grade, .* broke down: run npx/);
+  await expect(witness.vouch("other", "here")).rejects.toThrow(/^No grades were given, .* broke down: run npx/);
   await expect(witness.check("here")).rejects.toThrow(/broke down/);
   await expect(witness.vouch("other", "here")).rejects.toThrow(/broke down/);
   expect(runs).toHaveLength(2);

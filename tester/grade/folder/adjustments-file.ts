@@ -48,23 +48,29 @@ export class AdjustmentsTable {
 
   private required(columns: Column[], name: string): Column[] {
     if (columns.length > 0) return columns;
-    throw new TableError(`it has no column ${name}, but ${listOf(this.table.columns.map((column) => column.name))}`);
+    throw new TableError(
+      `it has no column ${name}; its columns are ${listOf(this.table.columns.map((column) => column.name))}`,
+    );
   }
 
   private enter(row: Row): void {
     const submission = this.submissionIn(row);
-    const [column, other] = this.filled(row, this.amounts, "write the points to add, or the total");
+    const [column, other] = this.filled(row, this.amounts, "enter the points to add, or the total");
     if (other !== undefined)
-      throw this.table.errorAt(row, other, `stands beside ${inQuotes(column.name)}: fill in one of the two`);
+      throw this.table.errorAt(
+        row,
+        other,
+        `conflicts with the value in ${inQuotes(column.name)}: fill in only one of the two`,
+      );
     const kind = keyOf(column.name) === "add" ? "add" : "total";
     const points = this.pointsIn(row, column, kind);
-    this.filled(row, [this.reason], "write why the grade is adjusted");
+    this.filled(row, [this.reason], "enter the reason for the adjustment");
     const earlier = this.adjustments.get(submission) ?? [];
     if (earlier.length > 0 && (kind === "total" || earlier[0].kind === "total"))
       throw this.table.errorAt(
         row,
         column,
-        `is a second row for ${inQuotes(submission)}, and a total must be the only one`,
+        `is a second row for ${inQuotes(submission)}, but a submission with a total can have only one row`,
       );
     const reason = this.table.text(row, this.reason).replace(/\s+/g, " ");
     earlier.push({ kind, points, reason });
@@ -82,7 +88,7 @@ export class AdjustmentsTable {
   }
 
   private submissionIn(row: Row): string {
-    const columns = this.filled(row, this.who, "write whose grade is adjusted");
+    const columns = this.filled(row, this.who, "enter the student or the submission");
     const meant = columns.map((column) => this.list.meantBy(this.table.text(row, column)));
     // An id or a login in another column can distinguish students with the same name.
     const [sure] = meant.flatMap((each) => ("entries" in each ? each.entries : []));
@@ -106,9 +112,9 @@ export class AdjustmentsTable {
 
   private pointsIn(row: Row, column: Column, kind: Adjustment["kind"]): number {
     const [, sign, digits] = POINTS.exec(this.table.text(row, column)) ?? [];
-    if (digits === undefined) throw this.table.errorAt(row, column, "is no number of points, such as 5 or 2.5");
+    if (digits === undefined) throw this.table.errorAt(row, column, "is not a number of points, such as 5 or 2.5");
     if (kind === "total" && sign !== "")
-      throw this.table.errorAt(row, column, `has a sign, and a total has none: put a change into a column "add"`);
+      throw this.table.errorAt(row, column, `has a sign, but a total can't have one: put a change in the column "add"`);
     return Number(digits.replace(",", ".")) * (sign === "" || sign === "+" ? 1 : -1);
   }
 }

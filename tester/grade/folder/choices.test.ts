@@ -45,11 +45,11 @@ test.each([
   [undefined, undefined, "only", undefined],
   ["aa", undefined, "", "the salt is missing"],
   [SOME_SALT, undefined, "", "the salt is missing"],
-  ["aa", "bb", "", "another salt than the one in RAFTLAB_SALT"],
+  ["aa", "bb", "", "a different salt from the one in RAFTLAB_SALT"],
   ["aa", "bb", "typed", undefined],
-  ["aa", "bb", "typed only", "than the one in --salt"],
+  ["aa", "bb", "typed only", "from the one in --salt"],
   [undefined, "bb", "", undefined],
-  [undefined, "bb", "only", "without a salt, and RAFTLAB_SALT has one"],
+  [undefined, "bb", "only", "without a salt, but RAFTLAB_SALT has one"],
 ])("the folder's salt is %s, and the command's is %s (%s): %s", (remembered, fingerprint, how, words) => {
   const given = { fingerprint, isTyped: how.includes("typed"), isForSome: how.includes("only") };
   expect(saltObjection(remembered, given)).toEqual(words && expect.stringContaining(words));
@@ -93,7 +93,7 @@ describe("the record", () => {
     const stored = JSON.parse(memoryText(MEMORY, top)) as { choices: object };
     writeFileSync(join(top, MEMORY_FILE), JSON.stringify({ ...stored, choices: { labs: "2a", seeds } }));
     expect(() => memoryIn(top, ["labs"])).toThrow(
-      'invalid value for "seeds": name --seeds once more, or add --forget seeds.',
+      'invalid value for "seeds": pass --seeds again, or add --forget seeds.',
     );
     expect(memoryIn(top, ["seeds"])!.choices).toEqual({ labs: ["2a"], safetyCap: "none" });
   });
@@ -101,6 +101,6 @@ describe("the record", () => {
   test("that is damaged is never taken for no record", () => {
     expect(memoryIn(top)).toBeUndefined();
     writeFileSync(join(top, MEMORY_FILE), "{");
-    expect(() => memoryIn(top)).toThrow(/grading\.json isn't what raftlab grade wrote/);
+    expect(() => memoryIn(top)).toThrow(/grading\.json is damaged/);
   });
 });

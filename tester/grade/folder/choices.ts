@@ -108,10 +108,10 @@ export function saltObjection(remembered: string | undefined, given: SaltGiven):
   const { fingerprint, isTyped, isForSome } = given;
   if (fingerprint === remembered) return undefined;
   if (fingerprint === undefined)
-    return "was graded with hidden seeds, and the salt is missing: set RAFTLAB_SALT or use --salt, or add --forget salt to grade the whole class without them.";
+    return "was graded with hidden seeds, but the salt is missing: set RAFTLAB_SALT or use --salt, or add --forget salt to grade the whole class without them.";
   if (!isForSome && (isTyped || remembered === undefined)) return undefined;
   const source = isTyped ? "--salt" : "RAFTLAB_SALT";
   const advice = "add --forget salt to grade the whole class with this one.";
-  if (remembered === undefined) return `was graded without a salt, and ${source} has one: leave it out, or ${advice}`;
-  return `was graded with another salt than the one in ${source}: use that salt, or ${advice}`;
+  if (remembered === undefined) return `was graded without a salt, but ${source} has one: leave it out, or ${advice}`;
+  return `was graded with a different salt from the one in ${source}: use the original salt, or ${advice}`;
 }

@@ -58,7 +58,7 @@ export class ClassList {
     if (owners.length === 0 || named.length === 0) return [];
     if (named.some((student) => student.entries.some((entry) => entries.includes(entry)))) return [];
     const [whose, others] = [owners, named].map((people) => people.map(fullLabelOf).join(" and "));
-    return [`"${text}" means the submission of ${whose}, and not that of ${others}.`];
+    return [`"${text}" selects the submission of ${whose}, not that of ${others}.`];
   }
 
   /** Looks for an exact submission name, then for a student, then for a submission name ignoring case. It never guesses. */
@@ -69,10 +69,10 @@ export class ClassList {
     const called = this.directory.called(text);
     const entries = called.flatMap((student) => student.entries);
     if (called.length > 1)
-      return { objection: `can mean ${called.length} students: name the submission`, among: entries };
+      return { objection: `matches ${called.length} students: name the submission`, among: entries };
     if (entries.length > 0) return { entries, isByStudent: true };
-    if (called.length > 0) return { objection: "handed in nothing" };
+    if (called.length > 0) return { objection: "submitted nothing" };
     if (alike.length === 1) return { entries: alike, isByStudent: false };
-    return { objection: "is no submission and no student of the roster", isUnknown: true };
+    return { objection: "matches no submission and no student on the roster", isUnknown: true };
   }
 }

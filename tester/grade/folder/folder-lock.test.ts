@@ -15,7 +15,7 @@ test("is held by one at a time, and the message says who holds it, where, and si
   expect(Math.abs(Date.parse(since) - nowMs)).toBeLessThan(10_000);
   expect(() => FolderLock.take(file)).toThrow(
     new UsageError(
-      `Process ${process.pid} on ${hostname()} has been grading into this folder since ${since} (it holds ${file}): wait for it, or end it.`,
+      `Process ${process.pid} on ${hostname()} has been grading into this folder since ${since} (it holds ${file}): wait for it to finish, or stop it.`,
     ),
   );
   lock.release();

@@ -73,7 +73,7 @@ function tryLock(descriptor: number): boolean | string {
     return tryLock(descriptor, LOCKED_AT, 1);
   } catch (error) {
     const { code = "no such library" } = error as { code?: string };
-    return `The folder of the grades can't be locked here (${code}): see to it yourself that no second grader writes into it.`;
+    return `The grades folder can't be locked on this machine (${code}). Make sure that no other grader writes to it.`;
   }
 }
 
@@ -101,7 +101,7 @@ function lockedText(file: string): string {
     holder === undefined
       ? "Another grader is writing into this folder"
       : `Process ${holder.pid} on ${holder.host} has been grading into this folder since ${holder.since}`;
-  return `${who} (it holds ${resolve(file)}): wait for it, or end it.`;
+  return `${who} (it holds ${resolve(file)}): wait for it to finish, or stop it.`;
 }
 
 /** Returns the holder in the lock file, or undefined if the file is empty, incomplete or in another format. */

@@ -50,8 +50,9 @@ function oldGradesIn(out: string, hasMemory: boolean, listener: Listener): Grade
     return hasGrades(out) ? gradesFileIn(out) : undefined;
   } catch (error) {
     if (!(error instanceof MachineFault)) throw error;
-    listener.note(line`The grades.json in ${shownLine(out)} is damaged. The command keeps it, and writes a new one.`);
-    if (!hasMemory) listener.note(line`Nothing else says how that folder was graded, so only the typed options count.`);
+    listener.note(line`The grades.json in ${shownLine(out)} is damaged. It will be backed up and replaced.`);
+    if (!hasMemory)
+      listener.note(line`The folder has no other record of its options, so only those on the command line apply.`);
     return undefined;
   }
 }
@@ -93,7 +94,7 @@ export class HeldFolder {
 /** Reads the folder's table of adjustments, if it has one. @throws UsageError */
 export function adjustmentsIn(out: string, list: ClassList, listener: Listener): Adjustments {
   const [file, other] = ADJUSTMENTS_FILES.map((name) => join(out, name)).filter((each) => existsSync(each));
-  if (other !== undefined) throw new UsageError(`There are both ${file} and ${other}: keep one of the two.`);
+  if (other !== undefined) throw new UsageError(`Both ${file} and ${other} exist. Remove one of them.`);
   if (file === undefined || statSync(file).size === 0) return new Map();
   const { table, account } = readTable(file, "table of adjustments", (source) => new AdjustmentsTable(source, list));
   tellAccount(line`Adjustments ${shownLine(file)}: ${counted(table.adjustments.size, "grade")}.`, account, listener);

@@ -32,7 +32,7 @@ export function gradesFileIn(folder: string): GradesFile {
   const read = parseStored(gradesFileSchema, parsedJson(readFileSync(file, "utf8")));
   if (read.success) return read.data;
   throw new MachineFault(
-    `${file} isn't what raftlab grade wrote (${objectionIn(read.error)}). Run the command of that grading again: it writes the file anew.`,
+    `${file} is damaged (${objectionIn(read.error)}). Run that grade command again to rewrite it.`,
   );
 }
 
@@ -41,7 +41,7 @@ export function tellGrades(grades: readonly Grade[], out: string, listener: List
   const ungraded = grades.filter((each) => !isGraded(each));
   const full = grades.filter(hasAllPoints);
   const file = shownLine(join(out, "grades.csv"));
-  listener.result(line`${counted(grades.length, "submission")} graded, ${full.length} with all points: ${file}`);
+  listener.result(line`${counted(grades.length, "submission")} graded, ${full.length} with full points: ${file}`);
   for (const grade of ungraded) listener.result(whyUngraded(grade));
   const hasFault = grades.some(({ labs }) => labs.some(({ status }) => status === "fault"));
   return hasFault ? EXIT.testerError : ungraded.length > 0 ? EXIT.unknown : EXIT.pass;

@@ -38,9 +38,9 @@ export function inferredMemory(file: GradesFile, folder: string, outputs: readon
 /** Returns the scoring options from the provenance, or infers them from the grades if there is none. */
 function scoringOf({ grades, provenance }: GradesFile): Choices {
   return choicesIn({
-    credit: provenance?.labs.at(0)?.credit ?? (testsIn(grades).some(wentOn) ? "fraction" : "all"),
+    credit: provenance?.labs.at(0)?.credit ?? (testsIn(grades).some(showsPartialCredit) ? "fraction" : "all"),
     safetyCap: provenance?.labs.at(0)?.safetyCap ?? "none",
-    runAll: (provenance?.runsAll ?? grades.some(ranWithoutGround)) || undefined,
+    runAll: (provenance?.runsAll ?? grades.some(ranDespiteFailedPart)) || undefined,
   });
 }
 
@@ -70,15 +70,15 @@ function seedsOf(numbers: readonly number[]): number | undefined {
 }
 
 /** Only `--credit fraction` runs a test past a seed that failed, or gives points to a test that didn't pass. */
-function wentOn({ verdict, earned, seedsRun, seedsPassed }: TestGrade): boolean {
+function showsPartialCredit({ verdict, earned, seedsRun, seedsPassed }: TestGrade): boolean {
   return verdict === "fail" && (earned > 0 || seedsRun - seedsPassed > 1);
 }
 
 /** Only --run-all grades a lab part that depends on a failed one. */
-function ranWithoutGround({ labs }: Grade): boolean {
+function ranDespiteFailedPart({ labs }: Grade): boolean {
   const earned = new Map(labs.map(({ lab, earned, points }) => [lab, points === 0 ? 1 : earned / points]));
-  const isGroundless = (lab: string): boolean => failedNeeds(lab, { labs: [], runsAll: false }, earned).length > 0;
-  return labs.some(({ lab, status }) => status === "graded" && isLab(lab) && isGroundless(lab));
+  const needsFailedPart = (lab: string): boolean => failedNeeds(lab, { labs: [], runsAll: false }, earned).length > 0;
+  return labs.some(({ lab, status }) => status === "graded" && isLab(lab) && needsFailedPart(lab));
 }
 
 function deadlineOf(provenance: Provenance | undefined): Choices {

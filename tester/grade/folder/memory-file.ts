@@ -55,7 +55,7 @@ function storedChoices(texts: Record<string, unknown>, file: string, dropped: re
     } catch (cause) {
       if (dropped.includes(name)) continue;
       const option = optionOf(name);
-      const advice = `name --${option} once more, or add --forget ${option}`;
+      const advice = `pass --${option} again, or add --forget ${option}`;
       throw new UsageError(`${file} has an invalid value for "${name}": ${advice}.`, { cause });
     }
   }
@@ -73,7 +73,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Memor
   const read = fileSchema.safeParse(parsedJson(withFile(file, () => readFileSync(file, "utf8"))));
   if (!read.success)
     throw new MachineFault(
-      `${file} isn't what raftlab grade wrote (${objectionIn(read.error)}): remove it, and type all options of the grading once more.`,
+      `${file} is damaged (${objectionIn(read.error)}). Remove it, and run the command again with all its options.`,
     );
   const { choices: texts, nearby, fromSettings, salt, unnamed = [] } = read.data;
   const choices = storedChoices(texts, file, dropped);

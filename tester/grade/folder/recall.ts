@@ -75,7 +75,7 @@ export class Recall<T extends MemoryAsked> {
     this.checkUnnamed();
     if (this.remembered.due !== undefined && this.past.memory!.choices.timeZone === undefined && !this.typed.timeZone)
       this.listener.note(
-        line`The old grades don't name their time zone. If it wasn't ${shownLine(this.zoneName)}, use --time-zone.`,
+        line`The old grades don't record their time zone. If it wasn't ${shownLine(this.zoneName)}, use --time-zone.`,
       );
   }
 
@@ -92,12 +92,12 @@ export class Recall<T extends MemoryAsked> {
     if (objection !== undefined) throw new UsageError(`${typed.out} ${objection}`);
     if (fingerprint === undefined && !isForgotten && past.before !== undefined && mayHaveHiddenSeeds(past.before))
       this.listener.note(
-        line`The old grades don't say whether they had hidden seeds. This command has no salt, and uses none.`,
+        line`The old grades don't record whether they used hidden seeds. This command has no salt, so it uses none.`,
       );
     if (this.remembered.showHiddenRuns && fingerprint !== past.memory.salt) {
       delete this.remembered.showHiddenRuns;
       this.options = withSettings({ ...typed, ...this.remembered, ...this.lists() }, this.zone);
-      this.listener.note(line`--show-hidden-runs was for another salt, and is forgotten.`);
+      this.listener.note(line`--show-hidden-runs no longer applies, because the salt has changed.`);
     }
   }
 
@@ -133,7 +133,7 @@ export class Recall<T extends MemoryAsked> {
     );
     if (name === undefined) return;
     throw new UsageError(
-      `${this.typed.out} was graded with --${name}, and doesn't say with which file: name it once more, or add --forget ${name} to grade without it.`,
+      `${this.typed.out} was graded with --${name}, but the file wasn't recorded: pass --${name} again, or add --forget ${name} to grade without it.`,
     );
   }
 
@@ -142,7 +142,7 @@ export class Recall<T extends MemoryAsked> {
       const file = this.remembered[name];
       if (file === undefined || (name === "replica" ? existsSync(file) : isFile(file))) continue;
       throw new UsageError(
-        `${this.typed.out} was graded with --${name} ${file}, and that file isn't there: name it once more, or add --forget ${name} to grade without it.`,
+        `${this.typed.out} was graded with --${name} ${file}, but that file no longer exists: pass --${name} again, or add --forget ${name} to grade without it.`,
       );
     }
   }
@@ -150,7 +150,7 @@ export class Recall<T extends MemoryAsked> {
   private tell(): void {
     const words = Object.entries(textsOf(this.remembered)).flatMap(([name, text]) => typedForms(name as Choice, text));
     if (words.length === 0) return;
-    this.listener.note(line`As ${shownLine(this.typed.out)} was graded before (--forget drops an option):`);
+    this.listener.note(line`Reusing the options of ${shownLine(this.typed.out)} (--forget drops one):`);
     for (const each of inLines(words, COLUMNS - 2)) this.listener.note(line`  ${shownLine(each)}`);
   }
 
@@ -168,9 +168,9 @@ export class Recall<T extends MemoryAsked> {
       if (isSame) continue;
       const change =
         name === "safetyCap" && this.remembered[name] === "none"
-          ? line`The folder was graded without a safety cap, and raftlab.config.ts has one.`
-          : line`raftlab.config.ts has changed what --${option} is.`;
-      this.listener.note(line`${change} To follow it, add --forget ${option}.`);
+          ? line`The folder was graded without a safety cap, but raftlab.config.ts has one.`
+          : line`raftlab.config.ts now has a different value for --${option}.`;
+      this.listener.note(line`${change} To use it, add --forget ${option}.`);
     }
   }
 }

@@ -18,9 +18,9 @@ test("it names the submissions that differ, and those that were asked for", () =
     { name: "cyd", hash: "c0ffee" },
   ];
   expect(reasonsToRegrade(BEFORE, { ...PROVENANCE, submissions }, { only: ["ada"] })).toEqual([
-    "Other files: ada.",
+    "Changed files: ada.",
     "New in the class: cyd.",
-    "Gone from the class: bob.",
+    "Removed from the class: bob.",
     "Named by --only: ada.",
   ]);
 });
@@ -28,7 +28,7 @@ test("it names the submissions that differ, and those that were asked for", () =
 test("another Node grades everybody again, in spite of --only", () => {
   const now = { ...PROVENANCE, kit: { ...PROVENANCE.kit, nodeMajor: 24 } };
   expect(reasonsToRegrade(BEFORE, now, { only: ["ada"] }).slice(0, 2)).toEqual([
-    "It grades with another Node major: 24, instead of 20.",
-    "That changes how everybody is tested, so --only can't spare the others.",
+    "This grading uses a different major version of Node: 24 instead of 20.",
+    "That changes the tests for everyone, so all submissions are regraded despite --only.",
   ]);
 });

@@ -21,12 +21,14 @@ function listed(heading: string, names: readonly string[]): string[] {
 /** Returns the reasons as sentences. The list is empty if the command grades the same class in the same way. */
 export function reasonsToRegrade(before: GradesFile, now: Provenance, again: Again): string[] {
   const { provenance } = before;
-  const ways = provenance === undefined ? ["another version of raftlab"] : waysChanged(provenance, now);
+  const ways = provenance === undefined ? ["a different version of raftlab"] : waysChanged(provenance, now);
   const isSpared = again.only === undefined || (provenance !== undefined && hasSameGround(provenance, now));
   return [
-    ...ways.map((way) => `It grades with ${way}.`),
-    ...(isSpared ? [] : ["That changes how everybody is tested, so --only can't spare the others."]),
-    ...(provenance?.shard === now.shard ? [] : [`It grades ${now.shard ?? "all"} of the class.`]),
+    ...ways.map((way) => `This grading uses ${way}.`),
+    ...(isSpared ? [] : ["That changes the tests for everyone, so all submissions are regraded despite --only."]),
+    ...(provenance?.shard === now.shard
+      ? []
+      : [`This grading covers ${now.shard === undefined ? "all" : `shard ${now.shard}`} of the class.`]),
     ...changesOfClass(before, now),
     ...asked(again),
   ];
@@ -51,15 +53,15 @@ function changesOfClass({ grades, provenance }: GradesFile, now: Provenance): st
     [...was.keys()].filter((name) => !is.has(name)),
   ];
   return [
-    ...listed("Other files", differing("hash")),
-    ...listed("Another dialect", differing("dialect")),
+    ...listed("Changed files", differing("hash")),
+    ...listed("Changed dialect", differing("dialect")),
     ...listed("New in the class", added),
-    ...listed("Gone from the class", gone),
+    ...listed("Removed from the class", gone),
   ];
 }
 
 function asked({ force = false, failed = false, only }: Again): string[] {
   if (only !== undefined) return listed("Named by --only", only);
   if (force) return ["--force grades everything again."];
-  return failed ? ["--failed grades everything again that lost points."] : [];
+  return failed ? ["--failed regrades every lab part that lost points."] : [];
 }

@@ -34,9 +34,9 @@ test("canvas.csv: one column is filled, all else stays byte for byte", () => {
   expect(csv).toBe(expected);
   expect(filled).toBe(2);
   expect(notes).toEqual([
-    "תלמיד has no grade yet: the cell stays as it was.",
-    "Late Comer has no submission: the cell stays as it was.",
-    "The submission nobody is nobody's in the gradebook.",
+    "תלמיד has no grade yet, so the cell is unchanged.",
+    "Late Comer has no submission, so the cell is unchanged.",
+    "The submission nobody matches no student in the gradebook.",
   ]);
 });
 
@@ -51,7 +51,7 @@ test("any column finds a student, or only the one that was named", () => {
 
 test("points that Canvas counts otherwise are said", () => {
   expect(fillGradebook(BOOK, [FULL_GRADE], { gradebookColumn: "Raft" }).notes[0]).toBe(
-    'It counts 100 points for "Raft (4711)", and these grades are of 20.',
+    '"Raft (4711)" is out of 100 points, but these grades are out of 20.',
   );
 });
 
@@ -97,7 +97,7 @@ test("each member of a team gets its grade, and the participant who has the team
 `;
   const grades = [worth("Kites_8", 70), worth("Swifts_9", 20), worth("Larks_10", 5)];
   expectFilled(book, grades, { gradebookStudent: "Identifier" });
-  expect(expectFilled(book, grades).at(-1)).toBe("The submission Larks_10 is nobody's in the gradebook.");
+  expect(expectFilled(book, grades).at(-1)).toBe("The submission Larks_10 matches no student in the gradebook.");
 });
 
 const CANVAS = 'Student,ID,SIS Login ID,Raft (17)\n"Lovelace, Ada",5012,al1,@\n"Turing, Alan",5013,at3,@\n';
@@ -114,8 +114,8 @@ test("Canvas names one member of a team, and a roster the others, by whatever nu
 test("the cell of a student with two submissions stays empty, and so does that of an excused one", () => {
   const book = CANVAS.replace("@", "").replace("@", "EX");
   expect(expectFilled(book, [worth("al1", 70), worth("Ada Lovelace", 20), worth("at3", 5)])).toEqual([
-    'Lovelace, Ada has two submissions, "al1", "Ada Lovelace": the cell stays as it was.',
-    "Turing, Alan is excused: the cell stays as it was.",
+    'Lovelace, Ada has two submissions, "al1", "Ada Lovelace", so the cell is unchanged.',
+    "Turing, Alan is excused, so the cell is unchanged.",
   ]);
   expect(expectFilled(book, [worth("al1", 70, [{ ...ADA, submissions: 2 }])])[0]).toMatch(/has two submissions/);
 });
@@ -129,15 +129,15 @@ describe("a student of the roster in the gradebook", () => {
   };
 
   test.each([
-    ["Lee Kim,7,999,klee2", -1, "Lee Kim has the same name, but another id and login."],
-    ["Lee Kim,7,999,", -1, "Lee Kim has the same name, but another id."],
-    ["Lee Kim,7,,klee2", -1, "Lee Kim has the same name, but another login."],
+    ["Lee Kim,7,999,klee2", -1, "Lee Kim has the same name but a different id and login."],
+    ["Lee Kim,7,999,", -1, "Lee Kim has the same name but a different id."],
+    ["Lee Kim,7,,klee2", -1, "Lee Kim has the same name but a different login."],
     ["Lee Kim,7,,", 1, "the name is the same."],
-    ["Lee Kim,7,,;Lee Kim,8,,", -1, "2 students fit it equally well."],
+    ["Lee Kim,7,,;Lee Kim,8,,", -1, "2 students match it equally well."],
     ["Lee Kim,7,999,;Lee Kim,8,201,", 2, undefined],
     ["Lee Kim,7,999,;Park Kim,8,201,", 2, "the id is the same, although the name differs."],
     ["Bo Wu,201,999,", -1, undefined],
-    ["Lee Kim,7,,kim@example.org", 1, "the login is the start of the e-mail address."],
+    ["Lee Kim,7,,kim@example.org", 1, "the login is the start of the email address."],
     ["Lee Kim,7,999,KIM", 1, undefined],
   ])("%s", (rows, row, because) => expect(fill(rows)).toEqual([row, because]));
 
@@ -145,7 +145,7 @@ describe("a student of the roster in the gradebook", () => {
     expect(fill("Lee Kim,7,999,klee2", { gradebookMatch: ["work=klee2"] })).toEqual([1, undefined]);
     expect(fill("Lee Kim,7,201,kim", { gradebookMatch: ["work="] })).toEqual([-1, undefined]);
     expect(() => fill("Lee Kim,7,,", { gradebookMatch: ["work=kim"] })).toThrow(
-      'nobody is called "kim" in the gradebook',
+      'no student matches "kim" in the gradebook',
     );
   });
 });
@@ -161,16 +161,16 @@ test.each([
   [
     BOOK,
     {},
-    'it has not just one assignment: name one of its columns with --gradebook-column; there are "Homework (77)", "Raft (4711)"',
+    'it doesn\'t have exactly one assignment: use --gradebook-column to choose one of "Homework (77)", "Raft (4711)"',
   ],
   [
     BOOK,
     { gradebookColumn: "Paxos" },
-    'it has not just one assignment "Paxos": name one of its columns with --gradebook-column; there are "Homework (77)", "Raft (4711)"',
+    'it doesn\'t have exactly one assignment named "Paxos": use --gradebook-column to choose one of "Homework (77)", "Raft (4711)"',
   ],
-  ["a,b\n", {}, 'it has no column "name", "id" or "login", but "a", "b"'],
-  ["name,id\n", { gradebookColumn: "id" }, 'its column "id" tells who a student is'],
-  ['Student,"x\n', {}, "row 1: a cell starts with a quotation mark, and none ends it"],
+  ["a,b\n", {}, 'it has no column "name", "id" or "login"; its columns are "a", "b"'],
+  ["name,id\n", { gradebookColumn: "id" }, 'its column "id" identifies the students'],
+  ['Student,"x\n', {}, "row 1: a cell has an opening quotation mark but no closing one"],
   ["Student,ID,Raft (1)\nLee, Kim,5,\n", {}, "row 2: it has more cells than the header"],
 ])("a gradebook that makes no sense is refused in a sentence", (book, options, sentence) => {
   expect(() => fillGradebook(book, [ALL], options)).toThrow(sentence);

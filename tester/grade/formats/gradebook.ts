@@ -75,7 +75,9 @@ export function fillGradebook(exported: Source, grades: readonly Grade[], option
   const { table, student, entries } = opened(exported, options);
   const column = columnToFill(table, options.gradebookColumn);
   if (column === student || IDENTITY.some((meaning) => meaning === column.meaning))
-    throw new TableError(`its column ${inQuotes(column.name)} tells who a student is: name another one to fill`);
+    throw new TableError(
+      `its column ${inQuotes(column.name)} identifies the students: choose another column to fill in`,
+    );
   const { strays, guesses } = assign(grades, entries, options);
   const possible = pointsPossible(table, column);
   const written = new Map(
@@ -96,7 +98,7 @@ export function fillGradebook(exported: Source, grades: readonly Grade[], option
     notes: [
       ...scaleNotes(possible, column, grades),
       ...entries.flatMap((entry) => whyLeft(table, column, entry) ?? teamNotes(entry)),
-      ...strays.map(({ submission }) => `The submission ${submission} is nobody's in the gradebook.`),
+      ...strays.map(({ submission }) => `The submission ${submission} matches no student in the gradebook.`),
     ],
     guesses,
     filled: new Set(written.values()).size,
@@ -128,7 +130,7 @@ function columnNamed(table: Table, wanted: string): Column {
   const found = table.columns.filter(({ name }) => name !== "" && keyOf(name) === keyOf(wanted));
   if (found.length === 1) return found[0];
   if (found.length > 1) throw new TableError(`it has ${found.length} columns ${inQuotes(wanted)}: remove all but one`);
-  throw new TableError(`it has no column ${inQuotes(wanted)}; there are ${namesOf(table.columns)}`);
+  throw new TableError(`it has no column ${inQuotes(wanted)}; its columns are ${namesOf(table.columns)}`);
 }
 
 function namesOf(columns: readonly Column[]): string {
@@ -145,9 +147,9 @@ function columnToFill(table: Table, wanted: string | undefined): Column {
   const chosen = exact.length > 0 ? exact : near;
   if (chosen.length === 1) return chosen[0];
   if (wanted !== undefined && assignments.length === 0) return columnNamed(table, wanted);
-  const problem = `it has not just one assignment${wanted === undefined ? "" : ` ${inQuotes(wanted)}`}`;
+  const problem = `it doesn't have exactly one assignment${wanted === undefined ? "" : ` named ${inQuotes(wanted)}`}`;
   const list = namesOf(candidates.length > 0 ? candidates : table.columns);
-  throw new TableError(`${problem}: name one of its columns with --gradebook-column; there are ${list}`);
+  throw new TableError(`${problem}: use --gradebook-column to choose one of ${list}`);
 }
 
 /** Returns a row's entry. Canvas's own rows get none, and neither does its test student, whom an import rejects. */
@@ -209,7 +211,7 @@ function assign(
     return [
       ...matchInWords(submission, match, { directory, option: confirmed.option }),
       ...overruledInWords(submission, match.owners, holdersOf(directory, submission, known)),
-      ...(isUntimed && who ? [`${inQuotes(submission)} has no late penalty, because it isn't in the roster.`] : []),
+      ...(isUntimed && who ? [`${inQuotes(submission)} has no late penalty, because it isn't on the roster.`] : []),
     ];
   });
   return { strays, guesses };
@@ -252,18 +254,18 @@ function matchIn(directory: Directory<Entry>, grade: Grade, clues: Clues, confir
   const all = together(listed);
   const holder = holdersOf(directory, submission, clues).find((entry) => !all.owners.includes(entry));
   if (holder !== undefined && students.length === 1 && all.owners.length === 1 && clues.confirmed === undefined) {
-    const reason = `its id is that of ${fullLabelOf(holder)}, and the roster gives it to ${fullLabelOf(students[0])}`;
+    const reason = `its id belongs to ${fullLabelOf(holder)}, but the roster assigns it to ${fullLabelOf(students[0])}`;
     return doubt([holder, ...all.owners], reason)!;
   }
   if (listed.some((match) => match !== NOBODY)) return all;
-  return doubt([...own.owners, ...own.candidates], "its student has another name in the roster") ?? NOBODY;
+  return doubt([...own.owners, ...own.candidates], "its student has a different name on the roster") ?? NOBODY;
 }
 
 /** Returns why a student's cell stays unchanged, or undefined if it gets a grade. */
 function whyLeft(table: Table, column: Column, entry: Entry): string | undefined {
   const { label, grades, row } = entry;
-  const stays = (why: string): string => `${label} ${why}: the cell stays as it was.`;
-  if (grades.length === 0) return stays(entry.isCandidate ? "has no certain submission" : "has no submission");
+  const stays = (why: string): string => `${label} ${why}, so the cell is unchanged.`;
+  if (grades.length === 0) return stays(entry.isCandidate ? "has no confirmed submission" : "has no submission");
   if (grades.length > 1) {
     const names = grades.map(({ submission }) => submission);
     return stays(`has ${countOf(names.length)} submissions, ${listOf(names)}`);
@@ -271,7 +273,7 @@ function whyLeft(table: Table, column: Column, entry: Entry): string | undefined
   if (entry.submissions !== undefined) return stays(`has ${countOf(entry.submissions)} submissions`);
   if (table.peek(row, column) === "EX") return stays("is excused");
   if (entry.isUntimed)
-    return `${stays("may have been late")} Give ${inQuotes(grades[0].submission)} a student in the roster.`;
+    return `${stays("may have been late")} Match ${inQuotes(grades[0].submission)} to a student on the roster.`;
   return isGraded(grades[0]) ? undefined : stays("has no grade yet");
 }
 
@@ -284,7 +286,7 @@ function teamNotes({ name, canvasId, grades: [{ submission, students = [] }] }: 
   const suffix = `_${canvasId}`;
   if (canvasId === "" || students.length > 1 || !submission.endsWith(suffix)) return [];
   if (mayBeOne(name, submission.slice(0, -suffix.length))) return [];
-  return [`Only ${name} gets the grade of ${submission}. For a team, give a --roster with a column "team".`];
+  return [`Only ${name} gets the grade of ${submission}. For a team, use a --roster with a "team" column.`];
 }
 
 /** Returns the gradebook's maximum points as written there, or "" if it has none. */
@@ -300,7 +302,7 @@ function scaleNotes(possible: string, { name }: Column, [grade]: readonly Grade[
   if (possible === "" || grade === undefined) return [];
   const { points } = pointsOf(grade);
   const theirs = Number(possible.replace(/[.,\s](?=\d{3})/g, "").replace(",", "."));
-  return theirs === points ? [] : [`It counts ${possible} points for "${name}", and these grades are of ${points}.`];
+  return theirs === points ? [] : [`"${name}" is out of ${possible} points, but these grades are out of ${points}.`];
 }
 
 function pointsText(grade: Grade, hasComma: boolean): string {

@@ -40,7 +40,7 @@ test("a rejected one says why", () => {
     "2a": "0",
     failed: "2a rejected",
     unknown: "",
-    reason: expect.stringMatching(/^The code has errors: no test counts\. server\.ts\(3,7\): error TS2322/),
+    reason: expect.stringMatching(/^The code has errors, so no test was run\. server\.ts\(3,7\): error TS2322/),
   });
 });
 

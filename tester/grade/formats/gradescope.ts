@@ -104,10 +104,10 @@ function correctionTest(grade: Grade, { visibility }: Hidden): object[] {
 function summary(grade: Grade, what: "all" | "open"): Shown {
   const { earned, points } = pointsOf(grade);
   const sums = grade.labs.map((lab) => line`${labName(lab.lab)}: ${lab.earned} of ${lab.points} points`);
-  const total = grade.labs.length > 1 ? [line`Together: ${earned} of ${points} points`] : [];
+  const total = grade.labs.length > 1 ? [line`Total: ${earned} of ${points} points`] : [];
   const again = itemsOf(grade).some(({ status }) => status === "unjudged")
     ? [line`Some tests have no verdict yet. They count as 0 until the submission is graded again.`]
     : [];
-  const later = line`The results of hidden seeds and hidden tests, and the total, come later.`;
+  const later = line`The total and the results of hidden seeds and hidden tests will be shown later.`;
   return paragraph([...displayed(grade.notes), ...(what === "all" ? [...sums, ...total] : [later]), ...again]);
 }

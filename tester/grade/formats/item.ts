@@ -118,13 +118,13 @@ function testMessage(test: Displayed<TestGrade>): Shown {
     case "unknown":
       return line`Unknown: ${reason ?? "it wasn't judged"}. The test neither failed nor passed: it must be graded again.`;
     case "not-run":
-      return line`Not run: ${reason ?? "a lab part that it builds on failed"}.`;
+      return line`Not run: ${reason ?? "a lab part that it depends on failed"}.`;
     default: {
       const message = failure?.message ?? (verdict === "fail" ? line`Failed.` : line`Not started.`);
       if (earned === 0) return message;
       if (keepsPoints(test))
-        return line`The test keeps its points, but an audit or a walk that followed it failed:\n\n${message}`;
-      return line`${seedsPassed} of ${counted(seedsRun, "seed")} passed. The first that didn't:\n\n${message}`;
+        return line`The test keeps its points, but a follow-up run (an audit, or a run with random faults) failed:\n\n${message}`;
+      return line`${seedsPassed} of ${counted(seedsRun, "seed")} passed. The first failure:\n\n${message}`;
     }
   }
 }

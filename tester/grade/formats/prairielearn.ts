@@ -26,7 +26,8 @@ function resultsOf(grade: Grade, items: readonly Item[], max: number) {
   const { earned, points } = pointsOf(grade);
   const errors = formatErrors(grade, max);
   const output = paragraph(displayed(grade.notes));
-  if (errors.length > 0) return { gradable: false, message: "It wasn't graded.", output, format_errors: errors };
+  if (errors.length > 0)
+    return { gradable: false, message: "The submission wasn't graded.", output, format_errors: errors };
   return {
     gradable: true,
     score: points === 0 ? 0 : Math.min(1, earned / points),

@@ -104,7 +104,7 @@ function gradeOfFix({ lab, tests }: LabGrade, changed: number): TestGrade {
   const isAnother = changed > FIX_LINES_MAX;
   const verdict = isAnother ? "fail" : lost.length === 0 ? "pass" : unknown === undefined ? "fail" : "unknown";
   const note = isAnother
-    ? `${counted(changed, "line")} differ from the program that you got, and at most ${FIX_LINES_MAX} may: this isn't a fix of that program.`
+    ? `${counted(changed, "line")} differ from the program that you were given. A fix may change at most ${FIX_LINES_MAX} lines.`
     : verdict === "fail"
       ? `${lost.length} of ${counted(tests.length, "test")} don't pass.`
       : undefined;
@@ -127,7 +127,7 @@ function huntedLab(lab: LabGrade, exercise: Exercise | undefined, impl: string):
   const points = HUNT_POINTS.fix + HUNT_POINTS.rule;
   if (lab.status === "fault") return { ...lab, points };
   if (exercise === undefined) {
-    const because = "Nobody of this name got a program in this hunt.";
+    const because = "No student with this name was given a program in this hunt.";
     return { lab: lab.lab, status: "rejected", points, earned: 0, because, problems: [], tests: [] };
   }
   if (lab.status !== "graded") return { ...lab, points };

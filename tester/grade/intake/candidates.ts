@@ -38,7 +38,7 @@ export function candidateOf(
   const { files: own, ignored, notes, problem, fault } = collectSubmission(path, protocol);
   const { files, lending } = onLoan(own, lent);
   const unstaged = stagingFault(files, impl);
-  const left = ignored.length === 0 ? [] : [`Not taken: ${few(ignored, IGNORED_MAX).join(", ")}.`];
+  const left = ignored.length === 0 ? [] : [`Ignored: ${few(ignored, IGNORED_MAX).join(", ")}.`];
   return { name, hash: hashOf(files), impl, notes: [...notes, ...lending, ...left], problem, fault: fault ?? unstaged };
 }
 
@@ -50,7 +50,7 @@ function onLoan(own: SubmittedFile[], lent: Loan | undefined): { files: Submitte
   const note =
     files === undefined
       ? `${KEEPS_OWN} The course's ${lent.title} doesn't fit its language or edition.`
-      : `The tests ran on the course's ${lent.title}. A replay with your own may go another way.`;
+      : `The tests ran on the course's ${lent.title}. A replay with your own may behave differently.`;
   return { files: files ?? own, lending: [note] };
 }
 

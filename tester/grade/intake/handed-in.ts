@@ -94,7 +94,7 @@ function newestOf(owner: string, entries: readonly Entry[]): Entry[] {
   if (other !== undefined && other.order === whole.order) {
     const isPair = isZip(whole.name) !== isZip(other.name);
     const which = isPair ? "a folder and a zip" : `${showName(other.name)} and ${showName(whole.name)}`;
-    throw new UsageError(`There are two submissions ${showName(owner)}, ${which}: remove one of them.`);
+    throw new UsageError(`There are two submissions named ${showName(owner)}, ${which}: remove one of them.`);
   }
   const loose = inOrder.filter(({ isWhole, file }) => !isWhole && file !== "");
   const later = newestFiles(whole === undefined ? loose : loose.filter(({ order }) => order > whole.order));

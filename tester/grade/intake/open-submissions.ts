@@ -26,8 +26,10 @@ export function submissionsIn(folder: string, listener: Listener): Holdings {
     throw new UsageError(`There is no folder ${folder}. Name a folder that has a folder or a zip for each submission.`);
   const held = handedIn(realPath(folder));
   if (held.texts.length > 0)
-    listener.note(line`Ignored, because online text is no submission: ${someNames(held.texts)}.`);
+    listener.note(line`Ignored, because online text isn't a submission: ${someNames(held.texts)}.`);
   if (held.unlisted.length > 0)
-    listener.note(line`No ${shownLine(METADATA_FILE)} says whose these are: ${someNames(held.unlisted)}.`);
+    listener.note(
+      line`These submissions have no entry in ${shownLine(METADATA_FILE)}, so their authors are unknown: ${someNames(held.unlisted)}.`,
+    );
   return held;
 }

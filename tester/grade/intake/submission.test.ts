@@ -162,7 +162,7 @@ describe("links", () => {
     const wrapped = folderWith({});
     symlinkSync(secret, join(wrapped, "only"));
     expect(collectSubmission(wrapped).problem).toContain("There is no raft.ts");
-    expect(collectSubmission(join(wrapped, "only")).problem).toBe("It is a link, and links are not followed.");
+    expect(collectSubmission(join(wrapped, "only")).problem).toBe("The path is a link, and links are not followed.");
   });
 
   onUnix("a pipe is no file, and nobody waits for it", () => {
@@ -245,9 +245,9 @@ describe("names", () => {
 describe("folders that are none", () => {
   test("are a sentence", () => {
     const folder = folderWith({ "raft.ts": "" });
-    expect(collectSubmission(join(folder, "nowhere")).problem).toBe("It isn't there.");
+    expect(collectSubmission(join(folder, "nowhere")).problem).toBe("The path doesn't exist.");
     expect(collectSubmission(join(folder, "raft.ts")).problem).toBe(
-      "It is neither a folder nor a zip: hand in a zip of the .ts files.",
+      "The file is neither a folder nor a zip. Submit a zip of the .ts files.",
     );
     expect(collected({}).problem).toBe("There is no raft.ts, server.ts or client.ts in the submission.");
   });

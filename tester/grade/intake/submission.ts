@@ -51,17 +51,18 @@ interface Found {
 function treeAt(path: string | ReadonlyMap<string, string>): Found {
   if (typeof path !== "string") return { tree: new LooseFiles(path), notes: [] };
   const found = lstatSync(path, { throwIfNoEntry: false });
-  if (found === undefined) throw new Refusal("It isn't there.");
-  if (found.isSymbolicLink()) throw new Refusal("It is a link, and links are not followed.");
+  if (found === undefined) throw new Refusal("The path doesn't exist.");
+  if (found.isSymbolicLink()) throw new Refusal("The path is a link, and links are not followed.");
   if (found.isDirectory()) {
     const zip = onlyZipIn(new FolderTree(path));
     if (zip === undefined) return { tree: new FolderTree(path), notes: [], folder: path };
-    return { tree: new ZipTree(openBytes(join(path, zip))), notes: [`Its files lie in ${showName(zip)}.`] };
+    return { tree: new ZipTree(openBytes(join(path, zip))), notes: [`The files were read from ${showName(zip)}.`] };
   }
   if (found.isFile() && isZip(path)) return { tree: new ZipTree(openBytes(path)), notes: [] };
   const ending = archiveEnding(path);
-  if (ending !== undefined) throw new Refusal(`It is a ${ending} archive, which can't be read: hand in a zip.`);
-  throw new Refusal("It is neither a folder nor a zip: hand in a zip of the .ts files.");
+  if (ending !== undefined)
+    throw new Refusal(`The file is a ${ending} archive, which raftlab can't read. Submit a zip.`);
+  throw new Refusal("The file is neither a folder nor a zip. Submit a zip of the .ts files.");
 }
 
 function collectFrom({ tree, notes, folder }: Found, protocol: string): Submission {
@@ -97,7 +98,7 @@ export function collectSubmission(
     if (error instanceof Refusal) return { ...nothing, problem: error.message };
     const code = systemCode(error);
     if (code === undefined) throw error;
-    const problem = `It can't be read: ${code}.`;
+    const problem = `The submission can't be read: ${code}.`;
     return isTheMachines(error) ? { ...nothing, problem, fault: machineSentence(error) } : { ...nothing, problem };
   }
 }

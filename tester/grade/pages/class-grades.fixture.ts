@@ -148,11 +148,16 @@ function rejected(lab: string): LabGrade {
     { file: "raft.ts", line: 12, column: 5, text: "error TS2322: Type 'string' is not assignable to type 'number'." },
     { text: "raft.ts exports no class Raft." },
   ];
-  return { ...IDLE, lab, status: "rejected", because: "The code has errors: no test counts.", problems };
+  return { ...IDLE, lab, status: "rejected", because: "The code has errors, so no test was run.", problems };
 }
 
 function notRun(lab: string, needed: string): LabGrade {
-  return { ...IDLE, lab, status: "not-run", because: `Lab ${needed.toUpperCase()} failed, and this one builds on it.` };
+  return {
+    ...IDLE,
+    lab,
+    status: "not-run",
+    because: `Lab ${needed.toUpperCase()} failed, and this lab part depends on it.`,
+  };
 }
 
 function fault(lab: string): LabGrade {

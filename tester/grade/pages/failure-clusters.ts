@@ -16,7 +16,7 @@ export interface TestCluster {
 export interface Cluster {
   /** The first rule that was broken, or the law's title if the diagnosis found none. */
   cause: string;
-  /** The sections of the paper that state the broken laws. There may be several, or none. */
+  /** The sections of the paper that state the cause, if it is a law. A grade doesn't store a rule's section. */
   sources: string[];
   /** The indexes of all affected submissions, in ascending order and without duplicates. */
   submissions: number[];
@@ -64,7 +64,9 @@ function unique<T>(all: readonly T[]): T[] {
 export function clustersOf(grades: readonly Grade[]): Cluster[] {
   const clusters = [...groupBy(failuresOf(grades), ({ failure }) => failure.cause)].map(([cause, own]): Cluster => ({
     cause,
-    sources: unique(own.map(({ failure }) => failure.violation.source)).filter((source) => source !== ""),
+    sources: unique(
+      own.map(({ failure: { violation } }) => (violation.title === cause ? violation.source : "")),
+    ).filter(Boolean),
     submissions: unique(own.map(({ submission }) => submission)),
     failures: own.length,
     tests: [...groupBy(own, ({ lab, test }) => `${lab}/${test.scenario}`).values()]

@@ -155,8 +155,8 @@ function testHeading(lab: LabGrade, test: TestGrade): string {
 /** Without a diagnosis, we know only that the tests break the same law. */
 function causeHeading(lab: LabGrade, { scenario, failure }: TestGrade, tests: number): string {
   const { sign, word } = MARKS[markOf(lab, scenario)];
-  const shared = failure!.cause === failure!.violation.title ? "break the same law" : "have the same cause";
-  return `${sign} ${tests} tests ${shared}: ${escape(failure!.cause)} <span class="faint">Lab ${lab.lab.toUpperCase()}, ${word}</span>`;
+  const shared = failure!.cause === failure!.violation.title ? "law" : "requirement";
+  return `${sign} ${tests} tests break the same ${shared}: ${escape(failure!.cause)} <span class="faint">Lab ${lab.lab.toUpperCase()}, ${word}</span>`;
 }
 
 function testParts(lab: LabGrade, test: TestGrade, options: StudentPageOptions): string[] {

@@ -34,7 +34,7 @@ test("each grade has its students, and a group the time of the member who has mo
   ]);
   expect(found.map(({ lateness }) => lateness)).toEqual([{ days: 2, percent: 20 }, undefined, undefined]);
   expect(found.map((grade) => pointsOf(grade).earned)).toEqual([16, 20, 20]);
-  expect(found[0].notes).toEqual(["It was handed in 2 days late, which costs 20 % of its points."]);
+  expect(found[0].notes).toEqual(["The submission was 2 days late, which costs 20 % of its points."]);
   expect([absent?.map(({ login }) => login), strangers]).toEqual([["ed4"], ["mallory"]]);
   expect(
     gradesCsv(found, absent)
@@ -72,7 +72,7 @@ test("a student with two submissions is said to have two, in every shard", () =>
   expect(doubles).toMatchObject([{ student: { login: "al1" }, submissions: ["al1", "Ada Lovelace"] }]);
   expect(grades[0].students).toMatchObject([{ login: "al1", submissions: 2 }]);
   expect(grades[0].notes).toEqual([
-    "Ada Lovelace has 2 submissions, and no grade until it is settled which one counts.",
+    "Ada Lovelace has 2 submissions, and gets no grade until the instructor chooses one.",
   ]);
   expect(gradesCsv(grades)).toContain("al1,Ada Lovelace,201,al1,A,several submissions,,20,");
   expect(untimed).toEqual(["al1", "Ada Lovelace"]);

@@ -112,7 +112,7 @@ function attributed(grade: Grade, students: Student[], lateness: Lateness | unde
   const notes = [
     ...doubles.map(
       ({ name, login, id, submissions }) =>
-        `${name || login || id} has ${submissions} submissions, and no grade until it is settled which one counts.`,
+        `${name || login || id} has ${submissions} submissions, and gets no grade until the instructor chooses one.`,
     ),
     ...(lateness === undefined ? [] : [latenessInWords(lateness)]),
   ];

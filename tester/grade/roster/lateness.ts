@@ -20,7 +20,7 @@ export interface LateRule extends TimeHabits {
 
 /** Returns a sentence for the student. */
 export function latenessInWords({ days, percent }: Lateness): string {
-  if (days === undefined) return "It was handed in late.";
+  if (days === undefined) return "The submission was late.";
   const cost = percent === 0 ? "" : `, which costs ${percent} % of its points`;
-  return `It was handed in ${days === 1 ? "1 day" : `${days} days`} late${cost}.`;
+  return `The submission was ${days === 1 ? "1 day" : `${days} days`} late${cost}.`;
 }

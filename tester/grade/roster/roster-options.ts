@@ -23,7 +23,7 @@ export function lateRuleFrom({ due, latePenalty = 0, dateOrder }: Choices, zone?
   if (due !== undefined && dueMs === undefined)
     throw new UsageError(`--due takes a time, such as "2026-12-07 23:59" or 2026-12-07T23:59+01:00, not "${due}".`);
   if (latePenalty > 0 && dueMs === undefined)
-    throw new UsageError("--late-penalty needs --due, the time when a day begins to count.");
+    throw new UsageError("--late-penalty needs --due, the deadline from which late days are counted.");
   return { dueMs, percentADay: latePenalty, dateOrder, zone };
 }
 
@@ -40,11 +40,12 @@ export function readTable<T extends { account: readonly string[] }>(
   try {
     const { source, isLegacy } = spreadsheetIn(file);
     const table = read(source);
-    const guess = "It isn't in UTF-8, and was read as Windows-1252. If names look wrong, save it as “CSV UTF-8”.";
+    const guess =
+      "The file isn't in UTF-8, so it was read as Windows-1252. If names look wrong, save it as “CSV UTF-8”.";
     return { table, account: [...(isLegacy ? [guess] : []), ...table.account] };
   } catch (error) {
     if (error instanceof RowError) throw new UsageError(`${file}, ${error.message}.`);
-    if (error instanceof TableError) throw new UsageError(`${file} is not a ${kind}: ${error.message}.`);
+    if (error instanceof TableError) throw new UsageError(`${file} can't be used as a ${kind}: ${error.message}.`);
     throw error;
   }
 }
@@ -84,22 +85,26 @@ export function tellRoster(attributed: Attributed, listener: Listener): void {
   const absent = attributed.absent?.filter((student) => !isSuggested(student)) ?? [];
   const waiting = attributed.absent?.filter(isSuggested) ?? [];
   if (absent.length > 0)
-    listener.result(line`${counted(absent.length, "student")} handed in nothing: ${listOf(absent.map(nameOf))}.`);
+    listener.result(line`${counted(absent.length, "student")} submitted nothing: ${listOf(absent.map(nameOf))}.`);
   if (waiting.length > 0)
-    listener.result(line`No submission unless you confirm one below: ${listOf(waiting.map(nameOf))}.`);
-  if (strangers.length > 0) listener.result(line`Not in the roster: ${listOf(strangers.map(showName))}.`);
+    listener.result(
+      line`These students have no submission unless you confirm a match below: ${listOf(waiting.map(nameOf))}.`,
+    );
+  if (strangers.length > 0) listener.result(line`Not on the roster: ${listOf(strangers.map(showName))}.`);
   for (const each of guesses) listener.result(shownLine(each));
   for (const { student, submissions } of doubles) {
     const many = submissions.length === 2 ? line`two` : submissions.length;
     listener.result(
-      line`${nameOf(student)} has ${many} submissions, and so no grade: ${listOf(submissions.map(showName))}.`,
+      line`${nameOf(student)} has ${many} submissions, and therefore no grade: ${listOf(submissions.map(showName))}.`,
     );
   }
-  if (doubles.length > 0) listener.result(line`Remove those that don't count, and run the command again.`);
+  if (doubles.length > 0) listener.result(line`Remove the submissions that don't count, and run the command again.`);
   if (remote.length > 0)
-    listener.result(line`Check the year in --due. These came many months from it: ${listOf(remote.map(showName))}.`);
+    listener.result(
+      line`Check the year in --due. These submissions are many months away from it: ${listOf(remote.map(showName))}.`,
+    );
   if (untimed.length > 0)
     listener.result(
-      line`No time of handing in is known, so no late days are counted: ${listOf(untimed.map(showName))}.`,
+      line`These submissions have no known time, so no late days are counted: ${listOf(untimed.map(showName))}.`,
     );
 }

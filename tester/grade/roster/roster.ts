@@ -62,13 +62,13 @@ function listedIn(table: Table, row: Row, times: RosterTimes): Listed[] {
   const person = personIn(table, row);
   if (person === undefined) {
     const lost = times.columns.find((column) => /\d/.test(table.peek(row, column)));
-    if (lost !== undefined) throw table.errorAt(row, lost, "is in a row without a student: add name, id or login");
+    if (lost !== undefined)
+      throw table.errorAt(row, lost, "is in a row without a student: add a name, an id or a login");
     return [];
   }
   const isMerged = (text: string): boolean => /[\r\n]/.test(text) && text.includes(table.sheet.layout.separator);
   const merged = table.columns.find((column) => column.meaning !== undefined && isMerged(table.peek(row, column)));
-  if (merged !== undefined)
-    throw table.errorAt(row, merged, "runs over several rows: look for a quotation mark that is missing");
+  if (merged !== undefined) throw table.errorAt(row, merged, "spans several rows: look for a missing quotation mark");
   return [{ row, student: { ...person, ...times.of(row), dialect: table.value(row, "dialect").toLowerCase() } }];
 }
 
@@ -104,9 +104,9 @@ function checkRepeat(first: Listed, next: Listed, shared: string): void {
   const said = ({ student }: Listed, field: (typeof fields)[number]): string => handleOf(String(student[field]));
   const field = fields.find((each) => said(first, each) !== said(next, each));
   if (field !== undefined) {
-    const what = field === "submittedAtMs" ? "time of handing in" : field;
+    const what = field === "submittedAtMs" ? "submission time" : field;
     throw new RowError(
-      `rows ${first.row.number} and ${next.row.number}: they have the same ${shared}, and another ${what}: keep one row for each student`,
+      `rows ${first.row.number} and ${next.row.number}: they have the same ${shared}, but a different ${what}: keep one row for each student`,
     );
   }
 }

@@ -106,7 +106,7 @@ test.each<[string, string | Uint8Array]>([
   ["row 3: it has more cells than the header", "name,id,extension\nAda,8,\nLee,Kim,7,\n"],
   ["row 2: it has more cells than the header", "name,id,extension\nLee, Kim,7,\n"],
   ['row 3: it separates its cells with ";"', "name,id\nAda,8\nKim;7\n"],
-  ["row 3: a cell starts with a quotation mark", 'name\nKim\n"Ada\nAlan'],
+  ["row 3: a cell has an opening quotation mark", 'name\nKim\n"Ada\nAlan'],
   ["isn't a text file", "%PDF\0\0\0\0\0"],
   ["it is an old .xls workbook", Buffer.from("d0cf11e0a1b11ae1", "hex")],
   ["it is neither CSV nor an Excel workbook", zipSync({ "content.xml": new Uint8Array(9) })],

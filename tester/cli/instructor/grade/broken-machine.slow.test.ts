@@ -49,9 +49,7 @@ const grade = (sandbox: string) =>
   command("grade", join(root, "class"), "--out", join(root, "grades"), ...LITTLE, "--sandbox", sandbox);
 
 function expectNoGrade({ code, stderr }: Printed, cause: RegExp): void {
-  expect(stderr.replace(/\s+/g, " ")).toMatch(
-    /raftlab: Nobody gets a grade, because a control program that is correct /,
-  );
+  expect(stderr.replace(/\s+/g, " ")).toMatch(/raftlab: No grades were given, because a correct control program /);
   expect(stderr.replace(/\s+/g, " ")).toMatch(cause);
   expect(code).toBe(3);
   for (const name of ["grades.csv", "grades.json", "journal.jsonl"])
@@ -70,7 +68,7 @@ test("the type check lacks a file, and blames the code", async () => {
 
 test("the sandbox refuses what a run needs", async () => {
   before("child.js", `require("fs").readdirSync(${JSON.stringify(root)});`);
-  expectNoGrade(await grade("process"), /broke down .*Access to this API has been restricted/);
+  expectNoGrade(await grade("process"), /crashed .*Access to this API has been restricted/);
 });
 
 test("the child does other runs than it should, and grade-one tells its platform that there is no grade", async () => {
@@ -88,7 +86,7 @@ test("the child does other runs than it should, and grade-one tells its platform
       "--write",
       `gradescope=${score}`,
     ),
-    /has another trace/,
+    /produces a different trace/,
   );
   expect(JSON.parse(readFileSync(results, "utf8"))).toMatchObject({ gradable: false });
   expect(existsSync(score)).toBe(false);
@@ -127,6 +125,6 @@ longTest("the doctor names the sandbox that is broken", async () => {
   before("child.js", `if (process.permission) process.exit(1);`);
   const { code, stdout } = await command("doctor");
   expect(stdout).toMatch(/^Node +\d+\.\d+/m);
-  expect(stdout).toMatch(/^none +passed.*\nprocess +FAILED: the control program broke down/m);
+  expect(stdout).toMatch(/^none +passed.*\nprocess +FAILED: the control program crashed/m);
   expect(code).toBe(3);
 });

@@ -49,7 +49,7 @@ test("the folder has the late penalty, and not the salt", () => {
 
 test("a regrade in a new terminal stops without the salt, and changes nothing", async () => {
   const { code, stderr } = await gradeAgain(undefined, "--only", "cyd", "--force");
-  expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining("and the salt is missing") });
+  expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining("but the salt is missing") });
   expect(filesIn(out)).toEqual(first);
 });
 
@@ -65,7 +65,7 @@ test("an adjustment reaches the outputs, a student who left leaves them, and the
   rmSync(join(course, "class", "cyd"), { recursive: true });
   const { code, stdout, stderr } = await gradeAgain(SALT, "--compare", out, "--forget", "anonymous");
   expect({ code, stdout }).toEqual({ code: 0, stdout: expect.stringContaining("2 of 3 grades changed.") });
-  expect(stderr).toContain("Gone from the class: cyd.");
+  expect(stderr).toContain("Removed from the class: cyd.");
   expect(stderr).toContain("bob: 2.4 → 2.9. The instructor added 0.5 points: was ill.");
   for (const path of ["grades.csv", "gradebook.csv", "autolab/bob.txt", "students/bob/index.html"])
     expect(read(path)).toContain("2.9");
@@ -79,5 +79,5 @@ test("an adjustment reaches the outputs, a student who left leaves them, and the
 test("a folder without a record asks for its roster", async () => {
   for (const name of ["grading.json", "outputs.json"]) rmSync(join(out, name));
   const { code, stderr } = await gradeAgain(SALT);
-  expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining("was graded with --roster, and") });
+  expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining("was graded with --roster, but") });
 });

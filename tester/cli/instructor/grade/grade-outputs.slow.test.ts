@@ -145,7 +145,7 @@ test("--timelines none", async () => {
 test.each([
   [["--format", "gradescope,excel"], 'There is no format "excel". The formats are gradescope, '],
   [["--gradebook", "nowhere.csv"], "nowhere.csv can't be read: there is no such file."],
-  [["--gradebook", "LICENSE"], "LICENSE is not a gradebook: "],
+  [["--gradebook", "LICENSE"], "LICENSE can't be used as a gradebook: "],
   [["--timelines", "some"], '--timelines takes first, all, none, not "some".\n'],
   [["--salt", ""], "The salt is empty, perhaps because a variable isn't set. "],
   [
@@ -166,12 +166,12 @@ test("a name that is there twice, and a folder without submissions", async () =>
   cpSync(join(submissions, "packed.zip"), join(submissions, "plain.zip"));
   expect(await grade()).toMatchObject({
     code: 1,
-    stderr: "raftlab: There are two submissions plain, a folder and a zip: remove one of them.\n",
+    stderr: "raftlab: There are two submissions named plain, a folder and a zip: remove one of them.\n",
   });
   rmSync(join(submissions, "plain.zip"));
   mkdirSync(join(folder, "empty"));
   expect(await raftlab(["grade", join(folder, "empty"), "--out", out])).toMatchObject({
     code: 1,
-    stderr: `raftlab: ${join(folder, "empty")} has no submissions in it. It must have a folder or a zip for each of them.\n`,
+    stderr: `raftlab: ${join(folder, "empty")} has no submissions in it. It must contain a folder or a zip for each submission.\n`,
   });
 });

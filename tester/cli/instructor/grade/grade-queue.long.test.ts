@@ -95,7 +95,7 @@ withRedis(
     }
     const { code, stdout, stderr } = await graded;
     expect(code).toBe(0);
-    expect(stderr.match(/has gone/g)).toHaveLength(3);
+    expect(stderr.match(/is unreachable/g)).toHaveLength(3);
     expect(filesOf("forgetful")).toEqual(filesOf("calm"));
     const written = readdirSync(join(folder, "forgetful"), { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile())
@@ -148,5 +148,5 @@ withRedis("a grader whose Redis has gone ends when it is told to", async () => {
 test("without a Redis it says so at once", async () => {
   const { code, stderr } = await raftlab(argsFor("none", "--queue", url()));
   expect(code).toBe(1);
-  expect(stderr).toContain(`raftlab: There is no Redis at ${url()} (ECONNREFUSED).\n`);
+  expect(stderr).toContain(`raftlab: Can't connect to Redis at ${url()} (ECONNREFUSED).\n`);
 });

@@ -43,7 +43,7 @@ test("a class is graded: a line a submission, whatever it is", async () => {
   const { code, stdout } = await raftlab(sandboxed("calm"));
   expect({ code, stdout }).toEqual({
     code: 0,
-    stdout: expect.stringContaining(`${CLASS.length + 1} submissions graded, 0 with all points`),
+    stdout: expect.stringContaining(`${CLASS.length + 1} submissions graded, 0 with full points`),
   });
   expect(csvOf("calm").split("\n")).toHaveLength(CLASS.length + 3);
   expect(csvOf("calm")).toContain(`"'=cmd|' &C calc'!A0, ""x""",rejected,0`);
@@ -72,7 +72,7 @@ longTest(
     rmSync(join(forged, "grades.csv"));
     const { code, stdout } = await raftlab(argsFor("forged", "--verify", String(CLASS.length + 1)));
     expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining(": 1 result differs.") });
-    expect(stdout).toMatch(/^\S+ 2a: lone-server was (pass|fail) \(000000000000\), and is \1 \([0-9a-f]{12}\)$/m);
+    expect(stdout).toMatch(/^\S+ 2a: lone-server changed from (pass|fail) \(000000000000\) to \1 \([0-9a-f]{12}\)$/m);
     expect(csvOf("forged")).toBe(csvOf("calm"));
   },
 );
@@ -101,11 +101,11 @@ longTest("two machines with a shard each, merged, are one", async () => {
   const alone = await merge("alone", "shard-2");
   expect(alone).toMatchObject({
     code: 1,
-    stderr: expect.stringMatching(/^raftlab: No grades of .*throw-in-timer.*: merge all/),
+    stderr: expect.stringMatching(/^raftlab: There are no grades for .*throw-in-timer.*\. Merge all/),
   });
   await raftlab(argsFor("other", "--shard", "1/2", "--salt", newSalt()));
   const mixed = await merge("mixed", "shard-2", "other");
-  expect(mixed).toMatchObject({ code: 1, stderr: expect.stringContaining("it was graded with another salt") });
+  expect(mixed).toMatchObject({ code: 1, stderr: expect.stringContaining("it was graded with a different salt") });
   const unfinished = await merge("unfinished", "shard-2", "nowhere");
   expect(unfinished).toMatchObject({
     code: 1,
@@ -126,8 +126,8 @@ test("a submission that changed is graded again, and only that one; a total that
   cpSync(join(badSubmission("throw-in-timer"), "raft.ts"), join(submissions, "missing-file", "raft.ts"));
   const { stdout, stderr } = await raftlab(argsFor("later", "--compare", join(folder, "calm")));
   expect(stderr.match(/^\d+\/\d+ .*$/gm)?.every((line) => line.includes("missing-file"))).toBe(true);
-  expect(stderr).toMatch(/^\d+ of 10 lab parts were graded before, and the command continues from there\.$/m);
-  expect(stderr).toContain("  Other files: missing-file.\n");
+  expect(stderr).toMatch(/^\d+ of 10 lab parts were already graded\. Continuing from there\.$/m);
+  expect(stderr).toContain("  Changed files: missing-file.\n");
   expect(stdout).toContain("0 of 5 grades changed.");
   rmSync(join(submissions, "missing-file", "raft.ts"));
 });
@@ -158,5 +158,5 @@ test("--only names a submission that is there, and a second grader waits", async
     /\nraftlab: Process \d+ on \S+ has been grading into this folder since \S+ \(it holds /,
   );
   expect(locked.stderr).toContain(`Process ${process.pid} on ${hostname()} `);
-  expect(locked.stderr).toContain(` (it holds ${file}): wait for it, or end it.\n`);
+  expect(locked.stderr).toContain(` (it holds ${file}): wait for it to finish, or stop it.\n`);
 });

@@ -144,7 +144,7 @@ test.each([
   const file = join(old, "grades.json");
   const more = readFileSync(file, "utf8").replace(/"earned": 0/, '"earned": 90');
   writeFileSync(file, text ?? more);
-  const sentence = /old\/grades\.json isn't what raftlab grade wrote \(.*\)\. Run the command of that grading again/;
+  const sentence = /old\/grades\.json is damaged \(.*\)\. Run that grade command again/;
   expectSentence(await raftlab(["merge", old, grades, "--out", join(scratch, "merged")]), 3, sentence);
   expectSentence(await raftlab(gradeInto(grades, "--compare", old)), 3, sentence);
 });
@@ -157,7 +157,7 @@ test("a journal with a line that isn't one: its place is named, and nothing is l
   appendFileSync(journal, `${line.replace('"earned":0', '"earned":90')}\n`);
   const before = readFileSync(journal, "utf8");
   const sentence =
-    /journal\.jsonl, line 3 is no graded unit \(result: rejected, with points or tests\): mend or remove that line/;
+    /journal\.jsonl, line 3 is not a valid result \(result: its status is rejected, but it has points or tests\): fix or remove that line/;
   expectSentence(await raftlab(gradeInto(out)), 3, sentence);
   expect(readFileSync(journal, "utf8")).toBe(before);
 });

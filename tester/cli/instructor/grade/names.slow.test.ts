@@ -46,10 +46,10 @@ test("a part of a name and a namesake get nothing, and the command says why", as
   const late = ["--due", "2026-12-07 23:59", "--late-penalty", "10"];
   const tables = ["--roster", "../roster.csv", "--gradebook", "../book.csv"];
   const { stdout } = await grade("--labs", "2a/lone-server", "--seeds", "1", ...late, ...tables);
-  expect(stdout).toContain("2 submissions graded, 2 with all points");
+  expect(stdout).toContain("2 submissions graded, 2 with full points");
   expect(stdout).toContain("If it belongs to Jo-Lee Hart, add --match jo-lee=jhart\n");
   expect(stdout).toContain("To confirm it, add --match bergeva_61=eva\n");
-  expect(stdout).toContain("because Berg, Eva has the same name, but another id and login.");
+  expect(stdout).toContain("because Berg, Eva has the same name but a different id and login.");
   expect(stdout).toContain("add --gradebook-match bergeva_61=eberg2\n");
   expect(shares()).toEqual([undefined, undefined, undefined]);
 });
@@ -72,5 +72,5 @@ test("merge keeps them", async () => {
 test("replay --grades takes the roster's names", async () => {
   const replay = (name: string) => raftlab("replay", "2a/lone-server/1", "--grades", "../grades", name);
   expect(await replay("Hart, Jo-Lee")).toMatchObject({ code: 0 });
-  expect((await replay("lee")).stderr).toContain('"lee" handed in nothing.');
+  expect((await replay("lee")).stderr).toContain('"lee" submitted nothing.');
 });

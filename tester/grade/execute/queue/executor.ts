@@ -20,7 +20,7 @@ import { briefly, connect, packages, refusalTeller, type Tell } from "./redis";
 import { versionsIn, type GraderKit } from "../grader-kit";
 
 /** How often the grader polls the queue. */
-const LOOK_EVERY_MS = 250;
+const POLL_EVERY_MS = 250;
 /** How often the grader checks that a worker is connected. */
 const COUNT_EVERY_MS = 10_000;
 /** How long Redis keeps a result that no grader collects, in seconds. */
@@ -51,7 +51,7 @@ export class QueueExecutor {
   private readonly waiting = new Map<string, Waiter>();
   private readonly timers: NodeJS.Timeout[];
   private readonly refused: (error: unknown) => void;
-  private isLooking = false;
+  private isPolling = false;
   private isAlone = false;
 
   private constructor(
@@ -66,7 +66,7 @@ export class QueueExecutor {
     // The connection already reports its errors.
     queue.on("error", () => undefined);
     this.timers = [
-      setInterval(() => void this.look(), LOOK_EVERY_MS),
+      setInterval(() => void this.poll(), POLL_EVERY_MS),
       setInterval(() => void this.countWorkers(), COUNT_EVERY_MS),
     ];
     signal.addEventListener("abort", () => this.giveUp());
@@ -118,15 +118,18 @@ export class QueueExecutor {
     // Some servers don't list their clients.
     if (count === undefined) return;
     const versions = versionsIn(this.kit).join(" and ");
-    const needs = versions === "" ? "this kit and Node major" : `this kit, Node major and ${versions}`;
+    const needs =
+      versions === ""
+        ? "this kit and this major version of Node"
+        : `this kit, this major version of Node and ${versions}`;
     if (count === 0 && !this.isAlone)
-      this.tell(`No worker with ${needs} is there. Start one: raftlab worker --queue URL`);
+      this.tell(`No worker with ${needs} is connected. Start one: raftlab worker --queue URL`);
     this.isAlone = count === 0;
   }
 
-  private async look(): Promise<void> {
-    if (this.isLooking || this.waiting.size === 0) return;
-    this.isLooking = true;
+  private async poll(): Promise<void> {
+    if (this.isPolling || this.waiting.size === 0) return;
+    this.isPolling = true;
     try {
       await this.takeEnded();
       await this.addMissing();
@@ -134,7 +137,7 @@ export class QueueExecutor {
       // Nothing is lost, because the next poll starts from the grader's own list.
       this.refused(error);
     } finally {
-      this.isLooking = false;
+      this.isPolling = false;
     }
   }
 
@@ -178,6 +181,6 @@ function resultOf(job: Job<GradingJob, Done>, lab: LabPlan): Done {
   const done = doneSchema.safeParse(job.returnvalue);
   const objection = done.success ? planObjection(done.data.result, lab) : undefined;
   if (done.success && objection === undefined) return done.data;
-  const fault = job.failedReason ?? `a worker's answer can't be read (${objection ?? "it is none"})`;
+  const fault = job.failedReason ?? `a worker's result is invalid (${objection ?? "it has the wrong format"})`;
   return { result: faultGrade(lab, fault), cost: { cpuMs: 0, wallMs: 0, attempts: job.attemptsMade } };
 }

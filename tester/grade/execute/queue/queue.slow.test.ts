@@ -114,7 +114,7 @@ withRedis(
     const grader = await startGrader();
     expect(await Promise.all(names.map(grader.grade))).toEqual(names.map(doneFor));
     expect(deadly.size).toBe(0);
-    expect(told).toContain(`Redis at redis://127.0.0.1:${port} has gone. The command waits for it.`);
+    expect(told).toContain(`Redis at redis://127.0.0.1:${port} is unreachable. Waiting for it to come back.`);
     expect(told).toContain(`Redis at redis://127.0.0.1:${port} is back.`);
   },
 );
@@ -210,7 +210,7 @@ withRedis("a Redis without memory is named once, and the grading goes on when it
   const grader = await startGrader();
   await ask("config", "set", "maxmemory", "1");
   const graded = grader.grade("ada");
-  await until(() => told.some((sentence) => sentence.includes("answers: OOM")));
+  await until(() => told.some((sentence) => sentence.includes("reported an error: OOM")));
   await ask("config", "set", "maxmemory", "0");
   startWorker();
   expect(await graded).toEqual(doneFor("ada"));
@@ -220,18 +220,20 @@ withRedis("a Redis without memory is named once, and the grading goes on when it
 withRedis("a wrong password, a missing one and a missing Redis are a sentence each", async () => {
   const open = (at: QueueAddress) => QueueExecutor.open(at, KIT, new AbortController().signal, tell);
   const plain = `redis://127.0.0.1:${port}`;
-  await expect(open(address("wrong"))).rejects.toThrow(`Redis at ${plain} refuses the password.`);
+  await expect(open(address("wrong"))).rejects.toThrow(`Redis at ${plain} rejected the password.`);
   await expect(open(queueAddress(plain))).rejects.toThrow(`Redis at ${plain} needs a password`);
   await (await open(queueAddress(`redis://default@127.0.0.1:${port}`, PASSWORD))).close();
   await ended(server, "SIGKILL");
-  await expect(open(address())).rejects.toThrow(`There is no Redis at ${plain} (ECONNREFUSED).`);
+  await expect(open(address())).rejects.toThrow(`Can't connect to Redis at ${plain} (ECONNREFUSED).`);
 });
 
 withRedis("a class with Go waits for a worker with that Go, which also grades other classes", async () => {
   startWorker(async () => doneFor("the older Go"), { go: "go1.25.1" });
   const inGo = (await startGrader("go1.26.3")).grade("gopher");
   expect(await (await startGrader()).grade("ada")).toEqual(doneFor("the older Go"));
-  expect(told).toContainEqual(expect.stringContaining("No worker with this kit, Node major and go1.26.3 is there."));
+  expect(told).toContainEqual(
+    expect.stringContaining("No worker with this kit, this major version of Node and go1.26.3 is connected."),
+  );
   startWorker(async () => doneFor("the same Go"), { go: "go1.26.3" });
   expect(await inGo).toEqual(doneFor("the same Go"));
 });

@@ -21,7 +21,7 @@ export function packages(): { bull: typeof import("bullmq"); redis: typeof impor
     // eslint-disable-next-line @typescript-eslint/no-require-imports -- optional: loaded where a queue is asked for
     return { bull: require("bullmq") as never, redis: require("ioredis") as never };
   } catch {
-    throw new UsageError("The packages bullmq and ioredis aren't installed: npm install bullmq ioredis.");
+    throw new UsageError("The packages bullmq and ioredis aren't installed. Run npm install bullmq ioredis.");
   }
 }
 
@@ -36,7 +36,7 @@ export async function connect(address: QueueAddress, tell: Tell): Promise<Redis>
   let isAway = false;
   redis.on("error", refused);
   redis.on("reconnecting", () => {
-    if (!isAway) tell(`Redis at ${address.shown} has gone. The command waits for it.`);
+    if (!isAway) tell(`Redis at ${address.shown} is unreachable. Waiting for it to come back.`);
     isAway = true;
   });
   redis.on("ready", () => {
@@ -53,7 +53,7 @@ export function refusalTeller(address: QueueAddress, tell: Tell): (error: unknow
     if (!isRefusal(error)) return;
     // The first word is the kind of error. The rest may name a line of a script.
     const [kind] = error.message.split(" ");
-    if (!told.has(kind)) tell(`${refusalSentence(error, address)} The command keeps trying.`);
+    if (!told.has(kind)) tell(`${refusalSentence(error, address)} Retrying.`);
     told.add(kind);
   };
 }
@@ -61,15 +61,15 @@ export function refusalTeller(address: QueueAddress, tell: Tell): (error: unknow
 /** Waits for `work` with a timeout, because Redis may be down. Returns undefined on a timeout or an error. */
 export async function briefly<T>(work: Promise<T>): Promise<T | undefined> {
   let timer: NodeJS.Timeout | undefined;
-  const tired = new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), ANSWER_MS)));
-  const answer = await Promise.race([work.catch(() => undefined), tired]);
+  const timeout = new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), ANSWER_MS)));
+  const answer = await Promise.race([work.catch(() => undefined), timeout]);
   clearTimeout(timer);
   return answer;
 }
 
-type Patience = Omit<RedisOptions, "replyMapping">;
+type RetryOptions = Omit<RedisOptions, "replyMapping">;
 
-function client({ url, password }: QueueAddress, options: Patience): Redis {
+function client({ url, password }: QueueAddress, options: RetryOptions): Redis {
   const redis = new (packages().redis.Redis)(url, { ...options, lazyConnect: true, disconnectTimeout: DISCONNECT_MS });
   // A URL with a user name but no password sets an empty password, so override it here.
   if (password !== undefined) redis.options.password = password;
@@ -94,7 +94,7 @@ async function tryOnce(address: QueueAddress): Promise<void> {
 function failureSentence(error: Error, address: QueueAddress): string {
   if (isRefusal(error)) return refusalSentence(error, address);
   const why = (error as NodeJS.ErrnoException).code ?? clauseOf(error, address);
-  return `There is no Redis at ${address.shown} (${why}).`;
+  return `Can't connect to Redis at ${address.shown} (${why}).`;
 }
 
 function isRefusal(error: unknown): error is Error {
@@ -103,9 +103,9 @@ function isRefusal(error: unknown): error is Error {
 
 function refusalSentence(error: Error, address: QueueAddress): string {
   const redis = `Redis at ${address.shown}`;
-  if (error.message.startsWith("WRONGPASS")) return `${redis} refuses the password.`;
+  if (error.message.startsWith("WRONGPASS")) return `${redis} rejected the password.`;
   if (error.message.startsWith("NOAUTH")) return `${redis} needs a password: set RAFTLAB_QUEUE_PASSWORD.`;
-  return `${redis} answers: ${clauseOf(error, address)}.`;
+  return `${redis} reported an error: ${clauseOf(error, address)}.`;
 }
 
 function clauseOf({ message }: Error, address: QueueAddress): string {

@@ -51,7 +51,7 @@ export async function work(address: QueueAddress, means: WorkerMeans): Promise<v
     );
     const refused = refusalTeller(address, means.tell);
     for (const worker of workers) worker.on("error", refused);
-    means.tell(`Waiting for lab parts from ${address.shown}, ${means.atOnce} at a time. Ctrl-C ends this.`);
+    means.tell(`Waiting for lab parts from ${address.shown}, ${means.atOnce} at a time. Press Ctrl-C to stop.`);
     await shift.ended();
     // A job that isn't returned in time goes back to the queue when its lock expires.
     await briefly(Promise.all(workers.map((worker) => worker.close())));

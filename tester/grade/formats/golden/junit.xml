@@ -31,12 +31,12 @@
   </testsuite>
   <testsuite name="ada: Lab 2B" tests="1" failures="0" errors="0" skipped="1">
     <testcase classname="ada.2b" name="Lab 2B">
-      <skipped type="not-run" message="Lab 2A failed, and this one builds on it.">Lab 2A failed, and this one builds on it.</skipped>
+      <skipped type="not-run" message="Lab 2A failed, and this lab part depends on it.">Lab 2A failed, and this lab part depends on it.</skipped>
     </testcase>
   </testsuite>
   <testsuite name="ada: Lab 3A" tests="1" failures="0" errors="1" skipped="0">
     <testcase classname="ada.3a" name="Lab 3A">
-      <error type="rejected" message="The code has errors: no test counts.">The code has errors: no test counts.
+      <error type="rejected" message="The code has errors, so no test was run.">The code has errors, so no test was run.
 server.ts(3,7): error TS2322: Type 'string' is not assignable to type 'number'.
 There is no client.ts in the submission's folder.</error>
     </testcase>
@@ -44,7 +44,7 @@ There is no client.ts in the submission's folder.</error>
   <testsuite name="alan: Lab 2A" tests="2" failures="0" errors="1" skipped="0">
     <testcase classname="alan.2a" name="initial-election: 2A: initial election"/>
     <testcase classname="alan.2a" name="churn: 2A: leaders come and go">
-      <error type="unjudged" message="Unknown: the time for grading was over. The test neither failed nor passed: it must be graded again.">Unknown: the time for grading was over. The test neither failed nor passed: it must be graded again.</error>
+      <error type="unjudged" message="Unknown: grading ran out of time. The test neither failed nor passed: it must be graded again.">Unknown: grading ran out of time. The test neither failed nor passed: it must be graded again.</error>
     </testcase>
   </testsuite>
   <testsuite name="alan: Lab 2C" tests="1" failures="0" errors="1" skipped="0">

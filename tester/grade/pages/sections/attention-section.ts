@@ -50,7 +50,7 @@ const CONCERNS: readonly Concern[] = [
   },
   {
     title: "Safety cap",
-    advice: "The cap lowered the points of a lab part.",
+    advice: "A failure triggered the cap on a lab part’s points.",
     applies: ({ labs }) => labs.some((lab) => takenByCap(lab) > 0),
   },
 ];
@@ -68,7 +68,7 @@ export function attentionSection(grades: readonly Grade[], absent: readonly Stud
     return rowOf(concern, listed.map(nameWithPoints));
   });
   const missing = rowOf(
-    { title: "No submission", advice: 'These students are on the roster. <a href="#absent">Details</a>' },
+    { title: "No submission", advice: 'On the roster, but submitted nothing. <a href="#absent">Details</a>' },
     absent.map(({ name, login, id }) => isolated(name || login || id)),
   );
   const all = [...rows, ...missing];

@@ -58,7 +58,7 @@ function panelMarkup({ title, values, most, idle }: Panel): string {
     ...(idle.length === 0 ? [] : [idle.join(", ")]),
   ];
   return `<table class="histogram">
-<caption><b>${title}</b> <span class="faint">${escape(said.join("; "))}</span></caption>
+<caption><b>${title}</b> <span class="faint">${said.map(escape).join("<br>")}</span></caption>
 <thead class="unseen"><tr><th>points</th><th>submissions</th></tr></thead>
 <tbody>
 ${bins.map((bin) => binMarkup(bin, highest)).join("\n")}

@@ -65,8 +65,8 @@ export class Confirmed {
       const who = this.of(name);
       if (!who || confirmedOwners(directory, who).length > 0) continue;
       const { length } = directory.called(who);
-      const problem = length > 1 ? `${length} students are called "${who}"` : `nobody is called "${who}"`;
-      throw new UsageError(`${this.option} ${name}=${who}: ${problem} in the ${table}. Name an id or a login.`);
+      const problem = length > 1 ? `${length} students match "${who}"` : `no student matches "${who}"`;
+      throw new UsageError(`${this.option} ${name}=${who}: ${problem} in the ${table}. Use an id or a login.`);
     }
   }
 }

@@ -26,7 +26,7 @@ export function doubt<T>(candidates: readonly T[], reason: string): Match<T> | u
 
 /** Returns a match that gives one person the grade, with a reason for the instructor. If several fit, no one gets it. */
 export function guess<T>(found: readonly T[], reason: string): Match<T> | undefined {
-  if (found.length !== 1) return doubt(found, `${found.length} students fit it equally well`);
+  if (found.length !== 1) return doubt(found, `${found.length} students match it equally well`);
   return { owners: found, candidates: [], reasons: [reason] };
 }
 
@@ -59,7 +59,7 @@ export function isExact({ owners, reasons }: Match<unknown>): boolean {
 export function overruledInWords(submission: string, owners: readonly Known[], identified: readonly Known[]): string[] {
   if (owners.length === 0 || identified.length === 0 || identified.some((each) => owners.includes(each))) return [];
   const [given, named] = [owners, identified].map((people) => people.map(fullLabelOf).join(" and "));
-  return [`${inQuotes(submission)} counts for ${given}, although its id or login is that of ${named}.`];
+  return [`${inQuotes(submission)} counts for ${given}, although its id or login belongs to ${named}.`];
 }
 
 const CANDIDATES_SHOWN = 3;
@@ -79,7 +79,7 @@ export function matchInWords<T extends Known>(
   if (reasons.length === 0) return [];
   const advice = (people: readonly T[]): string => {
     const names = people.map((person) => directory.uniqueNameOf(person));
-    if (names.includes(undefined)) return "first give each namesake an id or a login";
+    if (names.includes(undefined)) return "first give the students with this name an id or a login";
     return `add ${option} ${shellWord(`${submission}=${names.join("+")}`)}`;
   };
   const who =

@@ -72,7 +72,7 @@ const words = (submission: string): string[] =>
 
 test("each match that isn't exact is listed, with the option that settles it", () => {
   expect(["ann", "mary-ann", "Ann Reed", "Ann $(Reed)"].flatMap(words)).toEqual([
-    '"mary-ann" goes to nobody, because only a part of it is a name, id or login.',
+    '"mary-ann" goes to nobody, because only part of it matches a name, id or login.',
     "  If it belongs to Mary-Ann Stone, add --match mary-ann=mstone",
     "  If it belongs to Ann Reed, add --match mary-ann=ann",
     '"Ann Reed" goes to Ann Reed, because the name is the same.',
@@ -85,7 +85,7 @@ test("each match that isn't exact is listed, with the option that settles it", (
 test("a later --match replaces an earlier one, and takes a name as it is printed", () => {
   const confirmed = new Confirmed("--match", ["a=b=ann", "a=b=jw4", "Zoë\\u200b=", "c=Kim Lee"]);
   expect(["a=b", "Zoe\u0308\u200b", "d"].map((name) => confirmed.of(name))).toEqual(["jw4", "", undefined]);
-  expect(() => confirmed.checkStudents(["c"], directory, "roster")).toThrow('2 students are called "Kim Lee"');
+  expect(() => confirmed.checkStudents(["c"], directory, "roster")).toThrow('2 students match "Kim Lee"');
   expect(() => confirmed.checkSubmissions(["a=c"])).toThrow('there is no submission "a=b". Did you mean a=c?');
   expect(() => new Confirmed("--match", ["ann"]).checkSubmissions(["ann"])).toThrow("takes a submission and a student");
 });
@@ -105,9 +105,9 @@ Rene Roy,owls,,
 René Roy,rr,,
 `);
   test.each([
-    ["Li", "li", "also fits the name of Li (l11)"],
-    ["bo", "bo", "also fits the e-mail address of Zoe Muller (zm)"],
-    ["owls", "owls", "also fits the team of Jörg Weiß (jw)"],
+    ["Li", "li", "also matches the name of Li (l11)"],
+    ["bo", "bo", "also matches the email address of Zoe Muller (zm)"],
+    ["owls", "owls", "also matches the team of Jörg Weiß (jw)"],
     ["Zoë Müller", "zm", "the name is the same"],
     ["Müller, Zoë_4021", "zm", "the name is the same"],
     ["Joerg Weiss", "jw", "the name is the same"],

@@ -87,20 +87,20 @@ class OwnerFinder<T extends Known> {
     const { directory } = this;
     const others = {
       name: directory.byName(name),
-      "e-mail address": directory.byMailbox(name),
+      "email address": directory.byMailbox(name),
       team: directory.team(name),
     };
     for (const [what, people] of Object.entries(others)) {
       const other = people.find((person) => person !== owner);
       if (other !== undefined)
-        return guess([owner], `it is their login or id, although it also fits the ${what} of ${fullLabelOf(other)}`);
+        return guess([owner], `it is their login or id, although it also matches the ${what} of ${fullLabelOf(other)}`);
     }
     return exact([owner]);
   }
 
   private named(name: string): Match<T> | undefined {
     const mailed = this.directory.byMailbox(name);
-    const reason = mailed.length > 0 ? "it is the start of the e-mail address" : SAME_NAME;
+    const reason = mailed.length > 0 ? "it is the start of their email address" : SAME_NAME;
     return guess(this.directory.called(name), reason);
   }
 
@@ -121,7 +121,7 @@ class OwnerFinder<T extends Known> {
     const isOther = (person: T): boolean => isCanvasId || this.hasOtherNumber(person, number, looksLikeCanvas);
     const fitting = namesakes.filter((person) => !isOther(person));
     if (namesakes.length > 0 && fitting.length === 0)
-      return doubt(namesakes, `${labelOf(namesakes[0])} has the same name, but another id`);
+      return doubt(namesakes, `${labelOf(namesakes[0])} has the same name but a different id`);
     return guess(fitting, SAME_NAME) ?? this.byNumberAlone(name, numbered);
   }
 
@@ -144,7 +144,7 @@ class OwnerFinder<T extends Known> {
     const isTeam = /^(team|group|gruppe)$/i.test(name) || this.clues.platform === "Moodle";
     const fits = (person: T): boolean =>
       person.name === "" ? !isTeam && participantNumberOf(person) === "" : mayBeOne(name, person.name);
-    return guess(numbered.filter(fits), "it ends with the id");
+    return guess(numbered.filter(fits), "it ends with their id");
   }
 
   /** GitHub Classroom names a repository after the assignment and the login, `raft-labs-ada-l`. But `mary-ann` isn't Ann's. */
@@ -176,7 +176,7 @@ class OwnerFinder<T extends Known> {
         .filter((person) => isClue(piece, person)),
     );
     const candidates = new Set([...(rarest.length <= FEW ? rarest : []), ...withHandle]);
-    return doubt([...candidates], "only a part of it is a name, id or login");
+    return doubt([...candidates], "only part of it matches a name, id or login");
   }
 }
 

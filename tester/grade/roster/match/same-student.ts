@@ -31,13 +31,13 @@ function byIdOrLogin<T extends Known>(directory: Directory<T>, student: Known): 
   const withId = numbered.some(isNamesake) ? numbered.filter(isNamesake) : numbered;
   const withLogin = directory.byHandle(login);
   if (withLogin.length === 1 && !isNamesake(withLogin[0]) && !withId.includes(withLogin[0]) && withId.some(isOwnId))
-    return doubt([...withLogin, ...withId], "its id and its login belong to two students");
+    return doubt([...withLogin, ...withId], "its id and its login belong to different students");
   const [what, found] = withLogin.length > 0 ? ["login", withLogin] : ["id", withId];
   if (found.length !== 1) return guess(found, "");
   const [person] = found;
   if (isNamesake(person) || name === "" || person.name === "") return exact(found);
   if (!mayBeOne(name, person.name) && differences(student, person).length > 0)
-    return doubt(found, `${labelOf(person)} has the same ${what}, but nothing else agrees`);
+    return doubt(found, `${labelOf(person)} has the same ${what}, but nothing else matches`);
   return guess(found, `the ${what} is the same, although the name differs`);
 }
 
@@ -47,14 +47,14 @@ function byLikeness<T extends Known>(directory: Directory<T>, student: Known): M
   const mailed = [...directory.byMailbox(login), ...directory.byHandle(mailboxOf(login))];
   const fitting = (people: readonly T[]): T[] => people.filter((person) => differences(student, person).length === 0);
   const refused = (person: T): string =>
-    `${labelOf(person)} has the same name, but another ${differences(student, person).join(" and ")}`;
+    `${labelOf(person)} has the same name but a different ${differences(student, person).join(" and ")}`;
   return (
     guess(
       fitting(mailed).filter((person) => mayBeOne(name, person.name)),
-      "the login is the start of the e-mail address",
+      "the login is the start of the email address",
     ) ??
     guess(fitting(namesakes), SAME_NAME) ??
     (namesakes.length > 0 ? doubt(namesakes, refused(namesakes[0])) : undefined) ??
-    doubt(mailed, "only the start of the e-mail address is the same")
+    doubt(mailed, "only the start of the email address is the same")
   );
 }

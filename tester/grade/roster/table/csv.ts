@@ -80,7 +80,7 @@ function rowsIn(text: string, delimiter: string, firstNumber: number): Row[] {
       rowsRead = error.records as number;
     }
   }
-  throw new RowError(`row ${firstNumber + rowsRead}: a cell starts with a quotation mark, and none ends it`);
+  throw new RowError(`row ${firstNumber + rowsRead}: a cell has an opening quotation mark but no closing one`);
 }
 
 /** Writes rows as they were read. A cell that needs quotes gets them. */

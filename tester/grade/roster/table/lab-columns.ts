@@ -48,7 +48,7 @@ export class LabNames {
       if (columns.length > 0 || filled === undefined) return { lab, columns };
       const part = lab.toUpperCase();
       const advice = `add a column "${meaning === "deadline" ? "due" : meaning} (${part})", which may be empty`;
-      throw new TableError(`it has a column ${inQuotes(filled.name)}, and none for Lab ${part}: ${advice}`);
+      throw new TableError(`it has a column ${inQuotes(filled.name)}, but none for Lab ${part}: ${advice}`);
     });
   }
 

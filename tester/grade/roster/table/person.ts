@@ -51,7 +51,11 @@ function nameIn(table: Table, row: Row): string {
 function handleIn(table: Table, row: Row, column: Column): string {
   const text = table.text(row, column);
   if (/^\d[.,]\d+E\+\d+$/i.test(text))
-    throw table.errorAt(row, column, "has lost digits in a spreadsheet: format the column as text, and fill it again");
+    throw table.errorAt(
+      row,
+      column,
+      "has lost digits in a spreadsheet: format the column as text, and enter the values again",
+    );
   return text;
 }
 

@@ -74,7 +74,7 @@ function withoutHeader(sheets: readonly Sheet[]): TableError {
   const top = sheets.flatMap(({ rows }) => rows.slice(0, TOP_ROWS)).map((row) => textsOf(row).filter(Boolean));
   const widest = top.reduce((best, texts) => (texts.length > best.length ? texts : best), []);
   if (widest.length === 0) return new TableError("it has no students in it");
-  return new TableError(`it has no column "name", "id" or "login", but ${listOf(widest)}`);
+  return new TableError(`it has no column "name", "id" or "login"; its columns are ${listOf(widest)}`);
 }
 
 export class Table {
@@ -95,7 +95,7 @@ export class Table {
     if (tables.length === 0) throw withoutHeader(sheets);
     if (tables.length > 1) {
       const names = listOf(tables.map(({ name = "" }) => name));
-      throw new TableError(`several of its sheets have students (${names}): save the right one as a file of its own`);
+      throw new TableError(`several of its sheets have students (${names}): save the right one as a separate file`);
     }
     this.sheet = tables[0];
     this.header = headerOf(this.sheet, keys)!;
@@ -128,7 +128,7 @@ export class Table {
   /** Returns a cell's text after validating it. @throws RowError if it is a spreadsheet error or is too long */
   text(row: Row, column: Column): string {
     const text = this.peek(row, column);
-    if (FAILED_FORMULA.test(text)) throw this.errorAt(row, column, "is a spreadsheet's error: write the value there");
+    if (FAILED_FORMULA.test(text)) throw this.errorAt(row, column, "is a spreadsheet error: enter the value instead");
     if (text.length > VALUE_CHARS_MAX)
       throw this.errorAt(row, column, `has more than ${VALUE_CHARS_MAX} characters, which is the limit`);
     return text;
@@ -160,7 +160,7 @@ export class Table {
   /** Returns the error for two cells of a row that contradict each other. */
   conflictAt(row: Row, column: Column, other: Column): RowError {
     const cell = `${inQuotes(this.peek(row, other))} in cell ${lettersOf(other.index)}${row.number}`;
-    return this.errorAt(row, column, `differs from ${cell}: keep one of the two`);
+    return this.errorAt(row, column, `differs from ${cell}: keep only one of the two`);
   }
 
   /** Returns sentences that report which columns were used, and which columns and rows were ignored. */
@@ -200,13 +200,13 @@ export class Table {
       const isLong = texts.length > this.columns.length;
       const isSuspect = isLong && (!isEven || row.cells.some(({ text }) => /^ \S/.test(text)));
       if (isSuspect || texts.slice(width).some(Boolean)) {
-        const counts = `${counted(texts.length, "cell")}, and the header has ${width}`;
-        const advice = `put a cell that has a ${JSON.stringify(separator)} in quotes, or give the column a name`;
+        const counts = `${counted(texts.length, "cell")} instead of ${width}`;
+        const advice = `put quotes around any cell that contains ${JSON.stringify(separator)}, or give the column a name`;
         throw new RowError(`row ${row.number}: it has more cells than the header (${counts}): ${advice}`);
       }
       const other = [",", ";", "\t"].find((each) => texts[0].split(each).length >= width);
       if (width > 1 && texts.length === 1 && !row.cells[0].quoted && other !== undefined) {
-        const separators = `${JSON.stringify(other)}, and the header with ${JSON.stringify(separator)}`;
+        const separators = `${JSON.stringify(other)}, but the header uses ${JSON.stringify(separator)}`;
         throw new RowError(`row ${row.number}: it separates its cells with ${separators}: use one separator`);
       }
     }

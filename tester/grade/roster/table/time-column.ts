@@ -41,7 +41,7 @@ function zoneIn({ name }: Column, own: Zone | undefined): Zone | undefined {
     (words.some(isAmbiguousZone) || /\btime$/i.test(remarkIn(name).replace(/^local time$/i, "")))
   )
     throw new TableError(
-      `the zone of its column ${inQuotes(name)} isn't clear: write it as (America/Chicago) or (-06:00)`,
+      `the time zone of its column ${inQuotes(name)} is ambiguous: write it as (America/Chicago) or (-06:00)`,
     );
   return zone;
 }
@@ -76,11 +76,11 @@ export class TimeColumn {
     const fitting = all.filter(({ order }) => order === undefined || order === (this.order?.is ?? order));
     if (fitting.length > 1) {
       const days = fitting.map(({ moment }) => moment.setLocale("en").toFormat("d MMMM")).join(" or ");
-      const advice = "say --date-order day-first or --date-order month-first, or write dates as 2026-12-07";
-      throw this.table.errorAt(row, this.column, `can be ${days}: ${advice}`);
+      const advice = "add --date-order day-first or --date-order month-first, or write dates as 2026-12-07";
+      throw this.table.errorAt(row, this.column, `could be ${days}: ${advice}`);
     }
     if (all.length > 0 && fitting.length === 0) {
-      const clause = `is ${all[0].order}, and ${this.order!.source} is ${this.order!.is}: write dates as 2026-12-07`;
+      const clause = `is ${all[0].order}, but ${this.order!.source} is ${this.order!.is}: write dates as 2026-12-07`;
       throw this.table.errorAt(row, this.column, clause);
     }
     const reading = fitting.at(0);

@@ -56,27 +56,27 @@ test("a zone that several places use counts only in one of them", () => {
       .submittedAtMs;
   expect(readIn("America/Chicago")).toBe(Date.UTC(2026, 11, 9, 16));
   expect(readIn("Asia/Shanghai")).toBe(Date.UTC(2026, 11, 9, 2));
-  expect(() => readIn("Europe/Berlin")).toThrow("has the zone CST, which several places use");
+  expect(() => readIn("Europe/Berlin")).toThrow("has the ambiguous time zone CST");
 });
 
 test.each([
   [
     "submitted",
     ["", "12/9/2026 10:00"],
-    'row 3, cell B3 ("submitted"): "12/9/2026 10:00" can be 12 September or 9 December',
+    'row 3, cell B3 ("submitted"): "12/9/2026 10:00" could be 12 September or 9 December',
   ],
-  ["submitted", ["11/30/2026", "30/11/2026"], '"30/11/2026" is day-first, and row 2 is month-first'],
+  ["submitted", ["11/30/2026", "30/11/2026"], '"30/11/2026" is day-first, but row 2 is month-first'],
   ["submitted", ["26/12/09 10:00"], "write the year with four digits"],
   ["submitted", ["last night"], 'row 2, cell B2 ("submitted"): "last night" is not a time'],
-  ["submitted", ["########"], "is a spreadsheet's error"],
+  ["submitted", ["########"], "is a spreadsheet error"],
   ["submitted;extension", ["2026-12-09;2026-12-09 17:00"], '"2026-12-09" has no time of day'],
   ["extension", ["yes"], 'row 2, cell B2 ("extension"): "yes" is neither a number of days nor a time'],
   ["extension", ["-1"], "is neither"],
   ["extension", ["9.12"], "is neither"],
   ["extension (minutes)", ["90"], "is neither"],
   ["extension;Extra days", ["1;2"], '"2" differs from "1" in cell B2'],
-  ["Extension granted", ["2"], 'its column "Extension granted" may have extensions'],
-  ["Uploaded", ["2026-12-09 10:00"], 'its column "Uploaded" may have the times of handing in'],
+  ["Extension granted", ["2"], 'its column "Extension granted" may contain extensions'],
+  ["Uploaded", ["2026-12-09 10:00"], 'its column "Uploaded" may contain submission times'],
 ])("the column %j with %j stops", (header, rows, clause) => expect(() => daysLate(header, rows)).toThrow(clause));
 
 describe("columns for single lab parts", () => {
@@ -107,10 +107,10 @@ describe("columns for single lab parts", () => {
 
   test.each([
     [["2a", "2b"], "Extension (2A);Extension (2B)", ";5", 'row 2: "Extension (2A)" and "Extension (2B)" differ'],
-    [["2a"], "Extension (2B)", "5", 'it has a column "Extension (2B)", and none for Lab 2A'],
-    [["2a"], "Extension (HW3)", "5", 'it has a column "Extension (HW3)", and none for Lab 2A'],
+    [["2a"], "Extension (2B)", "5", 'it has a column "Extension (2B)", but none for Lab 2A'],
+    [["2a"], "Extension (HW3)", "5", 'it has a column "Extension (HW3)", but none for Lab 2A'],
     [["2a"], "Extension (votes);Extension (log)", ";5", '"Extension (votes)" and "Extension (log)" may be for'],
-    [["2a"], "Extension;Slip days 2A", ";5", 'its column "Slip days 2A" may have extensions'],
+    [["2a"], "Extension;Slip days 2A", ";5", 'its column "Slip days 2A" may contain extensions'],
   ])("%j with %j stops", (graded, header, row, clause) => expect(() => rosterFor(graded, header, row)).toThrow(clause));
 });
 
@@ -131,7 +131,7 @@ test("a date that is odd, but may be meant, counts and is named", () => {
   const text = ["login,extension,submitted", ...rows].join("\n");
   const { account } = new Roster(text, { ...RULE, nowMs: new Date(2026, 11, 20).getTime() });
   expect(account.filter((sentence) => sentence.startsWith("Check"))).toEqual([
-    'Check row 2, cell B2 ("extension"): "2026-12-01" is before the deadline, and changes nothing.',
+    'Check row 2, cell B2 ("extension"): "2026-12-01" is before the deadline, so it has no effect.',
     'Check row 3, cell C3 ("submitted"): "2026-07-12 10:00" is 149 days before the deadline.',
     'Check row 4, cell C4 ("submitted"): "2026-12-30 10:00" is in the future.',
     'Check row 5, cell B5 ("extension"): "90" is 90 days after the deadline.',

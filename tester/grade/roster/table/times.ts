@@ -135,7 +135,7 @@ export class RosterTimes {
     const nameOf = ({ columns }: ForLab): string =>
       inQuotes((columns.find(({ column }) => this.labNames.isSpecial(column)) ?? columns[0]).column.name);
     throw new RowError(
-      `row ${row.number}: ${nameOf(labs[0])} and ${nameOf(labs[other])} differ, and a grade has one number of late days: grade these lab parts apart, as with --labs ${labs[other].lab}`,
+      `row ${row.number}: ${nameOf(labs[0])} and ${nameOf(labs[other])} differ, but a grade has only one late penalty: grade these lab parts separately, for example with --labs ${labs[other].lab}`,
     );
   }
 
@@ -166,7 +166,7 @@ export class RosterTimes {
     const deadline = deadlineOf({ ...reading, hasSeconds: reading.moment.second > 0 });
     const afterMs = deadline.toMillis() - (dueMs ?? deadline.toMillis());
     if (this.odd.checkDistance(row, column, afterMs) && afterMs < 0 && isGranted)
-      this.odd.note(row, column, "is before the deadline, and changes nothing");
+      this.odd.note(row, column, "is before the deadline, so it has no effect");
     return deadline.toISO({ suppressMilliseconds: true })!;
   }
 
@@ -177,7 +177,7 @@ export class RosterTimes {
       throw this.table.errorAt(
         row,
         times.column,
-        'has an extension that can\'t be read: write it in a column "extension"',
+        'has an extension that can\'t be read: put it in a column named "extension"',
       );
     return this.extensionIn(row, times, { isGranted: true });
   }
@@ -233,9 +233,9 @@ export class RosterTimes {
         hasValue(column),
     );
     if (suspect === undefined) return;
-    const what = meaning === "extension" ? "extensions" : "the times of handing in";
+    const what = meaning === "extension" ? "extensions" : "submission times";
     throw new TableError(
-      `its column ${inQuotes(suspect.name)} may have ${what}: name it "${meaning}" if it does, or else remove it`,
+      `its column ${inQuotes(suspect.name)} may contain ${what}: name it "${meaning}" if it does, or else remove it`,
     );
   }
 }

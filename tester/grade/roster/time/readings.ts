@@ -87,7 +87,7 @@ export function readingsOf(text: string, own?: Zone, otherwise = own): Reading[]
   if (parts === undefined) return [];
   const zone = parts.zone === undefined ? (otherwise ?? "system") : zoneFrom(parts.zone, own);
   if (zone === undefined)
-    throw new TimeError(`has the zone ${parts.zone}, which several places use: write its offset, such as -06:00`);
+    throw new TimeError(`has the ambiguous time zone ${parts.zone}: write its offset, such as -06:00`);
   return daysFrom(parts.day).flatMap(({ year, month, day, ...how }) => {
     const moment = DateTime.fromObject({ year, month, day, ...parts.clock }, { zone });
     const hasZone = parts.zone !== undefined;
