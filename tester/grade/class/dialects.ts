@@ -1,4 +1,4 @@
-/** Gives each submission the dialect of Raft that the roster names for its student. */
+/** Assigns each submission its student's dialect of Raft, as listed on the roster. */
 import type { Candidate } from "../intake/candidate";
 import type { HandedIn } from "../intake/handed-in";
 import { type Roster } from "../roster/roster";

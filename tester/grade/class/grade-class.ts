@@ -60,8 +60,8 @@ export interface GradedClass {
 }
 
 /**
- * Grades the submissions in `folder`, and writes all outputs into `options.out`. It continues an earlier grading there.
- * @param signal stops it; the journal keeps what is done
+ * Grades the submissions in `folder`, and writes all outputs into `options.out`. It resumes an earlier grading in that folder.
+ * @param signal stops the grading; finished lab parts stay in the journal
  * @throws UsageError for bad input, before anything is graded
  * @throws MachineFault if the machine can't grade
  */

@@ -117,7 +117,7 @@ class Session {
         execute: (candidate, lab) => local.execute(candidate, lab),
         counts: () => true,
         done: (unit) => {
-          // Some platforms show students this log.
+          // Mask the hidden tests, because some platforms show this log to students.
           this.listener.graded({ ...unit, result: labWithoutHiddenTests(unit.result) }, ++done, this.plan.labs.length);
           this.draft.addLab(unit.result);
           this.writeDraft();

@@ -32,7 +32,7 @@ export interface Wanted extends GradebookOptions {
   formats: readonly FormatName[];
   context: FormatContext;
   gradebook?: string | undefined;
-  /** Set if the gradebook was named with the older option. */
+  /** Set if the gradebook was given with the old --canvas option. */
   canvas?: string | undefined;
   timelines: readonly WantedTimeline[];
 }

@@ -93,7 +93,7 @@ export function recalled({ choices, fromSettings }: Memory, typed: Choices, forg
   return Object.fromEntries(Object.entries(choices).filter(([name]) => !dropped.includes(name as Choice)));
 }
 
-/** The salt of a command. */
+/** The salt that a command was given. */
 export interface SaltGiven {
   /** Absent if there is no salt. */
   fingerprint: string | undefined;

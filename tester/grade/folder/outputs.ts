@@ -45,7 +45,6 @@ function bytesOf(file: string): Buffer | undefined {
   return existsSync(file) && lstatSync(file).isFile() ? withFile(file, () => readFileSync(file)) : undefined;
 }
 
-/** The outputs of one folder. */
 export class Outputs {
   /** @param inputs files that the command reads; they aren't removed even if they have an output's name */
   constructor(

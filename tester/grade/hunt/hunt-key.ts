@@ -9,9 +9,9 @@ import { studentSchema, type Student } from "../roster/student";
 /** One student's buggy program. */
 const exerciseSchema = z.strictObject({
   student: studentSchema,
-  /** The student's folder below `students/`. */
+  /** The student's folder inside `students/`. */
   folder: z.string(),
-  /** The program's name in the bank. */
+  /** The program's name in the bank of buggy programs. */
   bug: z.string(),
   /** A one-sentence description of the bug. */
   sin: z.string(),

@@ -41,7 +41,7 @@ export function ownNames(uploads: readonly { file: string; path: string }[]): st
   const plainOf = (file: string): string => file.replace(VERSION, "");
   return files.map((file) => {
     const plain = plainOf(file);
-    // With "./log" and "./log-2" both imported, `log-2.ts` is a version of the first if there is a `log-2-1.ts`.
+    // If both "./log" and "./log-2" are imported and `log-2-1.ts` exists, then `log-2.ts` is a re-upload of `log.ts`.
     const isOwn =
       isWanted(file) && !(isWanted(plain) && files.some((other) => other !== file && plainOf(other) === file));
     return !isOwn && (isWanted(plain) || files.includes(plain)) ? plain : file;

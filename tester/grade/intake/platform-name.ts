@@ -20,7 +20,7 @@ const MOODLE = /^(.+?)_assignsubmission_([a-z]+)_?(.*)$/s;
 /** Matches `lovelaceada_LATE_12345_67890_raft.ts`: the student, the user id, the attachment id and the file. */
 const CANVAS = /^(?<who>.*?)_(?<late>LATE_)?(?<user>\d+)_(?<attachment>\d+)_(?<file>.+)$/s;
 const CANVAS_LATE = /^(?<who>.*?)_(?<late>LATE_)(?<user>\d+)_(?<attachment>\d+)_(?<file>.+)$/s;
-/** `team_4_12345_67890_raft.ts`. Canvas leaves a number only at the end of a name. */
+/** Matches `team_4_12345_67890_raft.ts`, where the team's name ends with a number. */
 const CANVAS_NUMBERED = /^(?<who>.*?_\d+)_(?<user>\d+)_(?<attachment>\d+)_(?<file>.+)$/s;
 /** `LATE_anon_k3ZpQ_67890_raft.ts`, from anonymous grading. */
 const CANVAS_ANONYMOUS = /^(?<late>LATE_)?(?<who>anon)_(?<user>[A-Za-z0-9]{5})_(?<attachment>\d+)_(?<file>.+)$/s;

@@ -10,7 +10,7 @@ import type { Enrolled, Roster } from "./roster";
 import type { Student } from "./student";
 import { NEAR_MS } from "./table/time-column";
 
-/** A student who has several submissions. */
+/** A student who has several submissions, with their names. */
 interface Double {
   student: Student;
   submissions: string[];

@@ -13,7 +13,7 @@ const OLD_OFFICE = /^d0cf11e0/;
 const BYTE_ORDER_MARK = /^(efbbbf|fffe|feff)/;
 
 export interface Spreadsheet {
-  /** A text keeps its byte order mark, so that a gradebook can be written back as it was. */
+  /** CSV text keeps its byte order mark, so that a gradebook can be written back unchanged. */
   source: Source;
   /** The file isn't Unicode, so its encoding is a guess. */
   isLegacy: boolean;

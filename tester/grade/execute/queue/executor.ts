@@ -115,7 +115,7 @@ export class QueueExecutor {
 
   private async countWorkers(): Promise<void> {
     const count = await briefly(this.queue.getWorkersCount());
-    // Some servers don't list their clients.
+    // Some Redis servers don't allow listing their clients.
     if (count === undefined) return;
     const versions = versionsIn(this.kit).join(" and ");
     const needs =

@@ -78,7 +78,7 @@ function client({ url, password }: QueueAddress, options: RetryOptions): Redis {
 
 async function tryOnce(address: QueueAddress): Promise<void> {
   const redis = client(address, { retryStrategy: () => null, connectTimeout: CONNECT_MS, commandTimeout: CONNECT_MS });
-  // The event has the cause. The promise says only that the connection is closed.
+  // Only the error event has the real cause. The rejected promise just says that the connection is closed.
   let cause: unknown;
   redis.on("error", (error) => (cause ??= error));
   try {

@@ -30,7 +30,7 @@ function panelsOf(grades: readonly Grade[]): Panel[] {
     return { title: `Lab ${lab.toUpperCase()}`, values, most: points, idle };
   });
   if (labs.length > 1) return [total, ...labs];
-  // The total of one lab part differs from its points only by weights, late penalties and adjustments.
+  // With one lab part, show the total only if a weight, a late penalty or an adjustment makes it differ.
   return total.values.join() === labs[0].values.join() ? labs : [{ ...total, title: "Total" }, ...labs];
 }
 

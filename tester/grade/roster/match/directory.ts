@@ -1,4 +1,4 @@
-/** Looks up the people of one table. Rosters, gradebooks, adjustments and typed names all use it. */
+/** Indexes the people of one table, for matching against rosters, gradebooks, adjustments and typed names. */
 import type { Student } from "../student";
 import type { Person } from "../table/person";
 import { handleOf, mailboxOf, plainSpellingsOf, squeezed, teamOf, turnsOf, wordsOf } from "./spellings";

@@ -44,7 +44,7 @@ function separatorIn(text: string, scoreOf: (cells: readonly string[]) => number
   const lines = text.slice(0, SAMPLE_CHARS).split(/[\r\n]+/);
   const best = (measure: (cells: string[]) => number): number[] =>
     SEPARATORS.map((separator) => Math.max(...lines.map((line) => measure(line.split(separator)))));
-  // A row that is one known name scores the same with every separator. The number of cells then decides.
+  // A header with a single column scores the same with every separator, so the number of cells breaks ties.
   const scores = best((cells) => (scoreOf(cells) === 0 ? 0 : scoreOf(cells) * SAMPLE_CHARS + cells.length));
   const chosen = Math.max(...scores) > 0 ? scores : best((cells) => cells.length);
   return SEPARATORS[chosen.indexOf(Math.max(...chosen))];

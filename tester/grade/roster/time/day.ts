@@ -11,7 +11,7 @@ export interface Day {
   day: number;
   /** Set if this reading assumes a particular order of day and month. */
   order?: DateOrder;
-  /** The year has two digits, so it may also be the day. */
+  /** The year has only two digits, so it could be confused with the day. */
   isShort?: boolean;
 }
 

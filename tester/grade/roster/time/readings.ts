@@ -9,7 +9,7 @@ export interface Reading extends Pick<Day, "order" | "isShort"> {
   moment: DateTime;
   hasTime: boolean;
   hasSeconds: boolean;
-  /** The text names its zone. */
+  /** The text includes a time zone. */
   hasZone: boolean;
 }
 
