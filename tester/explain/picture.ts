@@ -1,4 +1,5 @@
 /** Defines how a protocol's runs are drawn: which server state is shown, and how messages are labeled. */
+import { abridged } from "../base/text/abridged";
 import { methodName, type JsonText, type NodeId, type Part } from "../engine/trace/event";
 import type { Numbers } from "../engine/trace/numbers";
 import type { Known, Role, ServerState } from "./server-state";
@@ -70,5 +71,5 @@ export function logWords({ value }: ServerState["log"]): Known<string> {
 
 /** Labels a message of an unknown format with the start of its JSON. */
 export function plainLabel({ method, part, json }: Labelled): string {
-  return `${part === "reply" ? "→" : methodName(method)} ${json.length <= 30 ? json : `${json.slice(0, 29)}…`}`;
+  return `${part === "reply" ? "→" : methodName(method)} ${abridged(json, ({ length }) => length <= 32)}`;
 }

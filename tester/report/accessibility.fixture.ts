@@ -1,11 +1,11 @@
-/** For tests: what keeps people with a keyboard or a screen reader from using a page, by axe's rules. */
+/** Checks a page's accessibility with axe, for tests. */
 import { readFileSync } from "node:fs";
 import type { run } from "axe-core";
 import type { Page } from "playwright-core";
 
 const GRAVE: readonly unknown[] = ["serious", "critical"];
 
-/** A line for each grave fault, with the first element that has it. */
+/** Returns one line for each serious or critical violation, with the first element that has it. */
 export async function graveFaults(page: Page): Promise<string[]> {
   await page.evaluate(readFileSync(require.resolve("axe-core/axe.min.js"), "utf8"));
   const { violations } = await page.evaluate(() =>

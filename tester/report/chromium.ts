@@ -1,18 +1,18 @@
-/** A real browser, for tests and screenshots of pages: Debian's chromium, where it is installed. */
+/** Launches Debian's Chromium, if it is installed, for tests and screenshots of pages. */
 import { existsSync } from "node:fs";
 import type { Browser } from "playwright-core";
 
-/** The shell has no windows, menus and services, so it starts in a fraction of the whole browser's time. */
+/** The headless shell has no windows, menus or services, so it starts much faster than the full browser. */
 const SHELL = "/usr/bin/chromium-headless-shell";
 
 const CHROMIUM = existsSync(SHELL) ? SHELL : "/usr/bin/chromium";
 
-/** What a test says where {@link hasChromium} is false. */
+/** The title of a skipped test if {@link hasChromium} is false. */
 export const NO_CHROMIUM = "skipped: no chromium";
 
 export const hasChromium = existsSync(CHROMIUM);
 
-/** Without a window, and without anything that would ask the network. */
+/** These flags turn off the window and all background network access. */
 const CHROMIUM_ARGS = [
   "--headless",
   "--no-sandbox",
@@ -24,7 +24,7 @@ const CHROMIUM_ARGS = [
   "--disable-sync",
 ];
 
-/** For tests that open many pages, each for a few seconds: optimizing their code would take a third of the CPU time. */
+/** The flag for tests that open many short-lived pages. Optimizing their code would take a third of the CPU time. */
 export const UNOPTIMIZED = "--js-flags=--no-turbofan --no-wasm-tier-up --no-wasm-dynamic-tiering";
 
 export async function launchChromium(...more: string[]): Promise<Browser> {

@@ -1,7 +1,10 @@
-/** Elements of a page. */
+/** Helpers that create and find DOM elements. */
 import { shownLines } from "../base/text/shown";
 
-/** An element with a class, and with texts or other elements in it. A submission's text is shown, and not obeyed. */
+/**
+ * Creates an element with a class and children. Control characters in texts are made visible, so a submission's text has no
+ * effect.
+ */
 export function element<Name extends keyof HTMLElementTagNameMap>(
   name: Name,
   className = "",

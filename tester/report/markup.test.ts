@@ -3,12 +3,12 @@ import { anyText } from "../base/text/any-text.fixture";
 import { shown } from "../base/text/shown";
 import { documentOf, escape } from "./markup";
 
-/** What a browser makes of the references that {@link escape} writes. */
+/** Decodes the character references that {@link escape} writes, as a browser would. */
 function decoded(markup: string): string {
   return markup.replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)));
 }
 
-/** Texts as an attacker would choose them, beside others. */
+/** Hostile texts, mixed with random ones. */
 const texts = fc.oneof(
   anyText(),
   fc

@@ -1,42 +1,45 @@
-/** What every page of the kit is made with: texts that stay texts, and a document that loads nothing. */
+/** Helpers for all HTML pages: escaping text, and building a self-contained document. */
 import { sha256 } from "../base/platform/sha256";
 import { shown, shownLines } from "../base/text/shown";
 
-/** What a page is built of besides its words: one style sheet, and one script where it needs any. */
+/** A page's bundled script and style sheet. */
 export interface PageParts {
   script: string;
   style: string;
 }
 
-/** A document's own parts. */
+/** The contents of an HTML document. */
 export interface Page extends Omit<PageParts, "script"> {
   title: string;
-  /** Markup. */
+  /** The body, as HTML. */
   body: string;
-  /** Absent: no script runs on the page, whatever is in it. */
+  /** If this is absent, the page's security policy allows no script at all. */
   script?: string;
-  /** What the script reads, under the id `data`. */
+  /** JSON data for the script, stored in the element with the id `data`. */
   data?: unknown;
-  /** Its script talks to the server that it came from, and to nobody else. */
+  /** Allows the script to connect to the server that served the page, and to no other. */
   isServed?: true;
 }
 
-/** A text as markup, in an element or in a quoted attribute. */
+/** Escapes a text for an element or a quoted attribute. */
 export function escape(text: string): string {
   return entities(shown(text));
 }
 
-/** A text of many lines that was shown before, as markup: its lines stay where they are. */
+/** Escapes a text of several lines, and keeps its line breaks. */
 export function escapeLines(text: string): string {
   return entities(shownLines(text));
 }
 
-/** A text from inside, as markup in an element: whatever direction it runs in, it turns nothing around it. */
+/** Escapes an untrusted text and isolates it, so that right-to-left characters can't reorder the text around it. */
 export function isolated(text: string): string {
   return `<bdi>${escape(text)}</bdi>`;
 }
 
-/** A table. Its cells are markup. @param attributes of the element: `class="lines"` */
+/**
+ * Returns a table. `head` and `rows` are HTML.
+ * @param attributes the table's attributes, such as `class="lines"`
+ */
 export function table(attributes: string, head: string, rows: readonly string[]): string {
   return `<table ${attributes}>
 <thead><tr>${head}</tr></thead>
@@ -50,7 +53,7 @@ function entities(text: string): string {
   return text.replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 
-/** JSON that can stand in a script element: nothing in it ends one. */
+/** Returns JSON that is safe inside a script element, because it can't contain a closing tag. */
 function embedded(value: unknown): string {
   return JSON.stringify(value).replace(/</g, "\\u003c");
 }
@@ -61,7 +64,10 @@ function policy(script: string | undefined, isServed = false): string {
   return ["default-src 'none'", "style-src 'unsafe-inline'", ...runs, ...talks].join("; ");
 }
 
-/** One file that loads nothing. The one script that runs is known by its hash, so that no text can bring another. */
+/**
+ * Returns a self-contained HTML file. Its security policy allows only the one script, by hash, so injected text can't add
+ * another.
+ */
 export function documentOf({ title, style, body, script, data, isServed }: Page): string {
   const code = script === undefined ? undefined : `\n${script}`;
   return `<!doctype html>

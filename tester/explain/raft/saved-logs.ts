@@ -23,6 +23,15 @@ export function withSavedLogs(events: readonly TraceEvent[], states: readonly In
   }
 }
 
+/** Returns what a server has on its disk at event `n`, or undefined if it has saved nothing that can be read. */
+export function savedAt(events: readonly TraceEvent[], server: NodeId, n: number): Saved | undefined {
+  const save = events.findLast((event) => event.kind === "save" && event.server === server && event.n <= n);
+  if (save?.kind !== "save") return undefined;
+  const run = events[0] as EventOf<"run">;
+  const group = groupsIn(run).find(({ servers }) => servers.includes(server));
+  return new World(group === undefined ? events : new GroupView(run, group).traceIn(events).events).read(save.state);
+}
+
 function logsOfGroups(events: readonly TraceEvent[]): Inspected[] {
   const run = events[0] as EventOf<"run">;
   if (groupsIn(run).length === 0) return logsIn(events);

@@ -1,4 +1,4 @@
-/** Writes a film as one SVG file that plays by itself, without a script. With reduced motion it is a still picture. */
+/** Writes a film as one SVG file that plays without a script. If the reader prefers reduced motion, it is a still picture. */
 import { secondsOf } from "../../engine/trace/event";
 import { Animation, escaped } from "./animation";
 import { latestNews } from "./captions";
@@ -6,14 +6,14 @@ import type { Film } from "./film";
 import { legendOf } from "./legend";
 import { momentOf } from "./moment";
 import { Player, type Step } from "./player";
-import { emphasisOf, sceneOf } from "./scene";
+import { emphasisOf, featuredNodes, sceneOf } from "./scene";
 import { box, clipped, text, widthOf, type Shape, type Sprite } from "./sprite";
 import { headingOf } from "./step-words";
 import { STYLE } from "./style";
 
 interface SvgOptions {
   title: string;
-  /** It plays these steps; without them, it plays the events from one place to another. */
+  /** The steps to play. Without them, the animation plays the events between the places `from` and `until`. */
   story?: readonly Step[];
   from?: number;
   until?: number;
@@ -22,9 +22,9 @@ interface SvgOptions {
 }
 
 const FRAME_MS = 50;
-/** The last picture stays so long before the animation begins again. */
+/** The time that the last frame stays before the animation repeats. */
 const REST_MS = 2_000;
-/** An animation without a story ends after so long, or the file would grow too large to play. */
+/** The maximum length of an animation without a story. A longer one would be too large to play. */
 const LENGTH_MAX_MS = 60_000;
 const WIDTH_PX = 600;
 const MARGIN_PX = 16;
@@ -40,7 +40,7 @@ const OWN_STYLE = `.cv .ground{fill:var(--paper)}
 .cv .legend text.committed{text-anchor:middle;fill:var(--paper)}
 .cv .legend text.pending{text-anchor:middle;fill:var(--c)}`;
 
-/** Plays a film frame by frame. The caption has so many lines, and stands at a height above the scene. */
+/** Records a film frame by frame. `caption` gives the caption's number of lines and its position above the scene. */
 function recorded(player: Player, until: number, stillStep: number | undefined, caption: { lines: number; y: number }) {
   const { film, story } = player;
   const isStory = story.length > 0;
@@ -49,12 +49,13 @@ function recorded(player: Player, until: number, stillStep: number | undefined, 
   let height = 0;
   let still: number | undefined;
   for (let restMs = 0; restMs < REST_MS;) {
-    const scene = sceneOf(film, momentOf(film, player.cursor), WIDTH_PX, isStory ? emphasisOf(player) : undefined);
+    const emphasis = isStory ? emphasisOf(player) : undefined;
+    const scene = sceneOf(film, momentOf(film, player.cursor), WIDTH_PX, emphasis, featuredNodes(film, story));
     const sentence = player.shownStep?.text ?? latestNews(film, player.cursor.place);
     said.add(sentence);
     height = Math.max(height, scene.height);
     if (isStory && player.isStill && player.step === stillStep) still ??= animation.frames;
-    // The clock changes only at events. Otherwise every frame would need a text of its own.
+    // The clock changes only at events. Otherwise every frame would need its own text element.
     const { atUs } = film.events[player.cursor.place];
     animation.add([...scene.layers, captionOf(player, wrapped(sentence).slice(0, caption.lines), atUs, caption.y)]);
     if (player.mode === "paused") restMs += FRAME_MS;

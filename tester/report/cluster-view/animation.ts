@@ -1,25 +1,25 @@
-/** Turns a row of frames into SVG elements and the CSS that plays them. */
+/** Turns a sequence of frames into SVG elements and the CSS that plays them. */
 import { shownLine } from "../../base/text/shown";
 import { rounded, type Shape, type Sprite } from "./sprite";
 
-/** One look of one sprite: it never changes its shapes, and only moves, appears and vanishes. */
+/** One appearance of one sprite. Its shapes never change: it only moves, appears and disappears. */
 interface Track {
   layer: number;
   sprite: Sprite;
-  /** By frame: where it stands, and how much of its countdown is spent. */
+  /** The sprite's position and the elapsed part of its countdown, by frame. */
   poses: Map<number, Pose>;
 }
 
 type Pose = [x: number, y: number, spent: number];
 
-/** A pose is left out if the straight way between its neighbours passes so close to it. */
+/** A pose is dropped if interpolating between its neighbors comes at least this close to it. */
 const TOLERANCES: Pose = [0.5, 0.5, 0.01];
 
 export function escaped(text: string): string {
   return shownLine(text).replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 
-/** A file has no tooltips, and nothing to click on. */
+/** Returns a shape as SVG. It omits tooltips and click targets, which a file doesn't need. */
 function markupOf([tag, attributes, text = ""]: Shape): string {
   if (attributes.class === "hit" || (tag === "text" && text === "")) return "";
   const all = Object.entries(attributes).filter(([, value]) => value !== "");
@@ -33,7 +33,7 @@ export class Animation {
 
   constructor(private readonly frameMs: number) {}
 
-  /** Adds the next frame, whose layers go from back to front. */
+  /** Adds the next frame. Its layers are ordered from back to front. */
   add(layers: readonly Sprite[][]): void {
     layers.forEach((sprites, layer) => {
       for (const sprite of sprites) {
@@ -47,7 +47,7 @@ export class Animation {
     this.frames++;
   }
 
-  /** Without the CSS, the elements show the frame `still`. */
+  /** Returns the elements and their CSS. Without the CSS, the elements show frame number `still`. */
   written(still: number): { elements: string; css: string } {
     const tracks = [...this.tracks.values()].sort((a, b) => a.layer - b.layer);
     const elements = tracks.map(({ sprite, poses }, id) => {
@@ -87,7 +87,7 @@ export class Animation {
   }
 }
 
-/** The poses at which a movement changes its direction or its speed, with the first and the last. */
+/** Returns the first pose, the last pose, and every pose at which the movement changes direction or speed. */
 function cornersOf(poses: readonly [frame: number, pose: Pose][]): [number, Pose][] {
   const corners = [poses[0]];
   for (let i = 1; i < poses.length; i++) {

@@ -1,22 +1,22 @@
-/** What each server has applied, at any event. Every program shows this, whatever its log looks like. */
+/** Tracks the entries that each server has applied. These are known for every program, even if its log is unreadable. */
 import type { JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Entry } from "../../explain/server-state";
 import { Changes } from "./changes";
 
-/** What one server has applied since its latest boot. */
+/** The entries that one server has applied since its latest boot. */
 export interface Applied {
-  /** By index. It may also hold entries that came later. */
+  /** The entries by index. The map is shared, so it may also hold entries that were applied later. */
   entries: Map<number, Entry>;
   last: number;
-  /** The last index that its snapshot covers. */
+  /** The last index that the server's snapshot covers. */
   snapshot: number;
 }
 
 export class AppliedLogs {
   private readonly logs: Changes<Applied>[];
-  /** The command that each server was given last. */
+  /** The last command that was passed to each server's `start`. */
   private readonly offered = new Map<NodeId, JsonText>();
-  /** The term in which a leader took a command, by index and command. */
+  /** The term in which a leader accepted a command, by index and command. */
   private readonly terms = new Map<string, number>();
   /** The term of the newest leader, and the term in which each index was first applied. */
   private leaderTerm: number | undefined;
@@ -56,7 +56,10 @@ export class AppliedLogs {
     return this.logs[server].at(place);
   }
 
-  /** A service starts its commands unseen. Then the term is the one in which the index was first applied. */
+  /**
+   * Returns an entry's term. A service's calls to `start` aren't traced, so its entries get the term in which they were first
+   * applied.
+   */
   private termOf(index: number, command: JsonText): number | undefined {
     if (!this.firstTerms.has(index)) this.firstTerms.set(index, this.leaderTerm);
     return this.terms.get(`${index} ${command}`) ?? this.firstTerms.get(index);

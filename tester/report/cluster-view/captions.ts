@@ -1,24 +1,26 @@
-/** Says in one sentence what the view shows. */
+/** Writes the caption of the cluster view: one sentence about the current event. */
+import { abridged } from "../../base/text/abridged";
 import { brief } from "../../engine/trace/brief";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { tellCall } from "../../engine/trace/operations";
 import { isIdle, Teller } from "../../engine/trace/teller";
-import type { Film } from "./film";
+import type { Film, Group } from "./film";
 import { titleOf } from "./moment";
 import { firstFrom } from "../../base/first-from";
 
 const LOSSES = {
   lost: "is lost",
-  cut: "is lost: the link is cut",
-  down: "is lost: its receiver is down",
-  late: "comes too late",
+  cut: "is lost because the link is cut",
+  down: "is lost because the receiver is down",
+  late: "arrives too late",
 } as const;
 
-/** So many events are searched for something to say. */
+/** The maximum number of events to search for a caption. */
 const SEARCHED_MAX = 50;
 const COMMAND_MAX = 30;
+const CALL_MAX = 60;
 
-/** Tells what the tester does as something that happens to the cluster. Returns undefined for other events. */
+/** Describes an action of the tester from the cluster's point of view. Returns undefined for other events. */
 export function deedOf(event: TraceEvent, name: Film["name"]): string | undefined {
   switch (event.kind) {
     case "crash":
@@ -28,18 +30,23 @@ export function deedOf(event: TraceEvent, name: Film["name"]): string | undefine
     case "pause":
       return `${name(event.server)} is paused`;
     case "resume":
-      return `${name(event.server)} goes on`;
+      return `${name(event.server)} resumes`;
     case "start":
-      return `${name(event.server)} gets the command ${brief(event.command, 40)}`;
+      return `${name(event.server)} receives the command ${brief(event.command, 40)}`;
     case "invoke":
-      return `${name(event.server)} asks for ${brief(tellCall(event))}`;
+      return `${name(event.server)} calls ${callOf(event)}`;
     case "fault":
       return faultOf(event, name);
     case "step":
-      return `The test's next step: ${event.text}`;
+      return `Test step: ${event.text}`;
     default:
       return undefined;
   }
+}
+
+/** Returns a client's operation, short enough for a caption. */
+export function callOf(request: EventOf<"invoke">): string {
+  return abridged(tellCall(request), ({ length }) => length <= CALL_MAX);
 }
 
 function faultOf(fault: EventOf<"fault">, name: Film["name"]): string {
@@ -48,7 +55,7 @@ function faultOf(fault: EventOf<"fault">, name: Film["name"]): string {
     case "disconnect":
     case "reconnect": {
       if (isIdle(fault)) break;
-      const state = fault.verb === "disconnect" ? "cut off" : "connected again";
+      const state = fault.verb === "disconnect" ? "cut off" : "reconnected";
       return `${names(fault.nodes)} ${fault.nodes.length === 1 ? "is" : "are"} ${state}`;
     }
     case "cut":
@@ -66,10 +73,10 @@ function faultOf(fault: EventOf<"fault">, name: Film["name"]): string {
       return `The network ${fault.isAbandoned ? "drops" : "releases"} ${fault.count} ${fault.messages}`;
     default:
   }
-  return `The test's next step: ${fault.text}`;
+  return `Test step: ${fault.text}`;
 }
 
-/** What has changed at the event at a place, if anything has. */
+/** Describes the change that an event made, or returns undefined if there is none. */
 function newsOf(film: Film, place: number): string | undefined {
   const event = film.events[place];
   const teller = new Teller([], film.servers, film.picture);
@@ -78,16 +85,22 @@ function newsOf(film: Film, place: number): string | undefined {
   if (deed !== undefined || !("server" in event)) return deed;
   const who = film.name(event.server);
   if (event.kind === "throw" || event.kind === "overrun") return `${who} ${teller.label(event)!.slice(2)}`;
-  // A service's commands are long, and say little.
+  // A service's commands are long and rarely informative.
   if (event.kind === "apply" && event.command.length > COMMAND_MAX) return `${who} applies ${index} ${event.index}`;
   if (event.kind === "state") {
     const state = film.states.at(film.turnEnd(place))[event.server];
     return event.term === 0 && !event.isLeader
       ? undefined
-      : `${who} is ${titleOf(film, state)} in ${term} ${event.term}`;
+      : `${who} is ${titleOf(film, state)} in ${term} ${event.term}${groupNote(film.groups.last, event.server)}`;
   }
   const isMessage = event.kind === "send" || event.kind === "answer";
   return (isMessage ? undefined : teller.sentence(event)) ?? logNews(film, place, index);
+}
+
+/** Returns ` (G1)` for a server in a group, and "" otherwise. Each group counts its own terms. */
+export function groupNote(groups: readonly Group[], server: NodeId): string {
+  const name = groups.find(({ servers }) => servers.includes(server))?.name ?? "";
+  return name === "" ? "" : ` (${name})`;
 }
 
 function logNews(film: Film, place: number, index: string): string | undefined {
@@ -99,28 +112,29 @@ function logNews(film: Film, place: number, index: string): string | undefined {
   return was === is ? undefined : `${film.name(event.server)}'s log now ends at ${index} ${is}`;
 }
 
-/** The latest change up to a place. */
+/** Describes the latest change up to a place. */
 export function latestNews(film: Film, place: number): string {
   const last = firstFrom(film.news, place + 1) - 1;
   for (let i = last; i >= 0 && i > last - SEARCHED_MAX; i--) {
     const text = newsOf(film, film.news[i]);
-    if (text !== undefined) return text;
+    if (text !== undefined) return film.kinds.named(text);
   }
-  return "The run begins";
+  return "The run starts";
 }
 
-/** What happens in the turn that a place lies in: what set it off, and what it changed. */
+/** Describes the turn that contains a place: the event that triggered it, and the change that it made. */
 export function turnCaption(film: Film, place: number): string {
   const [first, last] = [film.turnStart(place), film.turnEnd(place)];
   const opening = openingOf(film, first);
   const news = film.news.slice(firstFrom(film.news, first + 1), firstFrom(film.news, last + 1)).slice(-SEARCHED_MAX);
   const change = news.map((at) => newsOf(film, at)).filter((text) => text !== undefined);
-  return [opening, change.at(-1)].filter((text) => text !== undefined).join(". ") || latestNews(film, last);
+  const sentences = [opening, change.at(-1)].filter((text) => text !== undefined);
+  return film.kinds.named(sentences.join(". ")) || latestNews(film, last);
 }
 
 function openingOf(film: Film, place: number): string | undefined {
   const event = film.events[place];
-  if (event.kind === "fire") return `${film.name(event.server)}'s timer runs out`;
+  if (event.kind === "fire") return `${film.name(event.server)}'s timer fires`;
   if (event.kind === "noreply") return `${film.name(event.server)} gets no reply from ${film.name(event.to)}`;
   const flight = film.flightAt(place);
   if (flight === undefined) return newsOf(film, place);
@@ -128,5 +142,5 @@ function openingOf(film: Film, place: number): string | undefined {
   const what = `“${film.wordsOf(flight).label}”`;
   if (event.kind === "lose") return `${what} from ${from} to ${to} ${LOSSES[event.why]}`;
   if (event.kind === "held") return `${what} from ${from} to ${to} is held back`;
-  return flight.until === place ? `${to} gets ${what} from ${from}` : `${from} sends ${what} to ${to}`;
+  return flight.until === place ? `${to} receives ${what} from ${from}` : `${from} sends ${what} to ${to}`;
 }

@@ -1,8 +1,8 @@
-/** A value over a run, at any event. */
+/** The history of one value during a run. */
 import { firstFrom } from "../../base/first-from";
 
 export class Changes<T> {
-  /** The places at which it changes, ascending, and its value from each on. */
+  /** The places at which the value changes, in ascending order. `values` has the new value for each. */
   readonly places = [0];
   readonly values: T[];
 
@@ -14,13 +14,13 @@ export class Changes<T> {
     return this.values[this.values.length - 1];
   }
 
-  /** It has this value from the event at a place on. Places never go back. */
+  /** Sets the value from a place onward. Calls must come in the order of their places. */
   set(from: number, value: T): void {
     this.places.push(from);
     this.values.push(value);
   }
 
-  /** The position of the last change up to a place. */
+  /** Returns the index of the last change up to a place. */
   indexAt(place: number): number {
     return Math.max(0, firstFrom(this.places, place + 1) - 1);
   }

@@ -1,4 +1,4 @@
-/** The colours of the pictures of a run. Meaning never rests on them alone, and only what went wrong is red. */
+/** The colors of the pictures. Color never carries meaning alone, and red is reserved for errors. */
 export interface Palette {
   paper: string;
   panel: string;
@@ -8,7 +8,7 @@ export interface Palette {
   bad: string;
   focus: string;
   shade: string;
-  /** Term 0, and then the other terms in turn. They are about equally light, so that they look alike in grey. */
+  /** The color of term 0, followed by the colors that later terms cycle through. All have about the same brightness. */
   terms: readonly string[];
 }
 
@@ -36,7 +36,7 @@ export const DARK: Palette = {
   terms: ["#9aa4b5", "#7fb0f5", "#66cfa0", "#e0bf5c", "#c5a3f2", "#68c8dc", "#b3c966", "#a3a9f7"],
 };
 
-/** The position of a term's colour in a palette. */
+/** Returns the index of a term's color in a palette. */
 export function hueOf(term: number | undefined): number {
   return term === undefined || term < 1 ? 0 : 1 + ((Math.floor(term) - 1) % (LIGHT.terms.length - 1));
 }

@@ -1,7 +1,7 @@
-/** Shortens the events of a cluster that runs for hours, so that a film of them still ends in the right picture. */
+/** Drops old events of a cluster that has run for hours, but keeps those that the final picture depends on. */
 import type { TraceEvent } from "../../engine/trace/event";
 
-/** So many of the older events of each kind stay, for each node. Other kinds leave nothing behind. */
+/** The number of old events to keep for each node, by kind. Other kinds have no lasting effect. */
 const LASTING: { readonly [K in TraceEvent["kind"]]?: number } = {
   boot: 1,
   crash: 1,
@@ -16,7 +16,7 @@ const LASTING: { readonly [K in TraceEvent["kind"]]?: number } = {
   fault: 500,
 };
 
-/** Returns the last `whole` events, and before them the older ones whose effects may last. */
+/** Returns the last `whole` events, preceded by the older events that may still have an effect. */
 export function condensed(events: readonly TraceEvent[], whole: number): TraceEvent[] {
   const border = Math.max(0, events.length - whole);
   const counts = new Map<string, number>();

@@ -1,4 +1,4 @@
-/** Knows which links are cut at any event. */
+/** Tracks which links are cut at each event. */
 import { Links } from "../../engine/net/links";
 import type { Fault, NodeId } from "../../engine/trace/event";
 import { Changes } from "./changes";

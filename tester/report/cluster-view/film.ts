@@ -1,73 +1,64 @@
-/** A run as the cluster view plays it. It grows as events are appended, and it can be asked about any of them. */
+/** The model that the cluster view plays. It grows as events are appended, and knows the state at each of them. */
 import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { groupsIn } from "../../engine/trace/groups";
-import { rangesOf } from "../../engine/trace/ranges";
 import type { Inspected } from "../../engine/trace/inspected";
 import { partOf } from "../../engine/trace/turns";
 import type { Gist, Picture } from "../../explain/picture";
 import { pictureOf } from "../../explain/pictures";
 import { AppliedLogs } from "./applied";
 import { Changes } from "./changes";
+import { ClientKinds } from "./client-kinds";
 import { Cuts } from "./cuts";
 import { MessageTracker, type Message } from "./messages";
 import { FLIGHT_MS, Pace } from "./pace";
 import { StatesOverTime } from "./states";
 import { Stretches, type Stretch } from "./stretches";
 
-/** A message on its way. The numbers of events in `message` are places. */
+/** A message in flight. The event numbers in `message` are places in the film. */
 export interface Flight extends Stretch {
-  /** Unique in a film. */
+  /** Unique within a film. */
   key: number;
   message: Message;
-  /** In the protocol's words, once somebody has asked. */
+  /** The protocol's description of the message, cached on first use. */
   words?: { label: string; gist: Gist | undefined };
 }
 
 /** A timer that a server has set. */
 export interface Timer extends Stretch {
   server: NodeId;
-  /** Its number in the trace. */
+  /** The timer's number in the trace. */
   timer: number;
   delayUs: number;
   dueUs: number;
 }
 
-/** A clerk's latest operation: the places of its `invoke`, and of its `ok` or its crash. */
+/** A clerk's latest operation: the place of its `invoke`, and the place of its `ok` or the clerk's crash. */
 interface Operation {
   invoked: number;
   returned?: number;
 }
 
-/** Servers that form one ring. */
+/** The servers that form one ring. */
 export interface Group {
   servers: readonly NodeId[];
-  /** "" if the run has no groups. */
+  /** The group's name, or "" if the run has no groups. */
   name: string;
-  /** A few words below the ring, or "". */
-  caption: string;
-  /** Its servers have no replica: no role, no term and no log. */
+  /** The items that the group owns, if the test has assigned any. */
+  owns?: readonly string[] | undefined;
+  /** True if the group's servers run no replica, and so have no role, term or log. */
   isPlain?: true | undefined;
 }
 
-/** Events that change nothing by themselves. A stretch with only these is idle. */
+/** The events that change nothing by themselves. A period with only such events is idle. */
 const ROUTINE = new Set("send deliver answer return noreply lose arm disarm fire save log".split(" "));
-/** What the tester does gets so much time to be seen. */
+/** The tester's actions. Each gets `DEED_MS` of screen time, so that the reader can see it. */
 const DEEDS = new Set("fault crash pause resume start invoke".split(" "));
 const DEED_MS = 300;
-/** The events that begin or end a clerk's operation, and those that show that there are entries. */
+/** The events that start or end a clerk's operation, and the events that imply a log entry. */
 const OF_OPERATIONS = new Set(["invoke", "ok", "crash"]);
 const OF_ENTRIES = new Set(["start", "invoke", "apply"]);
 
-/** `G1 owns 0-3, 7` */
-function captionOf(name: string, owned: readonly string[] | undefined): string {
-  if (!Array.isArray(owned)) return name;
-  const parts = owned.every((each: string) => /^\d+$/.test(each))
-    ? rangesOf(owned.map(Number)).map((range) => range.join("-"))
-    : owned;
-  return `${name} owns ${parts.join(", ") || "nothing"}`;
-}
-
-/** A place is a position among the film's events. It equals the event's number unless events were left out. */
+/** A place is an index into the film's events. It equals the event's number unless earlier events were omitted. */
 export class Film {
   readonly picture: Picture;
   readonly events: TraceEvent[] = [];
@@ -77,14 +68,15 @@ export class Film {
   readonly timers = new Stretches<Timer>();
   readonly cuts = new Cuts();
   readonly applied: AppliedLogs;
+  readonly kinds: ClientKinds;
   readonly groups: Changes<readonly Group[]>;
-  /** The clerks that have been asked for something. */
+  /** The clerks that have started an operation. */
   readonly clerks = new Map<NodeId, Changes<Operation | undefined>>();
-  /** The places of the events that aren't routine, ascending. */
+  /** The places of the events that aren't routine, in ascending order. */
   readonly news: number[] = [];
-  /** Whether any log has had an entry. Until then the view leaves the logs out. */
+  /** Whether any log has had an entry. Until then, the view hides the logs. */
   hasEntries = false;
-  /** Whether a leader has told how far it thinks that the others are. */
+  /** Whether any leader's nextIndex is known. */
   hasProgress = false;
   private readonly tracker = new MessageTracker();
   private readonly flightOf = new Map<Message, Flight>();
@@ -100,18 +92,19 @@ export class Film {
     this.picture = pictureOf(protocol);
     this.states = new StatesOverTime(this.picture.servers(servers));
     this.applied = new AppliedLogs(servers);
-    this.groups = new Changes<readonly Group[]>([{ servers: all, name: "", caption: "" }]);
+    this.kinds = new ClientKinds(servers);
+    this.groups = new Changes<readonly Group[]>([{ servers: all, name: "" }]);
     this.running = all.map(() => new Map<number, Timer>());
   }
 
-  /** The film of a trace that begins with its `run` event. */
+  /** Returns the film of a trace, which must start with its `run` event. */
   static of(events: readonly TraceEvent[], states: readonly Inspected[] = []): Film {
     const [first] = events;
     if (first?.kind !== "run") throw new Error("a trace begins with its run event");
     return new Film(first.protocol, first.servers).append(events, states);
   }
 
-  /** Adds the next events, and what the servers remembered after them. */
+  /** Appends events, with the server states that were inspected after them. */
   append(events: readonly TraceEvent[], states: readonly Inspected[] = []): this {
     let next = 0;
     for (const event of events) {
@@ -124,14 +117,14 @@ export class Film {
     return this;
   }
 
-  /** The place of the last event; -1 in an empty film. */
+  /** The place of the last event, or -1 if the film is empty. */
   get last(): number {
     return this.events.length - 1;
   }
 
   readonly name = (node: NodeId): string => nameOf(node, this.servers);
 
-  /** The message that the event at a place sends, holds or ends. */
+  /** Returns the message that the event at a place sends, holds, delivers or loses. */
   flightAt(place: number): Flight | undefined {
     return this.flightsAt.get(place);
   }
@@ -141,13 +134,13 @@ export class Film {
     return (flight.words ??= { label: picture.labelOf(flight.message), gist: picture.gistOf?.(flight.message) });
   }
 
-  /** The first place of the turn that a place lies in. */
+  /** Returns the first place of the turn that contains `place`. A turn is one event at a node and its effects. */
   turnStart(place: number): number {
     while (place > 0 && this.continuesTurn(place)) place--;
     return place;
   }
 
-  /** The last place of that turn. A server's state is only known between turns. */
+  /** Returns the last place of the turn that contains `place`. A server's state is known only between turns. */
   turnEnd(place: number): number {
     while (place < this.last && this.continuesTurn(place + 1)) place++;
     return place;
@@ -162,6 +155,7 @@ export class Film {
   private take(event: TraceEvent, told: readonly Inspected[]): void {
     const place = this.events.push(event) - 1;
     this.setPace(event, "call" in event ? this.takeMessage(event, place) : undefined);
+    this.kinds.take(event);
     if (event.kind === "fault") this.cuts.take(event, place);
     else if (event.kind === "run" || event.kind === "step") this.takeGroups(event, place);
     else if ("server" in event && event.server < this.servers) this.takeOfServer(event, place);
@@ -176,7 +170,7 @@ export class Film {
     );
   }
 
-  /** Gives the latest event its screen time. `flight` is the message that it sends, holds or ends. */
+  /** Assigns the latest event its screen time. `flight` is that event's message, if it has one. */
   private setPace({ kind, atUs }: TraceEvent, flight: Flight | undefined): void {
     const { pace } = this;
     if (flight?.until !== this.last) return pace.add(atUs, DEEDS.has(kind) ? pace.endMs + DEED_MS : 0);
@@ -188,9 +182,10 @@ export class Film {
     const groups = event.kind === "run" ? groupsIn(event) : this.groups.last;
     const owns = event.kind === "run" ? undefined : event.owns;
     if (groups.length === 0 || (event.kind === "step" && owns === undefined)) return;
+    const ownedBy = (name: string) => (Array.isArray(owns?.[name]) ? owns[name] : undefined);
     this.groups.set(
       place,
-      groups.map((group) => ({ ...group, caption: captionOf(group.name, owns?.[group.name]) })),
+      groups.map((group) => ({ ...group, owns: ownedBy(group.name) })),
     );
   }
 
@@ -199,7 +194,7 @@ export class Film {
     if (message === undefined) return undefined;
     let flight = this.flightOf.get(message);
     if (flight === undefined) {
-      // The trace first mentions a duplicate when it ends.
+      // A duplicate first appears in the trace when it arrives or is lost.
       const from = message.end === undefined ? place : this.pace.placeAt(this.pace.endMs - FLIGHT_MS);
       flight = { key: place, message, from: Math.max(from, message.sent) };
       this.flights.add(flight, place);

@@ -1,81 +1,159 @@
-/** Where servers and clerks stand. One unit is one pixel, so that text has the same size at every width. */
+/** Positions the servers, clients, logs and frames. One unit is one pixel, so text has the same size at every width. */
 import type { NodeId } from "../../engine/trace/event";
 import type { Group } from "./film";
 import type { Point } from "./sprite";
 
-/** Two lines of words above or below a server. */
+/** The height of two lines of text above or below a server. */
 const LABEL_PX = 44;
-const CAPTION_PX = 22;
-/** A ring gets at least this width before the next one begins a new row. */
-const RING_MIN_PX = 176;
-export const CLERK = { heightPx: 38, minPx: 118, maxPx: 190, gapPx: 8, rows: 2 };
+/** From this width on, the logs of a cluster without groups are beside its ring. */
+const BESIDE_MIN_PX = 610;
+const RING_PX = { least: 350, most: 440 };
+const FRAME = { minPx: 176, gapPx: 8, headPx: 42 };
+/** The frame of a single server without a replica, which shares a row with the clients. */
+const SMALL_FRAME = { width: 88, height: 112 };
+export const CLERK = { heightPx: 38, minPx: 128, maxPx: 240, gapPx: 8 };
 
-/** A server's centre and radius, and the side on which its words stand: -1 above, 1 below. */
+/** A server's center and radius, and the side of its text: -1 above, 1 below. */
 export interface Seat extends Point {
   r: number;
   side: 1 | -1;
-  /** How far its words move away from the ring's middle. */
+  /** The distance that its text moves away from the center of the ring. */
   shift: number;
 }
 
-export interface Layout {
-  seats: Map<NodeId, Seat>;
-  /** For each group, the middle of its caption and its width. */
-  captions: (Point & { width: number })[];
-  /** The middles of the clerks' boxes. */
-  desks: Point[];
-  deskPx: number;
+/** A top left corner and a width. */
+export interface Area extends Point {
+  width: number;
+}
+
+export interface Frame extends Area {
+  group: Group;
   height: number;
 }
 
-export function layoutOf(groups: readonly Group[], clerks: number, fullWidth: number, width: number): Layout {
-  const rowCount = Math.ceil(groups.length / Math.max(1, Math.floor(width / RING_MIN_PX)));
-  const columns = Math.ceil(groups.length / rowCount);
-  const layout: Layout = { seats: new Map(), captions: [], desks: [], deskPx: 0, height: 0 };
-  for (let first = 0; first < groups.length; first += columns) {
-    const row = groups.slice(first, first + columns);
-    const cell = width / columns;
-    const middles = row.map((_, i) => width / 2 + (i - (row.length - 1) / 2) * cell);
-    const heights = row.map(({ servers }, i) => seat(servers, middles[i], cell, groups.length > 1, layout));
-    layout.height += Math.max(...heights);
-    layout.captions.push(...middles.map((x) => ({ x, y: layout.height + 8, width: cell - 8 })));
-    if (groups.length > 1 || groups[0].caption !== "") layout.height += CAPTION_PX;
-  }
-  placeDesks(clerks, fullWidth, layout);
-  return layout;
+/** The things to position. */
+export interface Contents {
+  groups: readonly Group[];
+  clerks: number;
+  /** Returns the height of a group's logs, or 0 if it shows none. */
+  logsPx(group: Group): number;
+  /** If the frames need several rows, the groups of these nodes come first. */
+  featured: readonly NodeId[];
 }
 
-/** Seats one ring below what the layout has so far, with its first server at the top. Returns its height. */
-function seat(servers: readonly NodeId[], middle: number, width: number, isSmall: boolean, layout: Layout): number {
-  const count = servers.length;
-  const r = isSmall || count > 7 ? 22 : 29;
-  const angles = servers.map((_, i) => (2 * Math.PI * i) / count - (count === 2 ? Math.PI / 2 : 0));
-  const wanted = count === 1 ? 0 : isSmall ? 22 + 11 * count : Math.min(170, 76 + 10 * count);
-  const widest = Math.max(0.5, ...angles.map(Math.sin));
-  const roomPx = width / 2 - (isSmall ? 38 : 58);
-  const ry = wanted;
-  // Where there is room, a ring is a little wider than high: words are wide too.
-  const rx = Math.min(wanted * 1.3, roomPx / widest);
-  const top = Math.max(...angles.map(Math.cos)) * ry + r + LABEL_PX;
-  servers.forEach((id, i) => {
-    const [sin, cos] = [Math.sin(angles[i]), Math.cos(angles[i])];
-    const shift = isSmall || Math.abs(sin) < 0.7 || count < 4 ? 0 : Math.sign(sin) * 14;
-    const [x, y] = [middle + rx * sin, layout.height + top - ry * cos];
-    layout.seats.set(id, { x, y, r, side: cos > -0.01 ? -1 : 1, shift });
-  });
-  return top - Math.min(...angles.map(Math.cos)) * ry + r + (count > 2 ? LABEL_PX + 2 : 14);
-}
+export class Layout {
+  readonly seats = new Map<NodeId, Seat>();
+  readonly frames: Frame[] = [];
+  readonly logs = new Map<Group, Area>();
+  /** The centers of the clients' boxes. There may be fewer boxes than clients. */
+  readonly desks: Point[] = [];
+  deskPx = 0;
+  /** The position of the note that counts the clients without a box. */
+  more: Point | undefined;
+  /** A client's messages start at the point of its box that is nearest to this one. */
+  hub: Point = { x: 0, y: 0 };
+  readonly height: number;
 
-function placeDesks(clerks: number, width: number, layout: Layout): void {
-  if (clerks === 0) return;
-  const { heightPx, minPx, maxPx, gapPx, rows } = CLERK;
-  const columns = Math.min(clerks, Math.max(1, Math.floor(width / (minPx + gapPx))));
-  const cell = Math.min(maxPx + gapPx, width / columns);
-  const count = Math.min(clerks, rows * columns);
-  layout.deskPx = cell - gapPx;
-  for (let i = 0; i < count; i++) {
-    const y = layout.height + 4 + heightPx / 2 + Math.floor(i / columns) * (heightPx + gapPx);
-    layout.desks.push({ x: width / 2 + ((i % columns) - (columns - 1) / 2) * cell, y });
+  constructor(
+    private readonly contents: Contents,
+    private readonly width: number,
+  ) {
+    const [first] = contents.groups;
+    this.height = first.name === "" ? this.placeCluster(first) : this.placeGroups();
   }
-  layout.height += Math.ceil(count / columns) * (heightPx + gapPx) + (count < clerks ? 16 : 0);
+
+  /** Places one ring, with the clients below it. Returns the height. */
+  private placeCluster(group: Group): number {
+    const { width } = this;
+    const logsPx = this.contents.logsPx(group);
+    const isBeside = logsPx > 0 && width >= BESIDE_MIN_PX;
+    const ringPx = isBeside ? Math.max(RING_PX.least, Math.min(RING_PX.most, width / 2)) : width;
+    const ringEnd = this.placeRing(group.servers, { x: 0, y: 0, width: ringPx }, "large");
+    const desksTop = isBeside ? Math.max(ringEnd, LABEL_PX + logsPx) : ringEnd;
+    const end = this.placeDesks({ x: 0, y: desksTop + 4, width }, 2);
+    this.hub = { x: ringPx / 2, y: 0 };
+    if (logsPx === 0) return end;
+    this.logs.set(group, isBeside ? { x: ringPx, y: LABEL_PX, width: width - ringPx } : { x: 0, y: end, width });
+    return isBeside ? end : end + logsPx;
+  }
+
+  /** Places the clients at the top, so that their messages cross no logs, and the groups below. Returns the height. */
+  private placeGroups(): number {
+    const { width } = this;
+    const { groups, featured } = this.contents;
+    const small = groups.find(({ isPlain, servers }) => isPlain && servers.length === 1 && groups.length > 1);
+    const left = small === undefined ? 0 : this.placeSmall(small);
+    const desksEnd = this.placeDesks({ x: left, y: 1, width: width - left }, 3);
+    let top = Math.max(desksEnd, small === undefined ? 0 : SMALL_FRAME.height) + 2 * FRAME.gapPx;
+    this.hub = { x: width / 2, y: top };
+    const rest = groups.filter((group) => group !== small);
+    const rows = Math.ceil(rest.length / Math.max(1, Math.floor((width + FRAME.gapPx) / (FRAME.minPx + FRAME.gapPx))));
+    const columns = Math.ceil(rest.length / rows);
+    const isFeatured = ({ servers }: Group): number => Number(servers.some((id) => featured.includes(id)));
+    if (rows > 1) rest.sort((a, b) => isFeatured(b) - isFeatured(a));
+    const cell = (width + FRAME.gapPx) / columns;
+    for (let first = 0; first < rest.length; first += columns) {
+      const row = rest.slice(first, first + columns);
+      const ends = row.map((group, i) => this.placeFrame(group, { x: i * cell, y: top, width: cell - FRAME.gapPx }));
+      top = Math.max(...ends) + FRAME.gapPx;
+    }
+    return top - FRAME.gapPx;
+  }
+
+  /** Places a single server in the top left corner. Returns the width that it takes. */
+  private placeSmall(group: Group): number {
+    this.frames.push({ group, x: 0, y: 0, ...SMALL_FRAME });
+    this.seats.set(group.servers[0], { x: SMALL_FRAME.width / 2, y: 48, r: 20, side: 1, shift: 0 });
+    return SMALL_FRAME.width + FRAME.gapPx;
+  }
+
+  /** Places a group's ring and logs in a frame. Returns the frame's bottom. */
+  private placeFrame(group: Group, area: Area): number {
+    const ringEnd = this.placeRing(group.servers, { ...area, y: area.y + FRAME.headPx }, "small");
+    const logsPx = this.contents.logsPx(group);
+    if (logsPx > 0) this.logs.set(group, { x: area.x + 4, y: ringEnd - 4, width: area.width - 6 });
+    this.frames.push({ group, ...area, height: ringEnd + logsPx - area.y });
+    return ringEnd + logsPx;
+  }
+
+  /** Places one ring, with its first server at the top. Returns the ring's bottom. */
+  private placeRing(servers: readonly NodeId[], area: Area, size: "small" | "large"): number {
+    const [count, isSmall] = [servers.length, size === "small"];
+    const r = isSmall || count > 7 ? 22 : 29;
+    const angles = servers.map((_, i) => (2 * Math.PI * i) / count - (count === 2 ? Math.PI / 2 : 0));
+    const isTight = area.width < 400 && count <= 5;
+    const ry = count === 1 ? 0 : isSmall ? 22 + 11 * count : Math.min(170, (isTight ? 58 : 76) + 10 * count);
+    const widest = Math.max(0.5, ...angles.map(Math.sin));
+    // If there is room, a ring is a little wider than it is high, because text is wide too.
+    const rx = Math.min(ry * 1.3, (area.width / 2 - (isSmall ? 45 : 58)) / widest);
+    const middle = area.y + Math.max(...angles.map(Math.cos)) * ry + r + LABEL_PX;
+    servers.forEach((id, i) => {
+      const [sin, cos] = [Math.sin(angles[i]), Math.cos(angles[i])];
+      const shift = isSmall || Math.abs(sin) < 0.7 || count < 4 ? 0 : Math.sign(sin) * 14;
+      const [x, y] = [area.x + area.width / 2 + rx * sin, middle - ry * cos];
+      this.seats.set(id, { x, y, r, side: cos > -0.01 ? -1 : 1, shift });
+    });
+    return middle - Math.min(...angles.map(Math.cos)) * ry + r + (count > 2 ? LABEL_PX + 2 : 14);
+  }
+
+  /** Places as many clients as fit into `rows` rows. Returns their bottom. */
+  private placeDesks({ x, y, width }: Area, rows: number): number {
+    const { clerks } = this.contents;
+    if (clerks === 0) return y;
+    const { heightPx, minPx, maxPx, gapPx } = CLERK;
+    const most = Math.max(1, Math.floor(width / (minPx + gapPx)));
+    // Two rows of wide boxes show more of an operation than one row of narrow boxes.
+    const columns = Math.min(most, clerks <= 2 ? clerks : Math.ceil(clerks / 2));
+    const cell = Math.min(maxPx + gapPx, width / columns);
+    const count = Math.min(clerks, rows * columns);
+    this.deskPx = cell - gapPx;
+    for (let i = 0; i < count; i++) {
+      const top = y + Math.floor(i / columns) * (heightPx + gapPx);
+      this.desks.push({ x: x + width / 2 + ((i % columns) - (columns - 1) / 2) * cell, y: top + heightPx / 2 });
+    }
+    const end = y + Math.ceil(count / columns) * (heightPx + gapPx) - 4;
+    if (count === clerks) return end;
+    this.more = { x: x + width / 2, y: end + 6 };
+    return end + 16;
+  }
 }

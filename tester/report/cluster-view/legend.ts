@@ -1,4 +1,4 @@
-/** The signs of the view, each with its meaning. */
+/** The legend of the cluster view. */
 import type { Film } from "./film";
 import { logWordsOf, matchSign, nextSign } from "./logs";
 import { box, disc, path, text, type Shape } from "./sprite";
@@ -6,7 +6,7 @@ import { LOST, signOf } from "./traffic";
 
 type Sign = [shapes: Shape[], meaning: string];
 
-/** Each sign fits into a square of 22 px around the origin. */
+/** Returns the symbols and their meanings. Each symbol fits into a 22 px square around the origin. */
 export function legendOf(film: Film): Sign[] {
   const { term, committed } = logWordsOf(film);
   const entry = (className: string): Shape[] => [box(className, -9, -8, 18, 16), text(className, 0, 0, "1")];
@@ -18,6 +18,7 @@ export function legendOf(film: Film): Sign[] {
     [[nextSign(0, 0)], "nextIndex"],
     [[matchSign(0, 0)], "matchIndex"],
   ];
+  const owned: Sign = [[box("item owned", -7, -8, 14, 16, 2), text("item owned", 0, 0, "3")], "owned by the group"];
   const hasLogs = film.hasEntries && film.groups.last.some(({ isPlain }) => !isPlain);
   return [
     [[disc("track", 8), ["circle", { class: "left", r: 8, pathLength: 1.5, transform: "rotate(-90)" }]], "timer"],
@@ -29,6 +30,7 @@ export function legendOf(film: Film): Sign[] {
     [signOf("no", 0), "no"],
     [LOST, "lost"],
     [[path("sign", "M-5 6L-1 -6M1 6L5 -6")], "cut link"],
+    ...(film.groups.last.some(({ owns }) => owns !== undefined) ? [owned] : []),
     ...(hasLogs ? entries : []),
     ...(hasLogs && film.hasProgress ? progress : []),
   ];

@@ -1,18 +1,22 @@
-/** Draws the servers' logs one below the other, with one column for each index. */
+/** Draws the servers' logs, with one row for each server and one column for each index. */
+import { shownLine } from "../../base/text/shown";
+import { brief } from "../../engine/trace/brief";
+import type { NodeId } from "../../engine/trace/event";
 import { OF_THE_INTERFACE } from "../../engine/trace/numbers";
 import type { Progress } from "../../explain/picture";
 import type { Film } from "./film";
+import type { Area } from "./layout";
 import type { LogRow, ServerLook } from "./moment";
-import { box, clipped, hued, path, text, type Emphasis, type Shape, type Sprite } from "./sprite";
+import { box, hued, path, text, type Disk, type Emphasis, type Shape, type Sprite } from "./sprite";
 
 const NAME_PX = 50;
 const ROW_PX = 29;
 const CELL = { widthPx: 32, heightPx: 23 };
 const HEAD_PX = 22;
-/** So many entries before the end of the shortest log are searched for the first conflict. */
+/** The search for the first conflict starts this many entries before the end of the shortest log. */
 const CONFLICT_MAX = 500;
 
-/** The words for what a log shows. */
+/** Returns the protocol's words for the parts of a log. */
 export function logWordsOf({ picture }: Film) {
   return {
     ...(picture.numbers ?? OF_THE_INTERFACE),
@@ -22,7 +26,7 @@ export function logWordsOf({ picture }: Film) {
   };
 }
 
-/** The first index at which two logs have entries of different terms. */
+/** Returns the first index at which two logs have entries with different terms. */
 function firstConflict(logs: readonly LogRow[]): number | undefined {
   const ends = logs.map(({ last }) => last);
   const from = Math.max(1, Math.min(...ends) - CONFLICT_MAX);
@@ -33,9 +37,9 @@ function firstConflict(logs: readonly LogRow[]): number | undefined {
   return undefined;
 }
 
-/** The indices that get a column; 0 stands for some that are left out. Long logs show the parts where they differ. */
+/** Returns the indices that get a column, with 0 for a gap. Long logs show their ends and their first conflict. */
 export function columnsOf(logs: readonly LogRow[], most: number, meant?: number): number[] {
-  // One column more than the longest log needs shows where that ends.
+  // One extra column shows where the longest log ends.
   const last = Math.max(meant ?? 0, ...logs.map((log) => log.last + 1));
   if (last <= most) return Array.from({ length: most }, (_, i) => i + 1);
   const ends = logs.flatMap((log) => [log.last, Math.min(log.last, log.committed)]);
@@ -53,49 +57,96 @@ export function columnsOf(logs: readonly LogRow[], most: number, meant?: number)
   return withGaps(chosen);
 }
 
-export function logsHeight(rows: number): number {
-  return HEAD_PX + rows * ROW_PX;
-}
+/** Draws the logs of one group. If the highlighted server's disk lacks an entry, the disk gets its own row. */
+export class GroupLogs {
+  private readonly disk: { server: NodeId; log: LogRow; unsaved: number } | undefined;
+  /** The index that is highlighted. */
+  private readonly meant: number | undefined;
 
-/** Draws the logs of one group from a height downwards. */
-export function logSprites(
-  film: Film,
-  servers: readonly ServerLook[],
-  { left, top, width, name }: { left: number; top: number; width: number; name: string },
-  emphasis: Emphasis | undefined,
-): Sprite[] {
-  const most = Math.max(4, Math.floor((width - NAME_PX) / CELL.widthPx));
-  const isMeant = servers.some(({ id }) => emphasis?.nodes.includes(id));
-  const meant = isMeant ? emphasis?.index : undefined;
-  const logs = servers.map(({ log }) => log);
-  const columns = columnsOf(logs, most, meant);
-  const x = left + (width - NAME_PX - most * CELL.widthPx) / 2;
-  const words = logWordsOf(film);
-  const head = columns.map((index, i) => {
-    const className = index === meant ? "index meant" : "index";
-    return text(className, middleOf(i), 12, index === 0 ? "…" : index > 9_999 ? `…${index % 100}` : String(index));
-  });
-  const heading = text(
-    "row",
-    0,
-    12,
-    clipped(name, 11, NAME_PX) || (logs.every(({ isApplied }) => isApplied) ? "applied" : "log"),
-  );
-  const rows = servers.map(({ id, isUp, role, log, progress }, i): Sprite => {
+  constructor(
+    private readonly film: Film,
+    private readonly servers: readonly ServerLook[],
+    private readonly emphasis: Emphasis | undefined,
+  ) {
+    const owner = servers.find(({ id }) => id === emphasis?.disk?.server);
+    this.disk = owner && diskRowOf(owner.log, emphasis!.disk!);
+    const isMeant = servers.some(({ id }) => emphasis?.nodes.includes(id));
+    this.meant = this.disk?.unsaved ?? (isMeant ? emphasis?.index : undefined);
+  }
+
+  get height(): number {
+    return HEAD_PX + (this.servers.length + (this.disk === undefined ? 0 : 1)) * ROW_PX;
+  }
+
+  sprites({ x: left, y, width }: Area): Sprite[] {
+    const { servers, meant, disk } = this;
+    const most = Math.max(3, Math.floor((width - NAME_PX) / CELL.widthPx));
+    const logs = servers.map(({ log }) => log);
+    const columns = columnsOf(logs, most, meant);
+    const x = left + (width - NAME_PX - most * CELL.widthPx) / 2;
+    const head = columns.map((index, i) => {
+      const className = index === meant ? "index meant" : "index";
+      return text(className, middleOf(i), 12, index === 0 ? "…" : index > 9_999 ? `…${index % 100}` : String(index));
+    });
+    const heading = text("row", 0, 12, logs.every(({ isApplied }) => isApplied) ? "applied" : "log");
+    const rows = servers.flatMap((server) => [
+      this.row(server, columns),
+      ...(server.id === disk?.server ? [this.diskRow(columns)] : []),
+    ]);
+    return [
+      { key: `indices ${servers[0]?.id}`, x, y, className: "entries", shapes: [heading, ...head] },
+      ...rows.map((row, i) => ({ ...row, x, y: y + HEAD_PX + i * ROW_PX })),
+    ];
+  }
+
+  private row({ id, isUp, role, log, progress }: ServerLook, columns: readonly number[]): Row {
+    const { film, meant, emphasis } = this;
     const name = isUp && role === "leader" ? `${film.name(id)} ★` : film.name(id);
-    const shapes = [text("name row", 0, CELL.heightPx / 2, name), ...cellsOf(log, columns, words.snapshot)];
+    const shapes = [text("name row", 0, CELL.heightPx / 2, name), ...cellsOf(log, columns, logWordsOf(film).snapshot)];
     if (progress !== undefined) shapes.push(...progressOf(progress, columns));
-    if (meant !== undefined && emphasis!.nodes.includes(id)) {
-      const className = emphasis!.isBad ? "halo bad" : "halo";
-      shapes.push(box(className, leftOf(columns.indexOf(meant)) - 2, -2, CELL.widthPx + 1, CELL.heightPx + 4, 6));
-    }
-    const className = isUp ? "entries" : "entries down";
-    return { key: `log ${id}`, x, y: top + HEAD_PX + i * ROW_PX, className, shapes, label: rowLabel(film, id, log) };
-  });
-  return [{ key: `indices ${servers[0]?.id}`, x, y: top, className: "entries", shapes: [heading, ...head] }, ...rows];
+    const isMeant = this.disk === undefined ? emphasis?.nodes.includes(id) : id === this.disk.server;
+    if (meant !== undefined && isMeant === true) shapes.push(this.halo(columns));
+    return { key: `log ${id}`, className: isUp ? "entries" : "entries down", shapes, label: rowLabel(film, id, log) };
+  }
+
+  private diskRow(columns: readonly number[]): Row {
+    const { server, log, unsaved } = this.disk!;
+    const [words, middle] = [logWordsOf(this.film), CELL.heightPx / 2];
+    const shapes = [
+      text("row disk", 0, middle, "on disk"),
+      ...cellsOf(log, columns, words.snapshot),
+      this.halo(columns),
+    ];
+    if (unsaved > log.last)
+      shapes.push(path("missing", `M${middleOf(columns.indexOf(unsaved)) - 4} ${middle - 4}l8 8m0 -8l-8 8`));
+    const label = `${this.film.name(server)} has not saved its entry at ${words.index} ${unsaved}`;
+    return { key: `disk ${server}`, className: "entries", shapes, label };
+  }
+
+  private halo(columns: readonly number[]): Shape {
+    const left = leftOf(columns.indexOf(this.meant!)) - 2;
+    return box(this.emphasis!.isBad ? "halo bad" : "halo", left, -2, CELL.widthPx + 1, CELL.heightPx + 4, 6);
+  }
 }
 
-/** The leader's nextIndex for a server is a triangle below that entry, and its matchIndex a dot at that entry's end. */
+type Row = Omit<Sprite, "x" | "y">;
+
+/** Returns a disk as a row, with the first index that it lacks, or undefined if it has every entry of the log. */
+function diskRowOf(inMemory: LogRow, { server, first, terms }: Disk) {
+  const last = first + terms.length - 1;
+  const isSaved = (index: number): boolean => {
+    const [own, saved] = [inMemory.knownAt(index)?.term, terms[index - first]];
+    return index <= last && (own === undefined || saved === undefined || own === saved);
+  };
+  let unsaved = Math.max(first, inMemory.snapshot + 1);
+  while (unsaved <= inMemory.last && isSaved(unsaved)) unsaved++;
+  if (unsaved > inMemory.last) return undefined;
+  const knownAt = (index: number) => ({ term: terms[index - first], command: "" });
+  const committed = Math.min(inMemory.committed, unsaved - 1);
+  return { server, unsaved, log: { isApplied: false, snapshot: first - 1, committed, last, knownAt } };
+}
+
+/** Draws the leader's nextIndex for a server as a triangle below that entry, and its matchIndex as a dot after the entry. */
 function progressOf({ next, match }: Progress, columns: readonly number[]): Shape[] {
   const [nextAt, matchAt] = [next, match].map((index) => (index ? columns.indexOf(index) : -1));
   return [
@@ -140,7 +191,7 @@ function cellsOf(log: LogRow, columns: readonly number[], snapshotWord: string):
     const className = `${index <= log.committed ? "committed" : "pending"} ${hued(term)}`;
     const digits = term === undefined ? "" : term > 999 ? `…${term % 100}` : String(term);
     const cell = box(className, leftOf(i), 0, widthPx - 3, heightPx);
-    if (command !== "") cell[2] = clipped(command, 11, 800);
+    if (command !== "") cell[2] = shownLine(brief(command, 130));
     shapes.push(cell, text(className, middleOf(i), middle, digits));
   });
   return shapes;
@@ -155,6 +206,6 @@ function rowLabel(film: Film, id: number, log: LogRow): string {
     `${film.name(id)} ${isApplied ? "has applied" : "has a log"} up to ${index} ${last}`,
     ...(isApplied ? [] : [`${committed} up to ${Math.min(last, log.committed)}`]),
     ...(log.snapshot > 0 ? [`${snapshot} up to ${log.snapshot}`] : []),
-    ...(command ? [`last command ${clipped(command, 11, 400)}`] : []),
+    ...(command ? [`last command ${brief(command)}`] : []),
   ].join(", ");
 }

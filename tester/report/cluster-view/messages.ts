@@ -1,49 +1,49 @@
 /** Pairs the events of a run into messages, for the timeline and the cluster view. */
 import type { EventOf, JsonText, LossReason, NodeId, Part, TraceEvent } from "../../engine/trace/event";
 
-/** One message, from its sender to where it ended. */
+/** One message, from when it is sent until it arrives or is lost. */
 export interface Message {
   call: number;
   part: Part;
-  /** 0, or the number of the duplicate. */
+  /** 0 for the original, or the number of the duplicate. */
   copy: number;
   from: NodeId;
   to: NodeId;
-  /** Of the call that it belongs to: `Raft.requestVote`. */
+  /** The RPC's method, such as `Raft.requestVote`. */
   method: string;
-  /** What it carries, and of a reply the request's. */
+  /** The message's contents. For a reply, `args` holds the contents of the request. */
   json: JsonText;
   args: JsonText;
-  /** Numbers of the events that begin and end it; `end` is `undefined` for one that was on its way at the last event. */
+  /** The numbers of the message's first and last events. `end` is undefined if it was still in flight when the run ended. */
   sent: number;
   end?: number;
-  /** Why it didn't arrive; `undefined` for one that did. */
+  /** The reason why the message didn't arrive, or undefined if it did. */
   lost?: LossReason;
-  /** The event at which a hold caught it. */
+  /** The number of the event at which the network held the message back. */
   held?: number;
 }
 
-/** A call under way: its request, and replies that have not ended. */
+/** An RPC: its request, and its replies that are still in flight. */
 interface Call {
   request: Message;
-  /** The request, or all of its copies so far, have ended. */
+  /** Whether the request has arrived or was lost. Any later arrival is a duplicate. */
   hasEnded: boolean;
   replies: Message[];
 }
 
-/** Finds the messages of a run, in the order in which they were sent. It leaves out calls that began before `events`. */
+/** Returns the messages of a run in the order in which they were sent. It omits RPCs that started before `events`. */
 export function messagesOf(events: readonly TraceEvent[]): Message[] {
   const tracker = new MessageTracker();
   for (const event of events) tracker.see(event);
   return tracker.found.sort((a, b) => a.sent - b.sent);
 }
 
-/** Pairs events as they come. */
+/** Pairs events into messages, one event at a time. */
 export class MessageTracker {
   readonly found: Message[] = [];
   private readonly calls = new Map<number, Call>();
 
-  /** Takes the next event, and returns the message that it begins, holds or ends. */
+  /** Processes the next event, and returns the message that it sends, holds, delivers or loses. */
   see(event: TraceEvent): Message | undefined {
     if (event.kind === "send") return this.send(event);
     const call = "call" in event ? this.calls.get(event.call) : undefined;

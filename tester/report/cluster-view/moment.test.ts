@@ -3,6 +3,7 @@ import { withSavedLogs } from "../../explain/raft/saved-logs";
 import { longRun } from "../timeline/long-run.fixture";
 import { condensed } from "./condensed";
 import { Film } from "./film";
+import { captionOf } from "./frames";
 import { columnsOf } from "./logs";
 import { momentOf, type LogRow, type Moment } from "./moment";
 import { Run } from "./run.fixture";
@@ -123,7 +124,7 @@ test("each group has a ring of its own, its own majority, and a caption with wha
   ];
   const film = Film.of([{ ...run.events[0], facts: { groups } } as TraceEvent, ...run.events.slice(1)]);
   const moment = at(film);
-  expect(moment.groups.map(({ caption }) => caption)).toEqual(["store", "G1 owns 0-2, 5", "G2 owns nothing"]);
+  expect(moment.groups.map(captionOf)).toEqual(["store", "G1 owns 0-2, 5", "G2 owns nothing"]);
   expect(moment.servers[0]).toMatchObject({ title: "server", term: undefined });
   expect(moment.servers.filter(({ reach }) => reach !== "majority")).toEqual([]);
   expect(
@@ -171,7 +172,7 @@ describe("logs", () => {
       event.kind === "save" ? { ...event, state: event.state.replace('"log"', '"entries"') } : event;
     const { events, states } = longRun(900, 3);
     const hidden = withSavedLogs(events.map(renamed), []);
-    // The film gets no messages, so only the disk can tell it.
+    // The film gets no messages, so it can learn the log only from the disk.
     const film = Film.of(events.filter(({ kind }) => kind !== "send").map(renamed), hidden);
     const wanted = termsOf(at(Film.of(events, states)).servers[0].log);
     expect(wanted.length).toBeGreaterThan(3);

@@ -1,4 +1,4 @@
-/** The cluster at one cursor of a film: all that the view draws, without any geometry. */
+/** Computes everything that the view draws at one cursor position, without any geometry. */
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import { tellCall, tellResult } from "../../engine/trace/operations";
 import { roleWord, type Progress } from "../../explain/picture";
@@ -8,7 +8,7 @@ import type { IsOpen, Reach } from "./cuts";
 import type { Film, Flight, Group, Timer } from "./film";
 import { FLIGHT_MS } from "./pace";
 
-/** After the event at a place, and at a screen time between that event and the next. */
+/** A position in a film: the place of the latest event, and a screen time between that event and the next. */
 export interface Cursor {
   place: number;
   ms: number;
@@ -16,9 +16,9 @@ export interface Cursor {
 
 /** One server's row of entries. */
 export interface LogRow {
-  /** The program's log can't be read, so the row shows what it applied. */
+  /** True if the program's log is unreadable, so that the row shows the applied entries instead. */
   isApplied: boolean;
-  /** Indices: the last that the snapshot covers, the last committed, the last of all. */
+  /** The last index in the snapshot, the last committed index, and the last index of the log. */
   snapshot: number;
   committed: number;
   last: number;
@@ -31,30 +31,30 @@ export interface ServerLook {
   isPaused: boolean;
   reach: Reach;
   role: Role;
-  /** The role in the protocol's words, or `down`. */
+  /** The protocol's word for the role, or `down`. */
   title: string;
   note: string;
   term: number | undefined;
-  /** The timer that is drawn, and the part of it that is left, from 0 to 1. */
+  /** The timer to draw, and the fraction of it that is left. */
   countdown: { timer: Timer; left: number } | undefined;
   log: LogRow;
-  /** How far the newest leader thinks that its log is. */
+  /** The newest leader's nextIndex and matchIndex for this server. */
   progress: Progress | undefined;
 }
 
 export interface ClerkLook {
   id: NodeId;
-  /** Its latest operation, `get("x")`, or "". */
+  /** The clerk's latest operation, such as `get("x")`, or "". */
   call: string;
-  /** Absent while the operation is open. */
+  /** Undefined until the operation returns. */
   result: string | undefined;
-  /** The place of its latest event. */
+  /** The place of the clerk's latest event. */
   place: number;
 }
 
 export interface MessageLook {
   flight: Flight;
-  /** The part of its way that it has behind it. */
+  /** The fraction of its path that the message has covered. */
   part: number;
   isHeld: boolean;
 }
@@ -68,14 +68,14 @@ export interface Moment {
   isOpen: IsOpen;
 }
 
-/** A shorter timer is a loop that polls. Drawn, it would only flicker. */
+/** Shorter timers belong to polling loops. They aren't drawn, because they would only flicker. */
 const TIMER_MIN_US = 25_000;
-/** A held message waits here. One whose end isn't known yet comes no further than the middle. */
+/** A held message waits at this fraction of its path. A message whose fate isn't known yet stops halfway. */
 const HELD_PART = 0.25;
-/** So many events are searched for the votes of a candidate. */
+/** The maximum number of events to search for a candidate's votes. */
 const ELECTION_MAX = 600;
 
-/** Stands for the result of a clerk that has crashed. No JSON looks like it. */
+/** The placeholder for the result of a clerk that has crashed. It can't be confused with JSON. */
 export const CRASHED = "✕ crashed";
 
 export function momentOf(film: Film, cursor: Cursor): Moment {
@@ -121,7 +121,7 @@ function noteOf(film: Film, id: NodeId, group: readonly NodeId[], place: number)
   const state = film.states.at(place)[id];
   if (!state.isUp) return "";
   if (state.role.value === "candidate") return `${votesOf(film, id, place)} of ${group.length} votes`;
-  // A replica knows the servers of its group by their positions in it.
+  // A replica numbers its peers by their positions in the group.
   return film.picture.noteOf?.(state, (peer) => film.name(group[peer] ?? peer)) ?? "";
 }
 
@@ -131,19 +131,22 @@ function instantOf({ events, pace }: Film, { place, ms }: Cursor): number {
   return spanMs === 0 ? atUs : atUs + ((next.atUs - atUs) * (ms - pace.ms[place])) / spanMs;
 }
 
-/** A server's role in its protocol's words. */
+/** Returns the protocol's word for a server's role. */
 export function titleOf({ picture }: Film, state: ServerState): string {
   if (!state.isUp) return state.term.value === undefined ? "not started" : "down";
   return roleWord(picture, state.role.value ?? "follower");
 }
 
-/** A leader waits for its next heartbeat. Others may have left old timers running, so their last one counts. */
+/**
+ * Picks the timer to draw. For a leader, it is the next one due. Other servers may leave old timers running, so it is the last
+ * one due.
+ */
 function countdownOf(timers: readonly Timer[], role: Role, atUs: number): ServerLook["countdown"] {
   const timer = timers.filter(({ delayUs }) => delayUs >= TIMER_MIN_US).at(role === "leader" ? 0 : -1);
   return timer && { timer, left: Math.max(0, Math.min(1, (timer.dueUs - atUs) / timer.delayUs)) };
 }
 
-/** Counts the candidate itself, and those whose yes to its latest requests has arrived. */
+/** Counts a candidate's own vote, and the votes that it has received in its latest election. */
 function votesOf(film: Film, id: NodeId, place: number): number {
   const yeses = new Map<number, NodeId>();
   const voters = new Set([id]);
@@ -159,7 +162,7 @@ function votesOf(film: Film, id: NodeId, place: number): number {
   return voters.size;
 }
 
-/** Logs that were inferred can't be trusted if a server has applied more than its log seems to hold. */
+/** Whether a server has applied more entries than its inferred log holds. If so, no inferred log can be trusted. */
 function isInferenceWrong(film: Film, place: number): boolean {
   return film.states.at(place).some(({ isUp, log: { value, isInferred } }, id) => {
     const { last, snapshot } = film.applied.at(id, place);

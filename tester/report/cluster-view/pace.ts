@@ -1,22 +1,22 @@
 /**
- * Says when each event is shown. A message takes a millisecond and a timeout hundreds, so no single speed shows both:
- * every message gets time to travel, and waiting is only slowed down a little.
+ * Assigns each event a screen time. A message takes a millisecond and a timeout takes hundreds, so no single speed suits both.
+ * Every message gets enough time to be seen, and waiting is slowed down only a little.
  */
 import { firstFrom } from "../../base/first-from";
 
-/** A message travels at least so long on the screen. */
+/** The minimum time that a message travels on the screen. */
 export const FLIGHT_MS = 700;
-/** Waiting takes so many times as long as in the run, and never longer than the limit. */
+/** Waiting is slowed down by this factor, but never takes longer than `WAIT_MAX_MS`. */
 const SLOWDOWN = 5;
 const WAIT_MAX_MS = 1_500;
-/** So much is shown of an idle stretch, at its beginning and at its end. */
+/** The screen time that is played at each end of an idle period. The middle is skipped. */
 const IDLE_SHOWN_MS = 2_000;
 
 /** Screen time is in milliseconds at speed 1. */
 export class Pace {
   /** The screen time of the event at each place. */
   readonly ms: number[] = [];
-  /** The screen times at which something changed, and those at which no message was on its way. */
+  /** The screen times at which something changed, and the screen times at which no message was in flight. */
   private readonly news: number[] = [0];
   private readonly rests: number[] = [];
   private lastUs: number | undefined;
@@ -29,29 +29,29 @@ export class Pace {
     return this.news[this.news.length - 1];
   }
 
-  /** Adds the next event, which isn't shown before `earliestMs`. */
+  /** Adds the next event, with a screen time of at least `earliestMs`. */
   add(atUs: number, earliestMs: number): void {
     const waitedUs = Math.max(0, atUs - (this.lastUs ?? atUs));
     this.ms.push(Math.max(earliestMs, this.endMs + Math.min(WAIT_MAX_MS, (SLOWDOWN * waitedUs) / 1_000)));
     this.lastUs = atUs;
   }
 
-  /** The last event changed something that people watch. */
+  /** Records that the last event made a visible change. */
   markNews(): void {
     if (this.news.at(-1) !== this.endMs) this.news.push(this.endMs);
   }
 
-  /** No message is on its way after the last event. */
+  /** Records that no message is in flight after the last event. */
   markRest(): void {
     if (this.rests.at(-1) !== this.endMs) this.rests.push(this.endMs);
   }
 
-  /** The place of the last event that has been shown at a screen time. */
+  /** Returns the place of the latest event at a screen time. */
   placeAt(ms: number): number {
     return Math.max(0, firstFrom(this.ms, ms + 1e-6) - 1);
   }
 
-  /** Returns the screen time at which playing goes on: later than `ms` if that lies in an idle stretch. */
+  /** Returns the screen time at which to continue playing. It is later than `ms` if `ms` is in an idle period. */
   pastIdle(ms: number): number {
     const next = firstFrom(this.news, ms);
     if (next === 0) return ms;
@@ -60,7 +60,9 @@ export class Pace {
     return ms >= leaveMs && landMs - ms > IDLE_SHOWN_MS ? landMs : ms;
   }
 
-  /** A jump looks calm if no message vanishes or appears in it. `side` is 0 for the next rest, -1 for the one before. */
+  /**
+   * Returns a nearby time with no message in flight, so that a jump looks smooth. `side` is 0 to search forward, and -1 backward.
+   */
   private restNear(ms: number, side: 0 | -1): number {
     const restMs = this.rests[firstFrom(this.rests, ms) + side] ?? ms;
     return Math.abs(restMs - ms) <= IDLE_SHOWN_MS ? restMs : ms;

@@ -6,7 +6,7 @@ import { Film } from "./film";
 import { Player, type Step } from "./player";
 import { Run } from "./run.fixture";
 
-/** A cut and a crash, with half a minute of heartbeats before each. */
+/** A run with a cut link and a crash, each after 30 seconds of heartbeats. */
 function quietRun(): { film: Film; story: Step[] } {
   const run = new Run();
   run.idle(30);
@@ -81,8 +81,8 @@ test("a step back undoes a step forward, and each has a caption", () => {
     player.stepTurn(direction as 1 | -1);
     return turnCaption(film, player.cursor.place);
   });
-  const arrival = "S1 gets “heartbeat t1” from S0";
-  expect(captions).toEqual([arrival, "S0 gets “success t1” from S1", arrival]);
+  const arrival = "S1 receives “heartbeat t1” from S0";
+  expect(captions).toEqual([arrival, "S0 receives “success t1” from S1", arrival]);
 });
 
 describe("an animated SVG", () => {

@@ -1,5 +1,6 @@
-/** Moves a cursor through a film: event by event, at its pace, or along a story. It knows no clock and no page. */
+/** Moves a cursor through a film: by single steps, at the film's pace, or along a story. It uses no clock and no DOM. */
 import type { NodeId } from "../../engine/trace/event";
+import type { Disk } from "./sprite";
 import type { Film } from "./film";
 import type { Cursor } from "./moment";
 import { FLIGHT_MS } from "./pace";
@@ -8,30 +9,32 @@ import { FLIGHT_MS } from "./pace";
 export interface Step {
   place: number;
   text: string;
-  /** `suspect` is a cause that the run doesn't prove, and `stall` the last progress before a timeout. */
+  /** A `suspect` is a cause that the run doesn't prove. A `stall` is the last progress before a timeout. */
   kind: "event" | "cause" | "suspect" | "stall" | "violation";
-  /** Whom it is about, if not only the node of its event. */
+  /** The nodes that the step is about, besides the node of its event. */
   nodes?: readonly NodeId[] | undefined;
+  /** Present if the step is about something that a server hasn't saved. */
+  disk?: Disk | undefined;
 }
 
-/** So much is played before each step of a story. */
+/** The screen time that is played before each step of a story. */
 const LEAD_IN_MS = 2 * FLIGHT_MS;
-/** A step stays for the time that it takes to read it. */
+/** A step stays on the screen long enough to be read. */
 const READING_MS = { least: 1_500, perCharacter: 25, most: 6_000 };
-/** A jump is mentioned for so long. */
+/** The time for which the heading mentions a jump. */
 const JUMP_TOLD_MS = 1_800;
-/** A player that follows a running cluster speeds up when it is further behind than this. */
+/** A player that follows a running cluster speeds up when it falls further behind than this. */
 const LAG_MS = 4_000;
 
 export class Player {
   cursor: Cursor = { place: 0, ms: 0 };
-  /** `run` plays every event, `story` only the steps, and `live` keeps up with a film that grows. */
+  /** `run` plays every event, `story` plays only the steps, and `live` follows a growing film. */
   mode: "paused" | "run" | "story" | "live" = "paused";
-  /** The position of the step whose caption is shown. */
+  /** The index of the step whose caption is shown. */
   step: number | undefined;
-  /** How much of the run the latest jump left out, while that is worth saying. */
+  /** The virtual time that the latest jump skipped. It returns to 0 after `JUMP_TOLD_MS`. */
   skippedUs = 0;
-  /** The step at which a story was paused. Otherwise a story plays from its beginning. */
+  /** The step at which the story was paused. If it is undefined, the story plays from its start. */
   private interrupted: number | undefined;
   private holdMs = 0;
   private toldMs = 0;
@@ -45,12 +48,12 @@ export class Player {
     return this.step === undefined ? undefined : this.story[this.step];
   }
 
-  /** Whether the cursor rests, so that one event can be pointed out. */
+  /** Whether the cursor is at rest, so that one event can be highlighted. */
   get isStill(): boolean {
     return this.mode === "paused" || this.holdMs > 0;
   }
 
-  /** Pauses after the turn that a place lies in. */
+  /** Pauses at the end of the turn that contains `place`. */
   goTo(place: number): void {
     const { film, story } = this;
     this.pause();
@@ -66,7 +69,7 @@ export class Player {
     this.step = step;
   }
 
-  /** The position of the next or the previous step, if there is one. */
+  /** Returns the index of the next or previous step, if there is one. */
   stepBeside(direction: 1 | -1): number | undefined {
     const { story, step, cursor } = this;
     const passed = story.filter(({ place }) => place <= cursor.place).length;
@@ -74,7 +77,7 @@ export class Player {
     return story[found] === undefined ? undefined : found;
   }
 
-  /** Goes one turn on or back. It passes over timers that only set themselves again. */
+  /** Moves one turn forward or back. It skips turns in which a timer only sets itself again. */
   stepTurn(direction: 1 | -1): void {
     const { film } = this;
     let { place } = this.cursor;
@@ -95,7 +98,7 @@ export class Player {
     this.mode = mode;
   }
 
-  /** Plays on from the cursor, even at the end of the film. */
+  /** Continues playing from the cursor, even at the end of the film. */
   resume(): void {
     this.step = undefined;
     this.holdMs = 0;
@@ -110,7 +113,7 @@ export class Player {
     this.holdMs = this.skippedUs = 0;
   }
 
-  /** Lets so much screen time pass. */
+  /** Advances the screen time by `ms`. */
   advance(ms: number): void {
     if ((this.toldMs -= ms) <= 0) this.skippedUs = 0;
     if (this.mode === "story") this.advanceStory(ms);
@@ -127,7 +130,10 @@ export class Player {
     else if (this.cursor.ms === pace.endMs) this.goTo(this.film.last);
   }
 
-  /** An idle cluster always runs ahead. The player shows a whole round of its messages between two jumps. */
+  /**
+   * Whether the player may skip ahead. It always lags behind an idle cluster, but shows a full round of messages between two
+   * jumps.
+   */
   private mayCatchUp(): boolean {
     const { film, cursor, toldMs } = this;
     if (film.pace.lastNewsMs > cursor.ms || toldMs < -LAG_MS) return true;
@@ -149,7 +155,7 @@ export class Player {
     this.holdMs = Math.min(READING_MS.most, READING_MS.least + READING_MS.perCharacter * text.length);
   }
 
-  /** Goes to shortly before a step, but not to before a screen time. */
+  /** Moves to shortly before a step, but never back before `earliestMs`. */
   private approach(step: number, earliestMs: number): void {
     this.step = step;
     const startMs = Math.max(0, this.film.pace.ms[this.story[step].place] - LEAD_IN_MS);

@@ -7,11 +7,11 @@ import { CRASHED, type ClerkLook, type Moment, type ServerLook } from "./moment"
 import { box, clipped, disc, hued, path, text, through, widthOf } from "./sprite";
 import type { Emphasis, Point, Shape, Sprite } from "./sprite";
 
-/** The distance from a server's edge to its countdown, and to the ring that points it out. */
+/** The distance from a server's edge to its countdown, and to its highlight. */
 export const COUNTDOWN_PX = 4;
 const HALO_PX = 11;
 
-/** The point at a part of the way from one point to another, moved to the right of that way. */
+/** Returns the point at a fraction of the way from one point to another, shifted `asidePx` to the right. */
 export function along(from: Point, to: Point, part: number, asidePx = 0): Point {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy) || 1;
@@ -39,7 +39,7 @@ export function serverSprite(film: Film, server: ServerLook, seat: Seat): Sprite
     text("name", 0, inFull === "" ? 0 : -6, film.name(id)),
     text("term", 0, 10, inDisc),
     text("title", shift, side * (side < 0 && note !== "" ? far : near), headingOf(server)),
-    text("note", shift, side * (side < 0 ? near : far), clipped(note, 11, r < 25 ? 80 : 104)),
+    text("note", shift, side * (side < 0 ? near : far), clipped(note, 11, 110)),
   ];
   const className = `server ${isUp ? role : "down"} ${hued(term)}${reach !== "majority" || isPaused ? " apart" : ""}`;
   const label = [film.name(id), title, inFull, note].filter(Boolean).join(", ");
@@ -63,7 +63,7 @@ export function countdownSprite(film: Film, { id, countdown, term }: ServerLook,
   return [{ key: `timer ${id}`, x, y, className, shapes, spent: 1 - left, target: { kind: "timer", timer }, label }];
 }
 
-/** The links within each group. */
+/** Draws the links within each group. */
 export function linkSprites(film: Film, { groups, isOpen }: Moment, { seats }: Layout): Sprite[] {
   const pairs = groups.flatMap(({ servers }) =>
     servers.flatMap((a, i) => servers.slice(i + 1).map((b): [NodeId, NodeId] => [a, b])),
@@ -82,28 +82,36 @@ export function linkSprites(film: Film, { groups, isOpen }: Moment, { seats }: L
   });
 }
 
-/** The point so many pixels from the middle of a link, along it and across it. */
+/** Returns a point relative to the middle of a link, given its offsets along and across the link. */
 function nearMiddle(from: Point, to: Point, alongPx: number, asidePx: number): Point {
   return along(from, to, 0.5 + alongPx / Math.hypot(to.x - from.x, to.y - from.y), asidePx);
 }
 
-/** A gap between two strokes. */
+/** Draws the symbol for a cut link: a gap between two strokes. */
 function cutSign(from: Point, to: Point): Shape[] {
   const at = (alongPx: number, asidePx: number): Point => nearMiddle(from, to, alongPx, asidePx);
   const strokes = through(at(-5, 6), at(-1, -6)) + through(at(1, 6), at(5, -6));
   return [path("gap", through(at(-3, 0), at(3, 0))), path("sign", strokes)];
 }
 
-/** An arrowhead in the direction that still works. */
+/** Draws an arrowhead that points in the direction that still works. */
 function oneWaySign(from: Point, to: Point): Shape {
   return path("sign", through(nearMiddle(from, to, -4, 6), nearMiddle(from, to, 4, 0), nearMiddle(from, to, -4, -6)));
 }
 
-/** The clerks that get a box. If there are too many, those that are pointed at and those that were active last. */
-export function seatedClerks({ clerks }: Moment, { desks }: Layout, emphasis: Emphasis | undefined): ClerkLook[] {
-  const weight = ({ id, place }: ClerkLook): number => (emphasis?.nodes.includes(id) ? Number.MAX_VALUE : place);
+/** Returns the clerks that get a box. If there are too many, it prefers featured clerks, and then the most recently active. */
+export function seatedClerks({ clerks }: Moment, { desks }: Layout, featured: readonly NodeId[]): ClerkLook[] {
+  const weight = ({ id, place }: ClerkLook): number => (featured.includes(id) ? Number.MAX_VALUE : place);
   const chosen = new Set([...clerks].sort((a, b) => weight(b) - weight(a)).slice(0, desks.length));
   return clerks.filter((clerk) => chosen.has(clerk));
+}
+
+/** Returns a call and its result on one line. The result stays whole if it can, and the call always keeps its name. */
+function operationLine(call: string, ending: string, widthPx: number): string {
+  const [leastPx, restPx] = [widthOf(`${call.split("(")[0]}(…)`, 11), widthPx - widthOf(ending, 11)];
+  const first = clipped(call, 11, restPx >= leastPx ? restPx : Math.min(widthPx, Math.max(leastPx, widthPx / 2)));
+  const second = ending === "" ? "" : clipped(ending, 11, widthPx - widthOf(first, 11));
+  return second === "…" ? first : first + second;
 }
 
 export function clerkSprite(
@@ -114,14 +122,21 @@ export function clerkSprite(
 ): Sprite {
   const [left, top] = [-width / 2, -CLERK.heightPx / 2];
   const halo = classOf(id, emphasis);
-  const outcome = call === "" ? "idle" : result === undefined ? "waits …" : result === CRASHED ? result : `= ${result}`;
+  const name = [film.name(id), film.kinds.of(id)].filter(Boolean).join(" ");
+  const status = call === "" ? "idle" : result === undefined ? "waiting" : result === CRASHED ? result : "";
+  const ending = status === "" ? ` = ${result}` : "";
+  const innerPx = width - 14;
+  const hasRoom = widthOf(`${name} ${status}`, 12) <= innerPx;
   const shapes: Shape[] = [
     box("body", left, top, width, CLERK.heightPx, 8),
     ...(halo === undefined ? [] : [box(halo, left - 2, top - 2, width + 4, CLERK.heightPx + 4, 10)]),
-    text("name", left + 18, 0, film.name(id)),
-    text("call", left + 35, -7, clipped(call, 11, width - 36)),
-    text("note", left + 35, call === "" ? 0 : 8, clipped(outcome, 11, width - 36)),
+    text("name", left + 7, -8, clipped(name, 12, innerPx)),
+    text("note", -left - 7, -8, hasRoom ? status : status === CRASHED ? "✕" : ""),
+    text("call", left + 7, 8, operationLine(call, ending, innerPx)),
   ];
-  const [className, label] = [result === undefined ? "clerk open" : "clerk", `${film.name(id)}: ${call} ${outcome}`];
+  const [className, label] = [
+    result === undefined ? "clerk open" : "clerk",
+    `${name}: ${call}${ending || ` ${status}`}`,
+  ];
   return { key: `clerk ${id}`, x, y, className, shapes, target: { kind: "clerk", id }, label };
 }

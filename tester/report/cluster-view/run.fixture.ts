@@ -1,4 +1,4 @@
-/** For tests: short runs, written event by event. */
+/** Builds short runs for tests, event by event. */
 import type { Fault, Happening, TraceEvent } from "../../engine/trace/event";
 import { recordedFault } from "../../engine/trace/fault-text";
 import { runEvent } from "../../engine/trace/run-event.fixture";
@@ -9,7 +9,7 @@ export class Run {
   private atUs = 0;
   private calls = 0;
 
-  /** All servers boot, and S0 leads term 1. */
+  /** Boots all servers, with S0 as the leader of term 1. */
   constructor(
     private readonly servers = 3,
     protocol = "raft",
@@ -24,7 +24,7 @@ export class Run {
     return this.trace.events;
   }
 
-  /** Returns the number of the last of these events. */
+  /** Records the events, and returns the number of the last one. */
   add(...happenings: Happening[]): number {
     for (const happening of happenings) this.trace.record(this.atUs, happening);
     return this.events.length - 1;
@@ -39,13 +39,13 @@ export class Run {
     return this.add(recordedFault(fault, 1, this.servers));
   }
 
-  /** Returns the number of the call. */
+  /** Sends a request, and returns the number of the RPC. */
   send(server: number, to: number, method: string, args: unknown): number {
     this.add({ kind: "send", server, to, call: ++this.calls, method, args: JSON.stringify(args) });
     return this.calls;
   }
 
-  /** A request and its reply take a millisecond each. */
+  /** Records a complete RPC. The request and the reply take one millisecond each. */
   call(from: number, to: number, method: string, args: unknown, reply: unknown): void {
     const call = this.send(from, to, method, args);
     this.wait(1).add(
@@ -55,7 +55,7 @@ export class Run {
     this.wait(1).add({ kind: "return", server: from, from: to, call });
   }
 
-  /** S0 sends each other server a heartbeat ten times a second. */
+  /** Makes S0 send a heartbeat to every other server ten times a second. */
   idle(seconds: number): void {
     const args = { term: 1, prevLogIndex: 0, entries: [], leaderCommit: 0 };
     for (let round = 0; round < 10 * seconds; round++) {

@@ -1,8 +1,9 @@
-/** Puts one frame together: the rings, the clerks, the messages and the logs. */
+/** Assembles one frame from the rings, the clerks, the messages and the logs. */
 import type { NodeId } from "../../engine/trace/event";
-import type { Film } from "./film";
-import { CLERK, layoutOf } from "./layout";
-import { logsHeight, logSprites } from "./logs";
+import type { Film, Group } from "./film";
+import { frameSprites } from "./frames";
+import { CLERK, Layout } from "./layout";
+import { GroupLogs } from "./logs";
 import type { Moment } from "./moment";
 import type { Player, Step } from "./player";
 import {
@@ -14,65 +15,88 @@ import {
   seatedClerks,
   serverSprite,
 } from "./ring";
-import { clipped, text, type Emphasis, type Point, type Sprite } from "./sprite";
+import { text, type Emphasis, type Sprite } from "./sprite";
 import { Traffic, type Spot } from "./traffic";
-
-/** From this width on, the logs are beside the ring. */
-const BESIDE_MIN_PX = 620;
-const RING_PX = { least: 350, most: 440 };
 
 export interface Scene {
   width: number;
   height: number;
-  /** From back to front. Every scene has the same number of layers. */
+  /** The layers, from back to front. Every scene has the same number of them. */
   layers: Sprite[][];
 }
 
-export function sceneOf(film: Film, moment: Moment, width: number, emphasis?: Emphasis): Scene {
+/** @param featured the nodes to keep in view if there is too little room for all */
+export function sceneOf(
+  film: Film,
+  moment: Moment,
+  width: number,
+  emphasis?: Emphasis,
+  featured: readonly NodeId[] = [],
+): Scene {
   const { servers, groups } = moment;
-  const isBeside = film.hasEntries && width >= BESIDE_MIN_PX && groups.length === 1 && !groups[0].isPlain;
-  const ringPx = isBeside ? Math.max(RING_PX.least, Math.min(RING_PX.most, width / 2)) : width;
-  const layout = layoutOf(groups, moment.clerks.length, width, ringPx);
-  const { seats, desks, deskPx, captions } = layout;
-  const clerks = seatedClerks(moment, layout, emphasis);
+  const withLogs = groups.filter(({ isPlain }) => film.hasEntries && !isPlain);
+  const logs = new Map(
+    withLogs.map((group) => [
+      group,
+      new GroupLogs(
+        film,
+        group.servers.map((id) => servers[id]),
+        emphasis,
+      ),
+    ]),
+  );
+  const logsPx = (group: Group): number => logs.get(group)?.height ?? 0;
+  const layout = new Layout({ groups, clerks: moment.clerks.length, logsPx, featured }, width);
+  const { seats, desks, deskPx, more } = layout;
+  const clerks = seatedClerks(moment, layout, [...(emphasis?.nodes ?? []), ...featured]);
+  const traffic = new Traffic(film, spotsOf(layout, clerks)).draw(moment.messages, emphasis);
+  const seated = servers.filter(({ id }) => seats.has(id));
+  const below = [...layout.logs].flatMap(([group, area]) => logs.get(group)!.sprites(area));
+  below.push(...clerks.map((clerk, i) => clerkSprite(film, clerk, { ...desks[i], width: deskPx }, emphasis)));
+  if (more !== undefined) {
+    const words = `and ${moment.clerks.length - clerks.length} more`;
+    below.push({ key: "more", ...more, className: "more", shapes: [text("note", 0, 0, words)] });
+  }
+  const layers = [
+    frameSprites(layout.frames),
+    seated.flatMap(({ id }) => haloSprite(id, seats.get(id)!, emphasis)),
+    linkSprites(film, moment, layout),
+    below,
+    traffic.routes,
+    seated.flatMap((server) => countdownSprite(film, server, seats.get(server.id)!)),
+    seated.map((server) => serverSprite(film, server, seats.get(server.id)!)),
+    traffic.messages,
+    traffic.labels,
+  ];
+  return { width, height: layout.height + 2, layers };
+}
+
+/** Returns the points at which each node's messages start and end. */
+function spotsOf({ seats, desks, deskPx, hub }: Layout, clerks: readonly { id: NodeId }[]): Map<NodeId, Spot> {
   const spots = new Map<NodeId, Spot>();
   for (const [id, { x, y, r }] of seats) spots.set(id, { x, y, clearPx: r + COUNTDOWN_PX + 11 });
   clerks.forEach(({ id }, i) => {
-    // Messages leave a clerk near the middle, where the way between the servers is free.
-    const reachPx = deskPx / 2 - 14;
-    const x = Math.max(desks[i].x - reachPx, Math.min(desks[i].x + reachPx, ringPx / 2));
-    spots.set(id, { x, y: desks[i].y - CLERK.heightPx / 2, clearPx: 3 });
+    const [{ x, y }, reachPx] = [desks[i], deskPx / 2 - 14];
+    const edge = y + (Math.sign(hub.y - y) * CLERK.heightPx) / 2;
+    spots.set(id, { x: Math.max(x - reachPx, Math.min(x + reachPx, hub.x)), y: edge, clearPx: 3 });
   });
-  const traffic = new Traffic(film, spots).draw(moment.messages, emphasis);
-  const seated = servers.filter(({ id }) => seats.has(id));
-  const nodes = [
-    ...seated.map((server) => serverSprite(film, server, seats.get(server.id)!)),
-    ...clerks.map((clerk, i) => clerkSprite(film, clerk, { ...desks[i], width: deskPx }, emphasis)),
-  ];
-  const below = groups.map(({ caption }, i) =>
-    words(`group ${i}`, captions[i], clipped(caption, 12, captions[i].width)),
-  );
-  const unseen = moment.clerks.length - clerks.length;
-  if (unseen > 0) below.push(words("more", { x: width / 2, y: layout.height - 10 }, `and ${unseen} more`));
-  let top = layout.height;
-  for (const group of groups.filter(({ isPlain }) => film.hasEntries && !isPlain)) {
-    const own = group.servers.map((id) => servers[id]);
-    const area = isBeside ? { left: ringPx, top: 40, width: width - ringPx } : { left: 0, top, width };
-    below.push(...logSprites(film, own, { ...area, name: group.name }, emphasis));
-    top = Math.max(top, area.top + logsHeight(own.length));
-  }
-  const countdowns = seated.flatMap((server) => countdownSprite(film, server, seats.get(server.id)!));
-  const links = linkSprites(film, moment, layout);
-  const halos = seated.flatMap(({ id }) => haloSprite(id, seats.get(id)!, emphasis));
-  const layers = [halos, links, below, traffic.routes, countdowns, nodes, traffic.messages, traffic.labels];
-  return { width, height: top + 2, layers };
+  return spots;
 }
 
-function words(key: string, { x, y }: Point, content: string): Sprite {
-  return { key, x, y, className: "group", shapes: [text("", 0, 0, content)] };
+/** Returns the nodes of a failure's cause and violation, including both ends of their messages. */
+export function featuredNodes(film: Film, story: readonly Step[]): NodeId[] {
+  return story.filter(({ kind }) => kind !== "event").flatMap((step) => nodesOf(film, step));
 }
 
-/** What a player that rests points at: its step, or else the turn at its cursor. */
+/** Returns the nodes that take part in a step. */
+export function nodesOf(film: Film, { place, nodes = [] }: Step): NodeId[] {
+  const event = film.events[place];
+  const flight = film.flightAt(place);
+  const ends = flight === undefined ? [] : [flight.message.from, flight.message.to];
+  return [...("server" in event ? [event.server] : []), ...ends, ...nodes];
+}
+
+/** Returns what to highlight while the player is at rest: its current step, or else the turn at its cursor. */
 export function emphasisOf(player: Player): Emphasis | undefined {
   if (!player.isStill) return undefined;
   const { film, shownStep: step, cursor } = player;
@@ -85,19 +109,20 @@ export function emphasisOf(player: Player): Emphasis | undefined {
     isBad,
     nodes: [...own, ...(step?.nodes ?? [])],
     messageAt: messageMeant(film, place, step?.kind),
-    // A message that only set the mistake off isn't wrong itself.
+    // A message that only triggered the mistake isn't wrong itself.
     isMessageBad: isBad && (isSent || event.kind === "ok"),
     index: "index" in event && event.index > 0 ? event.index : undefined,
+    disk: step?.disk,
   };
 }
 
-/** The place of the message that an event sends, or else of the one that set its turn off. */
+/** Returns the place of the message that an event sends, or else of the message that triggered its turn. */
 function messageMeant(film: Film, place: number, kind: Step["kind"] = "event"): number | undefined {
   if (film.flightAt(place) === undefined) return kind === "violation" ? undefined : film.turnStart(place);
   return kind === "event" ? place : arrivingLike(film, place);
 }
 
-/** If a request is lost, an equal one of the same turn says more. */
+/** If a request is lost, returns an identical request of the same turn that arrives, because that one explains more. */
 function arrivingLike(film: Film, place: number): number {
   const { label } = film.wordsOf(film.flightAt(place)!);
   for (let at = place; film.events[at]?.kind === "send"; at++) {

@@ -1,4 +1,5 @@
-/** What a picture of the cluster is made of. A page and an SVG file draw the same sprites. */
+/** The building blocks of the cluster's picture. A page and an SVG file draw the same sprites. */
+import { abridged } from "../../base/text/abridged";
 import { shownLine } from "../../base/text/shown";
 import type { NodeId } from "../../engine/trace/event";
 import { hueOf } from "./colours";
@@ -10,10 +11,10 @@ export interface Point {
   y: number;
 }
 
-/** An SVG element without children. Its text is never markup. The text of a figure is its tooltip. */
+/** An SVG element without children. Its text is never markup. For elements other than `text`, the text is a tooltip. */
 export type Shape = [tag: string, attributes: Record<string, string | number>, text?: string];
 
-/** What people can click on. */
+/** A clickable part of the picture. */
 export type Target =
   | { kind: "server"; id: NodeId }
   | { kind: "clerk"; id: NodeId }
@@ -23,39 +24,45 @@ export type Target =
 
 /** Shapes that move together. */
 export interface Sprite extends Point {
-  /** The same thing has the same key in every frame. */
+  /** Identifies the sprite across frames. */
   key: string;
   className: string;
   shapes: Shape[];
-  /** Of a countdown: the part that has run out. */
+  /** The fraction of a countdown that has elapsed. */
   spent?: number;
   target?: Target;
-  /** What it shows, in words. */
+  /** The tooltip and the accessible name. */
   label?: string;
 }
 
-/** What the picture points at. */
+/** The parts of the picture to highlight. */
 export interface Emphasis {
   isBad: boolean;
   nodes: readonly NodeId[];
-  /** The place of an event whose message is meant. */
+  /** The place of the event whose message is highlighted. */
   messageAt?: number | undefined;
   isMessageBad: boolean;
   index?: number | undefined;
+  disk?: Disk | undefined;
 }
 
-/** The width of an average character, as a part of the font's size. */
+/** The log that a server has saved: the terms of its entries from index `first` on. */
+export interface Disk {
+  server: NodeId;
+  first: number;
+  terms: readonly (number | undefined)[];
+}
+
+/** The width of an average character, as a fraction of the font size. */
 const CHARACTER_EM = 0.56;
 
 export function widthOf(text: string, sizePx: number): number {
   return text.length * sizePx * CHARACTER_EM;
 }
 
-/** A text on one line, cut to about a width. */
+/** Returns a text on one line, abridged to about this width. */
 export function clipped(text: string, sizePx: number, widthPx: number): string {
-  const most = Math.max(2, Math.floor(widthPx / (sizePx * CHARACTER_EM)));
-  const characters = [...shownLine(text.slice(0, 2 * most + 2))];
-  return characters.length <= most ? characters.join("") : `${characters.slice(0, most - 1).join("")}…`;
+  return abridged(shownLine(text.slice(0, widthPx)), (form) => widthOf(form, sizePx) <= widthPx);
 }
 
 export function text(className: string, x: number, y: number, content: string): Shape {
@@ -74,7 +81,7 @@ export function path(className: string, d: string): Shape {
   return ["path", { class: className, d }];
 }
 
-/** A path through points. */
+/** Returns the data of an SVG path through the points. */
 export function through(...points: Point[]): string {
   return `M${points.map(({ x, y }) => `${rounded(x)} ${rounded(y)}`).join("L")}`;
 }
@@ -83,7 +90,7 @@ export function rounded(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-/** The class that gives shapes a term's colour. */
+/** Returns the CSS class for a term's color. */
 export function hued(term: number | undefined): string {
   return `t${hueOf(term)}`;
 }

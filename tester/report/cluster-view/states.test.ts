@@ -5,7 +5,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { Trace } from "../../engine/trace/trace";
 import { StatesOverTime } from "./states";
 
-/** The servers after each of these. `told` are fields after the happening of that position. */
+/** Returns a function that gives the servers' states after each event. `told` holds the inspected fields. */
 function after(happenings: Happening[], told: Inspected[] = [], servers = 2): (place: number) => readonly RaftState[] {
   const trace = new Trace();
   for (const happening of happenings) trace.record(trace.events.length, happening);

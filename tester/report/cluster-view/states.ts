@@ -1,4 +1,4 @@
-/** The states of servers over a run, at any event. */
+/** Tracks the state of each server at each event. */
 import type { ServerState } from "../../explain/server-state";
 import type { Servers } from "../../explain/server-tracker";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
@@ -17,11 +17,10 @@ function hasSameLog(a: ServerState, b: ServerState): boolean {
   return hasSameRange && hasSameLastTerm && a.commitIndex.value === b.commitIndex.value;
 }
 
-/** The states of a run, at any event. */
 export class StatesOverTime {
-  /** By server, ascending: each change. */
+  /** Every change of each server's state. */
   private readonly changes: Changes<ServerState>[];
-  /** By server, ascending: changes of role, term, links, and of whether it is up. */
+  /** Only the changes of each server's role, term and connectivity, and its crashes, restarts and pauses. */
   readonly spans: Changes<ServerState>[];
   private count = 0;
 
@@ -30,9 +29,9 @@ export class StatesOverTime {
     this.spans = all.states.map(() => new Changes(all.blank));
   }
 
-  /** Takes the next event, and what the servers remembered after it. Returns whether a server looks different now. */
+  /** Processes the next event and the states that were inspected after it. Returns whether any server looks different now. */
   take(event: TraceEvent, told: readonly Inspected[]): boolean {
-    // The beginning of a long run may be left out. A server that gets a message or a timer is up.
+    // The start of a long run may be omitted. A server that receives a message or fires a timer must be up.
     const isActing = event.kind === "deliver" || event.kind === "fire";
     if (isActing && this.all.states[event.server]?.isUp === false)
       this.all.take({ ...event, kind: "boot", incarnation: 2 }, []);
@@ -52,7 +51,7 @@ export class StatesOverTime {
     return true;
   }
 
-  /** The servers after the event at a place of the list; as they were before the run for a place below 0. */
+  /** Returns the servers' states after the event at a place. A negative place gives their states before the run. */
   at(place: number): readonly ServerState[] {
     return this.changes.map((changes) => (place < 0 ? this.all.blank : changes.at(place)));
   }

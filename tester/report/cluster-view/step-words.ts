@@ -1,20 +1,20 @@
-/** The few words above a caption: which step this is, and what was skipped. */
+/** Writes the heading above a caption: the current step, and the time that was skipped. */
 import { secondsOf } from "../../engine/trace/event";
 import type { Player, Step } from "./player";
 
 const STEP_NAMES: Readonly<Record<Step["kind"], string>> = {
   event: "",
   cause: "▲ The cause",
-  suspect: "▲ Perhaps the cause",
+  suspect: "▲ Possible cause",
   stall: "▲ Progress stops here",
-  violation: "✕ The law breaks",
+  violation: "✕ Law violated",
 };
 
-/** Shorter jumps aren't worth words. */
+/** The heading doesn't mention shorter jumps. */
 const SKIPPED_MIN_US = 50_000;
 
 export function headingOf({ story, step, skippedUs, mode }: Player): string {
   const skipped = skippedUs < SKIPPED_MIN_US ? "" : `${secondsOf(skippedUs)} later`;
-  if (step === undefined) return mode === "live" ? "Live" : skipped && `${skipped}: nothing changed meanwhile`;
+  if (step === undefined) return mode === "live" ? "Live" : skipped && `${skipped} (nothing changed in between)`;
   return STEP_NAMES[story[step].kind] || [`Step ${step + 1} of ${story.length}`, skipped].filter(Boolean).join(", ");
 }

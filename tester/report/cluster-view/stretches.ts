@@ -1,20 +1,20 @@
-/** Finds what is going on at an event: the messages on their way, the timers that run. */
+/** Finds the intervals that contain an event, such as messages in flight and running timers. */
 
-/** Places in one bucket. */
+/** The number of places in one bucket. */
 const BUCKET = 64;
 
-/** Something that lasts from the event at one place to just before the event at another. */
+/** An interval of places. It includes `from` and excludes `until`. */
 export interface Stretch {
   from: number;
-  /** Absent while it lasts. */
+  /** Undefined until the interval ends. */
   until?: number | undefined;
 }
 
-/** The cost of a look-up doesn't grow with the run. */
+/** An index of intervals. The cost of a lookup doesn't grow with the length of the run. */
 export class Stretches<T extends Stretch> {
   private readonly buckets: T[][] = [[]];
 
-  /** Adds one that begins now, or that has begun earlier. `now` never goes back. */
+  /** Adds an interval that starts at `now` or earlier. `now` must never decrease. */
   add(stretch: T, now = stretch.from): void {
     const last = Math.floor(now / BUCKET);
     while (this.buckets.length <= last) {

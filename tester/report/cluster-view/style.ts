@@ -1,4 +1,4 @@
-/** How the sprites look, in a page and in an SVG file. */
+/** The CSS for the sprites, in a page and in an SVG file. */
 import { DARK, LIGHT, type Palette } from "./colours";
 
 function variablesOf({ terms, ...named }: Palette): string {
@@ -6,7 +6,7 @@ function variablesOf({ terms, ...named }: Palette): string {
   return `.cv{${all.map(([name, colour]) => `--${name}:${colour}`).join(";")}}`;
 }
 
-/** Each line holds one rule for the elements in `.cv`. `--c` is the colour of a term. */
+/** One rule per line. `STYLE` prefixes each with `.cv`. `--c` is the color of the current term. */
 const RULES = `
 text{font:11px system-ui,sans-serif;fill:var(--ink);text-anchor:middle;dominant-baseline:central;white-space:pre}
 path{fill:none;stroke-linecap:round;stroke-linejoin:round}
@@ -36,7 +36,8 @@ path{fill:none;stroke-linecap:round;stroke-linejoin:round}
 .clerk .body{fill:var(--panel);stroke:var(--line)}
 .clerk.open .body{fill:var(--paper);stroke:var(--faint);stroke-dasharray:4 3}
 .clerk .name{font-size:12px}
-.clerk :is(.call,.note){text-anchor:start}
+.clerk :is(.name,.call){text-anchor:start}
+.clerk .note{text-anchor:end}
 .message .hit{fill:transparent;stroke:none}
 .aside{opacity:.35}
 .solid{fill:var(--c);stroke:var(--paper);stroke-width:2;paint-order:stroke}
@@ -53,7 +54,12 @@ path{fill:none;stroke-linecap:round;stroke-linejoin:round}
 .label.meant .body{stroke:var(--ink);opacity:1}
 .label.meant text{fill:var(--ink)}
 .label.bad .body{stroke:var(--bad)}
-.group text{font-size:12px;fill:var(--faint)}
+.border{fill:none;stroke:var(--faint);stroke-opacity:.6}
+.group .heading{font-size:12px;font-weight:700;text-anchor:start}
+rect.item{fill:var(--panel)}
+text.item{font-size:9px;fill:var(--faint)}
+rect.item.owned{fill:var(--ink)}
+text.item.owned{fill:var(--paper)}
 .row{text-anchor:start;fill:var(--faint)}
 .name.row{font-size:13px;fill:var(--ink)}
 .down .name.row{fill:var(--faint);text-decoration:line-through}
@@ -64,6 +70,8 @@ rect.committed{fill:var(--c)}
 text.committed{font-size:13px;fill:var(--paper);font-weight:700}
 rect.pending{fill:var(--paper);stroke:var(--c);stroke-width:1.4;stroke-dasharray:3 2}
 text.pending{font-size:13px;fill:var(--c);font-weight:700}
+.row.disk{fill:var(--bad)}
+.missing{stroke:var(--bad);stroke-width:1.8}
 .progress{fill:var(--ink)}
 .snapshot{fill:var(--line)}
 ${LIGHT.terms.map((_, i) => `.t${i}{--c:var(--t${i})}`).join("\n")}`;

@@ -1,4 +1,4 @@
-/** Draws the messages that are on their way, and their labels. */
+/** Draws the messages in flight and their labels. */
 import type { NodeId } from "../../engine/trace/event";
 import type { Film, Flight } from "./film";
 import type { MessageLook } from "./moment";
@@ -6,16 +6,16 @@ import { along } from "./ring";
 import { box, clipped, disc, hued, path, rounded, text, through, widthOf } from "./sprite";
 import type { Emphasis, Point, Shape, Sprite } from "./sprite";
 
-/** So many messages are drawn, and so many labels. */
+/** The maximum numbers of messages and labels in one frame. */
 const MESSAGES_MAX = 60;
 const LABELS_MAX = 6;
 /** Messages keep to the right of their link, so that a reply passes a request. */
 const ASIDE_PX = 5;
-/** A message that the network loses gets this far. */
+/** The fraction of its path that a lost message covers. */
 const LOST_PART = 0.5;
-const LABEL = { heightPx: 18, widthMaxPx: 150, parts: [0.5, 0.35, 0.65] };
+const LABEL = { heightPx: 18, widthMaxPx: 170, parts: [0.5, 0.35, 0.65] };
 
-/** Where a node stands, and how far from there its messages begin. */
+/** A node's position, and the distance from it at which its messages start. */
 export type Spot = Point & { clearPx: number };
 
 type Way = [from: Point, to: Point];
@@ -24,7 +24,7 @@ export class Traffic {
   readonly routes: Sprite[] = [];
   readonly messages: Sprite[] = [];
   readonly labels: Sprite[] = [];
-  /** The middles and widths of the labels so far. */
+  /** The centers and widths of the labels that are already placed. */
   private readonly taken: (Point & { width: number })[] = [];
 
   constructor(
@@ -48,11 +48,11 @@ export class Traffic {
     return this;
   }
 
-  /** The legend explains heartbeats and plain replies. Their labels would hide the others. */
+  /** Whether a message gets a label. The legend explains heartbeats and replies, and their labels would hide the others. */
   private isWorthWords({ flight, isHeld }: MessageLook): boolean {
     const { gist, label } = this.film.wordsOf(flight);
     if (flight.message.part === "reply" || gist === "heartbeat" || isHeld) return false;
-    // One label stands for all equal requests of a turn.
+    // Identical requests of one turn share a label.
     const before = this.film.flightAt(flight.message.sent - 1);
     return before?.message.from !== flight.message.from || this.film.wordsOf(before).label !== label;
   }
@@ -65,7 +65,7 @@ export class Traffic {
     return [along(from, to, start, ASIDE_PX), along(from, to, 1 - end, ASIDE_PX)];
   }
 
-  /** A message has the colour of the term that its sender was in. */
+  /** Returns the color class of the term in which the message was sent. */
   private hueOf({ message }: Flight): string {
     const { film } = this;
     return hued(film.states.at(film.turnEnd(message.sent))[message.from]?.term.value);
@@ -88,7 +88,7 @@ export class Traffic {
     };
   }
 
-  /** Draws the whole way of one message as an arrow. */
+  /** Draws the whole path of one message as an arrow. */
   private pointAt(flight: Flight, isBad: boolean): void {
     const way = this.wayOf(flight);
     if (way === undefined) return;
@@ -100,16 +100,17 @@ export class Traffic {
     this.label(flight, way, isBad ? "label meant bad" : "label meant");
   }
 
-  /** A label stands still while its message passes. It is left out if there is no room. */
+  /** Adds a label, which stays in place while its message moves. The label is omitted if there is no room. */
   private label(flight: Flight, [from, to]: Way, className: string): void {
-    // A clerk's box says what it asks and gets.
+    // A clerk's box already shows its operation and the result.
     if (Math.max(flight.message.from, flight.message.to) >= this.film.servers) return;
     const { heightPx, widthMaxPx } = LABEL;
-    // The middle of a cut link has a sign.
+    // The middle of a cut link is taken by its symbol.
     const parts = flight.message.lost === "cut" ? [0.22] : LABEL.parts;
     const words = clipped(this.film.wordsOf(flight).label, 11, widthMaxPx);
+    if (words === "…") return;
     const width = widthOf(words, 11) + 12;
-    // On a short link it stands beside the arrow, and doesn't cover it.
+    // On a short link, the label goes beside the arrow so that it doesn't cover it.
     const isShort = Math.abs(to.x - from.x) < width + 30 && Math.abs(to.y - from.y) < 60;
     const isFree = ({ x, y }: Point): boolean =>
       this.taken.every((other) => Math.abs(other.y - y) > heightPx || 2 * Math.abs(other.x - x) > other.width + width);
@@ -123,7 +124,7 @@ export class Traffic {
 
 export const LOST: Shape[] = [path("lost", "M-4 -4L4 4M-4 4L4 -4")];
 
-/** A request is solid and points where it goes. A reply is hollow. */
+/** Returns a message's symbol. A request is solid and points to its receiver. A reply is hollow. */
 export function signOf(kind: "request" | "entries" | "heartbeat" | "reply" | "yes" | "no", angle: number): Shape[] {
   const turned = (d: string): Shape => ["path", { class: "solid", d, transform: `rotate(${angle})` }];
   if (kind === "request") return [turned("M9 0L-7 7L-3 0L-7 -7z")];

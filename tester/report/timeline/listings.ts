@@ -1,14 +1,14 @@
-/** The lines that ran in each event of a run, in the form in which a page holds them. */
+/** Collects the source lines that ran in each event, in the compact form that the page stores. */
 import type { Code } from "../../engine/realm/program";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { RunLines, type RanLine } from "../branches/lines-that-ran";
 import type { Listings } from "./timeline-data";
 
-/** Characters of a line that a page keeps. */
+/** The maximum number of characters of a line that the page keeps. */
 const TEXT_MAX = 300;
 
-/** Returns them for all events but the first `omitted` ones. A line that never ran isn't among them. */
+/** Returns the listings for all events except the first `omitted`. Lines that never ran aren't included. */
 export function listingsOf(
   events: readonly TraceEvent[],
   states: readonly Inspected[],

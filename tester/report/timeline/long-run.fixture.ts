@@ -1,20 +1,19 @@
-/** For tests: a long run, as a cluster of some servers would leave it. */
+/** Generates long runs for tests. */
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { recordedFault } from "../../engine/trace/fault-text";
 import { Trace } from "../../engine/trace/trace";
 
-/** A leader a hundred rounds long, which replicates a command in every tenth; faults between two of them. */
+/** Each leader lasts this many rounds, and replicates a command in every tenth. Faults happen between leaders. */
 const ROUNDS = 100;
 
-/** What such a run is. */
 export interface LongRun {
   events: TraceEvent[];
   states: Inspected[];
 }
 
-/** At least so many events, of so many servers. */
+/** Returns a run with at least `count` events. */
 export function longRun(count: number, servers = 5): LongRun {
   const trace = new Trace();
   const states: Inspected[] = [];

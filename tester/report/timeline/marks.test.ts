@@ -7,7 +7,7 @@ import { Run } from "../cluster-view/run.fixture";
 import { timelineReport } from "./page-content";
 import { openingOf, stepsOf } from "./steps";
 
-/** The story of a run that ends in a violation, and the step at which its page opens. */
+/** Returns the story of a run that ends in a violation, and the step at which its page opens. */
 function storyOf({ events }: Run, violation: Partial<Violation>, cause?: Partial<Broken>, story: StoryLine[] = []) {
   const { n, atUs } = events[events.length - 1];
   const outcome = {
@@ -76,7 +76,7 @@ test("a stale read is told with the write that it missed", () => {
     { kind: "ok", server: 3, operation: 2, value: "old" },
   );
   expect(storyOf(run, { servers: [3, 4], expected: '"new"' }).texts.slice(-2)).toEqual([
-    'C1\'s put("x", "new") is done',
+    'C1\'s put("x", "new") completes',
     'C0\'s get("x") returns "old". Expected: "new"',
   ]);
 });

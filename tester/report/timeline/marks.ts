@@ -1,24 +1,28 @@
-/** The events of a run that its page marks. For a failure they tell a short story, from the cause to the broken law. */
+/** Chooses the events that the page marks. For a failure, they form a short story from the cause to the violation. */
 import { brief } from "../../engine/trace/brief";
 import { secondsOf, type DemandName, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
-import { isWrite, tellCall, tellResult } from "../../engine/trace/operations";
+import { isWrite, tellResult } from "../../engine/trace/operations";
 import { isIdle, Teller } from "../../engine/trace/teller";
 import type { Account, Failure } from "../../explain/account";
 import { protocolIn } from "../../protocols/protocols";
-import { deedOf } from "../cluster-view/captions";
+import { groupsIn } from "../../engine/trace/groups";
+import { callOf, deedOf, groupNote } from "../cluster-view/captions";
 import { STORY_MAX, type Mark, type MarkKind } from "./timeline-data";
 
 const STORY_MIN = 5;
-/** A shorter time without progress is no stall. */
+/** The minimum time without progress that counts as a stall. */
 const STALL_MIN_US = 1_000_000;
-/** The demands that fail because something never came. For the others, a quiet time is no clue. */
+/** The checks that fail with a timeout. For the other checks, a quiet period is no clue. */
 const TIMEOUTS: readonly DemandName[] = ["leader", "same-term", "agreement", "operation", "longest-wait", "recovery"];
 const CAPTION_MAX = 300;
 
-/** Marks of one event come in this order. */
+/** The order of marks that belong to the same event. */
 const ORDER: readonly MarkKind[] = ["turning point", "story", "stall", "hint", "rule", "violation"];
 
-/** Returns the marks in order. Without a diagnosis, they are the run's turning points. @param most steps of a story */
+/**
+ * Returns the marks in order. Without a diagnosis, they are the run's turning points.
+ * @param most the maximum number of steps
+ */
 export function marksOf(events: readonly TraceEvent[], account: Account, most = STORY_MAX): Mark[] {
   const { failure, diagnosis, run } = account;
   const narrator = new Narrator(events, run.stats.servers);
@@ -40,7 +44,9 @@ export function marksOf(events: readonly TraceEvent[], account: Account, most = 
   return shortened(merged(story, events), needed, most).map((mark) => ({ ...mark, text: capitalized(mark.text) }));
 }
 
-/** The lines of evidence whose events the law has named. A mark has its own time. */
+/**
+ * Returns marks for the lines of evidence that name an event. It strips the time from each line, because a mark shows its own.
+ */
 function evidenceOf({ violation: { evidence = [], evidenceAt = [] } }: Failure, end: number): Mark[] {
   return evidence.flatMap((text, i): Mark[] =>
     evidenceAt[i] <= end ? [{ n: evidenceAt[i], kind: "story", text: text.replace(/^[\d.]+ s +/, "") }] : [],
@@ -51,7 +57,7 @@ function capitalized(text: string): string {
   return text.replace(/^(the|an?) /, (article) => article[0].toUpperCase() + article.slice(1));
 }
 
-/** What changes the course of a run: what the tester does, and new leaders. */
+/** Whether an event changes the course of a run: an action of the tester, or a new leader. */
 function isTurningPoint(event: TraceEvent): boolean {
   if (event.kind === "boot") return event.incarnation > 1;
   if (event.kind === "fault") return !isIdle(event);
@@ -70,16 +76,23 @@ function withoutRepeats(marks: readonly Mark[], more: readonly Mark[]): Mark[] {
   return inOrder([...marks, ...more.filter(({ n }) => marks.every((mark) => mark.n !== n))]);
 }
 
-/** The title says what happened, so the last caption says what the event was, and what should have been. */
+/** Returns the last mark. The headline already describes the violation, so this gives the event and the expected result. */
 function violationMark({ violation }: Failure, event: TraceEvent, narrator: Narrator): Mark {
   const { what, expected, got, servers } = violation;
   const said = ["state", "apply", "ok"].includes(event.kind) ? narrator.sentence(event) : undefined;
-  const sentences = [said, expected && `Expected: ${expected}`, said === undefined && got && `Got: ${got}`];
+  const sentences = [
+    said ?? narrator.replyToClient(event),
+    expected && `Expected: ${expected}`,
+    said === undefined && got && `Got: ${got}`,
+  ];
   const text = expected === "" ? what : sentences.filter(Boolean).join(". ");
   return { n: event.n, kind: "violation", text: brief(text, CAPTION_MAX), nodes: [...servers] };
 }
 
-/** The rule that was broken first. If a test timed out and no earlier event shows why, also where progress stopped. */
+/**
+ * Returns the mark of the first mistake. If a test timed out and no earlier event explains why, it also marks where progress
+ * stopped.
+ */
 function causesOf({ failure, diagnosis }: Account, past: readonly TraceEvent[], narrator: Narrator): Mark[] {
   const { origin, rule } = failure!;
   const causes: Mark[] = [];
@@ -92,11 +105,11 @@ function causesOf({ failure, diagnosis }: Account, past: readonly TraceEvent[], 
   const stop = past.findLast((event) => isTurningPoint(event) || event.kind === "apply" || event.kind === "ok");
   const isExplained = causes.some(({ n }) => last.atUs - (past[n] ?? last).atUs >= STALL_MIN_US);
   if (stop === undefined || isExplained || last.atUs - stop.atUs < STALL_MIN_US) return causes;
-  const quiet = `In the ${secondsOf(last.atUs - stop.atUs)} after this, nothing is applied and no server begins to lead`;
+  const quiet = `In the ${secondsOf(last.atUs - stop.atUs)} after this, nothing is applied and no server becomes leader`;
   return [{ n: stop.n, kind: "stall", text: `${narrator.sentence(stop)}. ${quiet}` }, ...causes];
 }
 
-/** The earlier events that the last one contradicts: the other leader, the other command, the write that was answered. */
+/** Returns the earlier events that the last one contradicts: the other leader, the other command, or the completed write. */
 function counterpartsOf(past: readonly TraceEvent[], nodes: readonly NodeId[]): TraceEvent[] {
   const last = past[past.length - 1];
   if (!("server" in last)) return [];
@@ -121,7 +134,7 @@ function counterpartsOf(past: readonly TraceEvent[], nodes: readonly NodeId[]): 
   return writes.slice(-1);
 }
 
-/** Changes of the network that follow each other at one instant become one step. */
+/** Merges consecutive network faults that happen at the same time into one step. */
 function merged(story: readonly Mark[], events: readonly TraceEvent[]): Mark[] {
   const steps: Mark[] = [];
   const isFault = ({ n, kind }: Mark): boolean => kind === "story" && events[n].kind === "fault";
@@ -134,7 +147,7 @@ function merged(story: readonly Mark[], events: readonly TraceEvent[]): Mark[] {
   return steps;
 }
 
-/** Drops the steps that are furthest from those that are needed, the earliest first. */
+/** Shortens a story to `most` steps. It drops the steps furthest from the needed ones, and the earlier step in a tie. */
 function shortened(story: readonly Mark[], needed: readonly Mark[], most: number): Mark[] {
   const anchors = story.flatMap((mark, i) => (needed.includes(mark) ? [i] : []));
   const distance = (i: number): number => Math.min(...anchors.map((anchor) => Math.abs(anchor - i)));
@@ -142,7 +155,7 @@ function shortened(story: readonly Mark[], needed: readonly Mark[], most: number
   return story.filter((_, i) => kept.includes(i));
 }
 
-/** Words events for captions. A caption stands alone, so it names a clerk's operation each time. */
+/** Describes events for captions. A caption is read alone, so it always names the clerk's operation. */
 class Narrator {
   private readonly teller: Teller;
 
@@ -154,7 +167,16 @@ class Narrator {
   }
 
   sentence(event: TraceEvent): string | undefined {
-    return this.ownSentence(event) ?? this.teller.sentence(event);
+    const [run] = this.events;
+    const said = this.ownSentence(event) ?? this.teller.sentence(event);
+    return event.kind === "state" && run.kind === "run" ? `${said}${groupNote(groupsIn(run), event.server)}` : said;
+  }
+
+  /** Describes a reply to a client by the client's operation. Returns undefined for other events. */
+  replyToClient(event: TraceEvent): string | undefined {
+    if (event.kind !== "answer") return undefined;
+    const [{ name }, request] = [this.teller, this.requestOf(event.to, event.n)];
+    return request && `${name(event.server)} replies to ${name(event.to)}'s ${callOf(request)}`;
   }
 
   marks(events: readonly TraceEvent[], kind: MarkKind = "story"): Mark[] {
@@ -164,7 +186,7 @@ class Narrator {
     });
   }
 
-  /** A line of the diagnosis's story as a mark. */
+  /** Turns a line of the diagnosis's story into a mark. */
   retold(n: number, text: string): Mark {
     const event = this.events[n];
     return { n, kind: "story", text: (event && this.ownSentence(event)) ?? text };
@@ -175,14 +197,14 @@ class Narrator {
     if (!("server" in event) || event.server < this.servers) return deedOf(event, name);
     const request = this.requestOf(event.server, event.n);
     if (request === undefined) return undefined;
-    const call = brief(tellCall(request));
+    const call = callOf(request);
     if (event.kind === "send") return `${name(event.server)} sends its ${call} to ${name(event.to)}`;
     if (event.kind !== "ok") return deedOf(event, name);
     const result = tellResult(event);
-    return `${name(event.server)}'s ${call} ${result === undefined ? "is done" : `returns ${brief(result)}`}`;
+    return `${name(event.server)}'s ${call} ${result === undefined ? "completes" : `returns ${brief(result)}`}`;
   }
 
-  /** A clerk's latest operation up to an event. */
+  /** Returns a clerk's latest operation up to event `n`. */
   private requestOf(clerk: NodeId, n: number): EventOf<"invoke"> | undefined {
     for (let at = n; at >= 0; at--) {
       const event = this.events[at];

@@ -2,23 +2,24 @@
 import type { ServerState } from "../../explain/server-state";
 import type { TraceEvent } from "../../engine/trace/event";
 import { perMethod } from "../../engine/trace/method-calls";
+import { tellCall, tellResult } from "../../engine/trace/operations";
 import type { Teller } from "../../engine/trace/teller";
 
-/** What is written beside a node's row, most important first. */
+/** A short text beside a node's lane. */
 export interface Note {
   text: string;
-  /** Where there is little room. */
+  /** The text to use if there is little room. */
   short?: string | undefined;
   kind: "role" | "apply" | "commit" | "save" | "call" | "trouble" | "print";
 }
 
-/** `5`, `5 to 7`. */
+/** Returns `5` or `5 to 7`. */
 function range(indices: readonly number[]): string {
   const [first, last] = [indices[0], indices[indices.length - 1]];
   return first === last ? `${first}` : `${first} to ${last}`;
 }
 
-/** How the notes of each kind of event look; others have none. Applied entries are noted together. */
+/** The style of the note for each kind of event. Other kinds get no note, except that applied entries share one. */
 const LOOKS: { readonly [K in TraceEvent["kind"]]?: Note["kind"] } = {
   ...perMethod(() => "call"),
   crash: "trouble",
@@ -45,13 +46,20 @@ function shortOf(event: TraceEvent, { numbers }: Teller): string | undefined {
   return undefined;
 }
 
+/** Returns the full text of labels that `Teller` would cut inside a value. The page abridges them to fit. */
+function wholeLabel(event: TraceEvent): string | undefined {
+  if (event.kind === "invoke") return tellCall(event);
+  if (event.kind === "ok") return `= ${tellResult(event) ?? "ok"}`;
+  return event.kind === "start" ? `start(${event.command})` : undefined;
+}
+
 function noteOf(event: TraceEvent, teller: Teller): Note | undefined {
-  const text = teller.label(event);
+  const text = wholeLabel(event) ?? teller.label(event);
   const look = event.kind === "boot" && event.incarnation > 1 ? "trouble" : LOOKS[event.kind];
   return text === undefined || look === undefined ? undefined : { kind: look, text, short: shortOf(event, teller) };
 }
 
-/** What a node does in a turn, in words; `before` and `after` where it is a server. */
+/** Returns the notes for one turn of a node. `before` and `after` are its states, if it is a server. */
 export function notesOf(
   events: readonly TraceEvent[],
   teller: Teller,
@@ -63,7 +71,7 @@ export function notesOf(
   const term = after?.term.value ?? "?";
   if (isNewRole) notes.push({ kind: "role", text: `◇ candidate t${term}`, short: `◇ t${term}` });
   for (const event of events) {
-    // A candidate's new term stands in its note already.
+    // A candidate's note already includes its new term.
     if (event.kind === "state" && !event.isLeader && (isNewRole || event.term === 0)) continue;
     if (event.kind === "save" && notes.some(({ kind }) => kind === "save")) continue;
     const note = noteOf(event, teller);
@@ -72,7 +80,7 @@ export function notesOf(
   return [...notes, ...progressNotes(events, before, after)];
 }
 
-/** Notes what a turn commits and applies. */
+/** Returns the notes for the entries that a turn commits and applies. */
 function progressNotes(events: readonly TraceEvent[], before?: ServerState, after?: ServerState): Note[] {
   const notes: Note[] = [];
   const applies = events.flatMap((event) => (event.kind === "apply" ? [event.index] : []));

@@ -1,16 +1,15 @@
 /**
- * Makes a run small enough for a page. What servers save, send and remember is long and changes little from one event to
- * the next, so a long text is written as what differs from the one before of the same kind, and all of it is then
- * deflated.
+ * Compresses a run for a page. Saved states, messages and inspected fields are long, and change little from one event to the
+ * next. So each long text is stored as its difference from the previous text of the same kind. The page deflates the result.
  */
 import { ChangingText, type Change } from "../../base/text/changing-text";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { TimelineData } from "./timeline-data";
 
-/** Shorter texts are written whole. */
+/** Texts up to this length are stored whole. */
 const WHOLE_MAX = 40;
 
-/** Fields that may be long, by the kinds of events that have them. */
+/** The fields of events that can be long. */
 const LONG = ["args", "reply", "command", "state", "snapshot", "text", "value"] as const;
 
 type Fields = { [name: string]: unknown };
@@ -19,7 +18,7 @@ function eventSlot(event: Fields, name: string): string {
   return `${String(event.kind)} ${name} ${String(event.server)}`;
 }
 
-/** Remembers the last long text of each kind. Both sides must ask in the same order. */
+/** Remembers the last long text of each kind. Packing and unpacking must visit the texts in the same order. */
 class Memory {
   private readonly texts = new Map<string, ChangingText>();
 
@@ -36,7 +35,7 @@ class Memory {
   }
 }
 
-/** The data as JSON without repetitions. */
+/** Returns the data as JSON, with long texts stored as differences. */
 export function packed(data: TimelineData): string {
   const memory = new Memory();
   const events = data.events.map((event) => {

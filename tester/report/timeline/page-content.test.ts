@@ -83,3 +83,14 @@ test("the page has the counted facts", () => {
   });
   expect(JSON.stringify(report)).toContain(facts[0].text);
 });
+
+test("only a cause about saving comes with the server's saved log", () => {
+  const n = events.findIndex((event) => event.kind === "save" && event.server === 2) + 1;
+  const disksFor = (rule: keyof typeof RULES) => {
+    const broken = [{ rule, ...RULES[rule], servers: [2], n, atUs: 1, what: "S2 replies" }];
+    const { data } = timelineReport({ account: accountOf(outcome, { ...DIAGNOSIS, broken }), events, impl: "starter" });
+    return data.marks.flatMap(({ disk }) => disk ?? []);
+  };
+  expect(disksFor("saved-before-answered")).toEqual([{ server: 2, first: 1, terms: [1] }]);
+  expect(disksFor("one-vote-a-term")).toEqual([]);
+});

@@ -1,7 +1,7 @@
-/** What the page of a run says and draws. */
+/** Collects the texts and the data of a run's page. */
 import { protocolIn } from "../../protocols/protocols";
 import { familyOf } from "../../protocols/family";
-import { withSavedLogs } from "../../explain/raft/saved-logs";
+import { savedAt, withSavedLogs } from "../../explain/raft/saved-logs";
 import type { Contrast } from "../../run/result";
 import { cutShown, line, shown, type Shown } from "../../base/text/shown";
 import type { Code } from "../../engine/realm/program";
@@ -10,30 +10,33 @@ import type { Inspected } from "../../engine/trace/inspected";
 import type { Account, Failure } from "../../explain/account";
 import { replayCommand } from "../run-commands";
 import { withParting } from "../contrast";
+import { ClientKinds } from "../cluster-view/client-kinds";
 import { listingsOf } from "./listings";
 import { marksOf } from "./marks";
 import { sourcesOf } from "./sources";
-import { STORY_MAX, type TimelineReport } from "./timeline-data";
+import { STORY_MAX, type Mark, type TimelineReport } from "./timeline-data";
 
-/** A page takes so many events; of a longer run it shows the last ones. */
+/** The maximum number of events in a page. A longer run loses its first events. */
 const EVENTS_MAX = 200_000;
 const HEADLINE_MAX = 220;
+/** Raft's rules that an unsaved entry can break. */
+const SAVING_RULES = ["saved-before-answered", "entries-stored-as-sent"];
 
-/** What a page is made of. */
+/** The inputs of a page. */
 export interface Drawn {
   account: Account;
   events: readonly TraceEvent[];
-  /** What the servers' Rafts remembered, where it was asked for. */
+  /** The replicas' fields, if the run was inspected. */
   states?: readonly Inspected[] | undefined;
-  /** The code whose lines the page may show. */
+  /** The source code whose lines the page may show. */
   code?: Code | undefined;
-  /** The nearest run that passes, where there is one. */
+  /** The most similar passing run, if there is one. */
   contrast?: Contrast | undefined;
-  /** The submission's folder, as it was given. */
+  /** The submission's folder, as the user typed it. */
   impl: string;
 }
 
-/** The account's lines but for those that are drawn: the story is marked, and what was printed stands in the lanes. */
+/** Returns the lines of the failure's text. It omits the story and the printed output, which the page draws. */
 function factsOf(failure: Failure): Shown[] {
   const { violation, rule, often, waiting, hidden, readAgain, storm } = failure;
   const { what, expected, got, frames, evidence = [] } = violation;
@@ -46,7 +49,20 @@ function factsOf(failure: Failure): Shown[] {
   return [...facts, ...waiting, ...hidden, often, readAgain].filter((text) => text.length > 0);
 }
 
-/** All that the page of a run says and draws. */
+/** Adds the server's saved log to the mark of a cause that is about saving. */
+function withDisk(mark: Mark, events: readonly TraceEvent[], { diagnosis }: Account): Mark {
+  const event = events[mark.n];
+  const isAboutSaving = mark.rule !== undefined && SAVING_RULES.includes(diagnosis?.broken[0]?.rule ?? "");
+  if (!isAboutSaving || !("server" in event)) return mark;
+  const saved = savedAt(events, event.server, mark.n);
+  if (saved === undefined) return mark;
+  return {
+    ...mark,
+    disk: { server: event.server, first: saved.base + 1, terms: saved.entries.map(({ term }) => term) },
+  };
+}
+
+/** Returns the texts and the data of a run's page. */
 export function timelineReport(
   { account, events, states = [], code, contrast, impl }: Drawn,
   eventsMax = EVENTS_MAX,
@@ -54,14 +70,18 @@ export function timelineReport(
   const { token, verdict, reason, stats } = account.run;
   const { failure } = account;
   const protocol = protocolIn(events).name;
-  const known = familyOf(protocol) === "raft" ? withSavedLogs(events, states) : states;
+  const isRaft = familyOf(protocol) === "raft";
+  const known = isRaft ? withSavedLogs(events, states) : states;
   const omitted = Math.max(0, events.length - eventsMax);
   const most = contrast?.parting === undefined ? STORY_MAX : STORY_MAX - 1;
-  const marks = withParting(marksOf(events, account, most), contrast);
+  const kinds = new ClientKinds(stats.servers, events);
+  const marks = withParting(marksOf(events, account, most), contrast)
+    .map((mark) => ({ ...mark, text: kinds.named(mark.text) }))
+    .map((mark) => (isRaft ? withDisk(mark, events, account) : mark));
   const ending = verdict === "pass" ? line`No law was broken` : shown(reason ?? verdict);
   return {
     token,
-    headline: failure === undefined ? ending : cutShown(failure.violation.what, HEADLINE_MAX),
+    headline: failure === undefined ? ending : kinds.named(cutShown(failure.violation.what, HEADLINE_MAX)),
     law: failure === undefined ? "" : line`${failure.title}, ${failure.place}`,
     isFailure: verdict === "fail",
     facts: failure === undefined ? [] : factsOf(failure),

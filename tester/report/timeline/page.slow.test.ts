@@ -1,4 +1,4 @@
-/** The page in a real browser. */
+/** Tests the timeline page in a real browser. */
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -24,14 +24,14 @@ import { longRun } from "./long-run.fixture";
 
 const EVENTS = 50_000;
 const SIZE_MAX_BYTES = 5_000_000;
-/** A page had 68 kB without the cluster view, which may add 60 kB. */
+/** The budget is 68 kB for the timeline and 60 kB for the cluster view. */
 const EMPTY_MAX_BYTES = 128_000;
 const ELEMENTS_MAX = 700;
 
 const folder = mkdtempSync(join(tmpdir(), "timeline-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** A run of so many events that ends in a violation, as a file. */
+/** Writes the page of a run that ends in a violation, and returns the file's path. */
 function written(count: number, servers: number): string {
   const { events, states } = longRun(count, servers);
   const last = events[events.length - 1];
@@ -47,7 +47,7 @@ function written(count: number, servers: number): string {
   return file;
 }
 
-/** A run whose texts are all at their worst. */
+/** Writes the page of a run whose texts are full of control characters and markup. */
 function nastyRun(): string {
   const trace = new Trace();
   const text = NASTY.join(" ");
@@ -150,6 +150,25 @@ if (!hasChromium) {
     await page.close();
   });
 
+  test("on a phone, the timeline hides lanes that don't fit, says so, and cuts no word", async () => {
+    const page = await browser.newPage({ viewport: { width: 400, height: 850 } });
+    await page.addInitScript(`{
+      const { prototype } = CanvasRenderingContext2D, { fillText } = prototype;
+      window.texts = new Set();
+      prototype.fillText = function (text, ...rest) { texts.add(text); fillText.call(this, text, ...rest); };
+    }`);
+    await page.goto(pathToFileURL(written(500, 7)).href);
+    await page.waitForSelector("body[data-ready] .cv .server");
+    expect(await page.locator("#heads span").count()).toBe(5);
+    await page.getByRole("button", { name: "Show all 7 lanes" }).click();
+    expect(await page.locator("#heads span").count()).toBe(7);
+    await nextFrame(page);
+    const texts = await page.evaluate<string[]>("[...texts]");
+    expect(texts).toContain("heartbeat t1");
+    expect(texts.filter((text) => /\w…/.test(text))).toEqual([]);
+    await page.close();
+  });
+
   test("the chosen event shows the lines that ran, as text", async () => {
     const result = await inspected(FORGETFUL.replace("this.forgot = true", 'this.forgot = "<b>"'));
     const file = join(folder, "lines.html");
@@ -175,7 +194,7 @@ if (!hasChromium) {
 
     test("without a known cause it opens at the violation, and its title says what happened", async () => {
       expect(await page.locator("h1").textContent()).toBe(`✕ ${VIOLATION.what}`);
-      expect(await page.locator(".cv-heading").textContent()).toBe("✕ The law breaks");
+      expect(await page.locator(".cv-heading").textContent()).toBe("✕ Law violated");
       expect(await page.locator("#story [aria-current]").textContent()).toContain(VIOLATION.expected);
     });
 
@@ -231,7 +250,7 @@ if (!hasChromium) {
       await page.keyboard.type("term 2, leader");
       await page.waitForTimeout(300);
       expect(await page.locator("#words").inputValue()).toBe("term 2, leader");
-      expect(await page.locator("#count").textContent()).toBe("nothing matches");
+      expect(await page.locator("#count").textContent()).toBe("No matches");
       await press("Escape", "?");
       expect(await page.locator("#words").inputValue()).toBe("term 2, leader");
       expect(await page.locator("#help").isVisible()).toBe(true);
@@ -253,7 +272,7 @@ if (!hasChromium) {
       await press("v");
       await page.locator("#method").selectOption("appendEntries");
       expect(await page.locator("#count").textContent()).toMatch(/^\d+ of \d+ rows$/);
-      // Some rows are of the tester.
+      // Some rows belong to the tester, and have no message.
       for (let y = 150; y < 350 && (await page.locator("#detail .message").count()) === 0; y += 30) {
         await page.locator("#canvas").click({ position: { x: 300, y } });
       }

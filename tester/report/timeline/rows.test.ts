@@ -31,6 +31,6 @@ test("a row a turn, with room for quiet; what isn't shown takes none", () => {
   expect([...rows.at]).toEqual([1, 2, 3, 4.9, 4.9, 5.9]);
 });
 
-test("true to time, in milliseconds", () => {
+test("to scale, in milliseconds", () => {
   expect([...rowsOf(TURNS, () => true, "time").at]).toEqual([0, 0.01, 0.01, 9, 9, 9]);
 });

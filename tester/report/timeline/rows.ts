@@ -1,17 +1,18 @@
+/** Computes the vertical position of each turn in the timeline. */
 import type { Span } from "../../engine/trace/turns";
 
-/** How far apart turns stand: each a row of its own, with quiet stretches squeezed; or as far as time says. */
+/** The spacing of turns. `rows` gives each turn one row and shortens quiet periods. `time` draws time to scale. */
 export type Axis = "rows" | "time";
 
-/** A quiet stretch of more than so much gets some room, and its length written in it. */
+/** A longer quiet period gets extra space, with its length written in it. */
 export const QUIET_US = 5_000;
-/** How many rows that is. */
+/** The extra space for a quiet period, in rows. */
 const QUIET_ROWS = 0.9;
 
-/** Where each turn stands, in rows, or in milliseconds of virtual time. What isn't shown stands where the one before does. */
+/** The position of each turn, in rows or in milliseconds of virtual time. A hidden turn takes no row. */
 export interface Rows {
   at: Float64Array;
-  /** Shown turns, ascending. */
+  /** The visible turns, in ascending order. */
   shown: Int32Array;
   end: number;
 }

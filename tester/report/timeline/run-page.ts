@@ -1,4 +1,4 @@
-/** The timeline page of a test's result. */
+/** Builds the timeline page for a test's result. */
 import type { ExplainedResult } from "../../explain/explain";
 import { traceOf } from "../../explain/parsed-trace";
 import type { PageParts } from "../markup";

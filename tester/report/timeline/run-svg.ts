@@ -1,16 +1,16 @@
-/** A run as an animated SVG: the story of its failure, or else its events between two instants. */
+/** Exports a run as an animated SVG, which plays the story of its failure or the events between two times. */
 import { animatedSvg } from "../cluster-view/animated-svg";
 import { Film } from "../cluster-view/film";
 import { timelineReport, type Drawn } from "./page-content";
 import { openingOf, stepsOf } from "./steps";
 
-/** Instants in µs. If one is given, even a failed run is played event by event. */
+/** Virtual times in µs. If either is given, even a failed run is played event by event. */
 export interface Between {
   fromUs?: number | undefined;
   untilUs?: number | undefined;
 }
 
-/** Returns the file's text, and the instant at which it ends if that is earlier than asked. */
+/** Returns the SVG's text. If the animation had to stop early, `cutAtUs` is the virtual time at which it stops. */
 export function svgOfRun(drawn: Drawn, { fromUs, untilUs }: Between = {}): { svg: string; cutAtUs?: number } {
   const { headline, token, data } = timelineReport(drawn, Infinity);
   const { events } = data;

@@ -1,9 +1,12 @@
-/** Where in the submission the events of a run come from. */
+/** Finds the positions in the submission's source that a run's events come from. */
 import { placeIn, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { spansOf } from "../../engine/trace/turns";
 
-/** `raft.ts:12:3` by the number of the event: for what was thrown, and for what was printed in a run that was inspected. */
+/**
+ * Returns positions such as `raft.ts:12:3` by event number. Exceptions always have one, and printed output has one in an
+ * inspected run.
+ */
 export function sourcesOf(events: readonly TraceEvent[], states: readonly Inspected[]): Record<number, string> {
   const printed = new Map(states.filter(({ printedAt }) => printedAt).map(({ n, printedAt }) => [n, printedAt]));
   const sources: Record<number, string> = {};

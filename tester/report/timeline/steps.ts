@@ -11,7 +11,7 @@ const KINDS: Readonly<Record<MarkKind, Step["kind"]>> = {
   violation: "violation",
 };
 
-/** Each step with its mark. A run that broke no law has no story. */
+/** Returns the story's steps, each with its mark. A run that broke no law has no story. */
 export function stepsOf({ marks, omitted, events }: TimelineData): (Step & { mark: Mark })[] {
   const end = marks.findIndex(({ kind }) => kind === "violation");
   const told = marks.filter((mark, i) => end >= 0 && (i <= end || isBad(mark))).slice(-STORY_MAX);
@@ -20,11 +20,12 @@ export function stepsOf({ marks, omitted, events }: TimelineData): (Step & { mar
     text: mark.text,
     kind: KINDS[mark.kind],
     nodes: mark.nodes,
+    disk: mark.disk,
     mark,
   }));
 }
 
-/** The position of the step at which a page opens: the cause, or else the violation. */
+/** Returns the index of the step at which the page opens: the cause, or else the violation. */
 export function openingOf(steps: readonly Step[]): number {
   return steps.findIndex(({ kind }) => kind !== "event");
 }

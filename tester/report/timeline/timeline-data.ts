@@ -1,34 +1,38 @@
+/** The types of the data in a timeline page. */
+import type { Disk } from "../cluster-view/sprite";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { ListedLine } from "../branches/ran-line";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 
-/** Why an event is marked. */
+/** The reason why an event is marked. */
 export type MarkKind =
-  /** where the law was found broken */
+  /** The tester detected the violation here. */
   | "violation"
-  /** where a rule was broken, by the diagnosis */
+  /** The diagnosis found the first mistake here. */
   | "rule"
-  /** where a rule may have been broken */
+  /** The diagnosis suspects a mistake here. */
   | "hint"
-  /** the last progress before a test timed out */
+  /** The last progress before a test timed out. */
   | "stall"
-  /** an event of the story */
+  /** An event that led to the failure. */
   | "story"
-  /** without a story: faults, crashes, new leaders */
+  /** A fault, a crash or a new leader, in a run without a diagnosis. */
   | "turning point";
 
-/** An event that matters, in words. */
+/** An important event and its description. */
 export interface Mark {
   n: number;
   kind: MarkKind;
   text: string;
-  /** Whom it is about, if not only the node of its event. */
+  /** The nodes that the mark is about, besides the node of its event. */
   nodes?: NodeId[];
-  /** `Broken first: …` or `Perhaps: …` */
+  /** The failure's line that starts with `Broken first:` or `Perhaps:`. */
   rule?: string;
+  /** The log that the server had saved, if its mistake is about saving. */
+  disk?: Disk | undefined;
 }
 
-/** A story has at most so many steps. */
+/** The maximum number of steps in a story. */
 export const STORY_MAX = 10;
 
 /** Whether a mark is the cause or the violation. Only these are red. */
@@ -36,44 +40,44 @@ export function isBad({ kind }: Mark): boolean {
   return kind !== "story" && kind !== "turning point";
 }
 
-/** The lines that ran in each event. Few events differ in them, so each line and each list is there once. */
+/** The lines that ran in each event. Many events run the same lines, so each line and each list is stored once. */
 export interface Listings {
   lines: ListedLine[];
-  /** Positions in `lines`. The first list is empty. */
+  /** Lists of indexes into `lines`. The first list is empty. */
   lists: number[][];
-  /** For each event of the page, a position in `lists`. */
+  /** An index into `lists` for each event of the page. */
   ofEvents: number[];
 }
 
-/** What the page is drawn from: the run itself, and what others know of it. Plain data. */
+/** The data that the page draws: the run and its analysis. It must be serializable as JSON. */
 export interface TimelineData {
-  /** Name of the protocol whose picture it is. */
+  /** The name of the protocol. */
   protocol: string;
-  /** Of the cluster; clerks come on top. */
+  /** The number of servers. It doesn't include the clerks. */
   servers: number;
   events: TraceEvent[];
-  /** In the order of their events; empty where nobody looked into the servers. */
+  /** The inspected fields in event order. It is empty if the run wasn't inspected. */
   states: Inspected[];
-  /** By the number of an event that printed or threw, where that is known: `raft.ts:12:3`. */
+  /** Source positions such as `raft.ts:12:3`, by the number of the event that printed or threw. */
   sources?: Record<number, string> | undefined;
   listings?: Listings | undefined;
-  /** In the order of their events; of one event the violation comes last. */
+  /** The marks in event order. Among the marks of one event, the violation comes last. */
   marks: Mark[];
-  /** Events at the beginning that were left out, as the run is too long for a page. */
+  /** The number of events that were dropped from the start because the run is too long for a page. */
   omitted: number;
 }
 
-/** All that there is to say. */
+/** The texts and the data of a timeline page. */
 export interface TimelineReport {
   token: string;
-  /** What happened, or that all went well, in a sentence. */
+  /** One sentence that describes the violation, or says that there was none. */
   headline: string;
-  /** The law that was broken, with the time and the servers; "" if none was. */
+  /** The law that was broken, with the time and the servers, or "". */
   law: string;
   isFailure: boolean;
-  /** What a terminal says of the failure, too, a line each: what was expected, the rule, and so on. */
+  /** The lines that the terminal also prints for the failure, such as the expected result and the first mistake. */
   facts: string[];
-  /** What to type to see the run again. */
+  /** The command that replays the run. */
   replay: string;
   data: TimelineData;
 }

@@ -1,10 +1,10 @@
-/** The cluster view: a caption, the picture, its controls and a legend. Its page imports cluster-view.css. */
+/** The cluster view: a caption, the picture, its controls and a legend. A page that uses it must import cluster-view.css. */
 import { element } from "../../element";
 import type { Film } from "../film";
 import { legendOf } from "../legend";
 import { momentOf, type Moment } from "../moment";
 import { Player, type Step } from "../player";
-import { emphasisOf, sceneOf } from "../scene";
+import { emphasisOf, featuredNodes, sceneOf } from "../scene";
 import type { Target } from "../sprite";
 import { STYLE } from "../style";
 import { Controls } from "./controls";
@@ -12,17 +12,17 @@ import { Menu, type Action } from "./menu";
 import { Stage, svgElement } from "./stage";
 
 interface ViewOptions {
-  /** The view has moved the cursor to the event at a place. It doesn't report what its page asked for. */
+  /** Called when the view moves its own cursor, but not when the page moves it with `goTo`. */
   onMove?: (place: number) => void;
-  /** What people can do to a target. If there is anything, a click, Enter or Space on it opens a menu. */
+  /** Returns the actions for a target. If there are any, a click, Enter or Space on the target opens a menu. */
   actionsOf?: (target: Target, moment: Moment) => Action[];
-  /** The film grows with a running cluster. Playing catches up with it, and never ends. */
+  /** True if the film records a running cluster. Playback then follows the cluster, and never ends. */
   isLive?: boolean;
-  /** Playing or stepping forward has reached the film's end. Returns true if the film has grown, or is going to. */
+  /** Called when playing or stepping reaches the end of the film. Returns true if the film has grown or will grow. */
   onEnd?: (how: "play" | "step") => boolean;
 }
 
-/** A frame that comes later than this doesn't move the cursor any further. */
+/** The maximum time that one frame advances the cursor, however late the frame is. */
 const FRAME_MAX_MS = 100;
 const WIDTH_MIN_PX = 300;
 
@@ -30,13 +30,13 @@ const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
 export class ClusterView {
   player!: Player;
-  /** What is drawn now; absent while the film is empty. */
+  /** The state that is drawn now, or undefined while the film is empty. */
   moment: Moment | undefined;
   private readonly stage = new Stage((target) => this.actionsOf(target).length > 0);
   private readonly controls = new Controls(this);
   private readonly menu = new Menu();
   private readonly legend = element("ul", "cv-legend");
-  /** The event that was chosen, while the cursor rests at the end of its turn. */
+  /** The place of the selected event. The cursor is at the end of that event's turn. */
   private place = 0;
   private widthPx = 0;
   private isDue = false;
@@ -69,7 +69,7 @@ export class ClusterView {
     this.redraw();
   }
 
-  /** The legend grows when the logs appear. */
+  /** Updates the legend, which grows when the logs appear. */
   private explain(film: Film): void {
     const signs = legendOf(film);
     if (signs.length === this.legend.childElementCount) return;
@@ -82,7 +82,7 @@ export class ClusterView {
     );
   }
 
-  /** Pauses after the turn of the event at a place. */
+  /** Pauses at the end of the turn that contains `place`. */
   goTo(place: number): void {
     this.player.goTo((this.place = place));
     this.redraw();
@@ -93,7 +93,7 @@ export class ClusterView {
     this.moved(this.player.story[step].place);
   }
 
-  /** Plays from the cursor on. At the end of a film that can't grow, it begins again. */
+  /** Plays from the cursor. At the end of a film that can't grow, it starts over. */
   play(mode: "run" | "story" = "run"): void {
     const { isLive, onEnd } = this.options;
     if (mode === "run" && onEnd !== undefined) this.player.resume();
@@ -129,7 +129,7 @@ export class ClusterView {
     this.moved(place);
   }
 
-  /** Draws before the browser's next frame. Call it after the film has grown. */
+  /** Schedules a redraw for the browser's next frame. Call it after the film has grown. */
   redraw(): void {
     if (this.isDue) return;
     this.isDue = true;
@@ -164,7 +164,7 @@ export class ClusterView {
   private draw(): void {
     const { player } = this;
     const { film, cursor } = player;
-    // With reduced motion nothing glides: the picture changes only at events, and messages stand halfway.
+    // With reduced motion, the picture changes only at events, and messages are drawn halfway along their paths.
     const isStepped = reducedMotion.matches;
     const moment = momentOf(
       film,
@@ -172,7 +172,8 @@ export class ClusterView {
     );
     if (isStepped) for (const message of moment.messages) if (!message.isHeld) message.part = 0.5;
     this.moment = moment;
-    this.stage.draw(sceneOf(film, moment, Math.max(WIDTH_MIN_PX, this.widthPx), emphasisOf(player)));
+    const width = Math.max(WIDTH_MIN_PX, this.widthPx);
+    this.stage.draw(sceneOf(film, moment, width, emphasisOf(player), featuredNodes(film, player.story)));
     this.explain(film);
     this.controls.show(player, moment.atUs, this.place);
   }

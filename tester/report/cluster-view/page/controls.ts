@@ -1,4 +1,4 @@
-/** The caption above the picture, and the buttons below it. They only show a player's state and report clicks. */
+/** The caption above the picture and the buttons below it. They only display the player's state and report clicks. */
 import { shownLines } from "../../../base/text/shown";
 import { secondsOf } from "../../../engine/trace/event";
 import { button, element } from "../../element";
@@ -18,7 +18,7 @@ const ICONS = {
   next: "M5.5 2L4 3.5 8.5 8 4 12.5 5.5 14l6-6z",
 };
 
-/** What the controls ask for. */
+/** The commands that the controls send to the view. */
 export interface Commands {
   toggle(mode: "run" | "story"): void;
   stepTurn(direction: 1 | -1): void;
@@ -67,7 +67,7 @@ export class Controls {
     );
     this.caption.append(this.heading, this.storyButtons, this.sentence);
     this.play = iconButton("play", "Play", () => commands.toggle("run"));
-    this.slider.ariaLabel = "Instant";
+    this.slider.ariaLabel = "Time";
     this.slider.addEventListener("input", () => commands.seek(Number(this.slider.value)));
     this.speeds.ariaLabel = this.speeds.title = "Speed";
     this.speeds.append(...SPEEDS.map((speed) => new Option(`${speed}×`, String(speed), speed === 1, speed === 1)));
@@ -80,19 +80,19 @@ export class Controls {
     return Number(this.speeds.value);
   }
 
-  /** Makes room for the longest caption of a story, so that the picture never moves. */
+  /** Reserves space for a story's longest caption, so that the picture never moves. */
   fit(story: readonly Step[]): void {
     const longest = story.reduce((found, { text }) => (text.length > found.length ? text : found), "");
     this.caption.dataset.longest = shownLines(longest);
   }
 
-  /** @param place where the slider stands: any event of the cursor's turn */
+  /** @param place the slider's position, which can be any event of the cursor's turn */
   show(player: Player, atUs: number, place: number): void {
     const { film, story, mode, cursor } = player;
     const step = player.shownStep;
     const isPaused = mode === "paused";
     const text = step?.text ?? (isPaused ? turnCaption(film, cursor.place) : latestNews(film, cursor.place));
-    // A screen reader couldn't keep up with a run that plays.
+    // A screen reader can't keep up while the run is playing.
     this.sentence.ariaLive = isPaused || mode === "story" ? "polite" : "off";
     say(this.sentence, shownLines(text));
     say(this.heading, headingOf(player));

@@ -1,7 +1,7 @@
 /** The small menu that opens on a server, a link, a message or a timer. */
 import { button, element } from "../../element";
 
-/** Something that people can do to a target. */
+/** A menu item. */
 export interface Action {
   label: string;
   run(): void;

@@ -1,4 +1,4 @@
-/** Shows scenes in an SVG element. From one frame to the next it only touches what has changed. */
+/** Draws scenes into an SVG element. Each frame updates only the sprites that have changed. */
 import { shownLine } from "../../../base/text/shown";
 import type { Scene } from "../scene";
 import { rounded, type Shape, type Sprite, type Target } from "../sprite";
@@ -10,7 +10,7 @@ export function svgElement([tag, attributes, text]: Shape): SVGElement {
   return made;
 }
 
-/** A sprite's element, and what was drawn into it last. */
+/** A sprite's element, and its contents in the previous frame. */
 interface Drawn {
   element: SVGElement;
   sprite: Sprite;
@@ -24,7 +24,7 @@ export class Stage {
   private drawn = new Map<string, Drawn>();
   private viewBox = "";
 
-  /** @param isActive whether a click on a target does something */
+  /** @param isActive returns whether a target is clickable */
   constructor(private readonly isActive: (target: Target) => boolean) {}
 
   draw({ width, height, layers }: Scene): void {
@@ -49,7 +49,7 @@ export class Stage {
     for (const { element } of before.values()) element.remove();
   }
 
-  /** The target that an event of the mouse or the keyboard is meant for. */
+  /** Returns the target of a mouse or keyboard event. */
   targetOf(event: Event): { target: Target; element: SVGElement; label: string } | undefined {
     const element = (event.target as Element).closest<SVGElement>("[role=button]");
     const sprite = this.drawn.get(element?.dataset.key ?? "")?.sprite;

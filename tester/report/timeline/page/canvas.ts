@@ -1,9 +1,13 @@
-/** What all drawing on the timeline's canvas has in common. */
+/** Constants and helpers for drawing on the timeline's canvas. */
+import { abridged } from "../../../base/text/abridged";
+import { shownLine } from "../../../base/text/shown";
 import { hueOf, type Palette } from "../../cluster-view/colours";
 
 export const FONT = "12px system-ui, sans-serif";
-/** Rows lower than this have no words. */
+/** Below this row height, the timeline draws no text. */
 export const READABLE_PX = 13;
+/** A label may be this wide even if it then covers other lanes. */
+export const LABEL_PX = 190;
 
 export function line(pen: CanvasRenderingContext2D, x1: number, y1: number, x2: number, y2: number): void {
   pen.beginPath();
@@ -14,4 +18,10 @@ export function line(pen: CanvasRenderingContext2D, x1: number, y1: number, x2: 
 
 export function colourOfTerm({ terms }: Palette, term: number | undefined): string {
   return terms[hueOf(term)];
+}
+
+/** Returns a text on one line, abridged to this width, or "" if not even its first word fits. */
+export function fitting(pen: CanvasRenderingContext2D, text: string, widthPx: number): string {
+  const fitted = abridged(shownLine(text.slice(0, widthPx)), (form) => pen.measureText(form).width <= widthPx);
+  return fitted === "…" ? "" : fitted;
 }

@@ -1,4 +1,4 @@
-/** What is chosen in the timeline: the event at a place, and a message of it. */
+/** The selection in the timeline: the place of an event, and optionally one of its messages. */
 export interface Choice {
   place: number;
   call?: { call: number; part: "request" | "reply"; sent: number };

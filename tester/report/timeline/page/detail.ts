@@ -9,19 +9,20 @@ import { isSameMessage, type Choice } from "./choice";
 import { listing } from "./listing";
 import type { Flight, Run } from "./run";
 
-/** Events of a turn that are listed, characters of a message that are shown, messages of one turn. */
+/** The limits of the panel: events per turn, characters per message, and messages per turn. */
 const EVENTS_MAX = 40;
 const JSON_MAX = 6_000;
 const MESSAGES_MAX = 8;
+const LOSSES = { lost: "lost", cut: "blocked by a cut link", down: "receiver down", late: "too late" } as const;
 
 function pretty(json: string): string {
   const whole = JSON.stringify(parsedJson(json), undefined, 1) ?? json;
-  // Short lists and objects read better on one line.
+  // Short lists and objects are easier to read on one line.
   const text = whole.replace(/[[{]\s[^[\]{}]{0,90}?[\]}]/g, (found) => found.replace(/\s+/g, " "));
   return text.length <= JSON_MAX ? text : `${text.slice(0, JSON_MAX)}… (${text.length} characters)`;
 }
 
-/** All that is known of one event: what a node was given, what it did, and what changed. */
+/** The panel for the selected event: the node's input, its actions, and the changes to its state. */
 export class Detail {
   constructor(
     private readonly run: Run,
@@ -42,12 +43,12 @@ export class Detail {
     parts.push(this.list(first, last, place));
     if (node !== ALL && node < run.servers) parts.push(...this.changes(node, first, last));
     const [lines, messages] = [listing(run.linesAt(place)), this.messages(first, last, call)];
-    // Somebody who clicks on a message wants to read that first.
+    // A reader who clicked on a message wants to see it first.
     parts.push(...(call === undefined ? [...lines, ...messages] : [...messages, ...lines]));
     this.panel.replaceChildren(...parts);
   }
 
-  /** The event in words, for who can't see. */
+  /** Describes an event for screen readers. */
   spoken(place: number): string {
     const event = this.run.events[place];
     const node = nodeOf(event);
@@ -70,7 +71,7 @@ export class Detail {
   }
 
   private line(event: TraceEvent): string {
-    // What a message carries stands below.
+    // The message's contents are shown separately below.
     const text = this.run.teller.line(event.kind === "send" ? { ...event, args: "" } : event);
     return brief(shown(text).trimEnd(), 160);
   }
@@ -92,13 +93,19 @@ export class Detail {
     box.append(element("summary", "", `${run.name(from)} → ${run.name(to)}  ${what} #${call}`));
     const at = (n: number) => secondsOf(run.events[run.placeOf(n)].atUs);
     const fate =
-      end === undefined ? "on its way at the end" : lost === undefined ? `arrives ${at(end)}` : `✕ ${lost} ${at(end)}`;
-    box.append(element("p", "faint", `sent ${at(sent)}, ${held === undefined ? "" : `held ${at(held)}, `}${fate}`));
+      end === undefined
+        ? "still in flight when the run ended"
+        : lost === undefined
+          ? `arrived at ${at(end)}`
+          : `✕ ${LOSSES[lost]} at ${at(end)}`;
+    box.append(
+      element("p", "faint", `sent at ${at(sent)}, ${held === undefined ? "" : `held at ${at(held)}, `}${fate}`),
+    );
     box.append(element("pre", "", pretty(json)));
     return box;
   }
 
-  /** Before and after, where they differ. */
+  /** Returns a table of the server's fields that the turn changed. */
   private changes(node: number, first: number, last: number): HTMLElement[] {
     const [before, after] = [this.run.history.at(first - 1)[node], this.run.history.at(last)[node]];
     const earlier = new Map(this.run.factsOf(before, node).map(({ name, text }) => [name, text.value]));

@@ -1,3 +1,4 @@
+/** The keyboard shortcuts of the timeline page. */
 import { nodeOf } from "../../../engine/trace/turns";
 import { find } from "../../element";
 import type { Choice } from "./choice";
@@ -6,7 +7,7 @@ import { isBad, type Mark } from "../timeline-data";
 import type { Run } from "./run";
 import type { View } from "./view";
 
-/** What keys command. */
+/** The part of the page that the keyboard controls. */
 interface Timeline {
   readonly run: Run;
   readonly view: View;
@@ -19,7 +20,7 @@ interface Timeline {
   setAxis(): void;
 }
 
-/** The place of the next turn of a node that is shown, in one direction. */
+/** Returns the place of the selected node's next or previous visible turn. */
 function along({ run, view, choice }: Timeline, direction: 1 | -1): number | undefined {
   const { shown } = view.rows;
   const now = run.turnOf[choice.place];
@@ -29,7 +30,7 @@ function along({ run, view, choice }: Timeline, direction: 1 | -1): number | und
   return found === undefined ? undefined : run.turns[found].first;
 }
 
-/** The place of the nearest turn, in time, of the lane beside. */
+/** Returns the place of the nearest turn in the neighboring lane. */
 function beside({ run, view, choice }: Timeline, direction: 1 | -1): number | undefined {
   const now = run.turnOf[choice.place];
   const lane = view.lanes.indexOf(nodeOf(run.events[choice.place]));
@@ -43,7 +44,7 @@ function beside({ run, view, choice }: Timeline, direction: 1 | -1): number | un
   return best === undefined ? undefined : run.turns[best].first;
 }
 
-/** The other end of the message that the chosen event begins or ends. */
+/** Returns the place of the other end of the selected event's message. */
 function otherEnd({ run, choice }: Timeline): number | undefined {
   const { first, last } = run.turns[run.turnOf[choice.place]];
   for (let place = choice.place; place <= last; place++) {
@@ -61,7 +62,7 @@ function isTyping({ target }: KeyboardEvent): boolean {
   return target instanceof HTMLSelectElement;
 }
 
-/** What keys do. */
+/** Returns the page's handler for key presses. */
 export function keysOf(timeline: Timeline): (event: KeyboardEvent) => void {
   const go = (place: number | undefined): void => {
     if (place !== undefined) timeline.choose({ place });
@@ -94,13 +95,13 @@ export function keysOf(timeline: Timeline): (event: KeyboardEvent) => void {
   return (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey || find<HTMLDialogElement>("help").open) return;
     if (event.key === "Escape" && isTyping(event)) {
-      // A browser would empty the field, and tell nobody: the filter would go on unseen.
+      // The browser would clear the field without an `input` event, and the filter would stay on unnoticed.
       event.preventDefault();
       find("frame").focus();
     }
     const target = event.target as Element;
     const isSlider = target.matches("[type=range]");
-    // Space presses what has the focus.
+    // Space activates the focused control.
     if (event.key === " " && target.matches("button, summary, [type=checkbox]")) return;
     const action = actions[event.key];
     if (action === undefined || isTyping(event) || (isSlider && /^(Arrow|Home|End)/.test(event.key))) return;

@@ -1,3 +1,4 @@
+/** Shows the source lines that ran in an event. */
 import { shownLine } from "../../../base/text/shown";
 import { depthsOf, functionsOf, isOfFunctions, type ListedLine } from "../../branches/ran-line";
 import { element } from "../../element";
@@ -23,13 +24,15 @@ function body(lines: readonly ListedLine[], before: ListedLine | undefined): HTM
   return made;
 }
 
-/** The lines that ran in an event, with the outcome of each test. Nothing if there are none. */
+/**
+ * Returns the listing of the lines that ran in an event, with the outcome of each condition. It is empty if no lines are known.
+ */
 export function listing(lines: readonly ListedLine[]): HTMLElement[] {
   if (lines.length === 0) return [];
   const legend = lines.some(({ rare }) => rare) ? " (* rare in this run)" : "";
   const table = element("table", "", ...functionsOf(lines).map((each, i, all) => body(each, all[i - 1]?.[0])));
   const box = element("details", "message ran");
   box.open = true;
-  box.append(element("summary", "", isOfFunctions(lines) ? "These functions ran" : `This ran${legend}`), table);
+  box.append(element("summary", "", isOfFunctions(lines) ? "These functions ran" : `These lines ran${legend}`), table);
   return [box];
 }

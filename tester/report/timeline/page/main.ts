@@ -1,9 +1,9 @@
-/** What runs in the page: unpacks the run, draws it, and follows mouse and keys. */
+/** The timeline page's script. It unpacks the run, draws it, and handles the mouse and the keyboard. */
 import { bytesOf } from "../../../base/text/base64";
 import { shownLine } from "../../../base/text/shown";
 import { ALL } from "../../../engine/trace/turns";
 import { DARK, LIGHT } from "../../cluster-view/colours";
-import { button, element, find } from "../../element";
+import { find } from "../../element";
 import type { Mark } from "../timeline-data";
 import { unpacked } from "../packing";
 import { ClusterView } from "../../cluster-view/page/cluster-view";
@@ -18,10 +18,12 @@ import { Overview } from "./overview";
 import type { Choice } from "./choice";
 import { Painter } from "./painter";
 import { Run } from "./run";
+import { LaneHeads } from "./lane-heads";
+import { lanesToHide } from "../lanes";
 import { MarkList } from "./mark-list";
-import { View, type Filter } from "./view";
+import { GUTTER_PX, View, type Filter } from "./view";
 
-/** What the page's script holds: deflated, as base64. */
+/** Reads the run from the page, where it is stored deflated and in base64. */
 async function read(): Promise<Run> {
   const bytes = bytesOf(find("data").textContent!.trim());
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
@@ -35,7 +37,6 @@ const DARK_SCHEME = matchMedia("(prefers-color-scheme: dark)");
 
 type Panel = "story" | "detail" | "servers";
 
-/** The page. */
 export class Timeline {
   readonly view: View;
   readonly cluster: ClusterView;
@@ -46,14 +47,17 @@ export class Timeline {
   private readonly overview: Overview;
   private readonly detail: Detail;
   private readonly story: MarkList;
+  private readonly heads: LaneHeads;
   private panel: Panel = "story";
   private following: ReturnType<typeof setTimeout> | undefined;
   private isDue = false;
+  private hasWidth = false;
 
   constructor(readonly run: Run) {
     this.view = new View(run);
     this.painter = new Painter(run, this.view, this.canvas.getContext("2d", { alpha: false })!);
     this.overview = new Overview(run, this.view, find<HTMLCanvasElement>("overview"), (part) => this.goTo(part));
+    this.heads = new LaneHeads(run, this.view, (node) => this.toggleLane(node));
     this.detail = new Detail(run, find("detail"));
     this.story = new MarkList(run, find("story"), (mark) => this.goToMark(mark));
     this.cluster = new ClusterView(find("cluster"), run.film, {
@@ -72,11 +76,11 @@ export class Timeline {
           run.events.findIndex(({ kind }) => kind === "send"),
         ),
       });
-    // An error in the student's code leads to its line.
+    // For an exception in the student's code, show the line that threw it.
     if (run.events[this.choice.place].kind === "throw") this.open("detail");
   }
 
-  /** Draws once before the browser does. */
+  /** Schedules one redraw for the browser's next frame. */
   redraw(): void {
     if (this.isDue) return;
     this.isDue = true;
@@ -91,20 +95,23 @@ export class Timeline {
     });
   }
 
-  /** Chooses an event, in the timeline and in the cluster view. */
+  /** Selects an event in the timeline and in the cluster view. */
   choose(choice: Choice, where: "near" | "centre" = "near"): void {
     this.cluster.goTo(choice.place);
     this.follow(choice, where);
   }
 
-  /** While the cluster view plays, the timeline follows only now and then. It costs more to draw, and would be a blur. */
+  /**
+   * Follows the cluster view. During playback it does so only every `FOLLOW_MS`, because the timeline is slow to draw and would
+   * blur.
+   */
   private followSoon(place: number): void {
     if (this.cluster.player.mode === "paused") return this.follow({ place });
     this.choice = { place };
     this.following ??= setTimeout(() => this.follow(this.choice), FOLLOW_MS);
   }
 
-  /** Brings an event into view, and tells all of it. */
+  /** Scrolls an event into view, and shows its details. */
   private follow(choice: Choice, where: "near" | "centre" = "near"): void {
     clearTimeout(this.following);
     this.following = undefined;
@@ -115,11 +122,16 @@ export class Timeline {
     if (where === "centre" || y < frame.scrollTop + margin || y > frame.scrollTop + view.heightPx - margin) {
       frame.scrollTop = y - view.heightPx * 0.62;
     }
+    const x = view.x(run.turns[run.turnOf[choice.place]].node);
+    if (x !== undefined && (x < GUTTER_PX || x > view.widthPx))
+      frame.scrollLeft = x + view.scrollXPx - view.widthPx / 2;
     this.tell();
     this.redraw();
   }
 
-  /** Chooses an event. The playground has this page in a frame: it opens the line that printed or threw in that turn. */
+  /**
+   * Selects a clicked event. If the playground embeds this page, it is sent the source line that printed or threw in that turn.
+   */
   private click(choice: Choice): void {
     this.choose(choice);
     this.open("detail");
@@ -130,7 +142,7 @@ export class Timeline {
     if (source !== undefined && parent !== window) parent.postMessage(source, "*");
   }
 
-  /** Fills the panel that is open. */
+  /** Fills the open panel. */
   private tell(): void {
     const { run, choice, mark } = this;
     if (this.cluster.player.mode === "paused") find("said").textContent = this.detail.spoken(choice.place);
@@ -149,7 +161,7 @@ export class Timeline {
     this.tell();
   }
 
-  /** The mark whose caption the cluster view shows, or else the one at the chosen event. */
+  /** The mark whose caption the cluster view shows, or else the mark at the selected event. */
   private get mark(): Mark | undefined {
     const { run, cluster, choice } = this;
     const { step } = cluster.player;
@@ -167,16 +179,16 @@ export class Timeline {
     if (mark !== undefined) this.goToMark(mark);
   }
 
-  /** A server or a message in the cluster view leads to its details. */
+  /** Returns the menu of a server or a message in the cluster view. Its one item opens the details. */
   private actionsOf(target: Target): Action[] {
     if (target.kind === "server") return [{ label: "Show its state", run: () => this.open("servers") }];
     if (target.kind !== "message") return [];
     const { call, part, sent } = target.message;
     const show = (): void => this.click({ place: sent, call: { call, part, sent: this.run.events[sent].n } });
-    return [{ label: "Show what it carries", run: show }];
+    return [{ label: "Show its contents", run: show }];
   }
 
-  /** The part of the whole, from 0 to 1. */
+  /** Goes to a fraction of the timeline's height. */
   private goTo(part: number): void {
     const turn = this.run.turns[this.view.turnAt(part * this.view.contentHeightPx)];
     this.choose({ place: turn.first }, "centre");
@@ -199,20 +211,20 @@ export class Timeline {
     this.view.filter = { ...this.view.filter, ...change };
     this.view.arrange();
     this.overview.forget();
-    this.heads();
+    this.heads.show();
     this.count();
     this.extend();
     this.follow(this.choice, "centre");
   }
 
-  /** How much a filter lets through: rows that are missing must be seen to be missing. */
+  /** Shows how many rows match the filter, so that the reader knows that some are hidden. */
   private count(): void {
     const { view, run } = this;
     const own = (turns: Iterable<number>) => Array.from(turns).filter((turn) => run.turns[turn].node !== ALL).length;
     const all = own(run.turns.keys());
     const shown = own(view.rows.shown);
-    const isAll = view.isOpen && view.filter.hidden.size === 0;
-    find("count").textContent = isAll ? "" : shown === 0 ? "nothing matches" : `${shown} of ${all} rows`;
+    const isAll = view.isOpen;
+    find("count").textContent = isAll ? "" : shown === 0 ? "No matches" : `${shown} of ${all} rows`;
   }
 
   toggleLane(node: number): void {
@@ -246,26 +258,7 @@ export class Timeline {
       tab.addEventListener("click", () => this.open(tab.getAttribute("aria-controls") as Panel));
     }
     find("ask").addEventListener("click", () => find<HTMLDialogElement>("help").showModal());
-    this.heads();
-  }
-
-  private heads(): void {
-    const { run, view } = this;
-    const buttons = run.nodes.map((node) => {
-      const made = button(run.name(node), () => this.toggleLane(node));
-      const isShown = !view.filter.hidden.has(node);
-      made.setAttribute("aria-pressed", String(isShown));
-      made.title = isShown ? `hide ${run.name(node)}` : `show ${run.name(node)}`;
-      return made;
-    });
-    find("lanes").replaceChildren(...buttons);
-    find("heads").replaceChildren(
-      ...view.lanes.map((node) => {
-        const made = element("span", "", run.name(node));
-        made.style.left = `${view.x(node)! + view.scrollXPx}px`;
-        return made;
-      }),
-    );
+    find("all").addEventListener("click", () => this.setFilter({ hidden: new Set() }));
   }
 
   private listen(): void {
@@ -304,12 +297,15 @@ export class Timeline {
     canvas.height = clientHeight * devicePixelRatio;
     view.zoom(1);
     this.overview.forget();
-    this.heads();
+    this.heads.show();
     this.extend();
+    // Lanes are hidden only when the page opens. After that, the reader decides.
+    if (!this.hasWidth) this.setFilter({ hidden: lanesToHide(this.run, view.lanesMax) });
+    this.hasWidth = true;
     this.follow(this.choice, "centre");
   }
 
-  /** The scrolled content is as large as the picture would be. */
+  /** Makes the scrollable area as large as the whole timeline. The canvas covers only the visible part. */
   private extend(): void {
     const space = find("space");
     space.style.height = `${this.view.contentHeightPx}px`;

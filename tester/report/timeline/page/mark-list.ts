@@ -4,12 +4,12 @@ import { isBad, type Mark } from "../timeline-data";
 import { SIGNS } from "./remarks";
 import type { Run } from "./run";
 
-/** So many marks are listed, around the chosen one. */
+/** The maximum number of marks in the list, around the selected one. */
 const LISTED_MAX = 40;
 
-/** The events that matter, in order: a list to choose from, and the way from one to the next. */
+/** The clickable list of marked events. */
 export class MarkList {
-  /** The position of the first listed mark. */
+  /** The index of the first listed mark. */
   private first = -1;
   private current: Element | undefined;
 
@@ -24,7 +24,7 @@ export class MarkList {
     });
   }
 
-  /** The mark after or before the chosen one, or else after or before an event. */
+  /** Returns the mark after or before the selected one. If none is selected, it searches from event `n`. */
   from(n: number, chosen: Mark | undefined, direction: 1 | -1): Mark | undefined {
     const { marks } = this.run;
     if (chosen !== undefined) return marks[marks.indexOf(chosen) + direction];
@@ -47,7 +47,7 @@ export class MarkList {
     this.current = button;
     if (button === undefined) return;
     button.ariaCurrent = "true";
-    // Only the list scrolls: on a phone, the page would move away from the picture.
+    // Scroll only the list. On a phone, `scrollIntoView` would move the page away from the picture.
     const panel = list.parentElement!;
     const lowest = button.offsetTop + button.offsetHeight - panel.clientHeight;
     panel.scrollTop = Math.min(button.offsetTop, Math.max(panel.scrollTop, lowest));

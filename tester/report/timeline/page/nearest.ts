@@ -1,9 +1,10 @@
+/** Finds the event or message under a click. */
 import type { Line } from "./arrows";
 import type { Choice } from "./choice";
 import type { Flight, Run } from "./run";
 import type { View } from "./view";
 
-/** A click reaches so far. */
+/** The maximum distance between a click and the thing that it selects. */
 const REACH_PX = 9;
 
 function distance(x: number, y: number, { x1, y1, x2, y2 }: Line): number {
@@ -12,7 +13,7 @@ function distance(x: number, y: number, { x1, y1, x2, y2 }: Line): number {
   return Math.hypot(x - (x1 + along * dx), y - (y1 + along * dy));
 }
 
-/** What is meant by a point of the canvas: a node's row, else a message, else the row. */
+/** Returns what a click on the canvas selects: a nearby turn, or else a nearby message, or else the row. */
 export function nearest(run: Run, view: View, x: number, y: number): Choice {
   const row = rowAt(run, view, x, y);
   if (row.distancePx <= REACH_PX) return { place: row.place };
@@ -22,7 +23,7 @@ export function nearest(run: Run, view: View, x: number, y: number): Choice {
     const [x1, x2] = [view.x(flight.from), view.x(flight.to)];
     if (x1 === undefined || x2 === undefined || x1 === x2 || !view.isVisible(flight)) continue;
     const line = { x1, x2, y1: view.y(flight.fromTurn), y2: view.y(flight.toTurn) };
-    // A message's words stand above it.
+    // A message's label is above its line, and can be clicked too.
     const distancePx = Math.min(distance(x, y, line), distance(x, y + 7, line));
     if (best === undefined || distancePx < best.distancePx) best = { flight, distancePx };
   }
@@ -48,6 +49,6 @@ function rowAt(run: Run, view: View, x: number, y: number): { place: number; dis
       best = { place: run.turns[turn].first, distancePx: Math.hypot(dx, dy), score };
     }
   }
-  // In a picture without a row there, it is what comes next.
+  // If there is no row at that height, select the next one.
   return best ?? { place: run.turns[view.turnAt(y + view.scrollPx)].first, distancePx: Infinity };
 }

@@ -8,10 +8,10 @@ import type { View } from "./view";
 const MARGIN_PX = 16;
 const BAND_PX = { follower: 0.25, candidate: 0.55, leader: 0.9 } as const;
 
-/** The whole run at a glance, beside the part of it that is in view. A click leads there. */
+/** A minimap of the whole run, which outlines the visible part. A click scrolls to that point. */
 export class Overview {
   private readonly pen: CanvasRenderingContext2D;
-  /** The picture without the frame, which moves. */
+  /** The cached minimap, without the moving outline. */
   private still: ImageBitmap | HTMLCanvasElement | undefined;
 
   constructor(
@@ -29,7 +29,7 @@ export class Overview {
     canvas.addEventListener("pointermove", (event) => event.buttons !== 0 && go(event));
   }
 
-  /** After a change of filter, size or colours. */
+  /** Clears the cache. Call it when the filter, the size or the colors change. */
   forget(): void {
     this.still = undefined;
   }
@@ -37,7 +37,7 @@ export class Overview {
   draw(colours: Palette, place: number): void {
     const { canvas, pen, view, run } = this;
     const [wide, high] = [canvas.clientWidth, canvas.clientHeight];
-    // A phone doesn't show it.
+    // The minimap is hidden on a phone.
     if (wide === 0 || high === 0) return;
     if (canvas.width !== wide * devicePixelRatio || canvas.height !== high * devicePixelRatio) {
       canvas.width = wide * devicePixelRatio;

@@ -1,23 +1,25 @@
 import type { NodeId } from "../../../engine/trace/event";
 import type { Palette } from "../../cluster-view/colours";
 import { QUIET_US } from "../rows";
-import { shownLine } from "../../../base/text/shown";
 import type { ServerState } from "../../../explain/server-state";
 import { Arrows } from "./arrows";
-import { colourOfTerm, FONT, line, READABLE_PX } from "./canvas";
+import { colourOfTerm, fitting, FONT, line, READABLE_PX } from "./canvas";
 import type { Choice } from "./choice";
 import { Remarks } from "./remarks";
 import type { Operation, Run } from "./run";
 import { GUTTER_PX, type View } from "./view";
 
-/** Half of a lane's width, by role: the band of a leader is the widest. */
+/** The size of a server's band, by role. A leader's band is the widest. */
 const BAND_PX = { follower: 3, candidate: 6, leader: 9 } as const;
 
-/** The lines along the lane of a server that is paused or cut off. A side of 1 is the lane's right edge. */
+/**
+ * The lines along the lane of a server that is paused or cut off. In `sides`, -1 is the lane's left edge and 1 is its right edge.
+ */
 const PAUSED = { sides: [-1, -0.5, 0.5, 1], dash: [1, 4], widthPx: 1 };
 const CUT_OFF = { sides: [-1, 1], dash: [6, 4], widthPx: 1.5 };
+const OPERATION_PX = 140;
 
-/** Draws what is in view, and nothing else: the work of a picture doesn't grow with the run. */
+/** Draws only the visible part of the timeline, so the cost of a frame doesn't grow with the run. */
 export class Painter {
   private readonly arrows: Arrows;
   private readonly remarks: Remarks;
@@ -41,16 +43,19 @@ export class Painter {
     pen.font = FONT;
     pen.textBaseline = "middle";
     this.cursor(colours, choice);
+    this.borders(colours);
     for (const node of view.lanes) this.lane(node, colours);
     for (const operation of this.run.operations) this.operation(operation, colours);
-    // Their words lie over the clerks' boxes.
+    this.remarks.marks(colours, "frames");
+    // Arrows come after operations, so that their labels cover the operations' boxes.
     this.arrows.draw(colours, choice);
     this.remarks.draw(colours);
+    this.earlierOperations(colours);
     this.instants(colours);
-    this.remarks.marks(colours);
+    this.remarks.marks(colours, "signs");
   }
 
-  /** The row of the chosen event. */
+  /** Highlights the row of the selected event. */
   private cursor(colours: Palette, { place }: Choice): void {
     const { pen, view, run } = this;
     const y = view.y(run.turnOf[place]);
@@ -74,14 +79,14 @@ export class Painter {
     for (; spans.places[i] <= run.turns[last].last; i++) {
       const next = spans.places.at(i + 1);
       const until = next === undefined ? view.y(run.turns.length - 1) + 8 : view.y(run.turnOf[next]);
-      // Below a pixel there is nothing to see.
+      // Skip bands that are too short to see.
       if (until - y < 0.5 && next !== undefined) continue;
       this.band(x, y, Math.min(until, view.heightPx + 20), spans.values[i], colours);
       y = until;
     }
   }
 
-  /** One stretch of a server's life. */
+  /** Draws a period in which a server's state doesn't change. */
   private band(x: number, from: number, to: number, state: ServerState, colours: Palette): void {
     const { pen, view } = this;
     const half = view.lanePx / 2 - 3;
@@ -103,7 +108,7 @@ export class Painter {
     else this.striped(x, wide, from, to);
   }
 
-  /** A candidate's band: open, with rungs. */
+  /** Draws a candidate's band as a ladder. */
   private striped(x: number, wide: number, from: number, to: number): void {
     const { pen } = this;
     pen.lineWidth = 1.5;
@@ -126,7 +131,7 @@ export class Painter {
     pen.setLineDash([]);
   }
 
-  /** Diagonals: a server that is down. */
+  /** Returns the hatching for a server that is down. */
   private hatching(colours: Palette): CanvasPattern | string {
     if (this.hatchOf !== colours) {
       const tile = document.createElement("canvas");
@@ -141,8 +146,8 @@ export class Painter {
     return this.hatch ?? colours.shade;
   }
 
-  /** A clerk's operation is a box along its lane. */
-  private operation({ node, fromTurn, toTurn, isOpen, label }: Operation, colours: Palette): void {
+  /** Draws a clerk's operation as a box along its lane. */
+  private operation({ node, fromTurn, toTurn, isOpen }: Operation, colours: Palette): void {
     const { pen, view } = this;
     const x = view.x(node);
     const [from, to] = [view.y(fromTurn), view.y(toTurn)];
@@ -156,21 +161,46 @@ export class Painter {
     pen.fillRect(x - 6, top, 12, high);
     pen.strokeRect(x - 6, top, 12, high);
     pen.setLineDash([]);
-    if (view.rowPx < READABLE_PX || high < 60) return;
-    pen.save();
-    pen.beginPath();
-    pen.rect(x - 6, top, 12, high);
-    pen.clip();
-    // Along the bar, where it is seen.
-    pen.translate(x, Math.max(top, 0) + 6);
-    pen.rotate(Math.PI / 2);
-    pen.fillStyle = colours.ink;
-    pen.font = "10px system-ui, sans-serif";
-    pen.fillText(shownLine(label), 0, 0);
-    pen.restore();
   }
 
-  /** The column of instants, and how long quiet stretches are. */
+  /** Labels the operations that started above the visible rows, at the top edge. Labels that would collide go below each other. */
+  private earlierOperations(colours: Palette): void {
+    const { pen, view, run } = this;
+    if (view.rowPx < READABLE_PX) return;
+    const earlier = run.operations.filter(({ fromTurn, toTurn }) => view.y(fromTurn) < 0 && view.y(toTurn) > 30);
+    const lineEnds = [0, 0, 0];
+    pen.font = "11px system-ui, sans-serif";
+    for (const { node, label } of earlier.sort((a, b) => a.node - b.node)) {
+      const [x, text] = [view.x(node), fitting(pen, label, OPERATION_PX)];
+      if (x === undefined || text === "") continue;
+      const wide = pen.measureText(text).width + 8;
+      const left = view.keptInView(x, x - wide / 2, wide);
+      const row = lineEnds.findIndex((end) => end < left);
+      if (row < 0) continue;
+      lineEnds[row] = left + wide;
+      pen.fillStyle = colours.panel;
+      pen.strokeStyle = colours.faint;
+      pen.lineWidth = 1;
+      pen.fillRect(left, 3 + 19 * row, wide, 16);
+      pen.strokeRect(left, 3 + 19 * row, wide, 16);
+      pen.fillStyle = colours.ink;
+      pen.fillText(text, left + 4, 11 + 19 * row);
+    }
+    pen.font = FONT;
+  }
+
+  /** Draws a line between the lanes of two groups. */
+  private borders(colours: Palette): void {
+    const { pen, view } = this;
+    pen.strokeStyle = colours.faint;
+    pen.lineWidth = 1;
+    for (const { nodes } of view.sections.slice(1)) {
+      const x = Math.round(view.x(nodes[0])! - view.lanePx / 2) + 0.5;
+      line(pen, x, 0, x, view.heightPx);
+    }
+  }
+
+  /** Draws the column of times, and the lengths of quiet periods. */
   private instants(colours: Palette): void {
     const { pen, view, run } = this;
     pen.fillStyle = colours.paper;

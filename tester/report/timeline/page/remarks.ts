@@ -3,19 +3,31 @@ import { notesOf, type Note } from "../notes";
 import { firstFrom } from "../../../base/first-from";
 import { isBad, type Mark } from "../timeline-data";
 import { ALL } from "../../../engine/trace/turns";
-import { fitting } from "./arrows";
-import { colourOfTerm, FONT, line, READABLE_PX } from "./canvas";
+import { colourOfTerm, fitting, FONT, LABEL_PX, line, READABLE_PX } from "./canvas";
 import type { Run } from "./run";
 import { GUTTER_PX, type View } from "./view";
 
-/** Signs of marks: they differ in shape. */
+/** The symbol for each kind of mark. */
 export const SIGNS = { violation: "✕", rule: "▲", hint: "▲", stall: "▲", story: "◆", "turning point": "◦" } as const;
 
 const WEIGHTS = { "turning point": 0, story: 1, stall: 2, hint: 2, rule: 2, violation: 3 } as const;
 
-/** Dots on the lanes, the words beside them, the tester's banners, and the marks. */
+const NOTE_GAP_PX = 10;
+const NOTES_MAX = 8;
+
+type Measured = Note & { widthPx: number };
+
+function widthOfAll(notes: readonly Measured[]): number {
+  return notes.reduce((sum, { widthPx }) => sum + widthPx + NOTE_GAP_PX, 0);
+}
+
+function fontOf(kind: Note["kind"]): string {
+  return `${kind === "role" || kind === "trouble" ? "bold " : ""}11px system-ui, sans-serif`;
+}
+
+/** Draws the dots on the lanes, their notes, the tester's banners, and the marks. */
 export class Remarks {
-  /** The marks' turns, in order. */
+  /** The turn of each mark, in order. */
   private readonly markTurns: Int32Array;
 
   constructor(
@@ -43,7 +55,7 @@ export class Remarks {
     }
   }
 
-  /** A row over all lanes: what the tester says and does. */
+  /** Draws one of the tester's events as a banner across all lanes. */
   private banner(turn: number, colours: Palette): void {
     const { pen, view, run } = this;
     const event = run.events[run.turns[turn].first];
@@ -83,31 +95,44 @@ export class Remarks {
     if (notes.length > 0) this.notes(notes, x, y + 3, colourOfTerm(colours, after?.term.value), colours);
   }
 
-  /** Beside the lane, on the right; a new role on a ground of its term's colour. */
+  /** Draws a turn's notes right of its lane, or left of it at the edge. A new role has its term's color behind it. */
   private notes(notes: readonly Note[], x: number, y: number, ofTerm: string, colours: Palette): void {
     const { pen, view } = this;
-    let left = x + 14;
-    const right = Math.min(view.widthPx - 4, x + Math.max(view.lanePx - 16, 60));
-    for (const { text, short, kind } of notes) {
-      if (right - left < 16) return;
-      pen.font =
-        kind === "role" || kind === "trouble" ? "bold 11px system-ui, sans-serif" : "11px system-ui, sans-serif";
-      const whole = fitting(pen, text, right - left - 6);
-      const shown = whole === text || short === undefined ? whole : fitting(pen, short, right - left - 6);
-      if (shown.length < 5 && shown !== text && shown !== short) return;
-      const wide = pen.measureText(shown).width;
+    const whole = this.measured(notes, Infinity, "text");
+    const roomPx = Math.max(LABEL_PX, view.lanePx - 16);
+    const shown = widthOfAll(whole) <= view.lanePx - 16 ? whole : this.measured(notes, roomPx, "short");
+    const wide = widthOfAll(shown);
+    const isLeft = x + 14 + wide > view.widthPx && x - 8 - wide >= GUTTER_PX;
+    let left = view.keptInView(x, isLeft ? x - 8 - wide : x + 14, wide);
+    for (const { text, kind, widthPx } of shown) {
+      pen.font = fontOf(kind);
       pen.fillStyle = kind === "role" ? ofTerm : colours.paper;
-      pen.fillRect(left - 3, y - 8, wide + 6, 16);
+      pen.fillRect(left - 3, y - 8, widthPx + 6, 16);
       pen.fillStyle = kind === "role" ? colours.paper : colours.ink;
       if (kind === "save" || kind === "print") pen.fillStyle = colours.faint;
-      pen.fillText(shown, left, y);
-      left += wide + 10;
+      pen.fillText(text, left, y);
+      left += widthPx + NOTE_GAP_PX;
     }
     pen.font = FONT;
   }
 
-  /** Signs in the margin, and a frame around the rows of the cause and the violation. Of several marks of one row the weightiest is drawn. */
-  marks(colours: Palette): void {
+  /** Returns the notes that fit into a width, in their full or their short form. */
+  private measured(notes: readonly Note[], roomPx: number, form: "text" | "short"): Measured[] {
+    const { pen } = this;
+    const found: Measured[] = [];
+    for (const note of notes.slice(0, NOTES_MAX)) {
+      pen.font = fontOf(note.kind);
+      const text = fitting(pen, note[form] ?? note.text, Math.min(this.view.widthPx, roomPx - widthOfAll(found)));
+      if (text !== "") found.push({ kind: note.kind, text, widthPx: pen.measureText(text).width });
+    }
+    return found;
+  }
+
+  /**
+   * Draws the marks' symbols in the margin, or the frames around the cause and the violation. A row shows only its most important
+   * mark.
+   */
+  marks(colours: Palette, part: "signs" | "frames"): void {
     const { view, run, markTurns } = this;
     const { first, last } = view.turnsInView();
     let lastY = -100;
@@ -120,19 +145,24 @@ export class Remarks {
       const isCrowded = y - lastY < 4 && WEIGHTS[heaviest.kind] <= WEIGHTS.story;
       if (heaviest.kind === "turning point" || isCrowded) continue;
       lastY = y;
-      this.mark(heaviest, y, colours);
+      if (part === "signs") this.sign(heaviest, y, colours);
+      else if (isBad(heaviest)) this.frame(y, colours);
     }
   }
 
-  private mark(mark: Mark, y: number, colours: Palette): void {
-    const { pen, view } = this;
-    pen.fillStyle = pen.strokeStyle = isBad(mark) ? colours.bad : colours.ink;
+  private sign(mark: Mark, y: number, colours: Palette): void {
+    const { pen } = this;
+    pen.fillStyle = isBad(mark) ? colours.bad : colours.ink;
     pen.font = "13px system-ui, sans-serif";
     pen.fillText(SIGNS[mark.kind], 8, y);
     pen.font = FONT;
-    if (!isBad(mark)) return;
+  }
+
+  private frame(y: number, colours: Palette): void {
+    const { pen, view } = this;
+    pen.strokeStyle = colours.bad;
     const half = Math.max(4, Math.min(15, view.rowPx / 2));
     pen.lineWidth = 1.5;
-    pen.strokeRect(1, y - half, view.widthPx - 2, 2 * half);
+    pen.strokeRect(GUTTER_PX - 5, y - half, view.widthPx - GUTTER_PX + 4, 2 * half);
   }
 }

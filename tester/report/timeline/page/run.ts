@@ -1,7 +1,7 @@
 import type { Fact, Picture } from "../../../explain/picture";
 import { pictureOf } from "../../../explain/pictures";
 import type { ServerState } from "../../../explain/server-state";
-import { methodName, nameOf, type EventOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
+import { methodName, nameOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
 import { Teller } from "../../../engine/trace/teller";
 import { spansOf, type Span } from "../../../engine/trace/turns";
 import type { ListedLine } from "../../branches/ran-line";
@@ -10,29 +10,29 @@ import { Film } from "../../cluster-view/film";
 import type { StatesOverTime } from "../../cluster-view/states";
 import { stepsOf } from "../steps";
 import type { Mark, TimelineData } from "../timeline-data";
-import { tellResult } from "../../../engine/trace/operations";
+import { tellCall } from "../../../engine/trace/operations";
 
-/** A message, and the turns at which it begins and ends. */
+/** A message, and the turns in which it starts and ends. */
 export interface Flight extends Message {
   fromTurn: number;
-  /** The last turn where it was on its way at the end. */
+  /** The run's last turn if the message was still in flight at the end. */
   toTurn: number;
 }
 
-/** A clerk's operation: from its turn to the turn in which it returned. */
+/** A clerk's operation, from the turn in which it started to the turn in which it returned. */
 export interface Operation {
   node: NodeId;
   fromTurn: number;
   toTurn: number;
-  /** It never returned. */
+  /** True if the operation never returned. */
   isOpen: boolean;
   label: string;
 }
 
-/** Turns of one bucket of {@link Run.flightsIn}. */
+/** The number of turns in one bucket of {@link Run.flightsIn}. */
 const BUCKET = 64;
 
-/** A run, as the page reads it. Places are positions among its events. */
+/** A run with the indexes that the page needs. A place is an index into `events`. */
 export class Run {
   readonly events: readonly TraceEvent[];
   readonly servers: number;
@@ -45,11 +45,11 @@ export class Run {
   readonly film: Film;
   readonly history: StatesOverTime;
   readonly operations: readonly Operation[];
-  /** Servers, then clerks. */
+  /** The servers, followed by the clerks. */
   readonly nodes: readonly NodeId[];
   readonly marks: readonly Mark[];
   readonly steps: ReturnType<typeof stepsOf>;
-  /** By place: the messages that begin or end there. */
+  /** The messages that start or end at each place. */
   private readonly flightsAt = new Map<number, Flight[]>();
   private readonly buckets: Flight[][];
   private readonly labels = new Map<Flight, string>();
@@ -74,18 +74,18 @@ export class Run {
     this.nodes = Array.from({ length: Math.max(this.servers, most + 1) }, (_, node) => node);
   }
 
-  /** Where in the submission the event at a place printed or threw: `raft.ts:12:3`. */
+  /** Returns the source position at which an event printed or threw, such as `raft.ts:12:3`. */
   sourceAt(place: number): string | undefined {
     return this.data.sources?.[this.events[place].n];
   }
 
-  /** The lines that ran in the turn of the event at a place. */
+  /** Returns the lines that ran in the turn that contains `place`. */
   linesAt(place: number): ListedLine[] {
     const { listings } = this.data;
     return listings?.lists[listings.ofEvents[place]].map((position) => listings.lines[position]) ?? [];
   }
 
-  /** Place of the event of a number; the nearest one for what was left out. */
+  /** Returns the place of event number `n`, or the nearest place if that event was omitted. */
   placeOf(n: number): number {
     return Math.min(this.events.length - 1, Math.max(0, n - this.data.omitted));
   }
@@ -94,18 +94,25 @@ export class Run {
     return nameOf(node, this.servers);
   }
 
-  /** What is known of a server. */
+  /** Returns the heading above a node's lane: its group, or its kind of client. It is "" in a run without either. */
+  sectionOf(node: NodeId): string {
+    const { groups, kinds } = this.film;
+    if (node < this.servers) return groups.last.find(({ servers }) => servers.includes(node))?.name ?? "";
+    return kinds.of(node) ?? (groups.last[0].name === "" ? "" : "clerk");
+  }
+
+  /** Returns the known facts about a server. */
   factsOf(state: ServerState, id: NodeId): Fact[] {
     const peers = this.film.groups.last.find(({ servers }) => servers.includes(id))?.servers;
     return this.picture.factsOf(state, (peer) => this.name(peers?.[peer] ?? peer));
   }
 
-  /** The messages that begin or end at a place. */
+  /** Returns the messages that start or end at a place. */
   flightsOf(place: number): readonly Flight[] {
     return this.flightsAt.get(place) ?? [];
   }
 
-  /** The messages that are on their way at some time between two turns, each once; some that are not, too. */
+  /** Returns each message that is in flight between two turns once. It may also return some nearby messages. */
   flightsIn(first: number, last: number): Flight[] {
     const from = Math.floor(first / BUCKET);
     const found: Flight[] = [];
@@ -117,14 +124,14 @@ export class Run {
     return found;
   }
 
-  /** A message in a few characters. */
+  /** Returns a message's short label. */
   label(flight: Flight): string {
     let label = this.labels.get(flight);
     if (label === undefined) this.labels.set(flight, (label = this.picture.labelOf(flight)));
     return label;
   }
 
-  /** The methods that were called, by name. */
+  /** Returns the sorted names of the RPC methods in the run. */
   methods(): string[] {
     return [...new Set(this.flights.map(({ method }) => methodName(method)))].sort();
   }
@@ -149,21 +156,15 @@ export class Run {
     const found: Operation[] = [];
     this.events.forEach((event, place) => {
       if (event.kind === "invoke") {
-        const made = operationOf(event, this.turnOf[place], this.turns.length - 1);
+        const [fromTurn, toTurn] = [this.turnOf[place], this.turns.length - 1];
+        const made = { node: event.server, fromTurn, toTurn, isOpen: true, label: tellCall(event) };
         open.set(event.operation, made);
         found.push(made);
       } else if (event.kind === "ok") {
         const made = open.get(event.operation);
-        if (made === undefined) return;
-        const read = tellResult(event) === undefined ? "" : ` = ${tellResult(event)}`;
-        Object.assign(made, { toTurn: this.turnOf[place], isOpen: false, label: made.label + read });
+        if (made !== undefined) Object.assign(made, { toTurn: this.turnOf[place], isOpen: false });
       }
     });
     return found;
   }
-}
-
-function operationOf({ server, op, key, value, args }: EventOf<"invoke">, fromTurn: number, toTurn: number): Operation {
-  const what = args?.slice(1, -1) ?? (value === undefined ? key : `${key}, ${value}`);
-  return { node: server, fromTurn, toTurn, isOpen: true, label: `${op}(${what})` };
 }

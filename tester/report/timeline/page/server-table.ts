@@ -1,4 +1,4 @@
-/** All that is known of each server at one instant, as a table. */
+/** The table of all servers' states at one point in time. */
 import type { Known, ServerState } from "../../../explain/server-state";
 import { element } from "../../element";
 import type { Run } from "./run";
@@ -12,7 +12,7 @@ function row(cellName: "th" | "td", head: string, cells: readonly string[]): HTM
   return element("tr", "", first, ...cells.map((text) => element(cellName, "", text)));
 }
 
-/** One row for each server. A column is left out if nobody knows anything in it. */
+/** Returns a table with one row for each server. It omits the columns that are unknown for all servers. */
 export function serverTable(run: Run, states: readonly ServerState[]): HTMLElement {
   const facts = states.map((state, id) => run.factsOf(state, id));
   const columns = [...facts[0].keys()].filter((i) => i === 0 || facts.some((own) => own[i].text.value !== undefined));

@@ -4,37 +4,36 @@ import { rowsOf, type Axis, type Rows } from "../rows";
 import { ALL, type Span } from "../../../engine/trace/turns";
 import type { Flight, Run } from "./run";
 
-/** Left of the lanes: the instants. */
+/** The width of the column of times, left of the lanes. */
 export const GUTTER_PX = 84;
-/** Over the first row and under the last. */
+/** The margin above the first row and below the last. */
 const EDGE_PX = 40;
-/** A lane is never narrower. */
-const LANE_MIN_PX = 64;
+const LANE_MIN_PX = 54;
 
-/** px a row, or px a millisecond. */
+/** The zoom levels, in pixels per row or pixels per millisecond. */
 const SCALES = { rows: { usual: 30, most: 60 }, time: { usual: 24, most: 200 } } as const;
-/** No browser makes a page higher than some 16 million px. */
+/** Browsers limit an element's height to about 16 million pixels. */
 const HEIGHT_MAX_PX = 8_000_000;
 
-/** What is let through. */
+/** The settings that select the visible lanes and rows. */
 export interface Filter {
   hidden: ReadonlySet<NodeId>;
-  /** A method's name; `""` for all. */
+  /** The name of an RPC method, or "" for all. */
   method: string;
   term: number | undefined;
-  /** In lower case; `""` for all. */
+  /** The search text in lowercase, or "" for all. */
   words: string;
-  /** Timers too. */
+  /** Whether to show rows that have only timer events. */
   timers: boolean;
 }
 
 const NOISE = new Set(["arm", "disarm", "fire"]);
 
-/** Which part of a run is shown, and where on the canvas. */
+/** The visible part of a run, and its coordinates on the canvas. */
 export class View {
   filter: Filter = { hidden: new Set(), method: "", term: undefined, words: "", timers: false };
   axis: Axis = "rows";
-  /** Whether a message passes the filter: looked up in every picture. */
+  /** Caches whether each message passes the filter, because every frame asks. */
   private readonly passing = new Map<Flight, boolean>();
   private scale: number = SCALES.rows.usual;
   rows!: Rows;
@@ -48,7 +47,7 @@ export class View {
     this.arrange();
   }
 
-  /** After a change of filter or axis. */
+  /** Recomputes the lanes and rows. Call it when the filter or the axis changes. */
   arrange(): void {
     this.passing.clear();
     this.lanes = this.run.nodes.filter((node) => !this.filter.hidden.has(node));
@@ -62,12 +61,12 @@ export class View {
     this.arrange();
   }
 
-  /** px a row; less than one shows the whole run. */
+  /** The average height of a row. It can be less than one pixel. */
   get rowPx(): number {
     return this.axis === "rows" ? this.scale : (this.scale * this.rows.end) / Math.max(1, this.rows.shown.length);
   }
 
-  /** The turn at a height of the whole content, or the next one. */
+  /** Returns the first turn at or below a y coordinate of the whole timeline. */
   turnAt(contentY: number): number {
     return Math.min(this.run.turns.length - 1, firstFrom(this.rows.at, (contentY - EDGE_PX) / this.scale));
   }
@@ -90,34 +89,56 @@ export class View {
     return Math.max(LANE_MIN_PX, (this.widthPx - GUTTER_PX - 8) / Math.max(1, this.lanes.length));
   }
 
+  /** The number of lanes that fit without scrolling sideways. */
+  get lanesMax(): number {
+    return Math.floor((this.widthPx - GUTTER_PX - 8) / LANE_MIN_PX);
+  }
+
+  /** The visible lanes, grouped by their heading. */
+  get sections(): { name: string; nodes: NodeId[] }[] {
+    const sections: View["sections"] = [];
+    for (const node of this.lanes) {
+      const [name, last] = [this.run.sectionOf(node), sections.at(-1)];
+      if (last?.name === name) last.nodes.push(node);
+      else sections.push({ name, nodes: [node] });
+    }
+    return sections;
+  }
+
+  /** Returns the left edge of a label, moved so that all of it is visible if the point `x` that it belongs to is. */
+  keptInView(x: number, left: number, widthPx: number): number {
+    if (x < GUTTER_PX || x > this.widthPx) return left;
+    return Math.max(GUTTER_PX, Math.min(left, this.widthPx - widthPx - 3));
+  }
+
   get contentWidthPx(): number {
     return GUTTER_PX + this.lanePx * this.lanes.length + 8;
   }
 
-  /** Of the canvas. */
+  /** Returns a turn's y coordinate on the canvas. */
   y(turn: number): number {
     return this.contentY(turn) - this.scrollPx;
   }
 
-  /** Of the whole content. */
+  /** Returns a turn's y coordinate in the whole timeline. */
   contentY(turn: number): number {
     return this.rows.at[turn] * this.scale + EDGE_PX;
   }
 
-  /** Of a lane's line; `undefined` for a hidden one. */
+  /** Returns the x coordinate of a lane's center on the canvas, or undefined if the lane is hidden. */
   x(node: NodeId): number | undefined {
     const lane = this.lanes.indexOf(node);
     return lane < 0 ? undefined : GUTTER_PX + (lane + 0.5) * this.lanePx - this.scrollXPx;
   }
 
-  /** The turns whose rows are in view, all those between included. */
+  /** Returns the range of turns in view, including the turns that the filter hides. */
   turnsInView(): { first: number; last: number } {
     const at = (y: number) => firstFrom(this.rows.at, (y + this.scrollPx - EDGE_PX) / this.scale);
     const { length } = this.run.turns;
     return { first: Math.max(0, at(-EDGE_PX) - 1), last: Math.min(length - 1, at(this.heightPx + EDGE_PX)) };
   }
 
-  /** Positions among the shown turns of the first and the last one in view. */
+  /** Returns the range of indexes into `rows.shown` that are in view. */
   shownInView(): { from: number; to: number } {
     const { first, last } = this.turnsInView();
     return { from: firstFrom(this.rows.shown, first), to: firstFrom(this.rows.shown, last + 1) };
@@ -132,7 +153,7 @@ export class View {
     return passes;
   }
 
-  /** Nothing but lanes is filtered. */
+  /** Whether no filter is set, apart from hidden lanes. */
   get isOpen(): boolean {
     const { method, term, words } = this.filter;
     return method === "" && term === undefined && words === "";

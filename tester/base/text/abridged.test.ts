@@ -1,0 +1,12 @@
+import { abridged } from "./abridged";
+
+test.each([
+  ["heartbeat t1", 12, "heartbeat t1"],
+  ["heartbeat t1", 11, "heartbeat …"],
+  ["heartbeat t1", 4, "…"],
+  ['put("k2", "v 1, or 2", 0)', 20, 'put("k2", …)'],
+  ['put("k2", "v 1, or 2", 0)', 8, "put(…)"],
+  ['move({"to":[1,2],"from":[3,4]})', 22, 'move({"to":[1,2],…})'],
+])("%s in %i characters is %s", (text, most, form) => {
+  expect(abridged(text, ({ length }) => length <= most)).toBe(form);
+});

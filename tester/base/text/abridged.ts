@@ -1,0 +1,23 @@
+/** Shortens a label without cutting through a word. */
+
+/** A JSON string, which stays whole, or a bracket or separator. */
+const TOKEN = /"(?:[^"\\]|\\.)*"|, ?|[()[\]{} ]/g;
+const CLOSERS: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" };
+
+/**
+ * Returns the longest form of a text that fits. An ellipsis replaces whole words or values, and brackets are closed:
+ * `put("k", …)`. Returns "…" if not even the first word fits.
+ */
+export function abridged(text: string, fits: (form: string) => boolean): string {
+  if (fits(text)) return text;
+  let [longest, closers] = ["…", ""];
+  for (const { 0: token, index } of text.matchAll(TOKEN)) {
+    if (token === closers[0]) closers = closers.slice(1);
+    if (/^[")\]}]/.test(token)) continue;
+    closers = (CLOSERS[token] ?? "") + closers;
+    const form = `${text.slice(0, index + token.length)}…${closers}`;
+    if (!fits(form)) break;
+    longest = form;
+  }
+  return longest;
+}

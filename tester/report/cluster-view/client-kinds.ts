@@ -1,0 +1,37 @@
+/** Names the clients that aren't clerks. The name of each kind comes from the service, through the client's `boot` event. */
+import { nameOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+
+/** A client's name such as `C4` with the word before it, or a JSON string, which is the submission's text. */
+const NAME = /"(?:[^"\\]|\\.)*"|(\w+ )?\bC(\d+)\b/g;
+
+export class ClientKinds {
+  private readonly kinds = new Map<NodeId, string>();
+
+  constructor(
+    private readonly servers: number,
+    events: readonly TraceEvent[] = [],
+  ) {
+    for (const event of events) this.take(event);
+  }
+
+  take(event: TraceEvent): void {
+    if (event.kind === "boot" && event.server >= this.servers && event.runs !== undefined)
+      this.kinds.set(event.server, event.runs);
+  }
+
+  /** Returns the service's name for this kind of client, or undefined for a clerk or a server. */
+  of(node: NodeId): string | undefined {
+    return this.kinds.get(node);
+  }
+
+  /** Returns a sentence with the kind before each such client's name: `Auditor C0 crashes`. */
+  named(sentence: string): string {
+    return sentence.replace(NAME, (text, before: string = "", number: string | undefined, at: number) => {
+      const node = this.servers + Number(number);
+      const kind = this.of(node);
+      if (kind === undefined || before.toLowerCase() === `${kind.toLowerCase()} `) return text;
+      const word = at === 0 && before === "" ? kind.charAt(0).toUpperCase() + kind.slice(1) : kind;
+      return `${before}${word} ${nameOf(node, this.servers)}`;
+    });
+  }
+}

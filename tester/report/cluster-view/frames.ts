@@ -1,0 +1,44 @@
+/** Draws a frame around each group, with its name and the items that it owns. */
+import { rangesOf } from "../../engine/trace/ranges";
+import type { Group } from "./film";
+import type { Frame } from "./layout";
+import { box, clipped, text, widthOf, type Shape, type Sprite } from "./sprite";
+
+const PADDING_PX = 8;
+const ITEM = { topPx: 25, heightPx: 16, widthMaxPx: 24, sizePx: 9 };
+
+/** Returns a group's heading: `G1 owns 0-3, 7`. */
+export function captionOf({ name, owns }: Group): string {
+  if (owns === undefined) return name;
+  const parts = owns.every((each) => /^\d+$/.test(each)) ? rangesOf(owns.map(Number)).map((r) => r.join("-")) : owns;
+  return `${name} owns ${parts.join(", ") || "nothing"}`;
+}
+
+export function frameSprites(frames: readonly Frame[]): Sprite[] {
+  const owned = frames.flatMap(({ group }) => group.owns ?? []);
+  const items = [...new Set(owned)].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  return frames.map(({ group, x, y, width, height }) => {
+    const label = captionOf(group);
+    const innerPx = width - 2 * PADDING_PX;
+    const shapes = [
+      box("border", 0, 0, width, height, 8),
+      text("heading", PADDING_PX, 14, clipped(label, 13, innerPx)),
+      ...itemShapes(items, group.owns, innerPx),
+    ];
+    return { key: `group ${group.name}`, x, y, className: "group", shapes, label };
+  });
+}
+
+/** Draws a cell for every item of the run, and fills those that the group owns. It draws none if they don't fit. */
+function itemShapes(items: readonly string[], owns: Group["owns"], width: number): Shape[] {
+  const cellPx = Math.min(ITEM.widthMaxPx, width / items.length);
+  if (owns === undefined || items.some((item) => widthOf(item, ITEM.sizePx) > cellPx - 2)) return [];
+  return items.flatMap((item, i) => {
+    const className = owns.includes(item) ? "item owned" : "item";
+    const left = PADDING_PX + i * cellPx;
+    return [
+      box(className, left, ITEM.topPx, cellPx - 1, ITEM.heightPx, 2),
+      text(className, left + (cellPx - 1) / 2, ITEM.topPx + ITEM.heightPx / 2, item),
+    ];
+  });
+}

@@ -1,0 +1,113 @@
+import type { TraceEvent } from "../../engine/trace/event";
+import { lanesToHide } from "../timeline/lanes";
+import { turnCaption } from "./captions";
+import { ClientKinds } from "./client-kinds";
+import { Film } from "./film";
+import { momentOf } from "./moment";
+import { Player, type Step } from "./player";
+import { Run } from "./run.fixture";
+import { emphasisOf, featuredNodes, sceneOf } from "./scene";
+import type { Sprite } from "./sprite";
+import { STYLE } from "./style";
+
+/** Returns the sprites of a story's last step, by key. */
+function drawn(film: Film, width: number, step: Step = { place: film.last, text: "", kind: "event" }) {
+  const player = new Player(film, [step]);
+  player.goToStep(0);
+  const scene = sceneOf(film, momentOf(film, player.cursor), width, emphasisOf(player), featuredNodes(film, [step]));
+  return new Map(scene.layers.flat().map((sprite) => [sprite.key, sprite]));
+}
+
+function textsOf({ shapes }: Sprite, className?: string): (string | undefined)[] {
+  const texts = shapes.filter(
+    ([tag, attributes]) => tag === "text" && (className ?? attributes.class) === attributes.class,
+  );
+  return texts.map(([, , text]) => text);
+}
+
+describe("a run with groups", () => {
+  const run = new Run(10);
+  run.add({ kind: "step", text: "assign", owns: { A: ["0", "10"], B: ["2"], C: [] } });
+  const elected = run.add({ kind: "state", server: 4, term: 1, isLeader: true });
+  run.add({ kind: "boot", server: 10, incarnation: 1, runs: "auditor" }, { kind: "boot", server: 11, incarnation: 1 });
+  const args = JSON.stringify([{ round: 2, names: ["one", "two", "three"] }]);
+  const invoked = run.add({ kind: "invoke", server: 10, operation: 1, op: "inspect", key: "", args });
+  run.add({ kind: "invoke", server: 11, operation: 2, op: "get", key: "x" });
+  const call = run.send(11, 8, "Server.get", {});
+  run.add({ kind: "deliver", server: 8, from: 11, call, copy: 0 });
+  const place = run.add({ kind: "answer", server: 8, to: 11, call, reply: "{}" });
+  const groups = [
+    { name: "hub", servers: [0], isPlain: true },
+    ...["A", "B", "C"].map((name, i) => ({ name, servers: [1, 2, 3].map((id) => id + 3 * i) })),
+  ];
+  const film = Film.of([{ ...run.events[0], facts: { groups } } as TraceEvent, ...run.events.slice(1)]);
+  const violation: Step = { place, text: "", kind: "violation" };
+
+  test.each([376, 630])("each server is inside the frame of its own group and of no other, at %i px", (width) => {
+    const sprites = drawn(film, width);
+    for (const { name, servers } of groups) {
+      const frame = sprites.get(`group ${name}`)!;
+      const size = frame.shapes[0][1] as { width: number; height: number };
+      const inside = [...Array(10).keys()].filter((id) => {
+        const { x, y } = sprites.get(`server ${id}`)!;
+        return x > frame.x && x < frame.x + size.width && y > frame.y && y < frame.y + size.height;
+      });
+      expect(inside).toEqual(servers);
+      expect(frame.x + size.width).toBeLessThanOrEqual(width + 0.1);
+    }
+  });
+
+  test("a frame shows all items in order, and fills its own", () => {
+    const frame = drawn(film, 630).get("group A")!;
+    expect(textsOf(frame)).toEqual(["A owns 0, 10", "0", "2", "10"]);
+    expect(textsOf(frame, "item owned")).toEqual(["0", "10"]);
+  });
+
+  test("the failing group is in the first row", () => {
+    const sprites = drawn(film, 376, violation);
+    expect(sprites.get("group C")!.y).toBeLessThan(sprites.get("group B")!.y);
+  });
+
+  test("a leader's caption names its group", () => {
+    expect(turnCaption(film, elected)).toContain("S4 is leader in term 1 (B)");
+  });
+
+  test("a client that is no clerk is named by its kind, and its operation is abridged between words", () => {
+    const sprite = drawn(film, 630).get("clerk 10")!;
+    expect(textsOf(sprite)).toEqual(["C0 auditor", "waiting", 'inspect({"round":2,"names":[…]})']);
+    expect(turnCaption(film, invoked)).toMatch(/^Auditor C0 calls inspect/);
+    const named = new ClientKinds(10, film.events).named('the auditor C0 sends "C0" to C1, and C0 waits');
+    expect(named).toBe('the auditor C0 sends "C0" to C1, and auditor C0 waits');
+  });
+
+  test("a narrow timeline keeps the failing client and whole groups", () => {
+    const nodes = [...Array(12).keys()];
+    const shown = (most: number, steps = [violation]): number[] =>
+      nodes.filter((node) => !lanesToHide({ film, steps, nodes }, most).has(node));
+    expect(shown(1)).toEqual([8, 11]);
+    expect(shown(7)).toEqual([0, 7, 8, 9, 10, 11]);
+    expect([shown(12), shown(3, [])]).toEqual([nodes, nodes]);
+  });
+});
+
+test("a leader that is cut off is drawn as a leader", () => {
+  const run = new Run();
+  run.fault({ verb: "disconnect", nodes: [0] });
+  const leader = drawn(Film.of(run.events), 400).get("server 0")!;
+  expect(textsOf(leader)).toEqual(["S0", "term 1", "★ leader", "cut off"]);
+  expect(STYLE).not.toMatch(/\.apart\S* \.body/);
+});
+
+test.each([
+  ["lacks the entry", [1], "S0 has not saved its entry at index 2"],
+  ["has another entry there", [1, 7], "S0 has not saved its entry at index 2"],
+  ["has every entry", [1, 1], undefined],
+])("the log shows the disk only if it differs: it %s", (_, terms, label) => {
+  const run = new Run();
+  for (const index of [1, 2]) {
+    run.add({ kind: "start", server: 0, command: "1" }, { kind: "started", server: 0, index, term: 1, isLeader: true });
+  }
+  const film = Film.of(run.events);
+  const step: Step = { place: film.last, text: "", kind: "cause", disk: { server: 0, first: 1, terms } };
+  expect(drawn(film, 400, step).get("disk 0")?.label).toBe(label);
+});

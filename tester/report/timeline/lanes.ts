@@ -1,0 +1,30 @@
+/** Chooses the lanes that a failure's timeline opens with, if it is too narrow for all of them. */
+import type { NodeId } from "../../engine/trace/event";
+import type { Film } from "../cluster-view/film";
+import type { Step } from "../cluster-view/player";
+import { featuredNodes, nodesOf } from "../cluster-view/scene";
+
+/**
+ * Returns the nodes to hide so that `most` lanes remain. The nodes of the cause and the violation always stay. Next come
+ * those of the story, the latest first, and then the other servers of the failing groups. Without a story, all stay.
+ */
+export function lanesToHide(
+  { film, steps, nodes }: { film: Film; steps: readonly Step[]; nodes: readonly NodeId[] },
+  most: number,
+): Set<NodeId> {
+  if (steps.length === 0 || nodes.length <= most) return new Set();
+  const featured = new Set(featuredNodes(film, steps));
+  const groups = film.groups.last.map(({ servers }) => servers);
+  const ranked = new Set([
+    ...featured,
+    ...steps.toReversed().flatMap((step) => nodesOf(film, step)),
+    ...groups.filter((servers) => servers.some((id) => featured.has(id))).flat(),
+  ]);
+  let shown = new Set([...ranked].slice(0, Math.max(most, featured.size)));
+  // The remaining room goes to whole groups, and then to clients. Part of a group would look like a smaller group.
+  for (const more of [...groups, ...nodes.filter((node) => node >= film.servers).map((node) => [node])]) {
+    const wider = new Set([...shown, ...more]);
+    if (wider.size <= most) shown = wider;
+  }
+  return new Set(shown.size === 0 ? [] : nodes.filter((node) => !shown.has(node)));
+}

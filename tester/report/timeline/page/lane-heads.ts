@@ -1,0 +1,40 @@
+/** The headings above the lanes, and the buttons that hide and show lanes. */
+import type { NodeId } from "../../../engine/trace/event";
+import { button, element, find } from "../../element";
+import type { Run } from "./run";
+import type { View } from "./view";
+
+export class LaneHeads {
+  constructor(
+    private readonly run: Run,
+    private readonly view: View,
+    private readonly onToggle: (node: NodeId) => void,
+  ) {}
+
+  show(): void {
+    const { run, view } = this;
+    const sections = view.sections.filter(({ name }) => name !== "");
+    find("heads").replaceChildren(
+      ...sections.map(({ name, nodes }) => this.above(nodes, element("b", "", name))),
+      ...view.lanes.map((node) => this.above([node], element("span", "", run.name(node)))),
+    );
+    find("lanes").replaceChildren(...run.nodes.map((node) => this.toggle(node)));
+    find("all").hidden = view.filter.hidden.size === 0;
+    find("all").textContent = `Show all ${run.nodes.length} lanes`;
+  }
+
+  private above(nodes: readonly NodeId[], heading: HTMLElement): HTMLElement {
+    const { view } = this;
+    heading.style.left = `${view.x(nodes[0])! + view.scrollXPx - view.lanePx / 2}px`;
+    heading.style.width = `${nodes.length * view.lanePx}px`;
+    return heading;
+  }
+
+  private toggle(node: NodeId): HTMLElement {
+    const [name, isShown] = [this.run.name(node), !this.view.filter.hidden.has(node)];
+    const made = button(name, () => this.onToggle(node));
+    made.ariaPressed = String(isShown);
+    made.title = `${isShown ? "Hide" : "Show"} ${name}`;
+    return made;
+  }
+}
