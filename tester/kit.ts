@@ -1,4 +1,4 @@
-/** "raftlab/kit": what labs, their scenarios and their laws are written with. A submission can't import it. */
+/** "raftlab/kit": the API for writing labs, scenarios and laws. A submission can't import it. */
 
 // Definitions.
 export { scenario, type ScenarioContext, type ScenarioData, type ScenarioDefinition } from "./course/scenario";
@@ -15,7 +15,7 @@ export { keyValueLaw } from "./laws/key-value-law";
 export { checkHistory, gradeClass, run } from "./run/library";
 export type { ClassOptions, HistoryOptions, HistoryResult, RunResult, SubmissionGrade } from "./run/library";
 
-// What a law sees.
+// The events that a law receives.
 export type { Json } from "./api";
 export type { EventOf, TraceEvent } from "./engine/trace/event";
 export { argumentsOf, resultOf } from "./engine/trace/operations";
@@ -28,7 +28,7 @@ export type { Group, NodeId } from "./engine/trace/event";
 export type { AnswerOptions, GroupDemands, Groups } from "./engine/cluster/groups";
 export type { GroupSetting } from "./engine/cluster/layout";
 
-// What a scenario commands and demands.
+// A scenario's actions and demands.
 export type { Demands } from "./engine/cluster/demands";
 export type {
   Capture,
@@ -42,7 +42,7 @@ export type {
 export type { Message, Selector } from "./engine/net/message";
 export { duplicating, even, reliable, reordering, slow, unreliable, type NetworkProfile } from "./engine/net/profile";
 
-// Steps that steer, and schedules of random faults.
+// Steps that steer a run, and schedules of random faults.
 export { blackouts } from "./engine/faults/blackout";
 export { everyoneRestarts } from "./engine/faults/everyone-restarts";
 export { repartition } from "./engine/faults/repartition";
@@ -73,7 +73,7 @@ export {
   firstOf,
 } from "./engine/faults/crash-plans";
 
-// Bounds that every correct program keeps.
+// The limits that every correct program stays within.
 export {
   AGREE_WITHIN_MS,
   ELECTION_GRACE_MS,

@@ -1,4 +1,4 @@
-/** Hands the course of this build to the kit. Only entries import this file, before anything else. */
+/** Registers this build's course with the kit. Only entry points import this file, and they import it first. */
 import * as settings from "../raftlab.config";
 import { useCourse } from "./course/course";
 import gradeSeeds from "./course/grade-seeds.json";
@@ -9,7 +9,7 @@ useCourse(() => {
   const parts = require("../labs/labs") as typeof import("../labs/labs");
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- as above
   const kit = (): object => require("./kit") as object;
-  // The settings of an earlier version have no scope, no continuations and no safety cap.
+  // Settings from an earlier version have no scope, continuations or safety cap.
   const { continuations, grading, playground, raft, scope, tests } = { ...settings };
   const { safetyCap } = grading as Grading;
   return { parts, raft, scope, continuations, tests, safetyCap, gradeSeeds, playground, kit };

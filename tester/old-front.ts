@@ -1,4 +1,4 @@
-/** `node .raftlab/front.js 2a` is an old name of `raftlab test 2a --variables`. The Makefile of earlier handouts calls it. */
+/** `node .raftlab/front.js 2a` is an old alias for `raftlab test 2a --variables`. The Makefiles of earlier handouts call it. */
 import { join } from "node:path";
 import { kitRoot } from "./base/kit-root";
 import { builtPath } from "./base/outputs";

@@ -1,66 +1,66 @@
-/** What a course may set in raftlab.config.ts. */
+/** The types of the settings in raftlab.config.ts. */
 
-/** A limit that submissions must keep, and why it is what it is. */
+/** A limit that submissions must meet, and the reason for its value. */
 interface Bound {
   is: number;
   because: string;
 }
 
-/** How long every correct program may take, in milliseconds, and what it may send. The handouts say the same numbers. */
+/** The time limits in milliseconds, and the message limit, for every correct program. The handouts state the same numbers. */
 export interface Bounds {
-  /** A leader, where no messages are lost. */
+  /** The time to elect a leader if no messages are lost. */
   leaderWithinMs: Bound;
-  /** A leader under loss. */
+  /** The time to elect a leader on a lossy network. */
   leaderUnderLossWithinMs: Bound;
-  /** Agreement once there is a leader, where no messages are lost. */
+  /** The time to agree on a command, once there is a leader, if no messages are lost. */
   agreeWithinMs: Bound;
-  /** Agreement under loss. */
+  /** The time to agree on a command on a lossy network. */
   agreeUnderLossWithinMs: Bound;
-  /** What a leader may send each peer while nothing happens. */
+  /** The number of messages per second that an idle leader may send to each peer. */
   quietMessagesASecond: Bound;
 }
 
-/** Raft by the paper, or with one rule changed, so that solutions from elsewhere don't pass. */
+/** Standard Raft, or a dialect with one rule changed, so that solutions from other courses don't pass. */
 export type RaftRules =
   "raft" | "raft-by-threes" | "raft-own-terms" | "raft-no-ops" | "raft-renamed" | "raft-tie-breaker";
 
 /**
- * How much the tests demand: `all` that the kit has, or only what MIT's `go-labs` do. `auto` is `all`, except that students'
- * commands take the scope of the usual course for a submission in another language than TypeScript.
+ * Limits what the tests require: `all` that the kit can check, or only what MIT's `go-labs` require. `auto` is like `all`, except
+ * that the students' commands use the usual course's scope for a submission that isn't in TypeScript.
  */
 export type Scope = "auto" | "all" | "go-labs";
 
-/** What differs from a test's own file. */
+/** Overrides for the values in a test's own file. */
 export interface TestSettings {
-  /** A test with 0 points is run and reported, and counts for nothing. */
+  /** A test with 0 points is still run and reported, but doesn't affect the grade. */
   points?: number;
-  /** Seeds while one works. */
+  /** The number of seeds during development. */
   quick?: number;
-  /** Seeds for a grade. */
+  /** The number of seeds for grading. */
   grade?: number;
 }
 
-/** What `raftlab grade` does where its options say nothing. */
+/** The defaults for the options of `raftlab grade`. */
 export interface Grading {
-  /** What each lab part counts in the total. A part that isn't here is graded only if `--labs` names it. */
+  /** The weight of each lab part in the total. A part that isn't listed is graded only if `--labs` names it. */
   labs: Readonly<Record<string, number>>;
   /** `all`: every seed must pass; `fraction`: a test earns the share of its seeds that pass. */
   credit: "all" | "fraction";
   /**
-   * The most points of 100 that a lab part earns if a run breaks a law of safety, or if an audit or a walk fails. With `"none"`
-   * there is no cap, and a failed audit or walk costs its test. The default is 80.
+   * The maximum score, out of 100, for a lab part in which a run violates a safety law, or an audit or a walk fails. With
+   * `"none"` there is no cap, and a failed audit or walk costs the points of its test. The default is 80.
    */
   safetyCap?: number | "none";
   pages: {
-    /** Which failed runs are drawn: the first of each lab part, all or none. */
+    /** The failed runs that get a timeline page: the first of each lab part, all or none. */
     timelines: "first" | "all" | "none";
     /** Whether students see hidden runs in full. */
     showHiddenRuns: boolean;
   };
   late: {
-    /** When each lab part is due, such as 2026-10-01 23:59. Of parts that are graded together the last counts. */
+    /** The deadline of each lab part, such as 2026-10-01 23:59. If several parts are graded together, the latest one applies. */
     due: Readonly<Record<string, string>>;
-    /** Points that each late day costs, in percent of those earned. */
+    /** The penalty for each late day, as a percentage of the points earned. */
     percentADay: number;
   };
 }

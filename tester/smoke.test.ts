@@ -1,4 +1,4 @@
-/** Is the tester in order on this machine? Quick, and all of the kit's own tests that a handout has. */
+/** A quick check that the tester works on this machine. It is the only one of the kit's own tests that a handout includes. */
 import { labNames, labPart, scenariosOf } from "./course/registry";
 import { Folders, toyRaft } from "./run/toy.fixture";
 import { raftlab } from "./cli/command.fixture";
@@ -13,7 +13,7 @@ test("the command starts, and knows the labs", async () => {
   for (const each of labNames()) expect(stdout).toContain(`\n${each}/`);
 });
 
-// The toy speaks Raft, and a handout may have only the labs of another protocol.
+// The toy program implements Raft, but a handout may have only the labs of another protocol.
 const [lab] = labNames().filter((each) => labPart(each).protocol === "raft" && labPart(each).role === "raft");
 
 (lab === undefined ? test.skip : test)("a run is judged, and twice the same", async () => {
@@ -29,7 +29,7 @@ const [lab] = labNames().filter((each) => labPart(each).protocol === "raft" && l
     return { ...printed, stdout: printed.stdout.replace(/ in \d+\.\d s/g, "") };
   };
   const first = await replay();
-  // It elects nobody: a toy.
+  // The toy program never elects a leader.
   expect(first).toMatchObject({ code: 1, stderr: "" });
   expect(first.stdout).toMatch(/\ntrace {7}[0-9a-f]{64}\n/);
   expect(await replay()).toEqual(first);

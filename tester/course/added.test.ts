@@ -45,9 +45,9 @@ test("walks names a listed test or an open file, and a misspelled name is refuse
   expect(searching("random-faults")).not.toThrow();
   expect(searching("ours")).not.toThrow();
   expect(searching("random-fault")).toThrow(
-    'In the field walks of labs/2a/lab.ts, "random-fault" is no open test of this lab part. Did you mean random-faults?',
+    `In the field walks of labs/2a/lab.ts, "random-fault" isn't a public test of this lab part. Did you mean random-faults?`,
   );
-  expect(searching("secret")).toThrow('"secret" is no open test');
+  expect(searching("secret")).toThrow(`"secret" isn't a public test`);
   const searched = { other: 100 };
   expect(() => withAdded({ ...part, searched, walks: searched }, files)).toThrow("In the field searched of");
 });

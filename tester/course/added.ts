@@ -1,4 +1,4 @@
-/** Adds the tests and laws that the build has found in a lab part's folders, and shares the part's points among all tests. */
+/** Adds the tests and laws that the build found in a lab part's folders, and divides the part's points among all its tests. */
 import { UsageError } from "../base/usage-error";
 import type { Law } from "../laws/law";
 import { checkNames } from "./definition";
@@ -6,10 +6,10 @@ import { isLaw } from "./lab-law";
 import type { LabPart } from "./lab-part";
 import { isScenario, type ScenarioDefinition } from "./scenario";
 
-/** Points of all tests of a lab part. */
+/** The total points of a lab part. */
 export const LAB_POINTS = 100;
 
-/** The default exports of a lab part's files that its lab.ts doesn't list, by folder and name. */
+/** The default exports of the files that a lab part's lab.ts doesn't list, by folder and file name. */
 interface Found {
   lab: string;
   scenarios?: Readonly<Record<string, ScenarioDefinition>>;
@@ -17,21 +17,22 @@ interface Found {
   laws?: Readonly<Record<string, Law>>;
 }
 
-/** The names of the tests in a lab part's lab.ts, under any scope. */
+/** Returns the names of the tests that a lab part's lab.ts lists, under any scope. */
 function listedNames(part: LabPart): string[] {
   return [part, ...Object.values(part.scopes ?? {})].flatMap(({ scenarios = {} }) => Object.keys(scenarios));
 }
 
-/** Nothing has checked the types of a course's files. */
+/** Validates an added test at run time, because a course's files may not have been type-checked. */
 function checkTest(part: LabPart, file: string, name: string, test: unknown): void {
   if (!isScenario(test)) throw new UsageError(`The default export of ${file} must be a scenario().`);
   if (!Number.isInteger(test.points)) throw new UsageError(`The points of ${file} must be a whole number.`);
-  if (listedNames(part).includes(name)) throw new UsageError(`Rename ${file}: its lab part has a test of that name.`);
+  if (listedNames(part).includes(name))
+    throw new UsageError(`Rename ${file}: its lab part already has a test with that name.`);
 }
 
 /**
- * Returns the lab part with the found tests after its own, and the hidden ones last.
- * @throws UsageError if a file exports something else than its folder says, or if `walks` names no open test
+ * Returns the lab part with the found tests appended, hidden tests last.
+ * @throws UsageError if a file's export doesn't match its folder, or if `walks` names a test that is hidden or missing
  */
 export function withAdded(part: LabPart, found: Found): LabPart {
   const testsIn = (kind: "scenarios" | "hidden", marks: Pick<ScenarioDefinition, "isAdded" | "isHidden">) =>
@@ -39,7 +40,7 @@ export function withAdded(part: LabPart, found: Found): LabPart {
       checkTest(part, `labs/${found.lab}/${kind}/${name}.ts`, name, test);
       return [name, { ...test, ...marks }];
     });
-  // In a lab part that lists no tests, the open ones are its own.
+  // If lab.ts lists no tests, the files in `scenarios/` count as the lab part's own tests, not as added ones.
   const open = testsIn("scenarios", Object.keys(part.scenarios).length > 0 ? { isAdded: true } : {});
   const hidden = testsIn("hidden", { isAdded: true, isHidden: true });
   const laws = Object.entries(found.laws ?? {}).map(([name, law]) => {
@@ -48,9 +49,14 @@ export function withAdded(part: LabPart, found: Found): LabPart {
   });
   // Students get lab.ts, so it can't name a hidden test.
   const openNames = [...listedNames(part), ...open.map(([name]) => name)];
-  // `walks` also holds what was written under its old name, so that name comes first.
+  // `walks` includes the entries of its old name `searched`, so check `searched` first to name the right field.
   for (const field of ["searched", "walks"] as const)
-    checkNames(`the field ${field} of labs/${found.lab}/lab.ts`, "open test of this lab part", part[field], openNames);
+    checkNames(
+      `the field ${field} of labs/${found.lab}/lab.ts`,
+      "public test of this lab part",
+      part[field],
+      openNames,
+    );
   return {
     ...part,
     scenarios: { ...part.scenarios, ...Object.fromEntries([...open, ...hidden]) },
@@ -59,8 +65,8 @@ export function withAdded(part: LabPart, found: Found): LabPart {
 }
 
 /**
- * Returns whole numbers that add up to `total`, in the proportions of `weights`. Each next point goes to the weight that has
- * the smallest share so far, and to the earlier one in a tie (Adams's method). So every test gets one before any gets two.
+ * Divides `total` into whole numbers in proportion to `weights` (Adams's method). Each point goes to the weight with the smallest
+ * share so far, and the earlier one wins a tie. So every test gets one point before any gets two.
  */
 function apportioned(weights: readonly number[], total: number): number[] {
   const points = weights.map(() => 0);
@@ -71,9 +77,10 @@ function apportioned(weights: readonly number[], total: number): number[] {
 }
 
 /**
- * Returns a lab part's tests with their final points. Added tests keep their points, and so do those whose points the settings
- * name. The others share the rest of the 100 in their own proportions. Settings alone move no other test's points.
- * @param isScoped a scope has changed the list of tests
+ * Returns a lab part's tests with their final points. Added tests keep their points, and so do tests whose points are in the
+ * settings. The other tests share the rest of the 100 proportionally. If only the settings change points, the other tests keep
+ * theirs.
+ * @param isScoped whether a scope has changed the list of tests
  */
 export function withSharedPoints<T extends ScenarioDefinition>(
   tests: readonly T[],

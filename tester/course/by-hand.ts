@@ -1,4 +1,4 @@
-/** The story that somebody tells by hand in the playground: `2c/by-hand-5/7+u…`. It demands nothing, so only laws judge it. */
+/** The scenario that a user drives by hand in the playground: `2c/by-hand-5/7+u…`. It makes no demands, so only laws check it. */
 import type { Clerk } from "../engine/cluster/clerk";
 import { engineOf, type ClusterSetting } from "../engine/cluster/cluster";
 import { layoutOf } from "../engine/cluster/layout";
@@ -10,12 +10,12 @@ import { allowedMoves, serversByHand, type HandRules } from "./hand-rules";
 import type { LabPart } from "./lab-part";
 import { scenario, type ScenarioContext, type ScenarioDefinition } from "./scenario";
 
-/** The label of the commands. */
+/** The prefix of the commands that the user submits. */
 export const COMMAND_LABEL = "cmd";
 
 const SIZES = [1, 2, 3, 4, 5, 6, 7];
 
-/** Students have the same open tests as their grader, so hidden ones don't count. */
+/** Returns the tests that aren't hidden, so that students and the grader compute the same rules. */
 function openTests({ scenarios }: LabPart): ScenarioDefinition[] {
   return Object.values(scenarios).filter(({ isHidden }) => !isHidden);
 }
@@ -33,7 +33,7 @@ export function handRulesOf(part: LabPart): HandRules {
     ([name, { operations }]) => [name, operations] as const,
   );
   return {
-    // One cluster of replicas may have any size. Groups must be as in one of the tests.
+    // A single cluster may have any size, but groups must be laid out as in one of the tests.
     sizes: layouts.length === 0 ? SIZES : [...new Set(layouts.map(([size]) => size))].sort((a, b) => a - b),
     plain: Object.fromEntries(layouts.reverse()),
     mayStart: service === undefined && (search?.mayStart ?? true),
@@ -43,7 +43,10 @@ export function handRulesOf(part: LabPart): HandRules {
   };
 }
 
-/** All servers boot at once, and messages are slow enough to be caught. The rest is as in the lab part's tests. */
+/**
+ * Returns the cluster's settings. All servers boot at once, and messages are slow enough to click on. The other settings come
+ * from the lab part's tests.
+ */
 export function handSettingOf(part: LabPart, servers: number): ClusterSetting {
   const first = (field: "snapshotEvery" | "maxRaftState"): number | undefined =>
     openTests(part).find((test) => test[field] !== undefined)?.[field];
@@ -52,7 +55,7 @@ export function handSettingOf(part: LabPart, servers: number): ClusterSetting {
   return { servers, groups, network: slow, bootWithinMs: 0, snapshotEvery, maxRaftState };
 }
 
-/** The story of that name in a lab part, if there is one. It plays the moves of the run's edits, or else these. */
+/** Returns the by-hand scenario with this name, if there is one. It plays the moves in the run's edits, or else `given`. */
 export function byHandIn(part: LabPart, name: string, given: readonly Move[] = []): ScenarioDefinition | undefined {
   const servers = serversByHand(name);
   if (servers === undefined) return undefined;
@@ -65,14 +68,14 @@ export function byHandIn(part: LabPart, name: string, given: readonly Move[] = [
   });
 }
 
-/** Makes moves. playground/hand/test-file.ts writes the same calls as text, and a test holds the two together. */
+/** Executes moves. playground/hand/test-file.ts generates the same calls as source code, and a test checks that the two agree. */
 class Hand {
   private readonly clerks: Clerk[] = [];
   private readonly holds: Hold[] = [];
 
   constructor(private readonly stage: ScenarioContext) {}
 
-  /** A move that no longer applies does nothing: a crash of a server that is down, a command at a follower. */
+  /** Executes one move. A move that no longer applies does nothing, such as crashing a server that is already down. */
   async make(move: Move): Promise<unknown> {
     const { cluster, clients } = this.stage;
     switch (move.kind) {

@@ -1,4 +1,4 @@
-/** Finds the lab parts and tests that somebody named. */
+/** Resolves the names of lab parts and tests that the user typed. */
 import { nearest, UsageError } from "../base/usage-error";
 import {
   defaultLabs,
@@ -11,7 +11,7 @@ import {
   type Lab,
 } from "./registry";
 
-/** A scenario, as the registry has it. */
+/** A scenario as the registry returns it. */
 export type Scenario = ReturnType<typeof scenariosOf>[number];
 
 /** @throws UsageError */
@@ -19,19 +19,19 @@ export function checkLab(lab: string): void {
   if (!isLab(lab)) throw new UsageError(`There is no lab "${lab}". The labs are ${labNames().join(", ")}.`);
 }
 
-/** The lab part of that name, or all parts of a lab: those of `2`, those of `vr`. @throws UsageError */
+/** Returns the lab part with this name, or all parts of a lab such as `2` or `vr`. @throws UsageError */
 export function partsNamed(name: string): readonly Lab[] {
   const parts = labNames().filter((each) => each === name || each.replace(/-?.$/, "") === name);
   if (parts.length === 0) checkLab(name);
   return parts;
 }
 
-/** Returns those of a command's default lab parts that a handout has, or else its last part. */
+/** Returns the default lab parts of a command that this handout includes. If it has none of them, returns its last part. */
 export function amongReleased(defaults: readonly Lab[]): readonly Lab[] {
   return defaults.some(isLab) ? defaults.filter(isLab) : defaultLabs().slice(-1);
 }
 
-/** The scenario of that name. */
+/** Returns the scenario with this name. @throws UsageError */
 export function scenarioNamed(lab: string, name: string): Scenario {
   checkLab(lab);
   const found = findScenario(lab, name);
@@ -55,8 +55,8 @@ function scenariosNamed(what: string): readonly Scenario[] {
 }
 
 /**
- * What was asked for, each once, in the registry's order; all about the labs' own protocol if nothing was. One text may name
- * several, `"2a, 2B"`.
+ * Returns the named scenarios in the registry's order, without duplicates. One string may hold several names, such as `"2a, 2B"`.
+ * With no names, it returns the scenarios of the default lab parts.
  */
 export function chooseScenarios(names: readonly string[]): Scenario[] {
   const asked = names.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.trim());
@@ -67,7 +67,9 @@ export function chooseScenarios(names: readonly string[]): Scenario[] {
     .filter((scenario) => chosen.has(scenario));
 }
 
-/** Those whose name or title has `part` in it; upper and lower case are the same. Without any, it looks beyond the scope. */
+/**
+ * Returns the scenarios whose name or title contains `part`, ignoring case. If none match, it tries the tests beyond the scope.
+ */
 export function filterScenarios(scenarios: readonly Scenario[], part: string): Scenario[] {
   const wanted = part.toLowerCase();
   const fits = ({ name, title }: Scenario): boolean =>

@@ -1,38 +1,40 @@
-/** A course is a value that the program's entry hands to the kit. The kit itself names no course. */
+/** The entry point passes a course to the kit as a value, so the kit itself refers to no particular course. */
 import type { Grading, RaftRules, Scope, TestSettings } from "../settings";
 import type { LabPart } from "./lab-part";
 
 export interface Course {
   /** The lab parts by name. Students do them in the order of their names. */
   parts: Readonly<Record<string, LabPart>>;
-  /** Raft by the paper, or a dialect of it. */
+  /** Standard Raft, or one of its dialects. */
   raft: RaftRules;
-  /** How much the tests demand; `auto` if absent. */
+  /** The setting `scope`, which limits what the tests require. The default is `auto`. */
   scope?: Scope | undefined;
-  /** The setting `continuations`. It is false if absent, because an older course's handouts don't state their demands. */
+  /**
+   * The setting `continuations`. The default is false, because an older course's handouts don't state what continuations require.
+   */
   continuations?: boolean | undefined;
-  /** Points and seeds that differ from a test's own file, by `lab/test`. */
+  /** Overrides of a test's points and seeds, keyed by `lab/test`. */
   tests: Readonly<Record<string, TestSettings>>;
   /** The setting `grading.safetyCap`. */
   safetyCap?: Grading["safetyCap"];
-  /** Measured numbers of seeds for the grade tier, by `lab/test`. */
+  /** The measured number of seeds that each test needs in the grade tier, keyed by `lab/test`. */
   gradeSeeds: Readonly<Record<string, number>>;
-  /** The address of the course's playground, or `""`. */
+  /** The URL of the course's playground, or `""`. */
   playground: string;
-  /** Returns what `raftlab/kit` exports, for scenarios that are compiled after the build. */
+  /** Returns the exports of `raftlab/kit`, for scenarios that are compiled after the build. */
   kit?: () => object;
 }
 
 let load: (() => Course) | undefined;
 let loaded: Course | undefined;
 
-/** Sets the course of this process. It is loaded when it is first needed, so that `raftlab --version` stays quick. */
+/** Sets the course of this process. It is loaded lazily, so that `raftlab --version` stays fast. */
 export function useCourse(loader: () => Course): void {
   load = loader;
   loaded = undefined;
 }
 
-/** @throws Error if the entry has set no course */
+/** @throws Error if the entry point hasn't set a course */
 export function currentCourse(): Course {
   if (load === undefined)
     throw new Error("no course is set: the program's entry must import tester/load-course.ts first");

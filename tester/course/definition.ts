@@ -1,8 +1,8 @@
-/** Checks what a course hands to `scenario`, `law`, `lab` and `service`. Its files may run without a type check. */
+/** Validates the arguments of `scenario`, `law`, `lab` and `service`, because a course's files may run without a type check. */
 import { UsageError } from "../base/usage-error";
 import { didYouMean } from "../engine/realm/near-name";
 
-/** What a field must be: a test, and the words for it. */
+/** A validation rule for a field: a predicate, and a description for error messages. */
 export interface Rule {
   wanted: string;
   fits(value: unknown): boolean;
@@ -19,11 +19,11 @@ export const FUNCTION: Rule = { wanted: "a function", fits: (value) => typeof va
 export const FLAG: Rule = { wanted: "true or false", fits: (value) => typeof value === "boolean" };
 
 export const COUNT: Rule = {
-  wanted: "a whole number from 1 on",
+  wanted: "a whole number of at least 1",
   fits: (value) => Number.isSafeInteger(value) && (value as number) >= 1,
 };
 
-/** A name that fits into a replay token. */
+/** A name that is valid in a replay token. */
 export const NAME = matching(/^[a-z0-9-]+$/, "made of lowercase letters, digits and hyphens");
 
 export function matching(form: RegExp, wanted: string): Rule {
@@ -46,7 +46,7 @@ function show(value: unknown): string {
   return typeof value === "string" ? JSON.stringify(value) : String(value);
 }
 
-/** @param owner what is being defined, after "In": `the lab "leases"` */
+/** Throws a UsageError if the value breaks the rule. `owner` names the definition in the message: `the lab "leases"`. */
 export function checkValue(owner: string, name: string, value: unknown, { wanted, fits }: Rule): void {
   if (!fits(value)) throw new UsageError(`In ${owner}, ${name} must be ${wanted}, but is ${show(value)}.`);
 }
@@ -59,14 +59,14 @@ export function checkFields(owner: string, given: unknown, rules: Readonly<Recor
   }
 }
 
-/** Refuses a misspelled field, which would otherwise be ignored in silence. */
+/** Rejects a misspelled field, which would otherwise be silently ignored. */
 export function checkNames(owner: string, noun: string, given: unknown, known: readonly string[]): void {
   const stray = Object.keys(isObject(given) ? given : {}).find((name) => !known.includes(name));
   if (stray === undefined) return;
-  throw new UsageError(`In ${owner}, "${stray}" is no ${noun}${didYouMean(stray, known) || "."}`);
+  throw new UsageError(`In ${owner}, "${stray}" isn't a ${noun}${didYouMean(stray, known) || "."}`);
 }
 
-/** Checks a definition that has these fields and no others. */
+/** Checks all fields of a definition, and rejects unknown ones. */
 export function checkDefinition(owner: string, given: unknown, rules: Readonly<Record<string, Rule>>): void {
   checkNames(owner, "known field", given, Object.keys(rules));
   checkFields(owner, given, rules);

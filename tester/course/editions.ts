@@ -1,9 +1,11 @@
-/** Holds the lab parts against the edition of the course for which a submission in another language was written. */
+/** Checks which lab parts are available to a submission that was written for a given edition of the Go course. */
 import type { CourseEdition } from "../submission/language";
 import { labNames, labPart, scenariosOf } from "./registry";
 import { roleInterface } from "./roles";
 
-/** Returns why the edition can't take a lab part. TypeScript has no edition, and takes all. */
+/**
+ * Returns why a lab part can't be graded for this edition, or undefined if it can. TypeScript has no edition, and no such limit.
+ */
 export function gapOfEdition(edition: CourseEdition | undefined, lab: string): string | undefined {
   return edition?.gapIn(lab, roleInterface(labPart(lab).role), scenariosOf(lab));
 }
@@ -12,7 +14,7 @@ export function isTakenBy(edition: CourseEdition | undefined, lab: string): bool
   return gapOfEdition(edition, lab) === undefined;
 }
 
-/** Returns the edition's own name for each lab part that has another one here. TypeScript has no edition, and gets undefined. */
+/** Returns the edition's own number for each lab part that we number differently. Returns undefined for TypeScript. */
 export function numbersIn(edition: CourseEdition | undefined): Record<string, string | undefined> | undefined {
   if (edition === undefined) return undefined;
   const numberOf = (lab: string): string | undefined =>

@@ -3,25 +3,25 @@ import { reliable } from "../engine/net/profile";
 import type { SearchAbilities } from "./lab-part";
 import { scenario, type ScenarioDefinition } from "./scenario";
 
-/** The name under which a token knows the story for so many servers: `explored-3`. */
+/** The scenario's name in a token, with its number of servers: `explored-3`. */
 const NAME = /^explored-([1-7])$/;
 
-/** How long the story is, before progress is demanded: time enough for elections, and for what a search does to them, ms. */
+/** The time before the scenario requires progress. It is long enough for elections, and for the search to disturb them. */
 const STORY_MS = 800;
 
-/** Between two commands, ms: shorter than a heartbeat's interval, so that there is always one under way. */
+/** The time between two commands. It is shorter than a heartbeat interval, so that a command is always in flight. */
 const COMMAND_EVERY_MS = 90;
 
-/** For so long nobody may hold a needless election in the end, ms: several heartbeats. */
+/** The final period without needless elections, which spans several heartbeats. */
 const CALM_MS = 300;
 
-/** Servers boot together, so that two of them can be candidates at once after few deviations. */
+/** All servers boot together, so that a few deviations are enough to get two candidates at once. */
 const BOOT_WITHIN_MS = 0;
 
 /**
- * The story that a search tells in every order: servers boot on a quiet network, and whoever leads is given a command
- * now and then. By itself nothing goes wrong; what does is the search's doing, as edits of the run. In the end a healthy
- * majority must agree, and be calm. It belongs to no lab's tests, and is found under its name alone.
+ * Returns the scenario whose schedules `raftlab explore` enumerates. Servers boot on a reliable network, and the leader gets a
+ * command at regular intervals. The scenario has no faults of its own: the search adds them as edits. At the end, a healthy
+ * majority must agree and hold no more elections. No lab lists this scenario, so it is found only by name.
  */
 export function explored(name: string, { mayStart }: SearchAbilities): ScenarioDefinition | undefined {
   const size = NAME.exec(name)?.[1];
@@ -41,7 +41,7 @@ export function explored(name: string, { mayStart }: SearchAbilities): ScenarioD
       if (mayStart) await demands.tryAt(cluster.claimant()!, cluster.command("explored"));
       await cluster.sleep(COMMAND_EVERY_MS);
     }
-    // An edit may have let a server crash at the very end: it comes back by itself.
+    // An edit may have crashed a server at the very end. Wait for its automatic restart.
     await cluster.waitUpTo(1_000, () => cluster.servers.every((id) => cluster.server(id).isUp));
     if (mayStart) await demands.agree("in the end");
     await demands.calm(CALM_MS);

@@ -1,29 +1,29 @@
-/** What a lab part allows by hand, and the name of that story. The playground's page imports this without the simulator. */
+/** The name and the allowed moves of the by-hand scenario. The playground's page imports this file without the simulator. */
 import type { OperationSignature } from "../engine/realm/entries";
 import type { Move } from "../engine/trace/moves";
 
 const NAME = /^by-hand-([1-9]\d?)$/;
 
-/** Returns the name of the story with so many servers. */
+/** Returns the name of the by-hand scenario with this many servers. */
 export function byHandName(servers: number): string {
   return `by-hand-${servers}`;
 }
 
-/** Returns the number of servers if this is the name of such a story. */
+/** Returns the number of servers in a by-hand scenario's name, or undefined for any other name. */
 export function serversByHand(name: string): number | undefined {
   return NAME.test(name) ? Number(NAME.exec(name)![1]) : undefined;
 }
 
-/** What may be done in a lab part: only what its own tests may do, so a solution of this part needs nothing of a later one. */
+/** The moves that a lab part allows. They are limited to what its tests do, so a solution needs no code from a later part. */
 export interface HandRules {
-  /** The numbers of servers, ascending. */
+  /** The allowed cluster sizes, in ascending order. */
   sizes: readonly number[];
   mayStart: boolean;
   mayRestart: boolean;
-  /** For each size, the servers without a replica. They keep nothing on disk, so they never restart. */
+  /** For each size, the servers without a replica. They store nothing on disk, so they can't be restarted. */
   plain: Readonly<Record<number, readonly number[]>>;
   maySnapshot: boolean;
-  /** The operations of each class of clients. The service's own clerk has the name "". */
+  /** The operations of each client class. The service's own clerk has the key "". */
   clients: Readonly<Record<string, Readonly<Record<string, OperationSignature>>>>;
 }
 
@@ -31,7 +31,7 @@ export function mayRestart(rules: HandRules, servers: number, id: number): boole
   return rules.mayRestart && rules.plain[servers]?.includes(id) !== true;
 }
 
-/** Leaves out the moves that the lab part doesn't allow, and those that name something which isn't there. */
+/** Drops the moves that the lab part doesn't allow, or that refer to a node or held message that doesn't exist. */
 export function allowedMoves(moves: readonly Move[], rules: HandRules, servers: number): Move[] {
   const clerks: string[] = [];
   let holds = 0;

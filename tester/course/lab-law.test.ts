@@ -1,4 +1,4 @@
-/** A lab part's own laws, and what is said of bad definitions. */
+/** Tests a lab part's own laws, and the errors for invalid definitions. */
 import { lab, law, reliable, scenario } from "raftlab/kit";
 import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
 import { LoadedProgram } from "../engine/realm/realm";
@@ -44,17 +44,17 @@ test.each([
 test.each([
   [
     () => law("x", {}, () => ({ aply() {} }) as never),
-    `In the law "x", "aply" is no kind of event. Did you mean apply?`,
+    `In the law "x", "aply" isn't a kind of event. Did you mean apply?`,
   ],
   [() => law("x", {}, undefined as never), `In the law "x", the third argument must be a function, but is missing.`],
   [() => lab({} as never), "In a lab, title must be a few words, but is missing."],
-  [() => lab({ title: "x", standOn: [] } as never), `"standOn" is no known field. Did you mean standsOn?`],
+  [() => lab({ title: "x", standOn: [] } as never), `"standOn" isn't a known field. Did you mean standsOn?`],
   [() => lab({ title: "x", scenarios: { myTest: idle } }), `lowercase letters, digits and hyphens, but is "myTest".`],
   [
     () => lab({ title: "x", laws: [idle as never] }),
     "laws must be a list of laws made with law(), but is [an object].",
   ],
-  [() => scenario("x", { ...DATA, servers: 0 }, idle.body), "servers must be a whole number from 1 on, but is 0."],
+  [() => scenario("x", { ...DATA, servers: 0 }, idle.body), "servers must be a whole number of at least 1, but is 0."],
   [() => scenario("x", { ...DATA, shows: ["fun" as never] }, idle.body), "shows must be a list of some of election, "],
 ])("a bad definition gets one sentence (%#)", (define, sentence) => {
   expect(define).toThrow(sentence);

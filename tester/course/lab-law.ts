@@ -1,4 +1,4 @@
-/** Makes a law from a lab's handlers for the events of a run. */
+/** Builds a law from a lab's event handlers. */
 import { UsageError } from "../base/usage-error";
 import { nameOf, type EventOf, type Group, type NodeId, type TraceEvent } from "../engine/trace/event";
 import { groupsIn } from "../engine/trace/groups";
@@ -19,50 +19,50 @@ import {
   TITLE,
 } from "./definition";
 
-/** What a failure says about a law, beside its title. */
+/** The details that a failure shows about a law, in addition to its title. */
 export interface LawData {
-  /** Where the law is written down: `Raft §5.2`. */
+  /** The law's source, such as `Raft §5.2`. */
   source?: string;
   /** One likely cause, which a failure shows after "Often:". */
   often?: string;
-  /** Set it to false if the law asks for progress or economy. Breaking any other law caps the points of the lab part. */
+  /** Set this to false for a law about progress or efficiency. Violating any other law caps the lab part's score. */
   isSafety?: boolean;
 }
 
-/** The run that a law watches. All laws of a run get the same object, so they can share a memory under it. */
+/** The run that a law checks. All laws of a run get the same object, so they can use it as a key for shared state. */
 export interface LawContext {
   /** The number of servers. Servers are numbered from 0, and clerks come after them. */
   servers: number;
   /** Returns the name that students see: `S0` for a server, `C0` for a clerk. */
   nameOf: (node: NodeId) => string;
-  /** Its groups of servers. There are none if all servers form one cluster of replicas. */
+  /** The run's groups of servers. It is empty if all servers form one cluster. */
   groups: readonly Group[];
   /**
-   * The submission is in a language whose students design the service's messages. A law about messages must then stay silent
-   * where it can't read them.
+   * Set if the submission's language lets students design the service's messages. A law about messages must then ignore any that
+   * it can't read.
    */
   hasOwnMessages?: true | undefined;
 }
 
-/** What a law reports about the event that breaks it. */
+/** The details that a law reports about the event that violates it. */
 export interface LawFinding {
   /** One sentence that says who did what. */
   what: string;
   /** The servers involved. By default it is the server of the event. */
   servers?: readonly NodeId[];
-  /** What a correct program would have done. */
+  /** The behavior of a correct program. */
   expected?: string;
-  /** What this program did instead. */
+  /** The behavior of this program. */
   got?: string;
-  /** What the clients did that led to it, a line each. */
+  /** The client operations that led to the violation, one per line. */
   evidence?: readonly string[];
-  /** For each line of `evidence`, the number of its event. A timeline then plays these lines as its story. */
+  /** The event number for each line of `evidence`. The timeline page plays these events in order. */
   evidenceAt?: readonly number[];
-  /** A likely cause of this finding, in place of the law's own. */
+  /** A likely cause of this finding. It overrides the law's own `often`. */
   often?: string;
 }
 
-/** A function for each kind of event that a law looks at. It returns a finding or a sentence if the law is broken. */
+/** A handler for each kind of event that the law checks. It returns a finding or a sentence if the law is violated. */
 export type LawHandlers = {
   [Kind in Exclude<TraceEvent["kind"], "run">]?: (event: EventOf<Kind>) => LawFinding | string | undefined;
 };
@@ -82,10 +82,10 @@ const FINDING = {
 };
 
 /**
- * Defines a law: something that holds at every event of every run of a correct program. A run fails at the first event
- * that breaks it. Its name in JSON reports is the name of its file in `laws/`, or else is made from the title.
- * @param title the law in a few words: `Nobody leads term 0`
- * @param watch is called once for each run, so the law's memory belongs in its local variables
+ * Defines a law: a property that holds at every event of every run of a correct program. A run fails at the first event that
+ * violates it. In JSON reports, the law has the name of its file in `laws/`, or else a name derived from the title.
+ * @param title a short statement of the law: `Nobody leads term 0`
+ * @param watch is called once for each run, so keep the law's state in its local variables
  */
 export function law(title: string, data: LawData, watch: (run: LawContext) => LawHandlers): Law {
   checkValue("a law", "the title", title, TITLE);
@@ -93,7 +93,7 @@ export function law(title: string, data: LawData, watch: (run: LawContext) => La
   checkDefinition(owner, data, DATA);
   checkValue(owner, "the third argument", watch, FUNCTION);
   const handlersFor = (run: LawContext): LawHandlers => checked(owner, watch(run));
-  // A misspelled kind of event shows when the course is loaded, and not in a student's run.
+  // Validate the handlers now, so that a misspelled event kind fails when the course loads, not in a student's run.
   handlersFor(contextOf(3, []));
   const { source = "", often = "", isSafety } = data;
   const fold: Law["fold"] = (run) => {
@@ -111,7 +111,7 @@ function contextOf(servers: number, groups: readonly Group[]): LawContext {
   return { servers, nameOf: (node) => nameOf(node, servers), groups };
 }
 
-/** Tells a law from anything else that a course's file may export. */
+/** Whether a value that a course's file exports is a law. */
 export function isLaw(value: unknown): value is Law {
   return isObject(value) && typeof value.title === "string" && typeof value.fold === "function";
 }
@@ -128,7 +128,7 @@ function checked(owner: string, handlers: LawHandlers): LawHandlers {
   return handlers;
 }
 
-/** A law that throws is the course's mistake, so the run gets no verdict. */
+/** Calls the handler for an event. An exception is the course's mistake, not the student's, so the run gets no verdict. */
 function look(owner: string, handlers: LawHandlers, event: TraceEvent): Finding | undefined {
   const handler = (handlers as Record<string, ((event: TraceEvent) => unknown) | undefined>)[event.kind];
   if (handler === undefined) return undefined;

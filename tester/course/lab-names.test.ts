@@ -1,17 +1,17 @@
-/** What differs from lab part to lab part stands in its record: nothing else compares the names of labs. */
+/** Differences between lab parts belong in their definitions, so no code in the tester may compare lab names. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { filesOf } from "../engine/realm/entries";
 import { electiveLabs, labNames, labPart } from "./registry";
 
-/** What a submission might print: data for tests. */
+/** Test data that imitates a submission's output. */
 const TEXTS = join("text", "nasty.ts");
 
 const TESTER = join(__dirname, "..");
 
 const NAME = `["'\`](?:${labNames().join("|")})["'\`]`;
 
-/** A comparison, a case, a key of a table; or a look at a part of a lab's name. */
+/** Matches a lab name in a comparison, a `case` or a table key, and code that inspects part of a lab name. */
 const COMPARISON = new RegExp(
   [
     `[!=]==? ?${NAME}`,

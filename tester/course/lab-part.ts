@@ -21,53 +21,53 @@ import { isScenario, type Abilities, type Scenario, type ScenarioDefinition } fr
 import { checkScopes, type LabScope } from "./scope";
 import { isService, type Service } from "./service";
 
-/** What a search for failures may do, beside changing the fate of messages. */
+/** The actions that a search for failures may take, in addition to losing and delaying messages. */
 export interface SearchAbilities {
-  /** The search gives commands to servers. */
+  /** Whether the search may submit commands to servers. */
   mayStart: boolean;
-  /** The search crashes servers. */
+  /** Whether the search may crash servers. */
   mayCrash: boolean;
 }
 
-/** What a course says about a lab part. The part's name is the name of its folder. */
+/** The definition of a lab part. Its name is the name of its folder. */
 export interface LabDefinition {
   /** The subject in a few words: `leader election`. */
   title: string;
-  /** Its tests in order. A test's name is the middle of its replay tokens. */
+  /** Its tests, in order. A test's name is the middle part of its replay tokens. */
   scenarios?: Readonly<Record<string, ScenarioDefinition>>;
-  /** Laws that judge all of its runs, beside the laws of the protocol. */
+  /** Laws that check all of its runs, in addition to the protocol's laws. */
   laws?: readonly Law[];
   /** The service that students build on their replica. Without one, the tests run the replica alone. */
   service?: Service;
-  /** The name of the protocol that the servers speak. The default is `raft`. */
+  /** The name of the protocol that the servers implement. The default is `raft`. */
   protocol?: string;
-  /** The lab parts that this one needs. A grader that sees one of them fail doesn't run this one. */
+  /** The lab parts that this one depends on. If one of them fails, the grader skips this one. */
   standsOn?: readonly string[];
-  /** Commands take this part only if they are given its name. */
+  /** Commands run this part only if it is named explicitly. */
   isElective?: true;
   /** Allows `raftlab explore` and `raftlab search` in a lab part without a service. */
   search?: SearchAbilities;
   /**
-   * The tests continue their passing runs from some moments with the worst that the rules allow, and the laws judge these
-   * runs too. It needs `search`, or a service with a `walk` or with groups.
+   * Whether tests audit their passing runs. An audit continues a run from a chosen point with the worst faults that the handout
+   * allows, and the laws check that run too. It needs `search`, or a service with a `walk` or with groups.
    */
   isAudited?: boolean;
   /**
-   * The tests that make short random walks after each run that passes, with the number of events that these may take. It needs
-   * `search`, or a service with a `walk`.
+   * The tests that follow each passing run with short runs of random faults, and each test's budget in events. It needs `search`,
+   * or a service with a `walk`.
    */
   walks?: Readonly<Record<string, number>>;
   /** @deprecated The old name of `walks`. */
   searched?: Readonly<Record<string, number>>;
-  /** The number of chances that each audited run has to go on with continuations; 1 by default. */
+  /** The number of times that each audited run may be picked, at random, for a continuation. The default is 1. */
   sequels?: number;
-  /** How it differs under each value of the setting `scope`. Under any other value it stays as it is. */
+  /** The part's differences for each value of the setting `scope`. It is unchanged under any value that isn't listed. */
   scopes?: Readonly<Record<string, LabScope>>;
   /** The starter files that must have a `todo` for this lab part. */
   gaps?: readonly string[];
-  /** The CPU time that the benchmark allows the median run of a classic test, ms. */
+  /** The benchmark's CPU time target for the median run of a classic test. */
   targetCpuMs?: number;
-  /** For each rule of the protocol, where the handout teaches it: "What to build", or the hint with this number. */
+  /** For each diagnosis rule, the place where the handout teaches it: "What to build", or the hint with this number. */
   teaches?: Readonly<Record<string, "build" | number>>;
 }
 
@@ -125,23 +125,23 @@ export function lab(definition: LabDefinition): LabPart {
   return { ...definition, scenarios, laws, role, protocol, standsOn, gaps, targetCpuMs, teaches, walks };
 }
 
-/** Audits and walks must know what they may ask for. An audit of groups only reads. */
+/** Checks that audits and walks know which operations they may issue. An audit of groups only reads, so it needs nothing. */
 function checkFollowUps(owner: string, { service, search, isAudited, searched, walks }: LabDefinition): void {
   if ((service === undefined ? search : service.walk) !== undefined) return;
   const field = isAudited && !service?.interface.hasGroups ? "isAudited" : walks ? "walks" : searched && "searched";
   if (field !== undefined) throw new UsageError(`In ${owner}, ${field} needs search, or a service with a walk.`);
 }
 
-/** Returns a scenario of another lab part, with the points that it has in this one. */
+/** Returns a copy of another lab part's scenario, with different points. */
 export function worth(points: number, story: ScenarioDefinition): ScenarioDefinition {
   return { ...story, points };
 }
 
-/** Where a scenario stands in a course. */
+/** The context of a scenario in a course. */
 interface Placing {
   name?: string;
   scope?: LabScope;
-  /** The course's setting. */
+  /** The course's setting `continuations`. */
   continuations?: boolean | undefined;
 }
 
@@ -160,7 +160,7 @@ function abilitiesIn(part: LabPart, { name = "", scope = {}, continuations }: Pl
   };
 }
 
-/** Returns what a scenario carries of its lab part, so that a run needs nothing else. */
+/** Returns the fields that a scenario inherits from its lab part, so that a run needs only the scenario. */
 export function carriedFrom(
   part: LabPart,
   placing: Placing = {},

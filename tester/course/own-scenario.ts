@@ -7,16 +7,16 @@ import { scenario, type Scenario, type ScenarioData, type ScenarioDefinition } f
 
 export { OWN_FOLDER } from "../submission/file-name";
 
-/** The name of an own test is this and the name of its file, so a token never confuses it with a test of the course. */
+/** The prefix of a student's own test. It keeps tokens for these tests distinct from those for the course's tests. */
 export const OWN_PREFIX = "my-";
 
-/** The settings of an own scenario. By default the network is `reliable`, and a run needn't show anything. */
+/** The settings of your own scenario. By default the network is `reliable`, and `shows` is empty. */
 export interface MySettings extends Partial<Omit<ScenarioData, "points" | "classic" | "measuresSpeed">> {
   /** The number of servers. */
   servers: number;
-  /** The seeds that `make test-mine` runs. By default these are 1 to 5. */
+  /** The seeds that `make test-mine` runs. The default is 1 to 5. */
   seeds?: readonly number[];
-  /** Laws of your own, made with `law`. They judge the run beside those of the lab part. */
+  /** Your own laws, made with `law`. They check the run in addition to the lab part's laws. */
   laws?: readonly Law[];
 }
 
@@ -48,9 +48,8 @@ const SETTINGS: readonly (keyof MySettings)[] = [
 ];
 
 /**
- * Defines a scenario of your own, as the default export of a file such as `my-tests/2b/leader-away.ts`. The folder names its
- * lab part.
- * @param body the story. It starts when all servers have booted, and the run ends when it returns.
+ * Defines your own scenario, as the default export of a file such as `my-tests/2b/leader-away.ts`. The folder names its lab part.
+ * @param body the test's steps. It starts when all servers have booted, and the run ends when it returns.
  */
 export function myScenario(title: string, settings: MySettings, body: ScenarioDefinition["body"]): ScenarioDefinition {
   checkValue("a scenario", "the title", title, TITLE);
@@ -59,21 +58,21 @@ export function myScenario(title: string, settings: MySettings, body: ScenarioDe
   return scenario(title, { network: reliable, shows: [], ...settings, points: 0 }, body);
 }
 
-/** The own tests that this process has loaded, by `lab/name`. It stays empty unless somebody names one. */
+/** The student's tests that this process has loaded, keyed by `lab/name`. They are loaded only when a command names one. */
 const loaded = new Map<string, Scenario>();
 
-/** Makes an own test known under its name, in place of an earlier version, and returns it. */
+/** Registers a student's test, replacing any earlier version, and returns it. */
 export function addOwnTest(test: Scenario): Scenario {
   loaded.set(`${test.lab}/${test.name}`, test);
   return test;
 }
 
-/** Returns the own test of that name, if it has been loaded. */
+/** Returns the student's test with this name, if it has been loaded. */
 export function ownTest(lab: string, name: string): Scenario | undefined {
   return loaded.get(`${lab}/${name}`);
 }
 
-/** Tells the result of an own test from that of a course's test. */
+/** Whether a result comes from a student's own test rather than from one of the course's. */
 export function isOwnResult({ scenario: name, points }: { scenario: string; points: number }): boolean {
   return points === 0 && name.startsWith(OWN_PREFIX);
 }

@@ -15,12 +15,12 @@ import { walkIn } from "./walks";
 /** The name of a lab part, such as `2a`. */
 export type Lab = string;
 
-/** The protocol of the labs, unless a command names another: Raft, or the dialect that the course has chosen. */
+/** Returns the course's default protocol: Raft, or the dialect that the course has chosen. */
 export function defaultProtocol(): string {
   return currentCourse().raft;
 }
 
-/** The lab parts, in the order in which students do them. */
+/** Returns the lab parts, in the order in which students do them. */
 export function labNames(): readonly Lab[] {
   return Object.keys(currentCourse().parts).sort();
 }
@@ -35,41 +35,43 @@ export function labPart(name: string): LabPart {
   const { parts } = currentCourse();
   const part = parts[name];
   if (part.role === "raft" || part.service !== undefined) return part;
-  // A record of version 0.2 names only the role, and means the service that other parts have under this name.
+  // A definition from version 0.2 names only the role. Use the service with that name from another lab part.
   const service = Object.values(parts).find((each) => each.service?.interface.name === part.role)?.service;
   return service === undefined ? part : { ...part, service };
 }
 
-/** The protocol that servers speak in a lab part, unless a command names another. An unknown part has the default. */
+/** Returns the protocol of a lab part, which a command may override. An unknown part gets the default protocol. */
 export function protocolOfLab(name: string): string {
   const chosen = defaultProtocol();
   const protocol = isLab(name) ? labPart(name).protocol : chosen;
   return protocol === familyOf(chosen) ? chosen : protocol;
 }
 
-/** The protocol that is built in all of these lab parts; `undefined` where there are several, or none. */
+/** Returns the one protocol that students implement in these lab parts, or undefined if there are several or none. */
 export function protocolBuiltIn(names: readonly string[]): string | undefined {
   const built = new Set(names.filter((name) => labPart(name).role === "raft").map(protocolOfLab));
   return built.size === 1 ? [...built][0] : undefined;
 }
 
-/** The lab parts in which a protocol is built, and the services over it. */
+/** Returns the lab parts that implement a protocol, and those that build a service on it. */
 export function allLabsAbout(protocol: string): readonly Lab[] {
   const isOver = ({ role, isElective }: LabPart): boolean => role !== "raft" && isElective === undefined;
   return labNames().filter((lab) => labPart(lab).protocol === familyOf(protocol) || isOver(labPart(lab)));
 }
 
-/** The same without the elective parts. */
+/** Like `allLabsAbout`, but without the elective parts. */
 export function labsAbout(protocol: string): readonly Lab[] {
   return allLabsAbout(protocol).filter((lab) => labPart(lab).isElective === undefined);
 }
 
-/** The lab parts that commands take only by name. */
+/** Returns the lab parts that commands run only if they are named. */
 export function electiveLabs(): readonly Lab[] {
   return labNames().filter((lab) => labPart(lab).isElective);
 }
 
-/** The lab parts that a command takes if it is given none. A handout may have only those of another protocol, or only elective ones. */
+/**
+ * Returns the lab parts that a command runs by default. A handout may have only another protocol's parts, or only elective ones.
+ */
 export function defaultLabs(): readonly Lab[] {
   const own = labsAbout(defaultProtocol());
   const [first = labNames()[0]] = labNames().filter((lab) => labPart(lab).isElective === undefined);
@@ -79,27 +81,27 @@ export function defaultLabs(): readonly Lab[] {
 
 let chosenScope: string | undefined;
 
-/** Gives this process a scope in place of the course's, or with `undefined` the course's again. */
+/** Overrides the course's scope for this process. Pass undefined to restore it. */
 export function useScope(name: string | undefined): void {
   chosenScope = name;
 }
 
-/** The name of the scope that holds in this process. */
+/** Returns the name of the active scope. */
 export function currentScope(): string {
   return chosenScope ?? currentCourse().scope ?? "auto";
 }
 
-/** How a lab part differs under the scope that holds in this process. */
+/** Returns a lab part's differences under the active scope. */
 export function scopeIn(lab: string): LabScope {
   return (isLab(lab) ? labPart(lab).scopes?.[currentScope()] : undefined) ?? {};
 }
 
-/** Whether the scope lets the kit make up a run with so many servers in this lab part. */
+/** Whether the scope allows a generated run with this many servers in this lab part. */
 export function allowsServers(lab: string, servers: number): boolean {
   return scopeIn(lab).servers?.includes(servers) ?? true;
 }
 
-/** Returns all that a scenario of this name needs of its lab part, the scope and the course. A run asks for nothing more. */
+/** Returns everything that a scenario inherits from its lab part, the scope and the course. A run needs nothing else. */
 export function cardOf(lab: string, name: string, part = labPart(lab)) {
   const placing = { name, scope: scopeIn(lab), continuations: currentCourse().continuations };
   return { ...carriedFrom(part, placing), lab, name, labProtocol: protocolOfLab(lab) };
@@ -109,17 +111,17 @@ export function cardOf(lab: string, name: string, part = labPart(lab)) {
 interface Tests {
   counted: readonly Scenario[];
   beyond: readonly Scenario[];
-  /** Those that only another scope has. Their tokens replay all the same. */
+  /** The tests that exist only under another scope. Their tokens still replay. */
   foreign: readonly Scenario[];
 }
 
-/** Gives a test its measured number of seeds, if it has one. The quick tier has at least one fewer, but may keep two. */
+/** Gives a test its measured number of grade seeds, if it has one. The quick tier gets fewer, but isn't cut below two. */
 function withSeeds<Test extends SeedCounts>(test: Test, grade: number | undefined): Test {
   if (grade === undefined) return test;
   return { ...test, grade, quick: Math.min(test.quick ?? DEFAULT_SEEDS.quick, Math.max(2, grade - 1)) };
 }
 
-/** Applies the course's settings and a scope to the tests of a lab part. A test whose points the settings name always counts. */
+/** Applies the course's settings and a scope to a lab part's tests. A test with points in the settings always counts. */
 function testsOf(lab: string, part: LabPart, scopeName: string): Tests {
   const { tests, gradeSeeds } = currentCourse();
   const set = (name: string): TestSettings => tests[`${lab}/${name}`] ?? {};
@@ -149,7 +151,7 @@ function testsOf(lab: string, part: LabPart, scopeName: string): Tests {
   };
 }
 
-/** By course, and by `scope lab`. */
+/** A cache, keyed by course and then by `scope lab`. */
 const known = new WeakMap<Course, Map<string, Tests>>();
 
 function testsIn(lab: string): Tests {
@@ -160,17 +162,17 @@ function testsIn(lab: string): Tests {
   return lists.get(key) ?? lists.set(key, testsOf(lab, labPart(lab), scope)).get(key)!;
 }
 
-/** A lab part's tests within the scope, in order, and the same objects each time. An unknown part has none. */
+/** Returns a lab part's tests within the scope, in order. The objects are the same on each call. An unknown part has none. */
 export function scenariosOf(lab: string): readonly Scenario[] {
   return testsIn(lab).counted;
 }
 
-/** A lab part's tests that go beyond the scope. */
+/** Returns a lab part's tests that go beyond the scope. */
 export function testsBeyond(lab: string): readonly Scenario[] {
   return testsIn(lab).beyond;
 }
 
-/** All tests that a lab part has under any scope. Those within the present one come first. */
+/** Returns a lab part's tests under all scopes, starting with those of the active one. */
 export function everyTestOf(lab: string): readonly Scenario[] {
   const { counted, beyond, foreign } = testsIn(lab);
   return [...counted, ...beyond, ...foreign];
@@ -178,19 +180,19 @@ export function everyTestOf(lab: string): readonly Scenario[] {
 
 const DEFAULT_SAFETY_CAP = 80;
 
-/** The course's safety cap in percent, or undefined if it has none. */
+/** Returns the course's safety cap in percent, or undefined if it has none. */
 export function courseSafetyCap(): number | undefined {
   const { safetyCap = DEFAULT_SAFETY_CAP } = currentCourse();
   return safetyCap === "none" ? undefined : safetyCap;
 }
 
-/** The points that a handout's tests leave of a lab part's 100: they belong to hidden tests. */
+/** Returns the points of a lab part's hidden tests: whatever the handout's tests leave of the 100. */
 export function pointsElsewhere(lab: string): number {
   const own = scenariosOf(lab).reduce((sum, { points }) => sum + points, 0);
   return isLab(lab) ? Math.max(0, LAB_POINTS - own) : 0;
 }
 
-/** A scenario by its name; or one that is in no list: a story of a search, or an own test that has been loaded. */
+/** Finds a scenario by name. That includes the unlisted ones: generated scenarios, and a student's loaded tests. */
 export function findScenario(lab: string, name: string): Scenario | undefined {
   const found = everyTestOf(lab).find((scenario) => scenario.name === name) ?? ownTest(lab, name);
   if (found !== undefined || !isLab(lab)) return found;

@@ -1,10 +1,10 @@
-/** Finds what a role demands of a submission, among the services of the course's lab parts. */
+/** Looks up the interface that a submission must implement for a role. */
 import { UsageError } from "../base/usage-error";
 import { filesOf, type RoleInterface, type ServiceInterface } from "../engine/realm/entries";
 import type { Role } from "../engine/trace/event";
 import { labNames, labPart } from "./registry";
 
-/** The services of the course, once for each lab part that has one. */
+/** Returns the course's services, once for each lab part that has one. */
 export function services(): ServiceInterface[] {
   return labNames().flatMap((lab) => labPart(lab).service?.interface ?? []);
 }
@@ -19,7 +19,7 @@ export function roleInterface(role: Role): RoleInterface {
   return found;
 }
 
-/** The files from which the course's services are loaded. */
+/** Returns the files that the course's services are loaded from. */
 export function serviceFiles(): string[] {
   return services().flatMap(filesOf);
 }

@@ -1,11 +1,11 @@
-/** One run of one scenario, as a token names it. */
+/** The parts of a token, which identify one run of one scenario. */
 export interface RunName {
-  /** Name of the protocol that the submission speaks; the lab part's own if absent. */
+  /** The protocol that the submission implements. The default is the lab part's protocol. */
   protocol?: string;
   lab: string;
   /** The scenario's file name, without extension. */
   scenario: string;
   seed: number;
-  /** Changes of the schedule, as a shrunk run writes them; `""` for none. */
+  /** The changes to the schedule, such as those of a shrunk run, or `""`. */
   edits: string;
 }

@@ -1,4 +1,4 @@
-/** Defines a scenario: the story of one test. */
+/** Defines a scenario: the settings and steps of one test. */
 import type { Law } from "../laws/law";
 import { POINTS, type Point } from "../laws/points";
 import type { Clients } from "../engine/cluster/clients";
@@ -12,28 +12,28 @@ import { checkFields, checkValue, COUNT, FUNCTION, isObject, listOf, optional, T
 import type { Walk } from "./service";
 import type { ServiceInterface } from "../engine/realm/entries";
 
-/** The settings of a scenario. Lists, score sheets and tables are made from them. */
+/** The settings of a scenario. Test lists and score sheets are generated from them. */
 export interface ScenarioData extends ClusterSetting {
-  /** What the test is worth. The tests of a built-in lab part add up to 100. */
+  /** The test's score. The tests of a built-in lab part add up to 100. */
   points: number;
   /**
-   * What must happen in a run for it to pass, so that a program which does nothing fails. It is empty for a story that is
-   * no test, such as a benchmark.
+   * The behaviors that a run must show in order to pass, so that a program that does nothing fails. It is empty for a scenario
+   * that isn't a test, such as a benchmark.
    */
   shows: readonly Point[];
-  /** The test answers one of the classic suite's tests. */
+  /** Marks the counterpart of a test in the classic Go suite. */
   classic?: true;
   /** The number of seeds in the quick tier. The default is 5, or 3 in an audited lab part. */
   quick?: number;
   /** The number of seeds in the grade tier. The default is 20. */
   grade?: number;
-  /** The faults that happen in at least some of its runs. Some of them rule out a run on real processes. */
+  /** The kinds of faults that occur in at least some of its runs. Some kinds can't be run on real processes. */
   promises?: readonly FaultKind[];
   /** The test measures the speed of operations, so it doesn't run on real processes. */
   measuresSpeed?: true;
 }
 
-/** What the story of a scenario works with. */
+/** The objects that a scenario's body receives. */
 export interface ScenarioContext {
   cluster: Cluster;
   demands: Demands;
@@ -45,72 +45,72 @@ export interface ScenarioContext {
 
 /** A scenario as its file exports it. Any lab part may list it. */
 export interface ScenarioDefinition extends ScenarioData {
-  /** The words that students read: `initial election`. */
+  /** The title that students see: `initial election`. */
   title: string;
-  /** The story. */
+  /** The test's steps. */
   body: (stage: ScenarioContext) => Promise<void>;
-  /** The build has found its file beside the lab part's own tests. It keeps its points. */
+  /** Set if the course added this test as a file that lab.ts doesn't list. Its points aren't rescaled. */
   isAdded?: true;
-  /** Its file lies in `hidden/`: it counts for the grade, and students get nothing of it. */
+  /** Set if its file is in `hidden/`. It counts for the grade, but students never get it. */
   isHidden?: true;
 }
 
-/** What the stories that the kit makes up may do in a lab part. */
+/** The actions that generated runs, such as audits and walks, may take in a lab part. */
 export interface Abilities {
-  /** Its passing runs are audited. */
+  /** Whether passing runs are audited. */
   isAudited: boolean;
   mayStart: boolean;
   mayCrash: boolean;
-  /** The chances that each audited run has to go on with continuations. It is 0 if the course allows none. */
+  /** The number of times that each audited run may be picked for a continuation. It is 0 if the course disables them. */
   sequels: number;
-  /** The events that the test's walks may take on each seed. It is 0 if the test makes none. */
+  /** The budget of the test's walks on each seed, in events. It is 0 if the test has no walks. */
   walkEvents: number;
-  /** The sizes that a walk's cluster may have under the scope. If absent, it may have any. */
+  /** The cluster sizes that the scope allows in a walk. Undefined allows any size. */
   servers: readonly number[] | undefined;
-  /** The network may repeat a client's request. That of some courses never does. */
+  /** Whether the network may duplicate a client's request. In some courses it never does. */
   repeatsRequests: boolean;
-  /** What its clerks can be asked. */
+  /** The operations that its clerks can issue. */
   walk: Walk | undefined;
-  /** As in the definition of its service. */
+  /** See `ServiceDefinition.outlastsFaults`. */
   outlastsFaults?: boolean | undefined;
 }
 
-/** @internal The fields of a lab part that a walk is made of. */
+/** @internal The fields of a lab part that are needed to generate a walk. */
 export interface Walkable {
   service?: { walk?: Walk | undefined } | undefined;
   search?: { mayStart: boolean; mayCrash: boolean } | undefined;
 }
 
-/** @internal The file of an own scenario, compiled with all that it imports. It is plain data, for a child process. */
+/** @internal A student's scenario, bundled with its imports. It is plain data, so it can be sent to a child process. */
 export interface OwnScript {
-  /** The path from the project's folder: `my-tests/2b/leader-away.ts`. */
+  /** The path relative to the project's folder: `my-tests/2b/leader-away.ts`. */
   file: string;
   code: string;
-  /** The JSON of the source map. */
+  /** The source map, as JSON. */
   map: string;
 }
 
-/** A scenario as one lab part's test. */
+/** A scenario that has been placed in a lab part as one of its tests. */
 export interface Scenario extends ScenarioDefinition {
-  /** The lab part whose test it is: `2a`. */
+  /** The lab part that it belongs to, such as `2a`. */
   lab: string;
-  /** Its name in that lab part's list: the middle of a replay token. */
+  /** Its name in that lab part, which is the middle part of a replay token. */
   name: string;
-  /** What its lab part runs a submission as; `raft` if absent. */
+  /** The role in which the submission runs: a service's name, or by default `raft`. */
   role?: Role | undefined;
-  /** What a submission must export for the service of its lab part. */
+  /** The classes that a submission must export for the lab part's service. */
   service?: ServiceInterface | undefined;
-  /** The laws of its lab part and of that service. */
+  /** The laws of its lab part and of that part's service. */
   laws?: readonly Law[] | undefined;
-  /** @internal The protocol of its lab part, which its tokens don't name; `raft` if absent. */
+  /** @internal The lab part's protocol, which tokens leave out. The default is `raft`. */
   labProtocol?: string;
-  /** @internal Why it goes beyond the course, if it does. */
+  /** @internal The reason why the test goes beyond the course, if it does. */
   beyond?: string;
-  /** @internal From its lab part. */
+  /** @internal Inherited from its lab part. */
   abilities?: Abilities | undefined;
-  /** @internal For a token that asks for a walk. An own test has this too, though it has no abilities. */
+  /** @internal Needed to replay a token with a walk. A student's test has it too, although it has no `abilities`. */
   walkable?: Walkable;
-  /** @internal Only a student's own test has it. */
+  /** @internal Set only for a student's own test. */
   script?: OwnScript;
 }
 
@@ -123,10 +123,10 @@ export function tokenIn(
   return `${prefix}${lab}/${name}/${seed}${edits === "" ? "" : `+${edits}`}`;
 }
 
-/** Faults that catch a single message, or a server in the middle of an event: only a simulator can do that. */
+/** The faults that only a simulator can inject, because they target a single message or interrupt a server's event. */
 const STEERED: readonly FaultKind[] = ["hold", "echo", "crash within"];
 
-/** Whether the story can be told to real processes, too. */
+/** Whether the scenario can also run on real processes. */
 export function canBeReal({
   promises = [],
   measuresSpeed,
@@ -138,7 +138,7 @@ export function canBeReal({
 }
 
 const FIELDS: Readonly<Partial<Record<keyof ScenarioData, Rule>>> = {
-  points: { wanted: "a number from 0 on", fits: (value) => Number.isFinite(value) && (value as number) >= 0 },
+  points: { wanted: "a number of at least 0", fits: (value) => Number.isFinite(value) && (value as number) >= 0 },
   shows: listOf(`some of ${Object.keys(POINTS).join(", ")}`, (point) => Object.hasOwn(POINTS, point as string)),
   servers: COUNT,
   groups: optional(
@@ -158,8 +158,8 @@ const FIELDS: Readonly<Partial<Record<keyof ScenarioData, Rule>>> = {
 
 /**
  * Defines a scenario. Its name is the name of its file, or the name under which a lab part lists it.
- * @param title the words that students read: `initial election`
- * @param body the story. It starts when all servers have booted, and the run ends when it returns.
+ * @param title the title that students see: `initial election`
+ * @param body the test's steps. It starts when all servers have booted, and the run ends when it returns.
  */
 export function scenario(title: string, data: ScenarioData, body: ScenarioDefinition["body"]): ScenarioDefinition {
   checkValue("a scenario", "the title", title, TITLE);
@@ -183,7 +183,7 @@ function checkGroups(title: string, { servers, groups }: ScenarioData): void {
   });
 }
 
-/** Tells a scenario from anything else that a course's file may export. */
+/** Whether a value that a course's file exports is a scenario. */
 export function isScenario(value: unknown): value is ScenarioDefinition {
   return isObject(value) && typeof value.title === "string" && typeof value.body === "function";
 }

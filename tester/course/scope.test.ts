@@ -86,7 +86,7 @@ test("a process may take another scope than its course's, and return", () => {
 const story = scenario("a story", { points: 100, shows: [], servers: 3, network: reliable }, async () => undefined);
 
 test.each([
-  [{ beyond: { stroy: "so." } }, /"stroy" is no test that the lab part lists/],
+  [{ beyond: { stroy: "so." } }, /"stroy" isn't a test that the lab part lists/],
   [{ servers: [2, 4] }, /servers must be a list of cluster sizes with 3 or 5/],
   [{ scenarios: { story } }, /the name of a scenario must be a new one/],
 ])("a lab part with the scope %j is refused", (scope, sentence) => {

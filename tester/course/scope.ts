@@ -1,26 +1,28 @@
-/** A scope limits the tests to what a known course demands (docs/instructors/settings.md#scope). Lab parts own its data. */
+/**
+ * A scope limits the tests to what a known course requires (docs/instructors/settings.md#scope). Each lab part defines its own.
+ */
 import type { Scope } from "../settings";
 import { checkDefinition, checkNames, checkValue, COUNT, FLAG, isObject, NAME, optional, TITLE } from "./definition";
 import { isScenario, type ScenarioDefinition } from "./scenario";
 
-/** The values of the setting. */
+/** The values of the setting `scope`. */
 export const SCOPES = ["auto", "all", "go-labs"] as const satisfies Scope[];
 
-/** How a lab part differs under one scope. A scope only chooses runs, and never changes one. */
+/** A lab part's differences under one scope. A scope only selects runs, and never changes one. */
 export interface LabScope {
-  /** The sizes that the cluster may have in a random walk, and in a run that was made smaller. By default it may have any. */
+  /** The cluster sizes that random walks and shrunk runs may use. By default any size is allowed. */
   servers?: readonly number[];
-  /** The walks of `raftlab search` go beyond the course. Those of a test have that test's settings, and stay. */
+  /** Whether the walks of `raftlab search` go beyond the course. A test's own walks use that test's settings, and still count. */
   walksGoBeyond?: boolean;
-  /** The tests that demand more than the course does, each with the reason. They have no points, and run only on request. */
+  /** The tests that require more than the course does, each with the reason. They have no points, and run only on request. */
   beyond?: Readonly<Record<string, string>>;
-  /** The course's own number for this lab part, where it differs, by the year in which that numbering began. */
+  /** The course's own number for this lab part, if it differs, keyed by the year in which that numbering started. */
   numbers?: Readonly<Record<number, string>>;
-  /** Tests that only this scope has, such as a milder form of one that goes beyond it. */
+  /** Tests that exist only in this scope, such as a milder version of a test that goes beyond it. */
   scenarios?: Readonly<Record<string, ScenarioDefinition>>;
 }
 
-/** The sizes of walks. A scope must leave one of them. */
+/** The cluster sizes that walks use. A scope must allow at least one of them. */
 const WALKED = [3, 5];
 
 const FIELDS = {

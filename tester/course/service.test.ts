@@ -1,4 +1,4 @@
-/** Services that are defined through raftlab/kit alone, with names that the tester has never heard. */
+/** Tests services that are defined only through raftlab/kit, with names that the tester doesn't know. */
 import { lab, reliable, scenario, service } from "raftlab/kit";
 import { kitRoot } from "../base/kit-root";
 import { DEMANDING, raftWith } from "../engine/realm/lone-server.fixture";
@@ -42,7 +42,7 @@ const counting = scenario(
   },
 );
 
-/** A counter on a single server. `add` is the statement that changes it. */
+/** A counter on a single server. `add` is the statement that updates it. */
 function submission(add = "this.sum += amount * times;", total = "this.sum"): Record<string, string> {
   return {
     "raft.ts": raftWith("getState() { return { term: 1, isLeader: true }; }"),
@@ -146,7 +146,7 @@ describe("a store with versions", () => {
 test.each([
   [{ name: "raft" }, 'and neither "raft" nor "clerk", but is "raft".'],
   [{ server: { file: "Tally.ts", className: "Tally" } }, 'must be a lowercase file name such as server.ts, but is "'],
-  [{ operations: { add: { return: "number" } } }, '"return" is no known field. Did you mean returns?'],
+  [{ operations: { add: { return: "number" } } }, `"return" isn't a known field. Did you mean returns?`],
   [{ model: { initial: 0 } }, 'In the model of the service "counter", step must be a function, but is missing.'],
 ])("a bad definition gets one sentence (%#)", (change, sentence) => {
   expect(() => service({ ...COUNTER, ...(change as object) })).toThrow(sentence);

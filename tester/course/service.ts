@@ -1,4 +1,4 @@
-/** Defines a service: the classes that students build on their replica, and the model that judges their answers. */
+/** Defines a service: the classes that students build on their replica, and the model that checks their results. */
 import { UsageError } from "../base/usage-error";
 import type { Json } from "../api";
 import type {
@@ -29,18 +29,18 @@ import { isLaw } from "./lab-law";
 /** The name of an operation, followed by its arguments: `["put", "x", "1"]`. */
 type Call = readonly [op: string, ...args: Json[]];
 
-/** What the clerks ask for in the random walks of `raftlab search`. */
+/** The operations that clerks issue in the random walks of `raftlab search`. */
 export interface Walk {
-  /** A read that shows the writes before it. */
+  /** A read whose result reflects the earlier writes. */
   read: Call;
-  /** Returns a write that can be told from all others by the given text. */
+  /** Returns a write that the given string distinguishes from all other writes. */
   write(unique: string): Call;
 }
 
-/** What a client can be asked, by the name of its method. */
+/** A client's operations, keyed by method name. */
 type Signatures = Readonly<Record<string, Partial<OperationSignature>>>;
 
-/** What a course says about a service. */
+/** The definition of a service. */
 export interface ServiceDefinition<State> {
   /** The name in traces: `kv`. Two different services of a course need different names. */
   name: string;
@@ -48,44 +48,44 @@ export interface ServiceDefinition<State> {
   server: ServerClass;
   /** The clerk's class. It is constructed with `(servers)` and has an async method for each operation. */
   clerk: ExportedClass;
-  /** What a clerk can be asked, by the name of its method. */
+  /** The clerk's operations, keyed by method name. */
   operations: Signatures;
   /**
-   * Its scenarios may have `groups`. A server then gets the servers of its own group, and two more arguments: the name of
-   * that group, and `connect`, which returns the server of a name such as `S4`. A client gets the servers of the first
-   * group, and `connect`.
+   * Allows its scenarios to have `groups`. A server then gets the servers of its own group, and two more arguments: the group's
+   * name, and `connect`, which returns a server by its name, such as `S4`. A client gets the servers of the first group, and
+   * `connect`.
    */
   hasGroups?: true;
-  /** Further classes of servers, each under a name by which a group `runs` it. */
+  /** Additional server classes. A group selects one by name with `runs`. */
   otherServers?: Readonly<Record<string, ServerClass>>;
-  /** Further classes of clients, each under a name for `clients.other`. */
+  /** Additional client classes. A scenario creates one by name with `clients.other`. */
   otherClients?: Readonly<Record<string, ExportedClass & { operations: Signatures }>>;
   /** The network never delivers a request to one of these methods twice: `["Queue.pop"]`. */
   neverTwice?: readonly string[];
-  /** A failure says whether the replica or the service above it is at fault. */
+  /** Makes failures say whether the replica or the service above it is at fault. */
   tellsLayers?: true;
   /**
-   * Audits may deliver its clients' old requests again. Once all faults end, they may demand that its reads return, and the
-   * operations of its `otherClients`. With a `walk` that holds for its kind of write too, and the default is true.
+   * Allows audits to redeliver old client requests. After all faults end, audits may also require that reads return, and so must
+   * the operations of `otherClients`. With a `walk`, its writes must return too, and the default is true.
    */
   outlastsFaults?: boolean;
-  /** The model against which the clerks' history must be linearizable, or a law that judges the answers itself. */
+  /** The model against which the clerks' history must be linearizable, or a law that checks the results itself. */
   model: ServiceModel<State> | Law;
   /** Allows `raftlab search` in the lab parts of this service. */
   walk?: Walk;
-  /** For each language beside TypeScript in which students may write it, the table of its names there. */
+  /** The service's names in each language other than TypeScript that students may use. */
   languages?: ServiceTables;
 }
 
-/** A service that lab parts can name. */
+/** A service that lab parts can use. */
 export interface Service {
-  /** @internal What a submission must export. */
+  /** @internal The classes that a submission must export. */
   interface: ServiceInterface;
-  /** The law that judges the clerks' answers. */
+  /** The law that checks the clerks' results. */
   law: Law;
-  /** @internal As in the definition. */
+  /** @internal Copied from the definition. */
   walk: Walk | undefined;
-  /** @internal The definition says so, or has a `walk`. */
+  /** @internal Copied from the definition. The default is true if it has a `walk`. */
   outlastsFaults: boolean;
 }
 
@@ -136,7 +136,7 @@ const MODEL: Readonly<Record<keyof ServiceModel<Json>, Rule>> = {
   isUncertain: optional(FUNCTION),
 };
 
-/** Defines a service. A lab part that names it runs the submission's server and clerk in place of its bare replica. */
+/** Defines a service. A lab part that uses it runs the submission's server and clerk instead of its bare replica. */
 export function service<State>(definition: ServiceDefinition<State>): Service {
   const owner = typeof definition?.name === "string" ? `the service "${definition.name}"` : "a service";
   checkDefinition(owner, definition, FIELDS);

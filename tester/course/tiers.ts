@@ -1,38 +1,38 @@
-/** Which seeds a scenario runs on. */
+/** Chooses the seeds that a scenario runs on. */
 
-/** Named tiers (docs/internals/determinism.md#verdicts): `quick` while one works, `grade` for a grade. */
+/** The named tiers (docs/internals/determinism.md#verdicts): `quick` during development, and `grade` for grading. */
 export type Tier = "quick" | "grade";
 
 /**
- * Seeds of a test in each tier, where nothing else is said of it. The grade tier of the kit's own tests is measured: grade-seeds.json.
+ * The default number of seeds in each tier. The kit's own tests have measured numbers for the grade tier, in grade-seeds.json.
  */
 export const DEFAULT_SEEDS: Readonly<Record<Tier, number>> = { quick: 5, grade: 20 };
 
-/** Seeds of the quick tier in an audited lab part, where nothing else is said of a test. Audits take the place of the others. */
+/** The default number of quick seeds in an audited lab part. It is lower, because audits add runs. */
 export const AUDITED_QUICK_SEEDS = 3;
 
-/** The largest seed. Hidden ones are drawn from all of them: too many to be tried from inside a run, or afterwards. */
+/** The largest seed. Hidden seeds come from the whole range, which is too large to search during a run or afterwards. */
 export const MAX_SEED = Number.MAX_SAFE_INTEGER;
 
-/** Most seeds that one scenario runs on in one go. */
+/** The maximum number of seeds for one scenario in one command. */
 const MAX_COUNT = 1_000_000;
 
-/** What was asked for: a tier, a number of seeds from the base on, or a range that ignores the base. */
+/** The seeds that the user asked for: a tier, a count that starts at the base seed, or a range that ignores the base. */
 export type SeedChoice =
   { kind: "tier"; tier: Tier } | { kind: "count"; count: number } | { kind: "range"; first: number; last: number };
 
-/** What a scenario says of its own seeds. */
+/** A scenario's own seed settings. */
 export interface SeedCounts {
   quick?: number;
   grade?: number;
-  /** The very seeds of both tiers, which a student's own scenario may name. */
+  /** An explicit list of seeds for both tiers, which a student's own scenario may give. */
   seeds?: readonly number[];
 }
 
-/** The forms that {@link parseSeeds} takes, for people. */
+/** Describes the formats that {@link parseSeeds} accepts, for error messages. */
 export const SEED_FORMS = `"quick", "grade", a number of seeds (50), or a range (1..1000)`;
 
-/** `quick`, `grade`, `50`, `1..1000`; `undefined` for anything else. */
+/** Parses `quick`, `grade`, `50` or `1..1000`. Returns undefined for anything else. */
 export function parseSeeds(text: string): SeedChoice | undefined {
   if (text === "quick" || text === "grade") return { kind: "tier", tier: text };
   const range = /^(\d{1,16})\.\.(\d{1,16})$/.exec(text);
@@ -47,14 +47,14 @@ function checkedRange(first: number, last: number): SeedChoice | undefined {
   return { kind: "range", first, last };
 }
 
-/** A seed as typed; `undefined` if it is none. */
+/** Parses a seed. Returns undefined if it is invalid. */
 export function parseSeed(text: string): number | undefined {
   if (!/^\d{1,16}$/.test(text)) return undefined;
   const seed = Number(text);
   return seed <= MAX_SEED ? seed : undefined;
 }
 
-/** The seeds, ascending. A tier's are base … base + n − 1. */
+/** Returns the seeds in ascending order. For a tier, these are base … base + n − 1. */
 export function seedsFor(choice: SeedChoice, base: number, counts: SeedCounts): number[] {
   if (choice.kind === "range") return consecutive(choice.first, choice.last - choice.first + 1);
   if (choice.kind === "tier" && counts.seeds !== undefined) return [...new Set(counts.seeds)].sort((a, b) => a - b);
@@ -66,7 +66,7 @@ function consecutive(first: number, count: number): number[] {
   return Array.from({ length: count }, (_, i) => first + i);
 }
 
-/** As {@link parseSeeds} reads it. */
+/** Formats a choice so that {@link parseSeeds} can read it back. */
 export function showSeeds(choice: SeedChoice): string {
   if (choice.kind === "tier") return choice.tier;
   return choice.kind === "count" ? String(choice.count) : `${choice.first}..${choice.last}`;

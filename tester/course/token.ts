@@ -3,18 +3,18 @@ import type { RunName } from "./run-name";
 import { tokenIn } from "./scenario";
 import { parseSeed } from "./tiers";
 
-/** The form of a token, for people. */
+/** Describes the format of a token, for error messages. */
 export const TOKEN_FORM = "<lab>/<scenario>/<seed>, as in 2a/initial-election/7";
 
 /**
- * `2a/initial-election/7`, with `+<edits>` where the schedule was edited, and after `<protocol>:` where that isn't the lab
- * part's own.
+ * Returns a run's token, such as `2a/initial-election/7`. An edited schedule adds `+<edits>`, and a protocol other than the lab
+ * part's adds the prefix `<protocol>:`.
  */
 export function tokenOf(run: RunName): string {
   return tokenIn({ lab: run.lab, name: run.scenario, labProtocol: protocolOfLab(run.lab) }, run);
 }
 
-/** Reads what {@link tokenOf} wrote; `undefined` if it isn't of that form. Whether such a scenario exists isn't asked. */
+/** Parses a token. Returns undefined if its format is wrong. It doesn't check that the scenario exists. */
 export function parseToken(token: string): RunName | undefined {
   const parts = /^(?:([a-z0-9-]+):)?([a-z0-9-]+)\/([a-z0-9-]+)\/(\d+)(?:\+(\S+))?$/.exec(token);
   if (parts === null) return undefined;

@@ -1,4 +1,6 @@
-/** The stories of a search: random walks with all that a lab part's tests may do. They are in no list of tests. */
+/**
+ * Generates the random walks of a search, which use every fault that the lab part's tests may use. No lab lists them as tests.
+ */
 import type { Clerk } from "../engine/cluster/clerk";
 import type { Started } from "../engine/cluster/host";
 import type { Cluster } from "../engine/cluster/verbs";
@@ -11,25 +13,28 @@ import type { LabPart, SearchAbilities } from "./lab-part";
 import { scenario, type ScenarioContext, type ScenarioDefinition, type Walkable } from "./scenario";
 import type { Walk } from "./service";
 
-/** Their names, which end in the number of servers. Three servers find most for their cost, so a search draws them more often. */
+/**
+ * The walks' names, which end in the number of servers. `walk-3` is repeated to make it likelier, because it finds the most per
+ * run.
+ */
 export const WALKS: readonly string[] = ["walk-3", "walk-3", "walk-3", "walk-3", "walk-4", "walk-5"];
 
-/** Now and then a command is too large to share a message with others. */
+/** Occasionally a command is too large to share a message with others. */
 const LARGE = { ppm: 10_000, bytes: 5_000 };
 
-/** The episodes of a walk that has a name of its own. One with clerks has half as many. */
+/** The number of episodes in a named walk. A walk with clerks has half as many. */
 const EPISODES = 12;
 
-/** A walk begins with the fewest clerks, and starts another when all of them wait. */
+/** A walk starts with the minimum number of clerks, and adds one when all of them are waiting. */
 const CLERKS = { fewest: 4, most: 7 };
 
-/** A clerk gives up on the servers that it doesn't reach, and comes to the one that it does, within this time. */
+/** The time that a clerk gets to give up on unreachable servers and try the reachable one. */
 const FOUND_WITHIN_MS = 600;
 
-/** The settings that a walk takes from a test. */
+/** The settings that a walk copies from a test. */
 type Snapshots = Pick<ClusterSetting, "snapshotEvery" | "snapshotBytes" | "maxRaftState">;
 
-/** The walk of that name in a lab part, if it has one. */
+/** Returns the walk with this name in a lab part, if there is one. */
 export function walkIn(part: LabPart, name: string): ScenarioDefinition | undefined {
   if (!WALKS.includes(name)) return undefined;
   const setting = (field: keyof Snapshots): number | undefined =>
@@ -44,7 +49,7 @@ export function walkIn(part: LabPart, name: string): ScenarioDefinition | undefi
   });
 }
 
-/** A walk in a lab part, if it allows one. */
+/** Returns a walk for a lab part, or undefined if the part doesn't allow walks. */
 export function walkOf(
   { service, search }: Walkable,
   { maxRaftState, snapshotEvery, snapshotBytes }: Snapshots,
@@ -91,7 +96,7 @@ async function withCommands(
   const demand = async (): Promise<unknown> => {
     const leader = await demands.leader();
     if (!mayStart) return cluster.sleep(HEARTBEAT_MS);
-    // A new command would make up for what was lost.
+    // Check before sending a new command, which would hide a lost one.
     if (dice.chance(500_000)) await demands.appliedWhileLeading(leader, lastTaken.get(leader));
     return demands.agree("after the faults");
   };
@@ -99,7 +104,9 @@ async function withCommands(
   await walk(cluster, { ...route, features, work, offer, demand });
 }
 
-/** Left to themselves, half of the clerks only read: no write keeps them from asking a deposed leader. */
+/**
+ * Runs a walk with clerks. In the background, half of them only read, so that no pending write keeps them from a deposed leader.
+ */
 async function withClients(
   { cluster, clients }: ScenarioContext,
   asked: Walk,
@@ -130,7 +137,7 @@ async function withClients(
   await walk(cluster, { ...route, features, work, offer, demand });
 }
 
-/** Keeps a clerk from the other servers of a group until its request has come to this one. */
+/** Cuts a clerk off from the group's other servers until it has sent a request to this one. */
 export async function leadTo(
   cluster: Cluster,
   { id: clerk }: Clerk,

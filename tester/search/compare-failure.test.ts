@@ -7,12 +7,12 @@ import { outcomeWith, resultWith, VIOLATION } from "../run/result.fixture";
 import type { Runner } from "../run/runner";
 import { firstFailureComparer } from "./compare-failure";
 
-/** Each run is said to take a minute, so real time never ends the comparison first. */
+/** Each run reports a minute of CPU time, so the wall-clock limit never ends the comparison first. */
 const RUN_MS = 60_000;
 
 const SILENT = { begins: () => undefined, foundSmaller: () => undefined };
 
-/** Returns how many runs the comparison makes for a Raft that elects nobody. */
+/** Returns the number of runs that the comparison makes for a Raft that never elects a leader. */
 async function runsWithin(cpuMs: number): Promise<number> {
   const program = new LoadedProgram(await programOf({ "raft.ts": raftWith("begin() {}") }));
   let runs = -1;

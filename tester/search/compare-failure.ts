@@ -1,4 +1,4 @@
-/** Explains one failure of a suite by other runs: the nearest that passes, and a smaller one that fails alike. */
+/** Explains a failure with two other runs: the most similar one that passes, and a smaller one that fails the same way. */
 import { contrastTo } from "./contrast/nearest-pass";
 import { shrinkRun } from "./shrink/shrinker";
 import { extentInWords } from "./shrink/describe-run";
@@ -14,13 +14,16 @@ import type { SearchPlan } from "../run/search/search";
 import { isStuck } from "../run/order/early-stop";
 import { withAccount, type ExplainedResult } from "../explain/explain";
 
-/** Hears what a comparison does. */
+/** Receives progress notifications. */
 interface Listener {
   begins(): void;
   foundSmaller(token: string): void;
 }
 
-/** Compares only the failure that `choose` picks in the first lab part that has any. That takes {@link SHRINK_WITHIN_S} at most. */
+/**
+ * Returns a comparer that handles only one failure: the one that `choose` picks in the first failing lab part. It takes at most
+ * {@link SHRINK_WITHIN_S}.
+ */
 export function firstFailureComparer(
   choose: (failed: readonly ExplainedResult[]) => ExplainedResult | undefined,
   listener: Listener,
@@ -30,25 +33,25 @@ export function firstFailureComparer(
     const chosen = isFirst ? choose(failed.map(withAccount)) : undefined;
     isFirst = false;
     const { shown, trace } = chosen ?? {};
-    // An endless loop explains itself. To compare long traces takes too long.
+    // An endless loop needs no explanation, and long traces take too long to compare.
     if (shown === undefined || isStuck(chosen!) || trace === undefined || trace.length > COMPARE_TRACE_MAX)
       return undefined;
-    // The failure itself is run again first.
+    // The budget must at least cover a rerun of the failure itself.
     if (shown.cpuMs > cpuMs) return undefined;
     listener.begins();
-    // With the protocol, where the token names one: other runs are of the same.
+    // Parse the token, so that the other runs use the same protocol.
     const compared = await compare(parseToken(shown.token)!, pool, cpuMs);
     if (compared.smaller !== undefined) listener.foundSmaller(compared.smaller.token);
     return { ...failed.find((each) => each.shown === shown)!, ...compared };
   };
 }
 
-/** The suite closes the runner afterwards, which ends the runs that are still under way. */
+/** Runs both searches. The caller closes the runner afterwards, which cancels any runs still in progress. */
 async function compare(name: RunName, runner: Runner, cpuMs: number): Promise<Compared> {
   const withinMs = Math.min(SHRINK_WITHIN_S * 1_000, cpuMs);
   let timer: NodeJS.Timeout | undefined;
   const timeUp = new Promise<never>((_, reject) => (timer = setTimeout(() => reject(new GivenUp()), withinMs)));
-  // A run that waits for its turn may not have begun when the time is up.
+  // Race against the timeout, because a queued run may not even have started by then.
   const run: SearchPlan["run"] = (request) => Promise.race([runner.run(request), timeUp]);
   const whole = Budget.ofCpuTime(cpuMs);
   const shares = [Budget.ofWallTime(withinMs * CONTRAST_SHARE), Budget.ofCpuTime(cpuMs * CONTRAST_SHARE)];

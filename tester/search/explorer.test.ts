@@ -10,7 +10,7 @@ const BOUNDS: Bounds = { lab: "2b", servers: 3, seed: 1, deviations: 2, within: 
 /** The tests call the edits f0 to f3 "a" to "d". */
 const lettersOf = (edits: string): string => edits.replace(/f(\d)/g, (_, number: string) => "abcd"[Number(number)]);
 
-/** Every run has these choices; its shape is its own set of edits unless `shapeOf` says otherwise. */
+/** Every run offers these choices. By default, a run's shape is its set of edits. */
 const CHOICES = [0, 3, 3, 7].map((n, i): Choice => ({ n, edit: { kind: "fault", range: [i] } }));
 
 interface World {
@@ -18,7 +18,7 @@ interface World {
   shapeOf?: (edits: string) => string;
   isDone?: (edits: string) => boolean;
   stopsAtFirst?: boolean;
-  /** When a run comes to its end, of those that are under way. */
+  /** Controls the order in which concurrent runs finish. */
   ended?: (edits: string) => Promise<unknown>;
 }
 
@@ -63,7 +63,7 @@ test("a violation is told and not gone on from; the first one ends the search wh
   const all = await explore({ bad });
   expect(all.coverage.found.map(({ edits }) => edits)).toEqual(["b", "c,d"]);
   expect(all.ran).not.toContain("b,d");
-  // What begins with c is searched again by whoever goes on from here: its violation must be told again.
+  // A resumed search repeats the schedules that start with c, because it must report their violation again.
   expect(all.done).toEqual(["a", "d"]);
   const first = await explore({ bad, stopsAtFirst: true });
   expect(first.coverage.found.map(({ edits }) => edits)).toEqual(["b"]);
@@ -75,7 +75,7 @@ test("which run ends first doesn't matter", async () => {
     for (let i = 0; i < count; i++) await Promise.resolve();
   };
   const bad = (edits: string): boolean => edits === "a" || edits === "d";
-  // "b" and "c" are alike.
+  // "b" and "c" are equivalent.
   const shapeOf = (edits: string): string => edits.replace("c", "b");
   const early = await explore({ bad, shapeOf });
   const late = await explore({ bad, shapeOf, ended: (edits) => turns(200 - edits.charCodeAt(0)) });

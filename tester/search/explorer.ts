@@ -1,4 +1,4 @@
-/** The strategy of `raftlab explore`: every schedule within some bounds. A journal lets it continue later. */
+/** The strategy of `raftlab explore`, which runs every schedule within given bounds. A journal lets it resume. */
 import { join } from "node:path";
 import { projectRoot } from "../base/kit-root";
 import { BUILT } from "../base/outputs";
@@ -13,31 +13,31 @@ import { batchesOf, search, type Strategy } from "../run/search/search";
 import { searchJournal } from "./journal";
 import { withPool, type PoolOptions } from "../run/child/with-pool";
 
-/** Random schedules that are asked for at a time. */
+/** The number of random schedules in one batch. */
 const BATCH = 100;
 
-/** What is searched: every schedule that differs from the quiet one by so many deviations, early enough in the run. */
+/** The search space: all schedules with a limited number of early deviations from the fault-free one. */
 export interface Bounds {
   lab: string;
   servers: number;
   seed: number;
-  /** Most deviations of one schedule. */
+  /** The maximum number of deviations in one schedule. */
   deviations: number;
-  /** They take hold among the first so many events. */
+  /** Deviations occur only within this many events from the start. */
   within: number;
-  /** Random schedules by priorities (engine/net/priorities.ts) after these, and how deep they are. */
+  /** The number of random priority schedules (engine/net/priorities.ts) to run afterwards. `depth` is their bug depth. */
   random: number;
   depth: number;
 }
 
-/** How far a search has come. */
+/** The progress of a search. */
 export interface Coverage {
   runs: number;
-  /** Schedules that weren't run on from, as they are like one that was but for the order of independent events. */
+  /** The number of schedules that weren't extended, because they equal an earlier one up to the order of independent events. */
   alike: number;
-  /** Runs that broke a law, in the order in which they were found. */
+  /** The runs that violated a law, in the order in which they were found. */
   found: RunOutcome[];
-  /** Runs without a verdict. */
+  /** The number of runs without a verdict. */
   unknown: number;
 }
 
@@ -74,22 +74,21 @@ export async function exploreProgram(
   return { coverage: explorer.coverage, isComplete, wallMs: performance.now() - beganAtMs };
 }
 
-/** A schedule that was run, and where it could go on. */
+/** A schedule that has been run, and the deviations that can extend it. */
 interface Schedule {
   edits: readonly Choice[];
   choices: readonly Choice[];
 }
 
 /**
- * Runs the quiet schedule, then every one with a deviation, then every one with two, and so on. A further deviation
- * comes after those before it, so no set of them is run twice; a schedule that shows the servers nothing new is not
- * gone on from.
+ * Runs the fault-free schedule, then all schedules with one deviation, then all with two, and so on. A new deviation always comes
+ * after the existing ones, so no set of deviations runs twice. A schedule in which the servers see nothing new isn't extended.
  */
 export class Explorer {
   readonly coverage: Coverage = { runs: 0, alike: 0, found: [], unknown: 0 };
-  /** The edits of schedules whose continuations have all been run now, and have all passed. */
+  /** The edits of the schedules whose extensions have all been run and have all passed. */
   readonly finished: string[] = [];
-  /** It grows while schedules are found that go on. */
+  /** The number of known schedules. It grows as the search finds more to extend. */
   total = 1;
   private readonly shapes = new Set<string>();
   private passed = 0;
@@ -113,14 +112,14 @@ export class Explorer {
         const before = this.passed;
         const next = yield* this.tryAll(choices.map((choice) => [...edits, choice]));
         if (!isLast) level.push(...next);
-        // A later search must make the runs again if one of them didn't pass.
+        // If any run didn't pass, a resumed search must repeat the whole group.
         else if (this.passed - before === choices.length) this.finished.push(textOf(edits));
       }
     }
     yield* this.tryRandom();
   }
 
-  /** Beyond the bound lie schedules by priorities, one a draw. */
+  /** Runs random priority schedules, one for each random seed, to look beyond the bound. */
   private *tryRandom(): Strategy {
     const { random, depth, within } = this.bounds;
     this.total += random;
@@ -135,7 +134,7 @@ export class Explorer {
     return this.stopsAtFirst && this.coverage.found.length > 0;
   }
 
-  /** Returns the schedules that are worth going on from, in the order given. */
+  /** Runs the schedules, and returns the ones worth extending, in the given order. */
   private *tryAll(schedules: readonly (readonly Choice[])[]): Strategy<Schedule[]> {
     const replies = yield schedules.map((edits) => this.requestOf(edits));
     return replies.flatMap((reply, i) => (reply && this.judge(schedules[i], reply)) ?? []);
@@ -147,7 +146,7 @@ export class Explorer {
     return { lab, scenario: `explored-${servers}`, seed, edits: textOf(edits), trace: "never", choices };
   }
 
-  /** Where the schedule goes on, if it is worth it. */
+  /** Records a run's result. Returns its possible extensions, if it is worth extending. */
   private judge(edits: readonly Choice[], reply: RunReply): Schedule | undefined {
     this.coverage.runs++;
     const { outcome } = reply;
@@ -167,7 +166,7 @@ export class Explorer {
   }
 }
 
-/** Edits as a token writes them. */
+/** Formats edits as they appear in a token. */
 function textOf(edits: readonly Choice[]): string {
   return printEdits(edits.map(({ edit }) => edit));
 }

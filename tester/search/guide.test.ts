@@ -1,4 +1,4 @@
-/** The search, in a world that has one way in: each random fault leads a step further only by the right draw. */
+/** Tests the search in a model world with one path to the failure, where each random fault must get the right random number. */
 import type { Situation } from "../run/situations";
 import type { RunName } from "../course/run-name";
 import { Randomness } from "../engine/sim/random";
@@ -9,7 +9,7 @@ const SCENARIOS = [{ lab: "2c", scenario: "maze" }];
 const search = (draw: number, known?: ConstructorParameters<typeof Guide>[2]): Guide =>
   new Guide([SCENARIOS], new Randomness(draw).stream("search"), known);
 
-/** What each fault of the run is drawn by: the seed, or the last branch before it. */
+/** Returns the source of randomness for each fault: the seed, or the last branch before that fault. */
 function drawsOf({ seed, edits }: RunName): number[] {
   const branches = new Map(
     [...edits.matchAll(/r(\d+)\.(\d+)/g)].map(([, fault, draw]) => [Number(fault), Number(draw)]),
@@ -21,7 +21,7 @@ function drawsOf({ seed, edits }: RunName): number[] {
   });
 }
 
-/** How far a run gets: as long as its draws are 0. */
+/** A run advances for as long as its random numbers are 0. */
 function situationsOf(run: RunName): Situation[] {
   const draws = drawsOf(run);
   const steps = draws.findIndex((draw) => draw !== 0);

@@ -1,6 +1,6 @@
 /**
- * Chooses runs that go on from what a search has rarely seen. Each run of a scenario with random faults meets situations, runs branches
- * of the submission, and may break a rule. The search repeats a run up to a rare one of these, and from there draws other faults.
+ * Steers a search toward rarely seen behavior. A run with random faults reaches cluster situations, executes branches of the
+ * submission, and may break a diagnosis rule. The search replays a run up to a rare one of these, then continues with new faults.
  */
 import { allowsServers, findScenario, scopeIn } from "../course/registry";
 import type { Situation } from "../run/situations";
@@ -10,34 +10,34 @@ import { WALKS } from "../course/walks";
 import type { Stream } from "../engine/sim/random";
 import { parseEdits, printEdits } from "../engine/trace/edit";
 
-/** Of so many runs one begins anew, on a seed of its own. */
+/** One run in this many starts from scratch, with a new seed. */
 const ANEW_IN = 2;
-/** The rarest of so many drawn places is gone on from. Most branches of a program run all the time. */
+/** The search samples this many places, and continues from the rarest. Branches need a large sample, because most are common. */
 const CANDIDATES = { met: 4, branches: 40, rules: 2 };
 type Kind = keyof typeof CANDIDATES;
 const KINDS = Object.keys(CANDIDATES) as Kind[];
-/** A run that was branched off so often isn't branched off again: its token would grow long. */
+/** A run with this many edits isn't extended again, because its token would get too long. */
 const BRANCHES_MAX = 6;
 
-/** A branch by its number, or a rule by its name, and the random fault during which a run came to it first. */
+/** A branch number or rule name, and the random fault during which a run first reached it. */
 export interface Reached {
   id: number | string;
   fault: number;
 }
 
-/** A situation, a branch or a broken rule that was met. */
+/** A situation, branch or broken rule that the search has seen. */
 interface Met {
   id: Reached["id"];
-  /** In how many runs. */
+  /** The number of runs that reached it. */
   runs: number;
-  /** How often the search has gone on from there. */
+  /** The number of times that the search has continued from it. */
   chosen: number;
-  /** The first run that met it, and during which of its random faults. */
+  /** A run that reached it. `fault` is the random fault during which it did. */
   run: RunName;
   fault: number;
 }
 
-/** What a search knows, to be kept between commands. */
+/** The state of a search, which is saved between commands. */
 export interface Knowledge {
   runs: number;
   /** The situations. */
@@ -49,7 +49,7 @@ export interface Knowledge {
 /** A test or a walk. */
 export type Story = Pick<RunName, "lab" | "scenario">;
 
-/** The random walks of a lab part, each as often as a search should draw it. */
+/** Returns the random walks of a lab part. Repeated entries make a walk more likely to be picked. */
 export function walksOf(lab: string): Story[] {
   if (scopeIn(lab).walksGoBeyond) return [];
   const walks = WALKS.flatMap((name) => findScenario(lab, name) ?? []);
@@ -61,7 +61,7 @@ export class Guide {
   private readonly byName = new Map<string, Met>();
   private runs = 0;
 
-  /** @param groups a new run draws one of them, and then one of its stories; none is empty */
+  /** @param groups nonempty lists of scenarios. A new run picks a list at random, and then a scenario from it. */
   constructor(
     private readonly groups: readonly (readonly Story[])[],
     private readonly dice: Stream,
@@ -71,13 +71,13 @@ export class Guide {
     for (const kind of KINDS) for (const each of known?.[kind] ?? []) this.add(kind, each);
   }
 
-  /** The next run to make. */
+  /** Returns the next run to make. */
   next(): RunName {
     const place = this.dice.int(1, ANEW_IN) === 1 ? undefined : this.rarePlace();
     return place === undefined ? this.newRun() : branchedOff(place, this.draw());
   }
 
-  /** A run that {@link next} named has met these. */
+  /** Records what a run from {@link next} has reached. */
   learn(
     run: RunName,
     situations: readonly Situation[],
@@ -91,8 +91,8 @@ export class Guide {
   private meet(kind: Kind, { id, fault }: Reached, run: RunName): void {
     const known = this.byName.get(`${kind} ${id}`);
     if (known === undefined) return this.add(kind, { id, runs: 1, chosen: 0, run, fault });
-    // A run can branch off only at a random fault, so one that had any takes the place of one that had none. One that
-    // comes to a branch or a rule sooner is cheaper to repeat.
+    // A run can branch only at a random fault, so prefer a run that had one. For a branch or a rule, also prefer the run that
+    // gets there sooner, because it is cheaper to replay.
     const isBetter = known.fault === 0 || (kind !== "met" && fault > 0 && fault < known.fault);
     Object.assign(known, { runs: known.runs + 1 }, isBetter && { run, fault });
   }
@@ -133,7 +133,7 @@ export class Guide {
   }
 }
 
-/** Returns the same run up to the place, with other faults from there on. */
+/** Returns a run that is the same up to the given place, and has different faults after it. */
 function branchedOff({ run, fault }: Met, draw: number): RunName {
   const kept = parseEdits(run.edits).filter((edit) => edit.kind !== "redraw" || edit.fault <= fault);
   return { ...run, edits: printEdits([...kept, { kind: "redraw", fault: fault + 1, draw }]) };

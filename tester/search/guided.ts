@@ -1,4 +1,4 @@
-/** The strategy of `raftlab search`: it follows a guide for a given time, and keeps what it has learned for the next time. */
+/** The strategy of `raftlab search`. It follows a guide for a given time, and saves what it has learned for the next search. */
 import { join } from "node:path";
 import { BUILT } from "../base/outputs";
 import { Guide, walksOf, type Knowledge, type Reached, type Story } from "./guide";
@@ -19,23 +19,23 @@ import { traceOf } from "../explain/parsed-trace";
 import { auditAt, breachesIn, type Suspicion } from "./suspicions";
 import { withPool, type PoolOptions } from "../run/child/with-pool";
 
-/** Runs that are drawn at a time. The search learns only between batches, so the number of jobs doesn't change it. */
+/** The number of runs in a batch. The search learns only between batches, so its result doesn't depend on the number of jobs. */
 const BATCH = 16;
 
-/** Of so many runs, one is audited and one is read by the detectors. Each costs about as much as another run or two. */
+/** Out of this many runs, one is audited and one is diagnosed. Each of those costs as much as one or two more runs. */
 const LOOKED_AT_IN = 4;
 
 export interface GuidedResult extends Thoroughness {
   failed?: RunReply | undefined;
   unknown: number;
-  /** How many branches and functions the program has, and how many of them have run. */
+  /** The number of branches and functions in the program, and the number that have run. */
   branches: { all: number; ran: number };
-  /** The rules that passing runs of this command broke, each once. */
+  /** The diagnosis rules that passing runs of this command broke, without duplicates. */
   suspicions: Suspicion[];
 }
 
 interface GuidedOptions extends PoolOptions {
-  /** Tells this search from others of the same program. */
+  /** Distinguishes this search from other searches of the same program. */
   name: string;
   forMs: number;
   /** Ignore what an earlier search has learned. */
@@ -63,7 +63,7 @@ export async function searchGuided(
   return { ...guide.thoroughness, unknown, failed, branches, suspicions: [...suspicions.values()] };
 }
 
-/** An audited run isn't asked for its branches: those of its audits would be among them. */
+/** Builds a request. An audited run doesn't record branches, because those of its audits would be mixed in. */
 function requestOf(name: RunName, position: number): RunRequest {
   const turn = position % LOOKED_AT_IN;
   const more = turn === 1 ? ({ followsUp: true } as const) : ({ branches: true } as const);
@@ -86,7 +86,7 @@ class Guided {
   }
 
   *strategy(): Strategy {
-    // Each test runs once first: its failure is easier to read than a walk's.
+    // Run each test once first, because a test's failure is easier to read than a walk's.
     const seed = 1 + this.guide.knowledge.runs;
     let requests = this.chosen.map(({ lab, name }, i) => requestOf({ lab, scenario: name, seed, edits: "" }, i));
     for (;;) {
@@ -97,7 +97,7 @@ class Guided {
     }
   }
 
-  /** Tells the guide what a run has met. @returns an audit for each rule that the run broke */
+  /** Reports to the guide what a run has reached. Returns an audit for each diagnosis rule that the run broke. */
   private learn({ lab, scenario, seed, edits }: RunRequest, reply: RunReply): RunRequest[] {
     const { outcome, trace, situations = [], branches: times = [], faultsAtUs = [] } = reply;
     if (outcome.verdict === "unknown") this.unknown++;
@@ -120,7 +120,7 @@ class Guided {
   }
 }
 
-/** The tests, and the walks of lab parts that were chosen as a whole. */
+/** Returns the chosen tests, and the walks of each lab part whose tests were all chosen. */
 function groupsOf(chosen: readonly Scenario[]): Story[][] {
   const labs = [...new Set(chosen.map(({ lab }) => lab))];
   const walks = labs.filter((lab) => scenariosOf(lab).every((test) => chosen.includes(test))).flatMap(walksOf);

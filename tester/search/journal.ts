@@ -1,7 +1,10 @@
-/** The journal of `raftlab explore`: the beginnings of schedules from which everything has been run. */
+/** The journal of `raftlab explore`. It lists the schedule prefixes whose extensions have all been run. */
 import { Journal } from "../base/journal";
 
-/** A line that isn't ours is skipped, and its schedules are run again. @param head all that the search depends on */
+/**
+ * Opens the journal. An invalid line is skipped, and its schedules are run again.
+ * @param head all inputs of the search
+ */
 export function searchJournal(file: string, head: object, isFresh = false): Journal<{ edits: string }> {
   const read = (value: unknown) => {
     const { edits } = (value ?? {}) as { edits?: unknown };

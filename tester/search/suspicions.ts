@@ -1,4 +1,4 @@
-/** What the detectors of the diagnosis find in runs that pass. It leads a search, and never decides a verdict. */
+/** Runs the diagnosis on passing runs. Its findings guide a search, and never affect a verdict. */
 import type { Stream } from "../engine/sim/random";
 import { parseEdits, printEdits } from "../engine/trace/edit";
 import type { EventOf, TraceEvent } from "../engine/trace/event";
@@ -6,19 +6,22 @@ import type { Broken } from "../explain/diagnosis";
 import { brokenRules } from "../explain/explainers";
 import { majorityIn, protocolIn } from "../protocols/protocols";
 
-/** A rule that a passing run seems to break. */
+/** A diagnosis rule that a passing run seems to break. */
 export interface Suspicion extends Pick<Broken, "rule" | "words" | "source" | "what"> {
   token: string;
 }
 
-/** The first certain breach of each rule. In a hunt, finding them is the student's task. */
+/**
+ * Returns the first certain violation of each diagnosis rule. Returns none in a bug hunt, where finding them is the student's
+ * task.
+ */
 export function breachesIn(events: readonly TraceEvent[]): Broken[] {
   if ((events[0] as EventOf<"run">).facts.isHunt) return [];
   const certain = brokenRules(events).filter(({ isHint }) => !isHint);
   return certain.filter(({ rule }, i) => certain.findIndex((other) => other.rule === rule) === i);
 }
 
-/** The edits of a run that goes on from a breach with a bare majority, of which the servers of the breach are a part. */
+/** Returns the edits for an audit that starts at a broken rule, with a bare majority that includes the servers involved. */
 export function auditAt({ n, servers: suspects }: Broken, events: readonly TraceEvent[], dice: Stream): string {
   const { servers, edits } = events[0] as EventOf<"run">;
   const all = dice.shuffle(Array.from({ length: servers }, (_, id) => id));

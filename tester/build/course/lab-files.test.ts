@@ -52,7 +52,10 @@ test("a test in UTF-16, as PowerShell writes it, is refused and not taken for a 
 
 test.each([
   ["labs/2a/hidden/My Test.ts", "Rename labs/2a/hidden/My Test.ts: a name has only small letters, digits and hyphens."],
-  ["labs/2a/hidden/re-election.ts", "Rename labs/2a/hidden/re-election.ts: its lab part has a test of that name."],
+  [
+    "labs/2a/hidden/re-election.ts",
+    "Rename labs/2a/hidden/re-election.ts: its lab part already has a test with that name.",
+  ],
   ["labs/2e/hidden/x.ts", "labs/2e/hidden/x.ts belongs to no lab part, because there is no labs/2e/lab.ts."],
   ["labs/a2/scenarios/x.ts", "belongs to no lab part"],
 ])("%s is refused", (path, sentence) => {

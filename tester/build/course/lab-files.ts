@@ -59,7 +59,7 @@ function filesOf(lab: string, listed: readonly string[], own: readonly Definitio
   for (const { path, kind, name } of added) {
     checkName(name, path);
     if (kind === "hidden" && own.some((other) => other.kind === "scenarios" && other.name === name))
-      throw new UsageError(`Rename ${path}: its lab part has a test of that name.`);
+      throw new UsageError(`Rename ${path}: its lab part already has a test with that name.`);
   }
   const namesOf = (kind: AddedKind) => added.filter((each) => each.kind === kind).map(({ name }) => name);
   return { lab, scenarios: namesOf("scenarios"), hidden: namesOf("hidden"), laws: namesOf("laws") };

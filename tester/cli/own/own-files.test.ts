@@ -112,7 +112,7 @@ test("a mistake in a helper or a law has its own line", async () => {
 
 test.each([
   ["2b/x.ts", fileWith("let 1;"), "my-tests/2b/x.ts:4: "],
-  ["2b/x.ts", fileWith("", "seed: 1"), `x.ts:3: In the scenario "x", "seed" is no setting. Did you mean seeds?`],
+  ["2b/x.ts", fileWith("", "seed: 1"), `x.ts:3: In the scenario "x", "seed" isn't a setting. Did you mean seeds?`],
   [
     "2b/x.ts",
     fileWith("", "network: relible", `import { relible } from "raftlab/kit";`),

@@ -4,7 +4,7 @@ import { partingOf } from "./first-divergence";
 
 const [YES, NO] = ['{"voteGranted":true}', '{"voteGranted":false}'];
 
-/** S0 asks S2 for its vote after that time, is answered so, and S1 leads or doesn't. */
+/** Builds a trace in which S0 requests S2's vote and gets this reply, and `leader` becomes leader. */
 function runWith(reply: string, { atUs = 1_000, leader = 1, args = '{"term":3}' } = {}): Trace {
   const trace = new Trace();
   trace.record(0, runEvent({ scenario: "s" }));

@@ -1,22 +1,22 @@
-/** Where a failing run parts from one that passes: the first thing that a server decides otherwise in the same situation. */
+/** Finds where a failing run diverges from a passing one: the first time a server acts differently in the same situation. */
 import type { Parting } from "../../run/result";
 import { brief } from "../../engine/trace/brief";
 import { methodName, nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 
-/** What a server does in a situation that another run can come to as well. */
+/** A server's action in a situation that can also occur in another run. */
 interface Decision {
   event: TraceEvent;
-  /** Two runs were in the same situation exactly when these are equal. */
+  /** A key for the situation. Two runs were in the same situation exactly if their keys are equal. */
   situation: string;
-  /** The same for people, without what came of it. */
+  /** A readable description of the situation, without the outcome. */
   what: string;
   outcome: string;
 }
 
-/** An answer or an applied command says more than who leads, which differs from seed to seed. */
+/** Replies and applied commands are strong evidence. Leadership is weak, because it varies from seed to seed. */
 type Weight = "strong" | "weak";
 
-/** @returns the first event at which they part, if a server decides otherwise at all; leaders count only if nothing else does */
+/** Returns the first event at which the runs diverge, if any. A different leader counts only if nothing else differs. */
 export function partingOf(failing: readonly TraceEvent[], passing: readonly TraceEvent[]): Parting | undefined {
   return firstParting(failing, passing, "strong") ?? firstParting(failing, passing, "weak");
 }

@@ -26,7 +26,7 @@ function traceOf(edits: string, last: Happening): string {
   return trace.jsonl();
 }
 
-/** Runs pass where `passes` says so. */
+/** A run passes if `passes` returns true for it. */
 async function contrastWhere(passes: (request: RunRequest) => boolean, last: Happening = { kind: "end" }) {
   const asked: string[] = [];
   const run = (request: RunRequest): Promise<RunReply> => {

@@ -1,4 +1,4 @@
-/** Looks for the run nearest to a failing one that passes: the same run with one fault less, or another seed. */
+/** Looks for the passing run that is most similar to a failing one: the same run with one fault removed, or another seed. */
 import type { Extent } from "../../run/extent";
 import { isAudit, ofKind, parseEdits } from "../../engine/trace/edit";
 import type { RunReply } from "../../run/child/child-messages";
@@ -10,20 +10,20 @@ import { Trace } from "../../engine/trace/trace";
 import { shortText } from "../shrink/edit-list";
 import { partingOf } from "./first-divergence";
 
-/** Faults that are left out, one in each run: the last ones, as what came long before mattered less. */
+/** The number of faults to try removing, one per run. The last ones are tried, because they are the likeliest cause. */
 const FAULTS_MAX = 10;
-/** Other seeds that are tried, from the nearest on. */
+/** The number of neighboring seeds to try. */
 const SEEDS_MAX = 4;
-/** Runs at a time. The first in order that passes counts, whichever ends first. */
+/** The number of concurrent runs. The first passing run in request order wins, whichever finishes first. */
 const AT_A_TIME = 2;
 
-/** Returns the nearest run that passes, and where the failing one parts from it, or undefined if none was found in time. */
+/** Returns the most similar passing run and the point of divergence, or undefined if none was found in time. */
 export async function contrastTo(name: RunName, plan: SearchPlan): Promise<Contrast | undefined> {
   let events: readonly TraceEvent[] = [];
   let found: RunReply | undefined;
   function* strategy(): Strategy {
     const [failed] = yield [{ ...name, trace: "always", extent: true }];
-    // With one fault less an audit misses its moment, so a run that passes would say nothing about that fault.
+    // Removing a fault would shift an audit's starting point, so a passing run would say nothing about that fault.
     if (failed?.trace === undefined || failed.extent === undefined || parseEdits(name.edits).some(isAudit)) return;
     ({ events } = Trace.parse(failed.trace));
     const near = [withOneFaultLess(name, failed.extent, events), otherSeeds(name)];
@@ -43,7 +43,10 @@ export async function contrastTo(name: RunName, plan: SearchPlan): Promise<Contr
   return { token: found.outcome.token, ...(without !== undefined && { without }), ...(parting && { parting }) };
 }
 
-/** Where a demand isn't met, a story that lacks a fault may pass because it demands less: then only messages are pardoned. */
+/**
+ * Returns variants of the run with one fault removed. After an unmet demand, only message losses are undone, because a scenario
+ * without a fault may pass simply by demanding less.
+ */
 function withOneFaultLess(name: RunName, { dispensable }: Extent, events: readonly TraceEvent[]): RunName[] {
   const kinds = events.at(-1)?.kind === "unmet" ? (["pardon"] as const) : (["fault", "pardon"] as const);
   const faults = ofKind(dispensable, ...kinds).slice(-FAULTS_MAX);
@@ -55,7 +58,7 @@ function otherSeeds({ seed, ...name }: RunName): RunName[] {
   return near.filter((each) => each >= 0).map((each) => ({ ...name, seed: each, edits: "" }));
 }
 
-/** The fault at which two runs of one seed part, in words: up to it they are the same. */
+/** Describes the fault at which two runs of the same seed first differ. */
 function faultMissingIn(events: readonly TraceEvent[], passing: readonly TraceEvent[]): string | undefined {
   const [run] = events;
   if (run?.kind !== "run") return undefined;

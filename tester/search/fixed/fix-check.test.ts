@@ -8,12 +8,12 @@ import { checkFix } from "./fix-check";
 const NAME: RunName = { lab: "2a", scenario: "s", seed: 7, edits: "" };
 const FAULTS = Array.from({ length: 60 }, (_, i) => ({ kind: "fault", range: [i + 1] }));
 
-/** How a program ends a run: by the law that it breaks, or by a verdict. */
+/** Returns the outcome of a run: the name of a violated law, or a verdict. */
 type Behaviour = (run: RunName) => string;
 
 const always: Behaviour = () => "a-law";
 const never: Behaviour = () => "pass";
-/** Only another test of the lab part shows it, on a late seed. */
+/** The failure appears only in another test of the lab part, on a late seed. */
 const inOtherTest =
   (end: string): Behaviour =>
   ({ scenario, seed }) =>

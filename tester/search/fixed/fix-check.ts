@@ -1,4 +1,4 @@
-/** Finds out whether an edit fixed a failure. It runs the failed run, the runs near it, and then the lab part as a grade does. */
+/** Checks whether a code change fixed a failure. It reruns the failed run, then similar runs, then the lab part as in grading. */
 import { KitFault, MachineFault } from "../../base/fault";
 import type { RunName } from "../../course/run-name";
 import { isAudit, parseEdits } from "../../engine/trace/edit";
@@ -10,23 +10,24 @@ import { batchesOf, search, type Strategy } from "../../run/search/search";
 import { neighboursOf } from "./neighbours";
 
 /**
- * `fixed`: every run passes. `masked`: the failed run ends otherwise now, and another run still breaks its law. `unchanged`: the
- * failed run fails as before. `broken elsewhere`: no run breaks that law, but one breaks another, which may hide the first.
+ * `fixed`: every run passes. `masked`: the failed run ends differently now, but another run still violates the same law.
+ * `unchanged`: the failed run fails as before. `broken elsewhere`: no run violates that law, but one violates another law, which
+ * may hide the first.
  */
 export type Answer = "fixed" | "masked" | "unchanged" | "broken elsewhere";
 
 export interface Finding {
   answer: Answer;
-  /** The failed run, by the old code and by the new code. */
+  /** The failed run with the old code. `now` is the same run with the new code. */
   failed: RunOutcome;
   now: RunOutcome;
-  /** A run in which the new code fails; absent when it is fixed. */
+  /** A run in which the new code fails. It is absent if the failure is fixed. */
   shows?: RunOutcome;
-  /** How many runs the new code made, without audits and walks. */
+  /** The number of runs with the new code, not counting audits and walks. */
   runs: number;
 }
 
-/** Why there is no answer. */
+/** The reason why there is no answer. */
 export interface NoAnswer {
   answer?: undefined;
   why: "passed before" | "not judged" | "stopped";
@@ -34,33 +35,30 @@ export interface NoAnswer {
   run?: RunOutcome;
 }
 
-/** The code before and after the edit. */
+/** Runs the code from before and after the change. */
 export interface Programs {
   before(request: RunRequest): Promise<RunReply>;
   after(request: RunRequest): Promise<RunReply>;
-  /** Runs the new code through the whole lab part, on the seeds of a grade. */
+  /** Runs the whole lab part with the new code, on the grade tier's seeds. */
   labPart(endsAfter: (result: ScenarioResult) => boolean): Promise<SuiteResult>;
 }
 
-/** Runs at a time. It is fixed, so that the answer doesn't depend on the machine. */
+/** The number of concurrent runs. It is constant, so that the answer doesn't depend on the machine. */
 const AT_A_TIME = 4;
 
-/**
- * @param smaller a shrunk form of the failed run
- * @throws GivenUp if the programs were stopped
- */
+/** @param smaller a shrunk version of the failed run @throws GivenUp if the runs were canceled */
 export async function checkFix(
   name: RunName,
   smaller: RunName | undefined,
   programs: Programs,
 ): Promise<Finding | NoAnswer> {
-  // A failure that only an audit has shown needs audits to show again.
+  // A failure that only an audit found can reappear only with audits enabled.
   const request: RunRequest = { ...name, trace: "never", followsUp: parseEdits(name.edits).some(isAudit) || undefined };
   const [old, edited] = await Promise.all([programs.before({ ...request, extent: true }), programs.after(request)]);
   const [failed, now] = [old.outcome, edited.outcome];
   if (failed.verdict !== "fail") return { why: "passed before", run: failed };
   if (!isJudged(now)) return { why: "not judged", run: now };
-  // If the run itself passes now, `now` is another audit of it.
+  // If the original run passes now, `now` is a different audit of it.
   const answer = now.edits === failed.edits ? "unchanged" : "masked";
   if (isAlike(failed, now)) return { answer, failed, now, shows: now, runs: 1 };
   const runs = [now];
@@ -87,7 +85,7 @@ export async function checkFix(
   return isWhole || found.answer === "masked" ? found : { why: "stopped" };
 }
 
-/** Only a run that passes shows that the law is kept: one that ends early may not have come far enough to break it. */
+/** Only a passing run shows that the law holds. A run that ends early may not have got far enough to violate it. */
 function answerFrom(failed: RunOutcome, runs: readonly RunOutcome[]): Finding | NoAnswer {
   const facts = { failed, now: runs[0], runs: runs.length };
   const alike = runs.find((run) => isAlike(failed, run));
@@ -102,7 +100,7 @@ function isJudged({ verdict }: RunOutcome): boolean {
   return verdict === "pass" || verdict === "fail";
 }
 
-/** By the same law. Thrown errors are compared by their words without numbers, because lines move with every edit. */
+/** Whether two runs violate the same law. Exceptions are compared without their numbers, because every edit moves lines. */
 function isAlike({ violation: a }: RunOutcome, { violation: b, verdict }: RunOutcome): boolean {
   if (a === undefined || b === undefined || verdict !== "fail" || a.law !== b.law) return false;
   return a.frames.length === 0 || a.what.replace(/\d+/g, "0") === b.what.replace(/\d+/g, "0");

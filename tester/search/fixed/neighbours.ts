@@ -1,20 +1,20 @@
-/** The runs near a failed one: one edit of the schedule away, and on other seeds. */
+/** Generates runs similar to a failed one: with one more edit to the schedule, or on other seeds. */
 import type { Extent } from "../../run/extent";
 import type { RunName } from "../../course/run-name";
 import { ofKind, parseEdits, printEdits } from "../../engine/trace/edit";
 import { editsWith, shortText } from "../shrink/edit-list";
 
-/** Runs that lack one more thing than the failed one. */
+/** The maximum number of runs that remove one more step from the failed run. */
 const EDITED_MAX = 35;
-/** All together. The rest are other seeds of the scenario as it is written. */
+/** The total number of runs. The remainder are the unedited scenario on other seeds. */
 const ALL = 100;
-/** Other seeds of the shrunk story: short runs. */
+/** The number of other seeds for the shrunk run. These runs are short. */
 const SHRUNK_SEEDS = 20;
 
 /**
- * About a hundred runs, mixed, so that the first of them are a fair sample.
- * @param extent absent for a run that had no end
- * @param smaller a shrunk form of the run
+ * Returns about 100 runs, interleaved so that any prefix is a fair sample.
+ * @param extent absent if the run never finished
+ * @param smaller a shrunk version of the run
  */
 export function neighboursOf(name: RunName, extent: Extent | undefined, smaller: RunName | undefined): RunName[] {
   const plain = plainOf(name);
@@ -27,7 +27,7 @@ export function neighboursOf(name: RunName, extent: Extent | undefined, smaller:
   return mixed([edited, onSeeds(plain, ALL - edited.length - shrunk.length), shrunk]);
 }
 
-/** The story as it is written. That of a walk is the walk, whose draw chooses its episodes. */
+/** Returns the unedited run. A walk keeps its `walk` edit, which selects its episodes. */
 function plainOf(name: RunName): RunName {
   return { ...name, edits: printEdits(ofKind(parseEdits(name.edits), "walk")) };
 }
@@ -37,13 +37,13 @@ function onSeeds(name: RunName, count: number): RunName[] {
   return seeds.slice(0, count).map((seed) => ({ ...name, seed }));
 }
 
-/** At most so many of them, from the first to the last. */
+/** Returns at most `most` evenly spaced elements. */
 function spread<T>(all: readonly T[], most: number): T[] {
   if (all.length <= most) return [...all];
   return Array.from({ length: most }, (_, i) => all[Math.floor((i * all.length) / most)]);
 }
 
-/** One of each list in turn. */
+/** Interleaves the lists. */
 function mixed<T>(lists: readonly (readonly T[])[]): T[] {
   const longest = Math.max(...lists.map(({ length }) => length));
   return Array.from({ length: longest }, (_, i) => lists.flatMap((list) => list.slice(i, i + 1))).flat();

@@ -3,15 +3,15 @@ import { nameOf, secondsOf, type TraceEvent } from "../../engine/trace/event";
 import type { Extent } from "../../run/extent";
 import { tellCall } from "../../engine/trace/operations";
 
-/** Most lines of what is left of a story. */
+/** The maximum number of lines in the description of a shrunk run. */
 const LINES_MAX = 20;
 
-/** `3 faults and commands, 22 messages` */
+/** Describes a run's size: `3 faults and commands, 22 messages`. */
 export function extentInWords({ faults, commands, delivered }: Extent): string {
   return `${counted(faults + commands, "fault or command", "faults and commands")}, ${counted(delivered, "message")}`;
 }
 
-/** What is left of a run's story: how many servers, and then what is done to them and when, a line each. */
+/** Lists the faults and commands that remain in a run, one per line with its time. */
 export function storyLeft(events: readonly TraceEvent[], servers: number): string[] {
   const lines: string[] = [];
   let last: { text: string; times: number } | undefined;
@@ -27,7 +27,7 @@ export function storyLeft(events: readonly TraceEvent[], servers: number): strin
     lines.push(`${secondsOf(event.atUs)}  ${text}`);
   }
   const more = lines.length - LINES_MAX;
-  return more <= 0 ? lines : [...lines.slice(0, LINES_MAX), `and ${counted(more, "further line")}`];
+  return more <= 0 ? lines : [...lines.slice(0, LINES_MAX), `and ${counted(more, "more line")}`];
 }
 
 function deed(event: TraceEvent, servers: number): string | undefined {

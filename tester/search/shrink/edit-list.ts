@@ -1,8 +1,8 @@
-/** Adds to the edits of a run, and writes them shortly. */
+/** Combines the edits of a run, and formats them compactly. */
 import { isAudit, ofKind, printEdits, type Edit, type EditOf } from "../../engine/trace/edit";
 import { rangesOf } from "../../engine/trace/ranges";
 
-/** Prints edits with neighbouring numbers joined into ranges. Each kind stands where it came first, and audits come last. */
+/** Formats edits, merging consecutive numbers into ranges. Edits of one kind are grouped together, and audits come last. */
 export function shortText(edits: readonly Edit[]): string {
   const alike = new Map<string, EditOf<"fault" | "command" | "wait" | "node" | "pardon">[]>();
   const others: Edit[] = [];
@@ -18,7 +18,7 @@ export function shortText(edits: readonly Edit[]): string {
   return printEdits([...others, ...joined, ...edits.filter(isAudit)]);
 }
 
-/** Returns the edits and some more. A wait of which less is left now loses the edit that left more of it. */
+/** Appends edits. A new edit that shortens or removes a wait replaces the earlier `shorten` edit for that wait. */
 export function editsWith(edits: readonly Edit[], more: readonly Edit[]): Edit[] {
   const waits = new Set(ofKind(more, "wait", "shorten").map((edit) => ("wait" in edit ? edit.wait : edit.range[0])));
   return [...edits.filter((edit) => edit.kind !== "shorten" || !waits.has(edit.wait)), ...more];

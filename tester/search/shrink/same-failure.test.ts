@@ -5,7 +5,7 @@ import { Trace } from "../../engine/trace/trace";
 import type { Diagnosis } from "../../explain/diagnosis";
 import { sameFailureBy } from "./same-failure";
 
-/** Takes every vote for a broken rule. */
+/** A fake diagnosis that reports every vote as a broken rule. */
 const isSameFailure = sameFailureBy((events): Diagnosis => {
   const vote = events.find(({ kind }) => kind === "answer");
   const rule = { rule: "a-rule", words: "", source: "", servers: [], n: 0, atUs: 0, what: "" };
@@ -26,7 +26,7 @@ test("the same law, and the same place where there is one", () => {
   expect(isSameFailure(failing("calm"), passing)).toBe(false);
 });
 
-/** S2 gives these candidates votes that it doesn't save, and the run fails by the law given. */
+/** S2 votes for these candidates without saving its vote, and the run violates the given law. */
 function votesFor(law: string, ...candidates: readonly number[]): RunReply {
   const trace = new Trace();
   trace.record(0, runEvent({ scenario: "s" }));
@@ -48,6 +48,6 @@ test("the same rule, where the first run shows which one was broken", () => {
   expect(isSameFailure(unsaved, votesFor("calm", 1))).toBe(true);
   expect(isSameFailure(unsaved, none)).toBe(false);
   expect(isSameFailure(unsaved, votesFor("leader", 1))).toBe(false);
-  // Where it shows none, the law alone counts.
+  // If the diagnosis finds no rule, only the law is compared.
   expect(isSameFailure(none, unsaved)).toBe(true);
 });

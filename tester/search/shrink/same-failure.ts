@@ -4,10 +4,10 @@ import type { TraceEvent } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
 import type { Explanation } from "../../explain/diagnosis";
 
-/** What a failed run comes from. */
+/** Finds the cause of a failed run. */
 type Diagnose = (events: readonly TraceEvent[], violation: Violation) => Explanation;
 
-/** The rule that a failed run broke, where its trace shows that for certain. The diagnosis is made once a run. */
+/** Returns a function that gives the diagnosis rule that a run certainly broke, if any. It caches the result for each run. */
 function certainRuleBy(diagnose: Diagnose): (reply: RunReply) => string | undefined {
   const known = new WeakMap<RunReply, { rule: string | undefined }>();
   return (reply) => {
@@ -24,8 +24,8 @@ function certainRuleBy(diagnose: Diagnose): (reply: RunReply) => string | undefi
 }
 
 /**
- * Tells whether two runs fail in the same way: by the same law, where a program throws at the same place, and by the same
- * rule where the first run's trace shows for certain which one was broken.
+ * Returns a function that checks whether two runs fail the same way. They must violate the same law, and throw at the same place
+ * if they throw. If the first run certainly broke a diagnosis rule, the other must break the same one.
  */
 export function sameFailureBy(diagnose: Diagnose): (first: RunReply, other: RunReply) => boolean {
   const ruleOf = certainRuleBy(diagnose);

@@ -17,7 +17,7 @@ const COMMANDS = 60;
 /** These runs have no traces. */
 const undiagnosed = (): Diagnosis => ({ broken: [], story: [], waiting: [], hidden: [], readAgain: "" });
 
-/** A run of 40 faults and 60 commands that breaks a law when these are in it. */
+/** Simulates a run of 40 faults and 60 commands, which violates a law if all of `needed` remain. */
 function runOf(needed: readonly string[], edits: string, law = "a-law"): RunReply {
   const read = new Edits(parseEdits(edits));
   for (let i = 0; i < FAULTS; i++) read.next("fault");
@@ -50,7 +50,7 @@ function runOf(needed: readonly string[], edits: string, law = "a-law"): RunRepl
   return { outcome, extent };
 }
 
-/** Runs are over after a while that differs from run to run, as in children. */
+/** Runs finish after varying delays, as they do in child processes. */
 function searchIn(
   run: (edits: string, seed: number) => RunReply,
   over: Partial<SearchPlan> = {},
@@ -133,7 +133,7 @@ test("the same token, whatever run ends first", async () => {
 });
 
 test("a run that fails by another law doesn't count", async () => {
-  // Without its tenth command it breaks another law, and more easily.
+  // Without its tenth command, the run violates a different law, which needs fewer steps.
   const run = (edits: string): RunReply => {
     const reply = runOf(["f20", "c10"], edits);
     return reply.outcome.verdict === "fail" ? reply : runOf([], edits, "another-law");

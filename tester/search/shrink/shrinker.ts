@@ -1,4 +1,4 @@
-/** The strategy that makes a failing run smaller. */
+/** The strategy that shrinks a failing run. */
 import { allowsServers } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import { tokenOf } from "../../course/token";
@@ -10,45 +10,45 @@ import { search, type SearchPlan, type Strategy } from "../../run/search/search"
 import { editsWith, shortText } from "./edit-list";
 import { sameFailureBy } from "./same-failure";
 
-/** A run that fails, and how much there is of it. */
+/** A failing run and its size. */
 interface Failing {
   edits: readonly Edit[];
   extent: Extent;
   reply: RunReply;
 }
 
-/** Whether a run fails as the first one did: by the same law, and by the same rule as far as that is known. */
+/** Whether a run fails like the first one: by the same law, and by the same diagnosis rule if that is known. */
 type SameFailure = (first: RunReply, other: RunReply) => boolean;
 
-/** What shrinking came to. */
+/** The result of shrinking. */
 export interface Shrunk {
-  /** `undefined` where the run doesn't fail, or not by a law: then there is nothing to shrink. */
+  /** The original run. It is undefined if the run violates no law, so that there is nothing to shrink. */
   first: Failing | undefined;
   best: Failing | undefined;
-  /** Of the best run. */
+  /** The token of the smallest run. */
   token: string;
-  /** Runs made. */
+  /** The number of runs that were made. */
   runs: number;
-  /** Nothing more that it knows can be left out. */
+  /** True if shrinking finished, so that no single step can be removed. */
   isComplete: boolean;
-  /** How the first run ended. */
+  /** The result of the original run. */
   reply: RunReply;
 }
 
-/** Seeds of the same scenario, from 1, on which it is tried whether it fails alike. */
+/** The shrinker also tries seeds 1 to this number, in case the scenario fails the same way with a smaller run. */
 const SEEDS = 8;
-/** Runs to begin with: the smallest of these, each with a seed of its own. */
+/** The number of starting points. The smallest failing runs are used, each with its own seed. */
 const STARTS = 3;
 
-/** Runs at a time. The first in order that is smaller counts, whichever ends first: the same token on every machine. */
+/** The number of concurrent runs. The first smaller run in request order wins, so every machine finds the same token. */
 const AT_A_TIME = 2;
 
-/** Of two failing runs the smaller is the one with the lower weight: a fault or a command is worth three messages. */
+/** Returns the size of a run, for comparisons. A fault or a command weighs as much as three messages. */
 function weightOf({ faults, commands, delivered, servers, lengthUs }: Extent): number {
   return 3 * (faults + commands) + delivered + servers + lengthUs / 1_000_000;
 }
 
-/** The kinds of steps that are left out all at once, in this order. */
+/** The sets of step kinds that the shrinker tries to remove entirely, in this order. */
 const AT_ONCE: readonly (readonly Edit["kind"][])[] = [
   ["fault", "command", "wait", "pardon"],
   ["fault", "wait"],
@@ -59,10 +59,10 @@ const AT_ONCE: readonly (readonly Edit["kind"][])[] = [
   ["pardon"],
 ];
 
-/** The kinds that are left out in ever shorter stretches, in this order. */
+/** The sets of step kinds that it removes in chunks of decreasing size, in this order. */
 const BY_HALVES: typeof AT_ONCE = [["node"], AT_ONCE[0], ["command"], ["fault"], ["wait"]];
 
-/** Returns undefined if the first run was given up. If the search stops early, the smallest run so far is the best. */
+/** Shrinks a run. If the search stops early, it returns the smallest run so far, or undefined if the first run was canceled. */
 export async function shrinkRun(
   name: RunName,
   plan: SearchPlan,
@@ -79,7 +79,7 @@ export async function shrinkRun(
   return { ...ended, first, best, token, reply };
 }
 
-/** Pairs a run with the edits that it was asked for. Its audit may be another one. */
+/** Pairs a run with its requested edits. Audit edits come from the result, because a different audit may have failed. */
 function failingOf(reply: RunReply | undefined, asked: readonly Edit[]): Failing | undefined {
   if (reply?.extent === undefined) return undefined;
   const audits = asked.some(isAudit) ? parseEdits(reply.outcome.edits).filter(isAudit) : [];
@@ -92,17 +92,17 @@ function isSmaller(one: Failing, other: Failing): boolean {
 }
 
 /**
- * The same scenario on some other seeds, and then delta debugging over what a run could do without (A. Zeller,
- * R. Hildebrandt, «Simplifying and Isolating Failure-Inducing Input», 2002): edits that leave out ever shorter
- * stretches of it are tried, and kept where the run that comes of them still fails in the same way and is smaller.
+ * Tries the scenario on a few other seeds, and then applies delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating
+ * Failure-Inducing Input", 2002). It removes chunks of steps of decreasing size, and keeps each removal after which the run is
+ * smaller and still fails the same way.
  */
 class Shrinker {
-  /** How the first run ended, and that run again if it can be shrunk. */
+  /** The result of the original run. `first` is set too if that run can be shrunk. */
   reply: RunReply | undefined;
   first: Failing | undefined;
-  /** The unedited story on other seeds. */
+  /** The failing runs of the unedited scenario on other seeds. */
   private readonly others: Failing[] = [];
-  /** The best run of each descent. The last of them is under way. */
+  /** The smallest run from each starting point. The last one is still being shrunk. */
   private readonly bests: Failing[] = [];
   private readonly tried = new Map<string, Failing | undefined>();
 
@@ -116,7 +116,7 @@ class Shrinker {
     [this.reply] = yield [this.requestOf(edits, this.name.seed)];
     this.first = this.reply?.outcome.verdict === "fail" ? failingOf(this.reply, edits) : undefined;
     if (this.first === undefined) return;
-    // The same story may go wrong with less on another seed. Edits are of one seed: where there are some it stays.
+    // The scenario may fail with a smaller run on another seed. Edits belong to one seed, so an edited run keeps its seed.
     for (let seed = 1; seed <= SEEDS && edits.length === 0; seed++) {
       if (seed === this.name.seed) continue;
       const [reply] = yield [this.requestOf([], seed)];
@@ -135,7 +135,7 @@ class Shrinker {
     return this.bests.at(-1)!;
   }
 
-  /** Whether a run fails in the same way takes longer to see than to run it, so only the small ones are asked. */
+  /** Returns the starting points. Comparing failures takes longer than a run, so only the smallest runs are compared. */
   private starts(): Failing[] {
     const starts: Failing[] = [];
     for (const each of [this.first!, ...this.others].sort((a, b) => weightOf(a.extent) - weightOf(b.extent))) {
@@ -145,7 +145,7 @@ class Shrinker {
     return starts;
   }
 
-  /** Coarse edits, then fine ones, again and again until none helps. */
+  /** Applies coarse edits and then fine ones, and repeats until none helps. */
   private *descendFrom(start: Failing): Strategy {
     this.bests.push(start);
     for (let before: Failing | undefined; before !== this.best;) {
@@ -157,13 +157,13 @@ class Shrinker {
     }
   }
 
-  /** Takes back each edit that leaves out no step, if the failure doesn't need it. */
+  /** Undoes each edit that removes no step, if the failure doesn't need it. */
   private *takeBack(): Strategy {
     for (const edit of this.bestEditsBut("shorten", ...AT_ONCE[0]))
       yield* this.tryFirst([this.best.edits.filter((each) => !isSameEdit(each, edit))]);
   }
 
-  /** A network that does nothing, fewer servers, whole kinds of things and beginnings of the story left out. */
+  /** Tries a reliable network, a smaller cluster, and the removal of whole servers and whole kinds of steps. */
   private *coarse(): Strategy {
     if (ofKind(this.best.edits, "pardonAll").length === 0)
       yield* this.tryFirst([[...this.bestEditsBut("pardon"), { kind: "pardonAll" }]]);
@@ -181,25 +181,25 @@ class Shrinker {
     return this.best.edits.filter(({ kind }) => !kinds.includes(kind));
   }
 
-  /** Stretches of these, of halving length, and then each by itself. */
+  /** Tries to remove chunks of these steps, halving the chunk size down to one. */
   private *halving(some: () => readonly Edit[]): Strategy {
     for (let length = some().length; length >= 1; length = length === 1 ? 0 : Math.ceil(length / 2))
       yield* this.stretches(some, length);
   }
 
-  /** Leaves out every stretch of that length in turn, where that helps. */
+  /** Tries to remove each chunk of this length in turn. */
   private *stretches(some: () => readonly Edit[], length: number): Strategy {
     for (let at = 0; at < some().length;) {
       const all = some();
       const starts = Array.from({ length: AT_A_TIME }, (_, i) => at + i * length).filter((start) => start < all.length);
       const candidates = starts.map((start) => editsWith(this.best.edits, all.slice(start, start + length)));
       const found = yield* this.tryFirst(candidates);
-      // What stood before the stretch stands there still, as nothing happened before it that hadn't before.
+      // Continue at the same position, because a removal doesn't change the run before that chunk.
       at = found === undefined ? at + AT_A_TIME * length : starts[found];
     }
   }
 
-  /** Tries some edits at once; the first in order that is smaller becomes the best. @returns its position */
+  /** Runs several candidates at once. The first smaller one becomes the best. @returns its index */
   private *tryFirst(candidates: readonly (readonly Edit[])[]): Strategy<number | undefined> {
     const { best, tried } = this;
     const { seed } = best.reply.outcome;
@@ -209,7 +209,7 @@ class Shrinker {
     const replies = untried.length === 0 ? [] : yield untried.map((edits) => this.requestOf(edits, seed));
     for (const [i, edits] of untried.entries()) {
       const failing = failingOf(replies[i], edits);
-      // Whatever is no smaller than the best now will never be: whether it fails in the same way takes longer to see.
+      // Check the size first, because comparing failures is slow. A run that isn't smaller now never will be.
       const counts =
         failing !== undefined && isSmaller(failing, best) && this.isSameFailure(this.reply!, failing.reply);
       tried.set(keyOf(edits), counts ? failing : undefined);
@@ -221,7 +221,7 @@ class Shrinker {
   }
 
   private requestOf(edits: readonly Edit[], seed: number): RunRequest {
-    // Each change moves the moment of an audit, so the changed run is audited anew.
+    // Any change shifts the starting point of an audit, so the changed run must be audited again.
     const followsUp = edits.some(isAudit) || undefined;
     return { ...this.name, seed, edits: shortText(edits), trace: "unless passed", extent: true, followsUp };
   }
