@@ -14,6 +14,8 @@ export interface Grid {
 export type Size = "whole" | "names";
 
 const CELL_PX = 18;
+/** The height of the column labels, which are written vertically. */
+const LABELS_PX = 215;
 const SMALLEST = { widthPx: 3, heightPx: 2 };
 /** The smallest row height or column width at which a label is legible. */
 export const LEGIBLE_PX = 11;
@@ -21,12 +23,13 @@ export const LEGIBLE_PX = 11;
 /** Fits the grid into a view. */
 export function gridFor(size: Size, view: { widthPx: number; heightPx: number }, rows: number, columns: number): Grid {
   const namesPx = Math.min(200, Math.round(view.widthPx * 0.35));
-  if (size === "names") return { widthPx: CELL_PX, heightPx: CELL_PX, leftPx: namesPx, topPx: 190, rows, columns };
+  if (size === "names")
+    return { widthPx: CELL_PX, heightPx: CELL_PX, leftPx: namesPx, topPx: LABELS_PX, rows, columns };
   const fit = (roomPx: number, count: number, least: number) => Math.min(CELL_PX, Math.max(least, roomPx / count));
   const isTall = (view.heightPx - 24) / rows >= LEGIBLE_PX;
   const leftPx = isTall ? namesPx : 8;
   const widthPx = fit(view.widthPx - leftPx - 1, columns, SMALLEST.widthPx);
-  const topPx = widthPx >= LEGIBLE_PX ? 190 : 24;
+  const topPx = widthPx >= LEGIBLE_PX ? LABELS_PX : 24;
   return { widthPx, heightPx: fit(view.heightPx - topPx - 1, rows, SMALLEST.heightPx), leftPx, topPx, rows, columns };
 }
 
