@@ -5,7 +5,7 @@ import { shorten } from "./report/words";
 import type { AnyOperation } from "./judged-part";
 
 /** The maximum length of a displayed state or bar label. Longer text would crowd out everything else. */
-export const MOST_SHOWN = 80;
+export const SHOWN_MAX = 80;
 /** The number of characters kept from each end of a string. This is more than is ever displayed. */
 const KEPT = 100;
 
@@ -50,7 +50,7 @@ export function holdsAfter(history: ParsedHistory, order: readonly AnyOperation[
   let state = history.model.initial;
   return order.map(({ input, output }) => {
     state = history.model.step(state, input, output) ?? state;
-    return shorten(state, MOST_SHOWN);
+    return shorten(state, SHOWN_MAX);
   });
 }
 
@@ -60,10 +60,10 @@ function keyHolds(inputs: readonly KeyValueInput[]): string[] {
   return inputs.map(({ op, value }) => {
     if (op === "put") {
       ends = new Ends(textHeld(value) ?? "");
-      shown = shorten(heldEnds(value), MOST_SHOWN);
+      shown = shorten(heldEnds(value), SHOWN_MAX);
     } else if (op === "append") {
       ends.append(value);
-      shown = shorten(ends.spelled(), MOST_SHOWN);
+      shown = shorten(ends.spelled(), SHOWN_MAX);
     }
     return shown;
   });

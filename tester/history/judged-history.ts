@@ -6,11 +6,11 @@ import type { KeyValueInput } from "../laws/linearizability/model-operations";
 import type { HistoryReport, PageOperation } from "./report/history-report";
 import { shorten } from "./report/words";
 import { secondsOf } from "../engine/trace/event";
-import { heldEnds, holdsAfter, holdsAtFirst, MOST_SHOWN } from "./held-words";
+import { heldEnds, holdsAfter, holdsAtFirst, SHOWN_MAX } from "./held-words";
 import { judge, violated, type AnyOperation, type JudgedPart } from "./judged-part";
 
 /** The maximum length of an operation's description. Without it, long replies would be held in memory twice. */
-const MOST_TOLD = 10_000;
+const DESCRIPTION_MAX = 10_000;
 
 function bars(history: ParsedHistory, { operations, verdict, order }: JudgedPart, part: number): PageOperation[] {
   const places = new Map(order.map((each, i) => [each, i]));
@@ -23,7 +23,7 @@ function bars(history: ParsedHistory, { operations, verdict, order }: JudgedPart
     return {
       client,
       part,
-      text: shorten(history.model.tell(input, output), MOST_TOLD),
+      text: shorten(history.model.tell(input, output), DESCRIPTION_MAX),
       label: labelOf(history, each),
       from,
       to: to ?? null,
@@ -38,10 +38,10 @@ function bars(history: ParsedHistory, { operations, verdict, order }: JudgedPart
 
 /** Returns a bar's label. It omits the key, because the chart normally shows only one key. */
 function labelOf({ name, model }: ParsedHistory, { input, output }: AnyOperation): string {
-  if (name !== "key-value") return shorten(model.tell(input, output), MOST_SHOWN);
+  if (name !== "key-value") return shorten(model.tell(input, output), SHOWN_MAX);
   const { op, value } = input as KeyValueInput;
-  if (op === "get") return shorten(`get → ${output === undefined ? "?" : heldEnds(output as string)}`, MOST_SHOWN);
-  return shorten(`${op} ${op === "put" ? heldEnds(value) : JSON.stringify(value)}`, MOST_SHOWN);
+  if (op === "get") return shorten(`get → ${output === undefined ? "?" : heldEnds(output as string)}`, SHOWN_MAX);
+  return shorten(`${op} ${op === "put" ? heldEnds(value) : JSON.stringify(value)}`, SHOWN_MAX);
 }
 
 function timeOf({ timesUs }: ParsedHistory, { invokedAt, returnedAt }: AnyOperation): Pick<PageOperation, "time"> {
@@ -51,9 +51,13 @@ function timeOf({ timesUs }: ParsedHistory, { invokedAt, returnedAt }: AnyOperat
   return { time: toUs === undefined ? `from ${secondsOf(fromUs)}` : `${secondsOf(fromUs)} to ${secondsOf(toUs)}` };
 }
 
-type Said = Pick<HistoryReport, "verdict" | "headline" | "sentences" | "stop">;
+type Conclusion = Pick<HistoryReport, "verdict" | "headline" | "sentences" | "stop">;
 
-function saidOfViolation(history: ParsedHistory, bad: readonly JudgedPart[], parts: readonly JudgedPart[]): Said {
+function conclusionOfViolation(
+  history: ParsedHistory,
+  bad: readonly JudgedPart[],
+  parts: readonly JudgedPart[],
+): Conclusion {
   const [told] = bad;
   const { name, operations, order, anomaly } = told;
   const others = parts.filter((part) => part !== told && bad.includes(part)).map((part) => part.name);
@@ -73,9 +77,9 @@ function saidOfViolation(history: ParsedHistory, bad: readonly JudgedPart[], par
 
 const ALL_FAILED = "Every operation failed, so the history says nothing about what the store holds.";
 
-function saidOf(history: ParsedHistory, parts: readonly JudgedPart[]): Said {
+function conclusionOf(history: ParsedHistory, parts: readonly JudgedPart[]): Conclusion {
   const bad = violated(parts);
-  if (bad.length > 0) return saidOfViolation(history, bad, parts);
+  if (bad.length > 0) return conclusionOfViolation(history, bad, parts);
   const open = parts.find(({ verdict }) => verdict.kind === "unknown");
   if (open?.verdict.kind === "unknown") {
     return {
@@ -98,7 +102,7 @@ function saidOf(history: ParsedHistory, parts: readonly JudgedPart[]): Said {
 export function judgedHistory(file: string, history: ParsedHistory, budget: Budget): HistoryReport {
   const parts = judge(history, budget);
   const operations = parts.flatMap((part, i) => bars(history, part, i)).sort((a, b) => a.from - b.from);
-  const said = saidOf(history, parts);
+  const said = conclusionOf(history, parts);
   const [told] =
     said.verdict === "not" ? violated(parts) : parts.filter(({ verdict }) => verdict.kind === said.verdict);
   return {

@@ -24,7 +24,7 @@ export interface JudgedPart {
 }
 
 /** All keys together get this multiple of one key's step budget, so that the time doesn't grow with the number of keys. */
-const KEYS_WORTH = 10;
+const TOTAL_BUDGET_FACTOR = 10;
 
 function nameOf({ name }: ParsedHistory, part: string): string {
   if (name === "key-value") return `key ${part}`;
@@ -56,7 +56,7 @@ function judgePart(
   spent: Spent,
 ): JudgedPart {
   const name = nameOf(history, part);
-  const steps = budget.steps * KEYS_WORTH;
+  const steps = budget.steps * TOTAL_BUDGET_FACTOR;
   if (spent.steps >= steps) {
     const why = `no verdict after ${steps.toLocaleString("en-US")} steps of the search for all keys together`;
     return { name, operations, verdict: { kind: "unknown", part, why }, order: [] };

@@ -4,7 +4,7 @@ import type { JsonText, NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
 
 /** An operation of the key/value service. */
-export interface Asked {
+export interface KeyValueRequest {
   op: "get" | "put" | "append";
   key: string;
   value?: string;
@@ -25,7 +25,7 @@ export class Clerks {
   constructor(private readonly cluster: LiveCluster) {}
 
   /** Resolves when the service replies, which may be never. For a get, it resolves with the value. */
-  async operate({ op, key, value }: Asked): Promise<string | undefined> {
+  async operate({ op, key, value }: KeyValueRequest): Promise<string | undefined> {
     const clerk = await this.clerk();
     const operation = ++this.operations;
     return new Promise((resolve) => {
@@ -63,7 +63,7 @@ export class Clerks {
 }
 
 /** A command that a leader accepted, and the callback of the caller that waits for it. */
-interface Promised {
+interface PendingEntry {
   server: NodeId;
   command: JsonText;
   applied: (isThere: boolean) => void;
@@ -74,7 +74,7 @@ export class LogClient {
   /** The applied commands, by log index. Index 0 is unused. */
   readonly entries: JsonText[] = [""];
   private readonly started = new Map<NodeId, ((index: number | undefined) => void)[]>();
-  private readonly promised = new Map<number, Promised>();
+  private readonly promised = new Map<number, PendingEntry>();
 
   constructor(private readonly cluster: LiveCluster) {}
 

@@ -6,7 +6,7 @@ import { listen } from "./sockets";
 /** The maximum size of a request body, in bytes. */
 const BODY_MAX = 1_048_576;
 /** The timeout for a request. The operation may still take effect later. */
-const PATIENCE_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 /** The allowed values of the Host header. This keeps pages from other sites out. */
 const HERE = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
 
@@ -42,7 +42,7 @@ const LATE = answer(
 
 function inTime(answered: Promise<Answer>): Promise<Answer> {
   let timer: NodeJS.Timeout;
-  const late = new Promise<Answer>((resolve) => (timer = setTimeout(() => resolve(LATE), PATIENCE_MS)));
+  const late = new Promise<Answer>((resolve) => (timer = setTimeout(() => resolve(LATE), TIMEOUT_MS)));
   return Promise.race([answered, late]).finally(() => clearTimeout(timer));
 }
 

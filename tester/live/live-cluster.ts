@@ -98,7 +98,7 @@ export class LiveCluster {
     this.servers = Array.from({ length: facts.servers }, (_, id) => {
       return { id, isUp: false, isPaused: false, pid: undefined, term: 0, isLeader: false, applied: 0 };
     });
-    for (const { node, incarnation } of this.boots.up) this.buried(node, incarnation);
+    for (const { node, incarnation } of this.boots.up) this.recordCrash(node, incarnation);
   }
 
   /** Starts listening, so that processes can connect. */
@@ -277,10 +277,10 @@ export class LiveCluster {
     this.switchboard.disconnect(node);
     const incarnation = this.incarnations.get(node);
     this.incarnations.delete(node);
-    if (incarnation !== undefined) this.buried(node, incarnation);
+    if (incarnation !== undefined) this.recordCrash(node, incarnation);
   }
 
-  private buried(node: NodeId, incarnation: number): void {
+  private recordCrash(node: NodeId, incarnation: number): void {
     this.boots.end(node);
     if (node < this.size) this.note({ kind: "crash", server: node, incarnation, kept: 0, cut: 0 });
   }

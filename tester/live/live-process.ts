@@ -69,7 +69,7 @@ export class LiveProcess implements ServerProcess {
       const errors = this.group.pipe<Readable>(2).setEncoding("utf8");
       errors.on("data", (text: string) => (this.printed = (this.printed + text).slice(-PRINTED_MAX)));
     }
-    this.gone = this.group.ended.then((end) => this.whenHeard(end));
+    this.gone = this.group.ended.then((end) => this.describeExit(end));
   }
 
   get pid(): number | undefined {
@@ -102,7 +102,7 @@ export class LiveProcess implements ServerProcess {
     else if (this.pid !== undefined) process.kill(this.pid, "SIGCONT");
   }
 
-  private async whenHeard(end: ProcessEnd): Promise<string> {
+  private async describeExit(end: ProcessEnd): Promise<string> {
     const { socket } = this;
     if (socket !== undefined && !socket.destroyed) await new Promise((resolve) => socket.once("close", resolve));
     const said = this.printed.trim();

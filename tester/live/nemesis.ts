@@ -18,11 +18,11 @@ const DRAINED_MS = 50;
 /** Longer than any election timeout that the handouts recommend. */
 const OVERDUE_MS = 800;
 /** The maximum time to wait for the situation that a fault targets. */
-const PATIENCE_MS = 1_000;
+const TIMEOUT_MS = 1_000;
 /** How long a leader's requests are held and collected. It must be shorter than an election timeout. */
 const GATHERED_MS = 100;
 /** The probability that a duel kills the voter right after its vote. */
-const MORTAL_PPM = 700_000;
+const KILL_VOTER_PPM = 700_000;
 /** The time for a reply to arrive and be handled. */
 const ANSWERED_MS = 60;
 /** The time that a server without saved state gets to recover from its peers. */
@@ -36,9 +36,9 @@ export interface Bearable {
   forgets: boolean;
 }
 
-/** Waits until `condition` holds, for at most PATIENCE_MS. */
+/** Waits until `condition` holds, for at most TIMEOUT_MS. */
 async function until(condition: () => boolean): Promise<void> {
-  for (const endMs = performance.now() + PATIENCE_MS; !condition() && performance.now() < endMs;) await sleep(2);
+  for (const endMs = performance.now() + TIMEOUT_MS; !condition() && performance.now() < endMs;) await sleep(2);
 }
 
 export class Nemesis {
@@ -85,8 +85,8 @@ export class Nemesis {
     const network = [() => this.pause(), () => this.partition(), () => this.cut(), () => this.disturb()];
     if (!crashes) return network;
     if (forgets) return [...network, () => this.killAndWait()];
-    const strong = [() => this.betray(), () => this.duel()];
-    const kills = [() => this.kill(), () => this.killAsItAnswers(), () => this.blackout(), () => this.exile()];
+    const strong = [() => this.killMajority(), () => this.duel()];
+    const kills = [() => this.kill(), () => this.killAsItAnswers(), () => this.blackout(), () => this.isolateAndKill()];
     return [...network, ...kills, ...strong, ...strong, ...strong, ...strong];
   }
 
@@ -123,7 +123,7 @@ export class Nemesis {
    * the leader or those followers restart first, and join the servers that lack the entry. The entry survives only if it was
    * saved.
    */
-  private async betray(): Promise<void> {
+  private async killMajority(): Promise<void> {
     const { cluster, dice } = this;
     const { leader } = cluster;
     if (leader === undefined) return;
@@ -178,8 +178,8 @@ export class Nemesis {
       cluster.cut(b, a);
     }
     for (const id of ids) cluster.pause(id);
-    const isMortal = dice.chance(MORTAL_PPM);
-    if (isMortal) cluster.killOnAnswer(voter, "answer");
+    const killsVoter = dice.chance(KILL_VOTER_PPM);
+    if (killsVoter) cluster.killOnAnswer(voter, "answer");
     await sleep(OVERDUE_MS);
     const { network } = cluster.calls;
     // The voter must learn of the new term from a candidate, not from a reply to its heartbeats.
@@ -190,7 +190,7 @@ export class Nemesis {
     for (const hold of holds) {
       network.release(hold, (caught) => caught.slice(0, 1));
       await sleep(ANSWERED_MS);
-      if (isMortal && hold === holds[0]) await this.kill(voter, 0);
+      if (killsVoter && hold === holds[0]) await this.kill(voter, 0);
     }
     network.release(own, () => []);
     cluster.heal();
@@ -198,7 +198,7 @@ export class Nemesis {
   }
 
   /** Isolates a server so that it starts several elections, and then kills it. It must remember the term that it reached. */
-  private async exile(): Promise<void> {
+  private async isolateAndKill(): Promise<void> {
     const id = this.victim();
     this.cluster.disconnect(id);
     await sleep(this.dice.int(OVERDUE_MS, LATE_MS));

@@ -29,7 +29,7 @@ interface RealRun {
 interface RealRecord {
   file: string;
   /** The error that stopped the scenario early, if the cluster wasn't in the state that a step needed. */
-  stumbled: string | undefined;
+  scenarioError: string | undefined;
 }
 
 /** Starts the processes, runs the scenario, and kills the processes. */
@@ -75,18 +75,18 @@ export async function runReal({ program, scenario, seed, data, signal }: RealRun
     real: { clock: live.clock, host: (options) => (host = new RealHost(live, options)) },
   });
   signal.addEventListener("abort", breakOff);
-  let stumbled: string | undefined;
+  let scenarioError: string | undefined;
   try {
     await live.open();
     await play(cluster, scenario, record, () => isBroken);
   } catch (error) {
     if (machineSentence(error) !== undefined) throw error;
-    stumbled = (error as Error).message;
+    scenarioError = (error as Error).message;
   } finally {
     signal.removeEventListener("abort", breakOff);
     await live.stop();
   }
   const file = join(data, "run.jsonl");
   mergeRecords(data, file);
-  return { file, stumbled };
+  return { file, scenarioError };
 }

@@ -28,11 +28,11 @@ export async function testReal({ record, signal, ...run }: RealTest): Promise<Sc
   for (let tries = 1; ; tries++) {
     rmSync(data, { recursive: true, force: true });
     mkdirSync(dirname(record), { recursive: true });
-    const { file, stumbled } = await runReal({ ...run, data, signal });
+    const { file, scenarioError } = await runReal({ ...run, data, signal });
     renameSync(file, record);
     rmSync(data, { recursive: true, force: true });
     const result = resultOfRecord(record, judgeRecord(record));
-    const checked = result.verdict === "pass" && stumbled !== undefined ? doubted(result, stumbled) : result;
+    const checked = result.verdict === "pass" && scenarioError !== undefined ? doubted(result, scenarioError) : result;
     if (checked.verdict === "unknown" && tries < TRIES && !signal.aborted) continue;
     if (checked.verdict === "pass") rmSync(record);
     return checked;

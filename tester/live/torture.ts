@@ -1,7 +1,7 @@
 /** Runs clients and random faults together for a given time. The cluster must never violate a law. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { Randomness, type Stream } from "../engine/sim/random";
-import type { Asked } from "./clients";
+import type { KeyValueRequest } from "./clients";
 import type { Guard } from "./record/guard";
 import { Nemesis, type Bearable } from "./nemesis";
 import type { Session } from "./session";
@@ -12,7 +12,7 @@ const LAST_ANSWERS_MS = 10_000;
 const KEYS_CHANGE_MS = 10_000;
 const KEYS = 3;
 /** How often progress is reported. */
-const TELL_EVERY_MS = 5_000;
+const PROGRESS_EVERY_MS = 5_000;
 
 export interface TortureOptions {
   seed: number;
@@ -40,7 +40,7 @@ export async function torture(session: Session, options: TortureOptions): Promis
     }
   };
   const working = Promise.all(Array.from({ length: clients }, (_, number) => client(number)));
-  const telling = setInterval(() => progress(operations, nemesis.kills), TELL_EVERY_MS);
+  const telling = setInterval(() => progress(operations, nemesis.kills), PROGRESS_EVERY_MS);
   void guard.run().then((breach) => {
     isBroken = breach !== undefined;
     if (isBroken) nemesis.stop();
@@ -59,7 +59,7 @@ async function operate(session: Session, dice: Stream, name: string): Promise<vo
   if (!session.isKeyValue) return void (await log.append(name));
   const time = Math.floor(cluster.clock.nowUs / 1_000 / KEYS_CHANGE_MS);
   const key = `${"abc"[dice.int(0, KEYS - 1)]}${time}`;
-  const asked: Asked = dice.pick([
+  const asked: KeyValueRequest = dice.pick([
     { op: "get", key },
     { op: "append", key, value: `${name} ` },
     { op: "append", key, value: `${name} ` },

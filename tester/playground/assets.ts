@@ -3,7 +3,7 @@ import type { Assets } from "./messages";
 
 let given: Assets | undefined;
 
-export function takeAssets(assets: Assets): void {
+export function setAssets(assets: Assets): void {
   given = assets;
 }
 

@@ -19,7 +19,7 @@ export interface Assets {
 }
 
 /** A request to run tests. */
-export interface Asked {
+export interface TestRequest {
   files: Readonly<Record<string, string>>;
   lab: string;
   /** The test's name, or "" for all tests. */
@@ -31,7 +31,7 @@ export interface Asked {
 }
 
 /** A request for a hand-driven run. */
-export interface DriveAsked extends Pick<Asked, "files" | "lab"> {
+export interface DriveRequest extends Pick<TestRequest, "files" | "lab"> {
   servers: number;
   seed: number;
   moves: readonly Move[];
@@ -40,16 +40,16 @@ export interface DriveAsked extends Pick<Asked, "files" | "lab"> {
 }
 
 /** The result of a hand-driven run. A saved test has a `file` and no events. */
-export type Driven =
+export type DriveResult =
   | { problem: string }
   | { outcome: RunOutcome; events: TraceEvent[]; states: Inspected[]; file?: { path: string; text: string } };
 
 /** A message from the page to the suite worker. `assets` is sent once, before the others. */
 export type ToSuite =
   | { kind: "assets"; assets: Assets }
-  | { kind: "test"; asked: Asked }
+  | { kind: "test"; asked: TestRequest }
   /** Each `drive` request gets one reply, in order. */
-  | { kind: "drive"; asked: DriveAsked };
+  | { kind: "drive"; asked: DriveRequest };
 
 /** A run that counts for a verdict, and its trace's hash as `raftlab replay --verbose` prints it. */
 export interface RunHash {
@@ -73,7 +73,7 @@ export interface TestRow {
 }
 
 /** The summary of a suite. There is none if the submission doesn't compile. */
-export interface Ran {
+export interface SuiteSummary {
   role: Role;
   tests: number;
   passed: number;
@@ -93,12 +93,12 @@ export type FromSuite =
   | { kind: "progress"; done: number; total: number }
   /** The timeline of the first failure, or of the only test. */
   | { kind: "timeline"; token: string; page: string }
-  | { kind: "end"; ran?: Ran | undefined };
+  | { kind: "end"; ran?: SuiteSummary | undefined };
 
 /** The suite worker's reply to `drive`. */
 export interface FromDriver {
   kind: "driven";
-  driven: Driven;
+  driven: DriveResult;
 }
 
 /** A message to a runner worker. `load` comes before the runs of each program. The worker replies like a child process. */

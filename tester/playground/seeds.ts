@@ -1,9 +1,9 @@
 import { parseSeeds } from "../course/tiers";
 import { parseEdits } from "../engine/trace/edit";
-import type { Asked } from "./messages";
+import type { TestRequest } from "./messages";
 
 /** Parses seeds in the format of `--seeds`, or one seed with edits (`7+f3`). Returns undefined for anything else. */
-export function seedsIn(text: string): Pick<Asked, "seeds" | "edits"> | undefined {
+export function seedsIn(text: string): Pick<TestRequest, "seeds" | "edits"> | undefined {
   const [, seed, edits = ""] = /^(\d+)\+(\S+)$/.exec(text) ?? [];
   const seeds = parseSeeds(seed === undefined ? text : `${seed}..${seed}`);
   try {

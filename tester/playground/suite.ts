@@ -16,9 +16,19 @@ import type { ScenarioResult } from "../run/result";
 import { runSuiteWith } from "../run/suite";
 import { MemoryTree } from "../submission/memory-tree";
 import { Sources } from "../submission/sources";
-import { takeAssets } from "./assets";
+import { setAssets } from "./assets";
 import { drive } from "./hand/driver";
-import type { Asked, Assets, DriveAsked, Driven, FromDriver, FromSuite, Ran, RunHash, ToSuite } from "./messages";
+import type {
+  TestRequest,
+  Assets,
+  DriveRequest,
+  DriveResult,
+  FromDriver,
+  FromSuite,
+  SuiteSummary,
+  RunHash,
+  ToSuite,
+} from "./messages";
 import { rowOf } from "./test-row";
 import { firstToFix } from "../explain/first-to-fix";
 import { startRunners, WorkerPool } from "./worker-pool";
@@ -37,7 +47,7 @@ function tell(message: FromSuite | FromDriver): void {
 let ready: Promise<void> | undefined;
 
 async function begin(given: Assets): Promise<void> {
-  takeAssets(given);
+  setAssets(given);
   startRunners(JOBS);
   for (const [path, text] of Object.entries(given.kit)) writeFileSync(path, text);
   await initialize({ wasmModule: given.esbuild, worker: false });
@@ -87,7 +97,7 @@ function hashesOf(results: readonly ScenarioResult[]): RunHash[] {
   return results.flatMap(({ runs }) => runs.map(({ token, traceHash }) => ({ token, traceHash })));
 }
 
-async function test({ files, lab, test: name, seeds, edits, columns }: Asked): Promise<Ran | undefined> {
+async function test({ files, lab, test: name, seeds, edits, columns }: TestRequest): Promise<SuiteSummary | undefined> {
   rmSync(`/${DEFAULT_IMPL}`, { recursive: true });
   for (const [file, text] of Object.entries(files)) writeFileSync(`/${DEFAULT_IMPL}/${file}`, text);
   // A user who selects a single test gets its timeline even if it passes.
@@ -137,8 +147,8 @@ const faultOf = (error: unknown): string =>
 /** The latest hand-driven run. The next one waits for it. */
 let driving: Promise<unknown> = Promise.resolve();
 
-function driveNext(asked: DriveAsked): void {
-  const answer = (driven: Driven): void => tell({ kind: "driven", driven });
+function driveNext(asked: DriveRequest): void {
+  const answer = (driven: DriveResult): void => tell({ kind: "driven", driven });
   driving = Promise.all([ready, driving])
     .then(() => drive(asked, answer))
     .catch((error: unknown) => answer({ problem: faultOf(error) }));

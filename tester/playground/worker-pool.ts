@@ -37,7 +37,7 @@ export class WorkerPool implements Runner {
     return this.limit(async () => {
       if (this.isClosed) throw new GivenUp();
       begins?.();
-      const worker = this.idle.pop() ?? this.hire();
+      const worker = this.idle.pop() ?? this.startRunner();
       const answer = await new Promise<FromRunner>((resolve, reject) => {
         worker.onmessage = ({ data }: MessageEvent<FromRunner>) => resolve(data);
         worker.onerror = ({ message }) => reject(new KitFault(message));
@@ -56,7 +56,7 @@ export class WorkerPool implements Runner {
     spare.push(...this.idle.splice(0));
   }
 
-  private hire(): Worker {
+  private startRunner(): Worker {
     const { worker: script, quickjs, kit } = assets();
     const worker = spare.pop() ?? startWorker(script, "runner");
     tell(worker, { kind: "load", program: this.program, inside: kit["/.raftlab/inside.js"], quickjs });

@@ -4,7 +4,7 @@ import type { FormatReader, Sink } from "./event";
 import { isBareColumns, isLogged, LogFormat } from "./log-lines";
 import { TraceFormat } from "./trace-lines";
 
-const UNLIKE_ANY = "doesn't start a history: expected a raftlab trace, or Jepsen's EDN, JSON or log format";
+const UNKNOWN_FORMAT = "doesn't start a history: expected a raftlab trace, or Jepsen's EDN, JSON or log format";
 
 /** Matches a line with only opening brackets, which could start either EDN or JSON. */
 const ONLY_OPENS = /^\s*(?:[[{]|\[\s*\{)\s*$/;
@@ -32,7 +32,7 @@ export class AnyFormat implements FormatReader {
   /** Lines with only opening brackets, buffered until a later line reveals the format. */
   private readonly opening: { text: string; line: number }[] = [];
   /** The number of the first line that matches no format. After such a line, the file can only be a log. */
-  private strangeLine: number | undefined;
+  private unrecognizedLine: number | undefined;
 
   constructor(private readonly sink: Sink) {}
 
@@ -48,12 +48,12 @@ export class AnyFormat implements FormatReader {
   end(): void {
     if (this.format === undefined && this.opening.length > 0) this.begin(new EdnFormat(this.sink, "EDN"));
     if (this.format !== undefined) this.format.end();
-    else if (this.strangeLine !== undefined) this.sink.problem(this.strangeLine, UNLIKE_ANY);
+    else if (this.unrecognizedLine !== undefined) this.sink.problem(this.unrecognizedLine, UNKNOWN_FORMAT);
   }
 
   private recognize(text: string, line: number): void {
     if (/^\s*(?:;|$)/.test(text)) return;
-    const isFirst = this.strangeLine === undefined;
+    const isFirst = this.unrecognizedLine === undefined;
     if (isFirst && this.opening.length < OPENING_LINES_MOST && ONLY_OPENS.test(text)) {
       this.opening.push({ text, line });
       return;
@@ -61,7 +61,7 @@ export class AnyFormat implements FormatReader {
     const format = isFirst ? this.formatBegunBy(text) : undefined;
     if (format !== undefined) this.begin(format);
     else if (isLogged(text)) this.begin(new LogFormat(this.sink, false));
-    else this.strangeLine ??= line;
+    else this.unrecognizedLine ??= line;
   }
 
   private formatBegunBy(text: string): FormatReader | undefined {

@@ -5,7 +5,7 @@ import type { HistoryEvent } from "./event";
 import { NIL, spell, type Value } from "./value";
 import type { Vocabulary } from "./vocabulary";
 
-interface Asked {
+interface KeyAndValue {
   /** The key in its canonical form, or "" if there is only one register. */
   key: string;
   value: Value | undefined;
@@ -20,7 +20,7 @@ function pairOf(value: Value | undefined): readonly [Value, Value] | undefined {
  * Returns an event's key and value. jepsen.independent writes `[key value]`. A plain cas has a pair too, so a cas has a key only
  * if its second element is a vector.
  */
-function asked({ f, key, value }: HistoryEvent): Asked {
+function asked({ f, key, value }: HistoryEvent): KeyAndValue {
   if (key !== undefined && key.kind !== "nil") return { key: spell(key), value };
   const tuple = pairOf(value);
   if (tuple === undefined || (f === "cas" && tuple[1].kind !== "sequence")) return { key: "", value };

@@ -5,9 +5,9 @@ import type { HistoryReport, PageOperation } from "./history-report";
 import { countsOf, shorten, smallestOf, spanOf, stuckOf } from "./words";
 
 /** The maximum length of an operation's description in a table. */
-const MOST_OF_A_TEXT = 100;
+const DESCRIPTION_MAX = 100;
 /** The maximum number of rows in a table. */
-const MOST_OPERATIONS = 12;
+const ROWS_MAX = 12;
 
 function table(rows: readonly (readonly Shown[])[]): Shown[] {
   const widths = rows[0].map((_, i) => Math.max(...rows.map((row) => row[i].length)));
@@ -18,11 +18,11 @@ function table(rows: readonly (readonly Shown[])[]): Shown[] {
 }
 
 function rowsOf(operations: readonly PageOperation[], clock: "line" | "event"): Shown[] {
-  const first = operations.slice(0, MOST_OPERATIONS);
+  const first = operations.slice(0, ROWS_MAX);
   const rows = first.map((each) => [
     shownLine(each.client),
     spanOf(each),
-    shownLine(shorten(each.text, MOST_OF_A_TEXT)),
+    shownLine(shorten(each.text, DESCRIPTION_MAX)),
   ]);
   const lines = table([[line`client`, line`${clock}s`, line`operation → result`], ...rows]);
   const more = operations.length - first.length;

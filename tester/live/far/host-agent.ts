@@ -14,7 +14,7 @@ import { SavedFile } from "../node/saved-file";
 import { steadyUs } from "../node/wall-clock";
 
 /** The maximum number of bytes that a client may send before it has authenticated. */
-const STRANGER_BYTES = 65_536;
+const UNAUTHENTICATED_BYTES_MAX = 65_536;
 /** How often the host sends new record lines to the cluster. */
 const COPY_EVERY_MS = 250;
 
@@ -32,12 +32,12 @@ interface HostOptions {
 export async function serveHost(options: HostOptions): Promise<number> {
   mkdirSync(options.data, { recursive: true });
   const busy = new Map<string, Promise<void>>();
-  const server = createServer({ noDelay: true }, (socket) => void new Guest(socket, options, busy));
+  const server = createServer({ noDelay: true }, (socket) => void new Connection(socket, options, busy));
   return listen(server, options.port, options.address);
 }
 
 /** One connection, which controls one server of a cluster. */
-class Guest {
+class Connection {
   private isKnown = false;
   private data = "";
   private name = "";
@@ -53,7 +53,7 @@ class Guest {
     let bytes = 0;
     onJson(socket, (message: ToHost | undefined) => this.take(message));
     socket.on("data", (chunk: Buffer) => {
-      if (!this.isKnown && (bytes += chunk.length) > STRANGER_BYTES) socket.destroy();
+      if (!this.isKnown && (bytes += chunk.length) > UNAUTHENTICATED_BYTES_MAX) socket.destroy();
     });
     socket.on("close", () => this.process?.kill());
   }

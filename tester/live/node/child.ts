@@ -24,7 +24,7 @@ import { LiveNode } from "./node";
 import { replayRecord } from "../record/replay";
 import { SavedFile } from "./saved-file";
 import { WallClock } from "./wall-clock";
-import type { Look } from "../record/watch-process";
+import type { CheckRequest } from "../record/watch-process";
 
 /** The nodes of this process. They share one queue, so each event finishes before the next one starts. */
 class NodeProcess {
@@ -111,10 +111,10 @@ function serve([data, name, word, port, originUs, disk]: readonly string[]): voi
   socket.on("close", () => process.exit());
 }
 
-/** Replies to each {@link Look} on standard input with a {@link Looked} on standard output. */
+/** Replies to each {@link CheckRequest} on standard input with a {@link CheckResult} on standard output. */
 function watch(data: string): void {
   const law = new LawWatch(startedWith(data));
-  const look = ({ records, nowUs }: Look): void => sendJson(process.stdout, law.look(records, nowUs));
+  const look = ({ records, nowUs }: CheckRequest): void => sendJson(process.stdout, law.look(records, nowUs));
   onJson(process.stdin, look, () => process.exit(1));
 }
 

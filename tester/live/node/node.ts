@@ -9,10 +9,10 @@ import type { SavedFile } from "./saved-file";
 import type { WallClock } from "./wall-clock";
 
 /** The maximum number of timers that a node reports to the switchboard. */
-const TIMERS_TOLD = 8;
+const TIMERS_REPORTED = 8;
 
 /** The services that a node gets from its process. */
-export interface Surroundings {
+export interface NodeServices {
   clock: WallClock;
   record: RecordWriter;
   /** Undefined for a clerk. */
@@ -32,7 +32,7 @@ export class LiveNode {
   constructor(
     private readonly id: NodeId,
     private readonly realm: Mailbox,
-    private readonly around: Surroundings,
+    private readonly around: NodeServices,
   ) {}
 
   /** Makes the process send itself SIGKILL right after the reply that `trap` selects. */
@@ -83,7 +83,7 @@ export class LiveNode {
   private arm(timer: number, delayUs: number): void {
     const { clock, later } = this.around;
     this.delaysUs.set(timer, delayUs);
-    if (this.delaysUs.size > TIMERS_TOLD) this.delaysUs.delete(this.delaysUs.keys().next().value!);
+    if (this.delaysUs.size > TIMERS_REPORTED) this.delaysUs.delete(this.delaysUs.keys().next().value!);
     this.timers.set(
       timer,
       clock.after(delayUs, () => later(["fire", timer])),

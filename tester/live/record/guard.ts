@@ -1,7 +1,7 @@
 /** Periodically checks a running cluster against the laws. */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Breach } from "../../laws/violation";
-import type { Looked } from "./law-watch";
+import type { CheckResult } from "./law-watch";
 import type { LiveCluster } from "../live-cluster";
 import { WatchProcess } from "./watch-process";
 
@@ -14,7 +14,7 @@ const REST_FACTOR = 3;
 
 export class Guard {
   /** The result of the latest check, or undefined once the run has become too long to check. */
-  looked: Looked | undefined = { events: 0, breach: undefined };
+  looked: CheckResult | undefined = { events: 0, breach: undefined };
   private readonly watch: WatchProcess;
   private isOver = false;
 

@@ -16,42 +16,42 @@ import type { EventOf, Happening } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
 import { Lateness } from "../lateness";
 import { headOf, readRecord, type LiveFacts, type RecordedHead } from "./record";
-import { Retelling } from "./retelling";
+import { TraceConverter } from "./trace-converter";
 
 type RunHead = Pick<RecordedHead, "facts" | "program">;
 
 /** Returns a placeholder scenario for a run that had none. */
-function unsteered({ lab, maxRaftState }: LiveFacts): Steered {
+function placeholderScenario({ lab, maxRaftState }: LiveFacts): ScenarioInfo {
   const card = { title: "real processes", points: 0, ...cardOf(lab, "live") };
   return { ...card, shows: [], maxRaftState: maxRaftState < 0 ? undefined : maxRaftState };
 }
 
-type Steered = Parameters<typeof firstEvent>[0] &
+type ScenarioInfo = Parameters<typeof firstEvent>[0] &
   Pick<Scenario, "title" | "points" | "laws"> &
   Partial<Pick<Scenario, "network">>;
 
-function steeredBy(facts: LiveFacts): Steered {
-  return (facts.scenario !== undefined && findScenario(facts.lab, facts.scenario)) || unsteered(facts);
+function scenarioOf(facts: LiveFacts): ScenarioInfo {
+  return (facts.scenario !== undefined && findScenario(facts.lab, facts.scenario)) || placeholderScenario(facts);
 }
 
 function headEvent({ facts, program }: RunHead): Happening {
   const { seed, servers } = facts;
-  return firstEvent(steeredBy(facts), { seed, edits: "", servers }, program);
+  return firstEvent(scenarioOf(facts), { seed, edits: "", servers }, program);
 }
 
 /** Returns a checker for the run's laws. Call it with each event in order; it returns a violation if it finds one. */
 export function lawsFor(head: RunHead): ReturnType<typeof judgeRun> {
   const run = { n: 0, atUs: 0, ...headEvent(head) } as EventOf<"run">;
-  return judgeRun(protocolOf(head.program.protocol), steeredBy(head.facts).laws ?? [], run);
+  return judgeRun(protocolOf(head.program.protocol), scenarioOf(head.facts).laws ?? [], run);
 }
 
 /** Yields the run's events in order, each with its time. */
-function* toldBy(file: string): Generator<{ atUs: number; happening: Happening }> {
-  const retelling = new Retelling();
+function* eventsOf(file: string): Generator<{ atUs: number; happening: Happening }> {
+  const converter = new TraceConverter();
   let atUs = 0;
   for (const line of readRecord(file)) {
     if (line.kind === "head") yield { atUs, happening: headEvent(line) };
-    else for (const happening of retelling.tell(line)) yield { atUs: (atUs = line.atUs), happening };
+    else for (const happening of converter.tell(line)) yield { atUs: (atUs = line.atUs), happening };
   }
   yield { atUs, happening: { kind: "end" } };
 }
@@ -59,7 +59,7 @@ function* toldBy(file: string): Generator<{ atUs: number; happening: Happening }
 /** Converts a record to a trace of at most `last` events. */
 export function traceOfRecord(file: string, last = Infinity): Trace {
   const trace = new Trace();
-  for (const { atUs, happening } of toldBy(file)) {
+  for (const { atUs, happening } of eventsOf(file)) {
     trace.record(atUs, happening);
     if (trace.events.length >= last) break;
   }
@@ -68,11 +68,11 @@ export function traceOfRecord(file: string, last = Infinity): Trace {
 
 /** Returns the events that the nodes handled, numbered from 1, each with its position in the trace. */
 export function turnsOfRecord(file: string): HandedEvent[] {
-  const retelling = new Retelling();
+  const converter = new TraceConverter();
   const turns: HandedEvent[] = [];
   let n = 0;
   for (const line of readRecord(file)) {
-    const told = line.kind === "head" ? 1 : [...retelling.tell(line)].length;
+    const told = line.kind === "head" ? 1 : [...converter.tell(line)].length;
     if (line.kind === "turn")
       turns.push({ number: turns.length + 1, node: line.node, atUs: line.atUs, cause: n, from: n + 1 });
     n += told;
@@ -112,7 +112,7 @@ function forgiven(breach: Breach, happening: Happening, lateUs: number): Breach 
 export function judgeRecord(file: string): Judged {
   const head = headOf(file);
   const law = lawsFor(head);
-  const lateness = new Lateness(steeredBy(head.facts).network ?? reliable);
+  const lateness = new Lateness(scenarioOf(head.facts).network ?? reliable);
   const judged: Judged = {
     breach: undefined,
     events: 0,
@@ -123,7 +123,7 @@ export function judgeRecord(file: string): Judged {
     rpcs: 0,
     commits: 0,
   };
-  for (const { atUs, happening } of toldBy(file)) {
+  for (const { atUs, happening } of eventsOf(file)) {
     const event = { n: judged.events++, atUs, ...happening };
     judged.virtualUs = atUs;
     count(judged, happening);
@@ -152,7 +152,7 @@ export function resultOfRecord(file: string, judged: Judged): ScenarioResult {
   const { facts } = headOf(file);
   const { breach, events, virtualUs, rpcs, commits } = judged;
   const { seed, servers } = facts;
-  const { lab, name: scenario, title, points } = steeredBy(facts);
+  const { lab, name: scenario, title, points } = scenarioOf(facts);
   const isShown = events <= SHOWN_MAX;
   const trace = isShown ? traceOfRecord(file, events) : new Trace();
   const violation = breach?.unknown === undefined ? breach : undefined;

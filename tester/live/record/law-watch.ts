@@ -2,7 +2,7 @@
 import type { Breach } from "../../laws/violation";
 import { lawsFor } from "./judged-record";
 import { RecordReader, type Recorded, type RecordedHead } from "./record";
-import { Retelling } from "./retelling";
+import { TraceConverter } from "./trace-converter";
 
 /** The record of one process. */
 export interface Watched {
@@ -18,7 +18,7 @@ interface Source {
 }
 
 /** The result of checking the run so far. */
-export interface Looked {
+export interface CheckResult {
   /** The number of events checked. */
   events: number;
   breach: Breach | undefined;
@@ -26,7 +26,7 @@ export interface Looked {
 
 export class LawWatch {
   private readonly sources = new Map<string, Source>();
-  private readonly retelling = new Retelling();
+  private readonly converter = new TraceConverter();
   private readonly law: ReturnType<typeof lawsFor>;
   private events = 1;
 
@@ -35,7 +35,7 @@ export class LawWatch {
   }
 
   /** Checks new lines, up to the latest time before which no process can still add a line. */
-  look(records: readonly Watched[], nowUs: number): Looked {
+  look(records: readonly Watched[], nowUs: number): CheckResult {
     const breach = this.firstBreach(records, nowUs);
     return { events: this.events, breach };
   }
@@ -53,7 +53,7 @@ export class LawWatch {
       if (last !== undefined) lines.push(last as Recorded);
     }
     for (const line of this.before(untilUs)) {
-      for (const happening of this.retelling.tell(line)) {
+      for (const happening of this.converter.tell(line)) {
         const breach = this.law({ n: this.events++, atUs: line.atUs, ...happening });
         if (breach !== undefined) return breach;
       }

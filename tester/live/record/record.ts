@@ -29,7 +29,7 @@ export interface RecordedTurn {
 }
 
 /** An action of the tester or of the network. */
-export interface RecordedDeed {
+export interface RecordedAction {
   kind: "deed";
   atUs: number;
   happening: Happening;
@@ -66,7 +66,7 @@ export interface LiveFacts {
   hosts?: string;
 }
 
-export type Recorded = RecordedTurn | RecordedDeed;
+export type Recorded = RecordedTurn | RecordedAction;
 type Line = Recorded | RecordedCut | RecordedHead;
 
 /** The length of the hash at the start of each line. The hash covers that line and all earlier ones. */

@@ -4,22 +4,22 @@ import type { Duplex, Readable } from "node:stream";
 import { childLaunch } from "../live-process";
 import { ProcessGroup } from "../../run/sandbox/process-group";
 import { onJson, sendJson } from "../sockets";
-import type { Looked, Watched } from "./law-watch";
+import type { CheckResult, Watched } from "./law-watch";
 
 /** A request for a check, sent as one line of JSON: the records and the current time. */
-export interface Look {
+export interface CheckRequest {
   records: Watched[];
   nowUs: number;
 }
 
 export class WatchProcess {
   private readonly group: ProcessGroup;
-  private answered: ((looked: Looked | undefined) => void) | undefined;
+  private answered: ((looked: CheckResult | undefined) => void) | undefined;
 
   constructor(data: string) {
     this.group = new ProcessGroup(childLaunch(["watch", resolve(data)]), ["pipe", "pipe", "ignore"]);
     if (!this.group.isStarted) return;
-    const hear = (looked: Looked): void => this.answered?.(looked);
+    const hear = (looked: CheckResult): void => this.answered?.(looked);
     onJson(this.group.pipe<Readable>(1), hear, () => this.end());
     this.group.pipe<Duplex>(0).on("error", () => undefined);
   }
@@ -28,8 +28,8 @@ export class WatchProcess {
    * Requests a check. Calls must not overlap. Resolves with undefined if the process has exited, which happens when the run gets
    * too long.
    */
-  look(look: Look): Promise<Looked | undefined> {
-    const looked = new Promise<Looked | undefined>((done) => (this.answered = done));
+  look(look: CheckRequest): Promise<CheckResult | undefined> {
+    const looked = new Promise<CheckResult | undefined>((done) => (this.answered = done));
     if (this.group.isStarted) sendJson(this.group.pipe<Duplex>(0), look);
     return Promise.race([looked, this.group.ended.then(() => undefined)]);
   }

@@ -13,14 +13,14 @@ import { runOnce } from "../../run/run";
 import { showProblem } from "../../submission/compiler/problem";
 import { MemoryTree } from "../../submission/memory-tree";
 import { assets } from "../assets";
-import type { Driven, DriveAsked } from "../messages";
+import type { DriveResult, DriveRequest } from "../messages";
 import { testFile } from "./test-file";
 import { nameFor } from "./test-name";
 
 /** The latest submission, with its compiled program or its compile error. */
 let latest: { key: string; loaded: QuickJSProgram | string } | undefined;
 
-async function load({ files, lab }: DriveAsked): Promise<QuickJSProgram | string> {
+async function load({ files, lab }: DriveRequest): Promise<QuickJSProgram | string> {
   const compiled = await compile(new MemoryTree(files), labPart(lab).role, protocolOfLab(lab));
   if (compiled.ok) return QuickJSProgram.load(compiled.program, assets().kit["/.raftlab/inside.js"], assets().quickjs);
   const [first] = compiled.problems;
@@ -28,7 +28,7 @@ async function load({ files, lab }: DriveAsked): Promise<QuickJSProgram | string
 }
 
 /** Executes one run. Calls must not overlap. `answer` is called before the sandboxes for the next run are prepared. */
-export async function drive(asked: DriveAsked, answer: (driven: Driven) => void): Promise<void> {
+export async function drive(asked: DriveRequest, answer: (driven: DriveResult) => void): Promise<void> {
   const key = JSON.stringify([asked.lab, asked.files]);
   if (latest?.key !== key) latest = { key, loaded: await load(asked) };
   const { loaded } = latest;
@@ -41,7 +41,10 @@ export async function drive(asked: DriveAsked, answer: (driven: Driven) => void)
 }
 
 /** A saved test needs a separate run to get its hash: its name and edits differ, and both are part of the trace's first event. */
-async function run(loaded: QuickJSProgram, { lab, servers, seed, moves: given, title }: DriveAsked): Promise<Driven> {
+async function run(
+  loaded: QuickJSProgram,
+  { lab, servers, seed, moves: given, title }: DriveRequest,
+): Promise<DriveResult> {
   const part = labPart(lab);
   const moves = allowedMoves(given, handRulesOf(part), servers);
   const story = byHandIn(part, byHandName(servers), moves)!;

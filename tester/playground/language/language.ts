@@ -18,7 +18,7 @@ const GLOBALS = "/tester/realm/globals.d.ts";
 const RANK_MAX = 99;
 
 /** A submission, and the protocol that it is written for. */
-export interface Written {
+export interface Submission {
   files: Readonly<Record<string, string>>;
   protocol: string;
 }
@@ -39,7 +39,7 @@ export interface Offers {
 }
 
 /** A symbol's signature, such as `(method) Raft.getState(): RaftState`, and its doc comment. */
-export interface Meaning {
+export interface SymbolInfo {
   signature: string;
   comment: string;
 }
@@ -80,7 +80,7 @@ export class Language {
   }
 
   /** Replaces the files with the current version of the submission. */
-  take({ files, protocol }: Written): void {
+  take({ files, protocol }: Submission): void {
     this.replica = this.replicas[protocol];
     rmSync(OWN_FOLDER, { recursive: true });
     const entries = this.services.flatMap((service) => entriesOf(service, this.replica));
@@ -100,14 +100,14 @@ export class Language {
   }
 
   /** Returns the signature and doc comment of one completion. */
-  meaningOfOffer(file: string, at: number, name: string): Meaning | undefined {
+  meaningOfOffer(file: string, at: number, name: string): SymbolInfo | undefined {
     return meaningOf(
       this.service.getCompletionEntryDetails(pathOf(file), at, name, undefined, undefined, undefined, undefined),
     );
   }
 
   /** Returns the signature, doc comment and range of the name at an offset. */
-  meaning(file: string, at: number): (Meaning & { from: number; to: number }) | undefined {
+  meaning(file: string, at: number): (SymbolInfo & { from: number; to: number }) | undefined {
     const found = this.service.getQuickInfoAtPosition(pathOf(file), at);
     const meaning = meaningOf(found);
     if (found === undefined || meaning === undefined) return undefined;
@@ -134,7 +134,7 @@ export class Language {
 
 const pathOf = (name: string): string => OWN_FOLDER + name;
 
-function meaningOf(found: ts.QuickInfo | ts.CompletionEntryDetails | undefined): Meaning | undefined {
+function meaningOf(found: ts.QuickInfo | ts.CompletionEntryDetails | undefined): SymbolInfo | undefined {
   if (found?.displayParts === undefined) return undefined;
   return {
     signature: ts.displayPartsToString(found.displayParts),

@@ -3,7 +3,7 @@ import { find } from "../../report/element";
 import { serversByHand } from "../../course/hand-rules";
 import { SEED_FORMS } from "../../course/tiers";
 import type { Kit, ListedLab } from "../kit";
-import type { Asked } from "../messages";
+import type { TestRequest } from "../messages";
 import { seedsIn } from "../seeds";
 import { keep, kept } from "./storage";
 
@@ -34,7 +34,7 @@ export class Choice {
   }
 
   /** Returns the selection. If the seeds are invalid, it shows an error in the form and returns undefined. */
-  read(): Omit<Asked, "files" | "columns"> | undefined {
+  read(): Omit<TestRequest, "files" | "columns"> | undefined {
     this.takeToken(this.seeds.value.trim());
     const seeds = seedsIn(this.seeds.value.trim());
     this.seeds.setCustomValidity(seeds === undefined ? `Enter a failure's token, ${SEED_FORMS}.` : "");

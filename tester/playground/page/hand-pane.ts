@@ -12,7 +12,7 @@ import { AFTERWARDS_US, cursorAt, Drive, type TimedMove } from "../hand/drive";
 import { Offers } from "../hand/offers";
 import { nameFor } from "../hand/test-name";
 import type { ListedLab } from "../kit";
-import type { DriveAsked, Driven } from "../messages";
+import type { DriveRequest, DriveResult } from "../messages";
 import type { Scene } from "../scenes/scene";
 import { HandRecord } from "./hand-record";
 import { OperationForm, type Operation } from "./operation-form";
@@ -22,9 +22,9 @@ import { isSameCode, saveAs, type Files } from "./zip";
 const USUAL_SERVERS = 5;
 
 /** The services that the pane needs from the rest of the page. */
-export interface Surroundings {
+export interface PageServices {
   files(): Files;
-  run(asked: DriveAsked): Promise<Driven>;
+  run(asked: DriveRequest): Promise<DriveResult>;
   /** Shows the report and the timeline of a run. */
   explain(token: string): void;
   /** Opens a source location such as `raft.ts:69` in the editor. */
@@ -33,7 +33,7 @@ export interface Surroundings {
 
 /** The hand-driven run on the screen. */
 interface Shown {
-  asked: DriveAsked;
+  asked: DriveRequest;
   drive: Drive;
   outcome: RunOutcome;
   offers: Offers;
@@ -60,7 +60,7 @@ export class HandPane {
 
   constructor(
     private readonly scenes: readonly Scene[],
-    private readonly around: Surroundings,
+    private readonly around: PageServices,
   ) {
     this.view = new ClusterView(find("picture"), Film.of(scenes[0].events), {
       actionsOf: (target, moment) => this.actionsOf(target, moment),
@@ -68,7 +68,7 @@ export class HandPane {
         this.isAtEnd = place === this.film.last;
         this.record.markAfter(this.now.atUs);
       },
-      onEnd: (how) => this.goOn(how),
+      onEnd: (how) => this.handleEnd(how),
     });
     find("scenes").append(...scenes.map((scene) => button(scene.title, () => this.showScene(scene))));
     this.listen();
@@ -126,7 +126,7 @@ export class HandPane {
     onClick("violation", () => this.view.seek(this.film.last));
     onClick("explain", () => this.around.explain(this.shown!.outcome.token));
     for (const button of find("cluster").querySelectorAll<HTMLElement>("[data-ms]"))
-      button.addEventListener("click", () => this.letPass(Number(button.dataset["ms"]) * 1_000));
+      button.addEventListener("click", () => this.advance(Number(button.dataset["ms"]) * 1_000));
     for (const field of [this.servers, this.seed]) field.addEventListener("change", () => this.begin(new Drive()));
     const title = find<HTMLInputElement>("title");
     onClick("keep", () => {
@@ -179,11 +179,11 @@ export class HandPane {
     else this.view.play("story");
   }
 
-  /** If the new mode hides the focused button, the focus moves to the element with the id `heir`. */
-  private setMode(mode: "recording" | "hand", heir: string): void {
+  /** If the new mode hides the focused button, the focus moves to the element with the id `fallback`. */
+  private setMode(mode: "recording" | "hand", fallback: string): void {
     const focused = document.activeElement;
     find("cluster").dataset["mode"] = mode;
-    if (focused?.closest("[data-in]") && !focused.checkVisibility()) find(heir).focus();
+    if (focused?.closest("[data-in]") && !focused.checkVisibility()) find(fallback).focus();
   }
 
   private actionsOf(target: Target, moment: Moment): Action[] {
@@ -223,7 +223,7 @@ export class HandPane {
   private async runTo(
     drive: Drive,
     atUs: number,
-    setting: Pick<DriveAsked, "lab" | "servers" | "seed"> = this.shown!.asked,
+    setting: Pick<DriveRequest, "lab" | "servers" | "seed"> = this.shown!.asked,
   ): Promise<boolean> {
     const asked = { ...setting, files: this.around.files(), moves: drive.moves };
     const driven = await this.around.run(asked);
@@ -287,7 +287,7 @@ export class HandPane {
     });
   }
 
-  private letPass(us: number): void {
+  private advance(us: number): void {
     this.view.pause();
     this.queue(async ({ drive, outcome }) => {
       const untilUs = this.now.atUs + us;
@@ -300,16 +300,16 @@ export class HandPane {
    * Handles the cursor reaching the end. It extends the run if the user asks for more, or if the cluster is still changing.
    * Returns true to keep playing.
    */
-  private goOn(how: "play" | "step"): boolean {
+  private handleEnd(how: "play" | "step"): boolean {
     const { shown, film, view } = this;
     if (this.pending > 0) return how === "play";
-    const isInsisted = how === "step" || this.isAtEnd;
-    if (shown === undefined && isInsisted && how === "play") view.seek(0);
-    if (shown === undefined) return isInsisted && how === "play";
+    const isRequested = how === "step" || this.isAtEnd;
+    if (shown === undefined && isRequested && how === "play") view.seek(0);
+    if (shown === undefined) return isRequested && how === "play";
     const { drive, outcome } = shown;
     // The last change is always the end of the run itself.
-    const isLively = film.events[film.news.at(-2) ?? 0].atUs > drive.endUs - AFTERWARDS_US / 2;
-    if (outcome.verdict !== "pass" || drive.endUs >= BY_HAND_MAX_US || !(isInsisted || isLively)) return false;
+    const isChanging = film.events[film.news.at(-2) ?? 0].atUs > drive.endUs - AFTERWARDS_US / 2;
+    if (outcome.verdict !== "pass" || drive.endUs >= BY_HAND_MAX_US || !(isRequested || isChanging)) return false;
     this.queue(async () => {
       const { player } = view;
       if (!(await this.runTo(drive.lasting(drive.endUs + 1), this.now.atUs))) return view.pause();

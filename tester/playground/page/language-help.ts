@@ -9,7 +9,7 @@ import { linter, type Diagnostic } from "@codemirror/lint";
 import type { EditorState, Extension } from "@codemirror/state";
 import { hoverTooltip } from "@codemirror/view";
 import type { Problem } from "../../submission/compiler/problem";
-import type { Meaning } from "../language/language";
+import type { SymbolInfo } from "../language/language";
 import type { Answer, Arguments, Method } from "../language/messages";
 
 export type Ask = <M extends Method>(method: M, ...given: Arguments<M>) => Promise<Answer<M>>;
@@ -64,7 +64,7 @@ async function offersFor(context: CompletionContext, file: string, ask: Ask): Pr
   return { from: found.from ?? context.matchBefore(/[\w$]*$/)!.from, options, validFor: /^[\w$]*$/ };
 }
 
-function shown({ signature, comment }: Meaning): HTMLElement {
+function shown({ signature, comment }: SymbolInfo): HTMLElement {
   const made = document.createElement("div");
   made.className = "meaning";
   const code = document.createElement("code");

@@ -1,6 +1,6 @@
 /** The page's asynchronous client for the TypeScript worker. */
 import type { Declarations } from "../language/declarations";
-import type { Written } from "../language/language";
+import type { Submission } from "../language/language";
 import type { Answer, Arguments, FromLanguage, Method, ToLanguage } from "../language/messages";
 import { startWorker } from "../start-worker";
 
@@ -19,7 +19,7 @@ export class LanguageWorker {
   }
 
   /** Calls a method of the TypeScript service on the given version of the submission. */
-  ask<M extends Method>(written: Written, method: M, ...given: Arguments<M>): Promise<Answer<M>> {
+  ask<M extends Method>(written: Submission, method: M, ...given: Arguments<M>): Promise<Answer<M>> {
     const id = ++this.asked;
     return new Promise((resolve, reject) => {
       this.waiting.set(id, (heard) =>

@@ -5,9 +5,9 @@ import type { Role } from "../../submission/compiler/compile";
 import { showProblem } from "../../submission/compiler/problem";
 import { find } from "../../report/element";
 import type { Kit } from "../kit";
-import type { Written } from "../language/language";
+import type { Submission } from "../language/language";
 import { linkedIn, type Linked } from "../link";
-import type { Asked, Assets, FromSuite } from "../messages";
+import type { TestRequest, Assets, FromSuite } from "../messages";
 import { Choice } from "./choice";
 import { HandPane } from "./hand-pane";
 import type { Ask } from "./language-help";
@@ -23,7 +23,7 @@ class Playground {
   /** Undefined until all assets are loaded. */
   private suite: SuiteWorker | undefined;
   /** The current or most recent test request. */
-  private asked: Asked | undefined;
+  private asked: TestRequest | undefined;
   private readonly workspace: Workspace;
   private readonly choice: Choice;
   private readonly hand: HandPane;
@@ -91,7 +91,7 @@ class Playground {
     return true;
   }
 
-  private written(files: Asked["files"]): Written {
+  private written(files: TestRequest["files"]): Submission {
     return { files, protocol: this.workspace.lab.protocol };
   }
 
@@ -162,11 +162,11 @@ class Playground {
     find("results").scrollIntoView({ block: "nearest" });
     // Tests compare these hashes with those from the command line.
     find("report").dataset["runs"] = JSON.stringify(ran?.runs ?? []);
-    if (ran !== undefined) void this.tellTypeErrors(this.asked!, ran.role);
+    if (ran !== undefined) void this.showTypeErrors(this.asked!, ran.role);
   }
 
   /** Tests run without waiting for the type check, so warn the user if the grader would reject the code. */
-  private async tellTypeErrors(asked: Asked, role: Role): Promise<void> {
+  private async showTypeErrors(asked: TestRequest, role: Role): Promise<void> {
     const errors = await (await this.language).ask(this.written(asked.files), "errors", role);
     if (errors.length === 0 || asked !== this.asked) return;
     const lines = errors.map((error) => showProblem({ ...error, file: error.file && `starter/${error.file}` }));

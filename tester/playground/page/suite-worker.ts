@@ -1,11 +1,11 @@
 /** The page's client for the suite worker. It starts tests and hand-driven runs, and can stop them at any time. */
-import type { Asked, Assets, DriveAsked, Driven, FromDriver, FromSuite, ToSuite } from "../messages";
+import type { TestRequest, Assets, DriveRequest, DriveResult, FromDriver, FromSuite, ToSuite } from "../messages";
 import { startWorker } from "../start-worker";
 
 export class SuiteWorker {
   private worker: Worker;
   /** The callbacks of the hand-driven runs that are waiting for a reply, oldest first. */
-  private readonly driving: ((driven: Driven) => void)[] = [];
+  private readonly driving: ((driven: DriveResult) => void)[] = [];
 
   constructor(
     private readonly assets: Assets,
@@ -14,11 +14,11 @@ export class SuiteWorker {
     this.worker = this.start();
   }
 
-  test(asked: Asked): void {
+  test(asked: TestRequest): void {
     this.tell({ kind: "test", asked });
   }
 
-  drive(asked: DriveAsked): Promise<Driven> {
+  drive(asked: DriveRequest): Promise<DriveResult> {
     this.tell({ kind: "drive", asked });
     return new Promise((resolve) => this.driving.push(resolve));
   }

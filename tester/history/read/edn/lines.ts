@@ -7,9 +7,9 @@ import { eventOf, fieldsOf, type Fields } from "./fields";
 import { EdnReader, type Fault, type Syntax } from "./reader";
 
 /** An event that spans more lines than this is treated as unterminated. */
-const LINES_AN_EVENT = 50;
+const EVENT_LINES_MAX = 50;
 
-/** What an event is called in each syntax. */
+/** The name of an event in each syntax, for error messages. */
 const EVENT_IS: Readonly<Record<Syntax, string>> = { EDN: "EDN map", JSON: "JSON object" };
 
 /** Returns whether a text consists of complete values, at least one of which is an event. */
@@ -46,7 +46,7 @@ class EdnEvents implements FormatReader {
     this.begun = begun === undefined ? { line, text } : { line: begun.line, text: `${begun.text}\n${text}` };
     if (this.begun.text.length > LINE_MOST) this.lose(`starts an event of more than ${grouped(LINE_MOST)} characters`);
     else this.read();
-    if (this.begun !== undefined && line - this.begun.line >= LINES_AN_EVENT) this.end();
+    if (this.begun !== undefined && line - this.begun.line >= EVENT_LINES_MAX) this.end();
   }
 
   /** True if the most recent input was malformed or incomplete. */

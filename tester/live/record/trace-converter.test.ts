@@ -1,10 +1,10 @@
 import type { Happening } from "../../engine/trace/event";
 import type { Recorded, RecordedTurn } from "./record";
-import { Retelling } from "./retelling";
+import { TraceConverter } from "./trace-converter";
 
 function told(...lines: Recorded[]): Happening[] {
-  const retelling = new Retelling();
-  return lines.flatMap((line) => [...retelling.tell(line)]);
+  const converter = new TraceConverter();
+  return lines.flatMap((line) => [...converter.tell(line)]);
 }
 
 const turn = (node: number, event: RecordedTurn["event"], more: Partial<RecordedTurn> = {}): Recorded => {

@@ -4,7 +4,7 @@ import type { Effect } from "../../engine/realm/mailbox";
 import { thrownOf } from "../../engine/realm/thrown";
 import type { Happening, NodeId } from "../../engine/trace/event";
 import { recordOf } from "../../engine/trace/method-calls";
-import type { Recorded, RecordedDeed, RecordedTurn } from "./record";
+import type { Recorded, RecordedAction, RecordedTurn } from "./record";
 import { answerOf } from "../../engine/cluster/clerk";
 import type { ClerkRequest } from "../../engine/trace/operations";
 
@@ -28,7 +28,7 @@ interface Known {
 }
 
 /** Converts a record's lines, which must come in time order. It numbers RPCs and operations as they appear. */
-export class Retelling {
+export class TraceConverter {
   private readonly calls = new Map<string, Call>();
   private readonly operations = new Map<string, { operation: number; isInJson: boolean }>();
   private readonly nodes = new Map<NodeId, Known>();
@@ -48,7 +48,7 @@ export class Retelling {
     known.cut = effects.length - kept;
   }
 
-  private deed({ happening, call: key }: RecordedDeed): Happening | undefined {
+  private deed({ happening, call: key }: RecordedAction): Happening | undefined {
     if (happening.kind === "lose") {
       const call = this.calls.get(key!);
       return call && { ...happening, call: call.number };
