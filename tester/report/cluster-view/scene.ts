@@ -62,9 +62,10 @@ export function sceneOf(
     seated.flatMap(({ id }) => haloSprite(id, seats.get(id)!, emphasis)),
     linkSprites(film, moment, layout),
     below,
-    traffic.routes,
     seated.flatMap((server) => countdownSprite(film, server, seats.get(server.id)!)),
     seated.map((server) => serverSprite(film, server, seats.get(server.id)!)),
+    // An arrow that passed behind a server would seem to start there.
+    traffic.routes,
     traffic.messages,
     traffic.labels,
   ];
