@@ -4,7 +4,7 @@ import { lawsWith } from "../laws/laws";
 import type { Law } from "../laws/law";
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { Majority } from "../engine/trace/majority";
-import { OF_THE_INTERFACE, withNumbers, type Numbers } from "../engine/trace/numbers";
+import { RAFT_NUMBERS, withNumbers, type Numbers } from "../engine/trace/numbers";
 import { plain } from "./plain/plain";
 import type { Protocol, WordsOfLaws } from "./protocol";
 import { px } from "./px/px";
@@ -41,7 +41,7 @@ export function majorityIn(events: readonly TraceEvent[]): Majority {
 export function lawsOf({ laws, lawWords, words }: Protocol, ofLab: readonly Law[] = []): readonly Law[] {
   const all = lawsWith(laws, ofLab);
   if (lawWords === undefined) return all;
-  return all.map((law) => worded(law, lawWords, words?.numbers ?? OF_THE_INTERFACE));
+  return all.map((law) => worded(law, lawWords, words?.numbers ?? RAFT_NUMBERS));
 }
 
 /** Rewords a law for a protocol. Demands are reworded per violation, because each is reported under its own name. */

@@ -1,7 +1,7 @@
 import { sha256 } from "../base/platform/sha256";
 import type { Edit } from "../engine/trace/edit";
 import type { NodeId, TraceEvent } from "../engine/trace/event";
-import { isMethodCall, tellMethodCall } from "../engine/trace/method-calls";
+import { isMethodCall, formatMethodCall } from "../engine/trace/method-calls";
 import type { Trace } from "../engine/trace/trace";
 
 /** A place at which a run could have gone otherwise: an edit, and the event at which it takes hold. */
@@ -31,7 +31,7 @@ export function choicesIn(trace: Trace, within: number, mayCrash: boolean): Choi
   const choices: Choice[] = [];
   for (const event of trace.events.slice(0, within)) {
     const offer = (edit: Edit): void => void choices.push({ n: event.n, edit });
-    if (mayCrash && isDeed(event))
+    if (mayCrash && isVisibleEffect(event))
       offer({ kind: "crash", server: event.server, number: next(`deeds ${event.server}`, 1) });
     if (event.kind === "send" || event.kind === "answer") {
       const message = { from: event.server, to: event.to, number: next(`link ${event.server} ${event.to}`, 0) };
@@ -48,7 +48,7 @@ export function choicesIn(trace: Trace, within: number, mayCrash: boolean): Choi
   return { choices, shape: shapeOf(trace) };
 }
 
-function isDeed(event: TraceEvent): event is TraceEvent & { server: NodeId } {
+function isVisibleEffect(event: TraceEvent): event is TraceEvent & { server: NodeId } {
   return ["send", "save", "answer", "apply", "applySnapshot"].includes(event.kind);
 }
 
@@ -100,6 +100,6 @@ function wordsOf(
     case "snapshot":
       return `snapshot ${event.index}`;
     default:
-      return isMethodCall(event) ? tellMethodCall(event) : undefined;
+      return isMethodCall(event) ? formatMethodCall(event) : undefined;
   }
 }

@@ -20,7 +20,7 @@ export async function play(
   let failure: unknown;
   cluster.sim.at(RUN_LIMIT_MS * 1_000, () => {
     // Where edits have left nothing to wait for, no event comes before this one.
-    if (cluster.edits.bendsStory) return end();
+    if (cluster.edits.changesScenario) return end();
     // Each demand has a limit, and a program that nearly takes it every time comes to more than an hour in the end.
     if (cluster.sleptMs < RUN_LIMIT_MS / 2) return cluster.unmet("end", [], "an end within an hour", "none");
     stumble(new Error(`scenario ${scenario.lab}/${scenario.name} doesn't end within an hour of virtual time`));
@@ -39,7 +39,7 @@ export async function play(
   };
   story.then(end, (error: unknown) => {
     // A story of which edits have taken pieces out ends where it finds no sense in what is left.
-    if (cluster.edits.bendsStory) return end();
+    if (cluster.edits.changesScenario) return end();
     // After a demand that wasn't met, say for a leader, a story stumbles over what isn't there: that is no error.
     if (isBroken()) cluster.stop();
     else stumble(error);

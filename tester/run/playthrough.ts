@@ -178,7 +178,7 @@ export class Playthrough {
     return new Promise((resolve) => {
       const begin = (): void | Promise<void> => {
         if (cluster.servers.some((id) => cluster.server(id).killed)) return;
-        cluster.abandonStory();
+        cluster.abandonScenario();
         this.auditedAtUs = cluster.nowUs;
         resolve(tell());
         return endOfEvent();

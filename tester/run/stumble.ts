@@ -16,7 +16,7 @@ const MESSAGE_CHARS_MAX = 200;
  */
 export function excuses(cluster: ClusterEngine, error: unknown): boolean {
   const missed = cluster.marks.all.filter((mark) => mark.missed > 0).at(-1);
-  if (missed === undefined && !cluster.isDisappointed && !(error instanceof NotOwed)) return false;
+  if (missed === undefined && !cluster.hasJustMissed && !(error instanceof NotOwed)) return false;
   const message = (error instanceof Error ? error.message : String(error)).slice(0, MESSAGE_CHARS_MAX);
   const after = missed === undefined ? "" : ` after it missed "${missed.name}"`;
   cluster.step(`${ENDS_EARLY}${after}: ${message}`);

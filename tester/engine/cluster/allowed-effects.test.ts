@@ -16,8 +16,8 @@ import {
 const FORGED = "this server handed the tester an effect that the interface doesn't allow: it ";
 
 /** Returns the trace event that reports a forged effect. */
-function refusal(server: number, breach: string): object {
-  return { kind: "throw", server, error: { how: "misuse", text: FORGED + breach, frames: [] } };
+function refusal(server: number, violation: string): object {
+  return { kind: "throw", server, error: { how: "misuse", text: FORGED + violation, frames: [] } };
 }
 
 /** Strips the numbers and times from events. */
@@ -53,9 +53,9 @@ describe("a server", () => {
     ["answers a start that nobody called", started(1, 1), "answers a start that nobody called"],
     ["tells its state before its event has ended", state(3, true), "tells its state before its event has ended"],
     ["ends an operation", ["done", 1, "v"], "does what only a clerk can"],
-  ])("that %s is told, and nothing of it happens", async (_, effect, breach) => {
+  ])("that %s is told, and nothing of it happens", async (_, effect, violation) => {
     const { caused, lone } = await forge(effect);
-    expect(caused).toEqual([refusal(0, breach), logged(0)]);
+    expect(caused).toEqual([refusal(0, violation), logged(0)]);
     expect(lone.events("fire")).toHaveLength(1);
     expect(lone.cluster.rpcs).toBe(0);
     expect(lone.heard.map(({ kind }) => kind)).toEqual(["boot", "boot", "boot", "fire"]);
@@ -127,7 +127,7 @@ describe("the answer to a request", () => {
       Object.entries(later).map(([server, effects]) => [server, [[400 + 200 * Number(server), ...effects]] as const]),
     );
 
-  const breach = "answers a request that it doesn't have";
+  const violation = "answers a request that it doesn't have";
 
   test("isn't given by another server, and its own server gives it afterwards", async () => {
     const forged: Effect[] = [["answer", 1, '"forged"']];
@@ -138,7 +138,7 @@ describe("the answer to a request", () => {
     expect(both.events("fire", 1)[0].n).toBeGreaterThan(both.events("fire", 0)[0].n);
     expect(both.heardBy(2, "reply").map(({ fields }) => fields)).toEqual([["1", '"own"']]);
     for (const lone of [alone, both]) {
-      expect(causedBy(lone, lone.events("fire", 0)[0])).toEqual([refusal(0, breach)]);
+      expect(causedBy(lone, lone.events("fire", 0)[0])).toEqual([refusal(0, violation)]);
     }
   });
 
@@ -147,9 +147,9 @@ describe("the answer to a request", () => {
     const forged: Effect[] = [["answer", 1, '"second"']];
     const sooner = await ask(() => [...once, ...forged]);
     const answered = { kind: "answer", server: 1, to: 2, call: 1, reply: '"first"' };
-    expect(causedBy(sooner, sooner.events("deliver")[0])).toEqual([answered, refusal(1, breach)]);
+    expect(causedBy(sooner, sooner.events("deliver")[0])).toEqual([answered, refusal(1, violation)]);
     const later = await ask(() => once, { 1: forged });
-    expect(causedBy(later, later.events("fire", 1)[0])).toEqual([refusal(1, breach)]);
+    expect(causedBy(later, later.events("fire", 1)[0])).toEqual([refusal(1, violation)]);
     for (const lone of [sooner, later]) {
       expect(lone.events("answer")).toHaveLength(1);
       expect(lone.heardBy(2, "reply").map(({ fields }) => fields)).toEqual([["1", '"first"']]);
@@ -166,7 +166,7 @@ describe("the answer to a request", () => {
         await cluster.sleep(1);
       },
     );
-    expect(causedBy(lone, lone.events("fire", 1)[0])).toEqual([refusal(1, breach)]);
+    expect(causedBy(lone, lone.events("fire", 1)[0])).toEqual([refusal(1, violation)]);
     expect(lone.events("answer")).toEqual([]);
     expect(lone.heardBy(2, "reply")).toEqual([]);
   });
@@ -226,7 +226,7 @@ describe("a clerk", () => {
     expect(lone.cluster.rpcs).toBe(0);
   });
 
-  const breach = "ends an operation that it doesn't have";
+  const violation = "ends an operation that it doesn't have";
 
   test("that ends another clerk's operation is told, and that operation stays open", async () => {
     const lone = await operate(
@@ -239,7 +239,7 @@ describe("a clerk", () => {
         expect([one.open, other.open]).toEqual([expect.anything(), expect.anything()]);
       },
     );
-    expect(causedBy(lone, lone.events("invoke")[1])).toEqual([refusal(4, breach)]);
+    expect(causedBy(lone, lone.events("invoke")[1])).toEqual([refusal(4, violation)]);
     expect(lone.events("ok")).toEqual([]);
   });
 
@@ -254,7 +254,7 @@ describe("a clerk", () => {
         expect(await one.get("k")).toBe("first");
       },
     );
-    const told = refusal(3, breach);
+    const told = refusal(3, violation);
     const ok = { kind: "ok", server: 3, operation: 1, value: "first" };
     expect(causedBy(lone, lone.events("invoke")[0])).toEqual([told, ok, told]);
   });

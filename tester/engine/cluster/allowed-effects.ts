@@ -25,7 +25,7 @@ export interface Position {
  * uses the interface can't violate this, so a violation means that the submission tampered with its realm.
  * @param effects all effects of the event
  */
-export function breachOf(effects: readonly Effect[], at: number, position: Position): string | undefined {
+export function violationOf(effects: readonly Effect[], at: number, position: Position): string | undefined {
   const { process, isServer, servers, calls, event } = position;
   const effect = effects[at];
   if (isServer && effect[0] === "done") return "does what only a clerk can";

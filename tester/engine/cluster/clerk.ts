@@ -7,7 +7,7 @@ import { isJson } from "../trace/json-text";
 import { resultOf, tellCall, type ClerkAnswer, type ClerkRequest } from "../trace/operations";
 
 /** The name of a service, and the operations that its clerks offer. */
-type Asked = Pick<ServiceInterface, "name" | "operations">;
+type ClerkService = Pick<ServiceInterface, "name" | "operations">;
 
 /** A client of the lab part's service. Each clerk has its own globals, and runs at most one operation at a time. */
 export class Clerk {
@@ -21,7 +21,7 @@ export class Clerk {
   constructor(
     /** The clerk's node number, as used in events and faults. */
     readonly id: NodeId,
-    private readonly service: Asked,
+    private readonly service: ClerkService,
     private readonly nowMs: () => number,
     private readonly operate: (
       clerk: NodeId,
@@ -71,7 +71,7 @@ function isOnStrings({ takes, returns, isWrite }: OperationSignature): boolean {
   return `${Object.values(takes).join()}:${returns}` === (isWrite ? "string,string:void" : "string:string");
 }
 
-function requestOf({ name, operations }: Asked, op: string, args: readonly Json[]): ClerkRequest {
+function requestOf({ name, operations }: ClerkService, op: string, args: readonly Json[]): ClerkRequest {
   if (!Object.hasOwn(operations, op))
     throw new Error(`this scenario asks for ${op}, but the service "${name}" has no such operation`);
   const signature = operations[op];

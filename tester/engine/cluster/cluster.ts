@@ -139,7 +139,7 @@ export class ClusterEngine implements Cluster {
     this.snapshotter = this.newSnapshotter();
     if (this.differences.forgets !== undefined) this.recoveries = new Recoveries(this, role === "raft");
     const { sim, snapshotter: stateMachine } = this;
-    const afterEvent = (): void | Promise<void> => this.waiting.look();
+    const afterEvent = (): void | Promise<void> => this.waiting.checkConditions();
     // A server without a replica need not save anything, so only a scenario may crash it.
     const isPlain = (id: NodeId): boolean =>
       this.groups?.some((group) => group.isPlain && group.servers.includes(id)) ?? false;
@@ -217,7 +217,7 @@ export class ClusterEngine implements Cluster {
   }
 
   /** Suspends the scenario forever, so that another one can take over. Drops its held messages and planned server crashes. */
-  abandonStory(): void {
+  abandonScenario(): void {
     this.waiting.abandon();
     this.callOffCrashes();
     for (const held of this.network.abandon()) {
@@ -285,7 +285,7 @@ export class ClusterEngine implements Cluster {
   }
 
   /** Whether the scenario has just timed out, found no leader, or had a command rejected. */
-  get isDisappointed(): boolean {
+  get hasJustMissed(): boolean {
     return this.refusedAtUs === this.sim.nowUs;
   }
 
@@ -324,7 +324,7 @@ export class ClusterEngine implements Cluster {
   }
 
   name(...servers: readonly NodeId[]): string {
-    return present(servers)
+    return checkedCopy(servers)
       .map((server) => nameOf(server, this.size))
       .join(", ");
   }
@@ -554,7 +554,7 @@ export class ClusterEngine implements Cluster {
   }
 
   /** Numbers a fault and causes it, unless an edit skips it. */
-  private injure(act: (fault: number) => void): void {
+  private injectFault(act: (fault: number) => void): void {
     const fault = this.edits.next("fault");
     if (fault !== undefined) act(fault);
   }
@@ -565,15 +565,15 @@ export class ClusterEngine implements Cluster {
   }
 
   disconnect(...nodes: readonly NodeId[]): void {
-    this.injure((number) => this.fault({ verb: "disconnect", nodes: present(nodes) }, number));
+    this.injectFault((number) => this.fault({ verb: "disconnect", nodes: checkedCopy(nodes) }, number));
   }
 
   reconnect(...nodes: readonly NodeId[]): void {
-    this.fault({ verb: "reconnect", nodes: present(nodes) });
+    this.fault({ verb: "reconnect", nodes: checkedCopy(nodes) });
   }
 
   partition(...sides: readonly (readonly NodeId[])[]): void {
-    this.injure((number) => this.fault({ verb: "partition", sides: sides.map(present) }, number));
+    this.injectFault((number) => this.fault({ verb: "partition", sides: sides.map(checkedCopy) }, number));
   }
 
   heal(): void {
@@ -582,15 +582,15 @@ export class ClusterEngine implements Cluster {
 
   async snapshot(id: NodeId, index?: number): Promise<void> {
     const server = this.server(id);
-    await this.asEvent(async () => server.isRunning && this.snapshotter?.handDown(server, index));
+    await this.asEvent(async () => server.isRunning && this.snapshotter?.giveSnapshot(server, index));
   }
 
   cut(from: NodeId, to: NodeId): void {
-    this.injure((number) => this.fault({ verb: "cut", link: present([from, to] as const) }, number));
+    this.injectFault((number) => this.fault({ verb: "cut", link: checkedCopy([from, to] as const) }, number));
   }
 
   mend(from: NodeId, to: NodeId): void {
-    this.fault({ verb: "mend", link: present([from, to] as const) });
+    this.fault({ verb: "mend", link: checkedCopy([from, to] as const) });
   }
 
   become(profile: NetworkProfile): void {
@@ -600,7 +600,7 @@ export class ClusterEngine implements Cluster {
 
   hold(selector: Selector): Hold {
     let held: HeldMessages = { selector, caught: [] };
-    this.injure((fault) => {
+    this.injectFault((fault) => {
       this.fault({ verb: "hold", messages: wordsOf(selector, (node) => this.name(node)) }, fault);
       held = this.network.hold(selector);
     });
@@ -652,7 +652,7 @@ export class ClusterEngine implements Cluster {
 
   crash(id: NodeId): void {
     if (!this.isUp(id)) return;
-    this.injure(() => {
+    this.injectFault(() => {
       if (this.isDispensable(id)) this.host.crash(id);
       else this.step(`${this.name(id)} doesn't crash: too few servers would remember the log`);
     });
@@ -660,7 +660,7 @@ export class ClusterEngine implements Cluster {
 
   crashWithin(id: NodeId, plan: CrashPlan): void {
     const within: CrashPlan = (effects) => (this.isDispensable(id) ? plan(effects) : undefined);
-    this.injure(() => (this.process(id).crashPlan = within));
+    this.injectFault(() => (this.process(id).crashPlan = within));
   }
 
   callOffCrashes(): void {
@@ -679,7 +679,7 @@ export class ClusterEngine implements Cluster {
   }
 
   pause(id: NodeId): void {
-    if (this.server(id).isRunning) this.injure(() => this.host.pause(id));
+    if (this.server(id).isRunning) this.injectFault(() => this.host.pause(id));
   }
 
   /** Makes the service above this server's replica fall behind. It reads nothing for `forMs`, and only then calls `snapshot`. */
@@ -712,7 +712,7 @@ export class ClusterEngine implements Cluster {
 /**
  * Checks that all nodes are defined. Returns a copy, so that a scenario can't change the list after the trace has recorded it.
  */
-function present<Nodes extends readonly NodeId[]>(nodes: Nodes): Nodes {
+function checkedCopy<Nodes extends readonly NodeId[]>(nodes: Nodes): Nodes {
   if (nodes.some((node) => node === undefined)) throw new Error("this story names a server that isn't there");
   return nodes.slice() as readonly NodeId[] as Nodes;
 }

@@ -65,7 +65,7 @@ export class Demands {
   /** Whether shrinking has removed a step of one of these kinds. If so, requirements that depend on such steps are skipped. */
   isWaived(...parts: readonly ScenarioPart[]): boolean {
     const { edits } = this.cluster;
-    return edits.hasTaken(...parts) || (edits.changesNodes && parts.includes("fault"));
+    return edits.hasOmitted(...parts) || (edits.changesNodes && parts.includes("fault"));
   }
 
   /**
@@ -75,7 +75,7 @@ export class Demands {
   owing(): NodeId[] {
     const { cluster } = this;
     // An edited scenario may require progress while it still holds messages that the original would have released.
-    if (cluster.edits.bendsStory && cluster.hasPlans) throw new Error("this story demands progress too soon");
+    if (cluster.edits.changesScenario && cluster.hasPlans) throw new Error("this story demands progress too soon");
     const members = cluster.healthy(this.servers);
     if (members === undefined) throw new Error("this scenario demands progress while no majority is healthy");
     if (cluster.isLossy && members.length <= this.majority && this.servers.length > 1) {
@@ -83,7 +83,7 @@ export class Demands {
     }
     if (!cluster.majorityOf(this.servers).isMadeBy(members.filter((id) => cluster.remembers(id))))
       throw new NotOwed("this scenario demands progress while too few healthy servers remember the log");
-    if (cluster.network.isClogged(members))
+    if (cluster.network.isBlocked(members))
       throw new Error("this scenario demands progress while it holds messages up");
     return members;
   }
@@ -131,7 +131,7 @@ export class Demands {
       const server = cluster.server(leader);
       return !server.isLeader || server.term !== term;
     };
-    if (cluster.edits.bendsStory) this.owing();
+    if (cluster.edits.changesScenario) this.owing();
     if ((await cluster.untilOver(moved, forMs)) && !this.isWaived("command", "wait")) {
       const expected = `${cluster.name(leader)} still leads term ${term}, because all links and servers are fine`;
       cluster.unmet("calm", [leader], expected, this.terms(cluster.servers));
@@ -141,7 +141,7 @@ export class Demands {
   /**
    * Returns the healthy servers if only their weighted votes make them a majority. The scenario assumed that they are a minority.
    */
-  private owingFew(): NodeId[] {
+  private weightedMajority(): NodeId[] {
     const members = this.cluster.healthy() ?? [];
     return members.length < this.cluster.majority ? members : [];
   }
@@ -156,11 +156,11 @@ export class Demands {
    */
   async noLeader(among: readonly NodeId[], forMs: number): Promise<void> {
     const { cluster } = this;
-    if (this.owingFew().some((id) => among.includes(id))) return void (await this.leader());
+    if (this.weightedMajority().some((id) => among.includes(id))) return void (await this.leader());
     const leads = (id: NodeId): string => `${id} ${cluster.server(id).isLeader} ${cluster.server(id).term}`;
     const before = new Set(among.map(leads));
     const elected = (): NodeId | undefined => among.find((id) => cluster.server(id).isLeader && !before.has(leads(id)));
-    const isFair = !cluster.edits.bendsStory || !among.some((id) => cluster.reachesMajority(id));
+    const isFair = !cluster.edits.changesScenario || !among.some((id) => cluster.reachesMajority(id));
     if ((await cluster.untilOver(() => elected() !== undefined, forMs)) && isFair) {
       const id = elected()!;
       const expected = `no new leader among ${cluster.name(...among)}, because they aren't a majority`;
@@ -230,7 +230,7 @@ export class Demands {
   /** Requires that no server applies `index` or a later entry for `forMs`, because no majority can have stored it. */
   async notCommitted(index: number, forMs: number): Promise<void> {
     const { cluster } = this;
-    const few = this.owingFew();
+    const few = this.weightedMajority();
     if (few.length > 0) return void (await this.agree(`by ${this.nameOfFew(few)}`));
     const isApplied = await cluster.untilOver(() => cluster.appliedBy(index).length > 0, forMs);
     // Another leader may have filled this index with a no-op.

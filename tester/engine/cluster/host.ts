@@ -3,7 +3,7 @@ import type { Edits } from "../trace/edits";
 import type { NetworkProfile } from "../net/profile";
 import { endEventNow, endOfEvent } from "../../base/platform/end-of-event";
 import { utf8Bytes } from "../../base/platform/utf8";
-import { isDeed, misuse, type Boot, type Effect, type EventIn, type Mailbox } from "../realm/mailbox";
+import { isVisibleEffect, misuse, type Boot, type Effect, type EventIn, type Mailbox } from "../realm/mailbox";
 import { thrownOf } from "../realm/thrown";
 import type { Randomness, Stream } from "../sim/random";
 import type { RunClock } from "../sim/simulator";
@@ -17,7 +17,7 @@ import { Budget } from "./budget";
 import { answerOf, eventOf } from "./clerk";
 import { Process, type Started } from "./process";
 import type { Remains } from "./remains";
-import { breachOf, type Position } from "./allowed-effects";
+import { violationOf, type Position } from "./allowed-effects";
 import { Server } from "./server";
 import { stormIn, type Storm } from "./busy-server";
 
@@ -85,7 +85,7 @@ interface Operation {
 export type Hosting = Omit<Host, "incarnation" | "request" | "settle" | "held" | "process">;
 
 /** The start of the error message for an effect that no code can cause through the interface. */
-const UNEARNED = "this server handed the tester an effect that the interface doesn't allow";
+const FORGED_EFFECT = "this server handed the tester an effect that the interface doesn't allow";
 
 /**
  * Runs the servers and the clerks. It delivers events to their realms, and applies their effects to the network, disks and clock.
@@ -158,8 +158,16 @@ export class Host implements Nodes {
       server.restored = server.applied = stateMachine.indexOf(snapshot);
     }
     const group = this.options.groups?.find(({ servers }) => servers.includes(id));
-    const told = { role, me: id, maxRaftState, snapshotEvery: stateMachine?.every, state, snapshot, runs: group?.runs };
-    await this.bootProcess(server, told, group);
+    const setup = {
+      role,
+      me: id,
+      maxRaftState,
+      snapshotEvery: stateMachine?.every,
+      state,
+      snapshot,
+      runs: group?.runs,
+    };
+    await this.bootProcess(server, setup, group);
   }
 
   /**
@@ -168,13 +176,13 @@ export class Host implements Nodes {
    */
   async bootClerk(runs?: string): Promise<NodeId> {
     const clerk = this.addClerk();
-    const told = { role: "clerk", me: -1, client: this.clerks.length - 1, maxRaftState: -1, runs };
+    const setup = { role: "clerk", me: -1, client: this.clerks.length - 1, maxRaftState: -1, runs };
     if (runs !== undefined || this.options.edits.bootsClerk(clerk.id))
-      await this.bootProcess(clerk, told, this.options.groups?.[0]);
+      await this.bootProcess(clerk, setup, this.options.groups?.[0]);
     return clerk.id;
   }
 
-  private async bootProcess(process: Process, told: Omit<Boot, "servers" | "dice">, among?: Group): Promise<void> {
+  private async bootProcess(process: Process, setup: Omit<Boot, "servers" | "dice">, among?: Group): Promise<void> {
     const { randomness, servers, groups, realm, record } = this.options;
     const incarnation = ++process.incarnation;
     process.realm = realm();
@@ -182,11 +190,11 @@ export class Host implements Nodes {
       kind: "boot",
       server: process.id,
       incarnation,
-      ...(told.role === "clerk" && told.runs && { runs: told.runs }),
+      ...(setup.role === "clerk" && setup.runs && { runs: setup.runs }),
     });
     const group = among && { name: among.name, first: among.servers[0], size: among.servers.length };
     const dice = randomness.dice(process.id, incarnation);
-    const boot: Boot = { ...told, servers, group, groups, dice, isInspected: this.options.inspected && true };
+    const boot: Boot = { ...setup, servers, group, groups, dice, isInspected: this.options.inspected && true };
     await this.turn(process, ["boot", JSON.stringify(boot)]);
   }
 
@@ -347,8 +355,8 @@ export class Host implements Nodes {
     const count = Math.min(keep ?? effects.length, effects.length);
     const position = this.positionOf(server, event);
     for (let i = 0; i < count && !this.stopped; i++) {
-      const breach = breachOf(effects, i, position);
-      this.effect(server, breach === undefined ? effects[i] : misuse(`${UNEARNED}: it ${breach}`));
+      const violation = violationOf(effects, i, position);
+      this.effect(server, violation === undefined ? effects[i] : misuse(`${FORGED_EFFECT}: it ${violation}`));
     }
     if (keep !== undefined && !this.stopped) this.crash(server.id, count, effects.length - count);
   }
@@ -362,7 +370,8 @@ export class Host implements Nodes {
     if (!edits.hasCrashes || this.servers[server.id] === undefined) return undefined;
     let { deeds } = server;
     for (const [i, effect] of effects.entries()) {
-      if (!isDeed(effect) || !edits.takeCrash(server.id, ++deeds) || !this.options.mayCrash(server.id)) continue;
+      if (!isVisibleEffect(effect) || !edits.takeCrash(server.id, ++deeds) || !this.options.mayCrash(server.id))
+        continue;
       sim.after(EDITED_DOWN_US, () => (server.isUp ? undefined : this.boot(server.id)));
       return i;
     }
@@ -385,7 +394,7 @@ export class Host implements Nodes {
     const { record, sim } = this.options;
     const budget = this.budgets[id];
     budget.effects.spend(1, sim.nowUs);
-    if (this.options.edits.hasCrashes && isDeed(effect)) process.deeds++;
+    if (this.options.edits.hasCrashes && isVisibleEffect(effect)) process.deeds++;
     switch (effect[0]) {
       case "send":
         return this.send(process, effect);

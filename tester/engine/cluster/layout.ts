@@ -12,7 +12,7 @@ export interface GroupSetting {
   runs?: string | undefined;
 }
 
-interface Laid {
+interface LayoutOptions {
   servers: number;
   groups?: readonly GroupSetting[] | undefined;
   service?: ServiceInterface | undefined;
@@ -22,7 +22,7 @@ interface Laid {
  * Returns the groups, or undefined if all servers form one cluster of replicas.
  * @throws Error if the scenario's groups don't fit its service
  */
-export function layoutOf({ servers, groups, service }: Laid): Group[] | undefined {
+export function layoutOf({ servers, groups, service }: LayoutOptions): Group[] | undefined {
   if (groups !== undefined && service?.hasGroups !== true)
     throw new Error("this scenario has groups, but its lab part has no service with hasGroups");
   if (groups === undefined)

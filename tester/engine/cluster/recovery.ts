@@ -18,7 +18,7 @@ const CHANCE_MS = 2_000;
 const PROBE_AFTER_MS = 300;
 
 /** The parts of the cluster that recovery tracking uses. */
-interface Surroundings extends Pick<Cluster, "size" | "nowMs" | "claimant" | "command" | "name"> {
+interface RecoveryCluster extends Pick<Cluster, "size" | "nowMs" | "claimant" | "command" | "name"> {
   readonly network: Network;
   readonly patience: number;
   server(id: NodeId): Readonly<Server>;
@@ -36,7 +36,7 @@ export class Recoveries {
 
   /** @param takesCommands whether the tester may call `start`. With a service, only clerks submit commands. */
   constructor(
-    private readonly cluster: Surroundings,
+    private readonly cluster: RecoveryCluster,
     private readonly takesCommands: boolean,
   ) {}
 
@@ -67,7 +67,10 @@ export class Recoveries {
     const { cluster } = this;
     const endsAtMs = cluster.nowMs + this.leaderWithinMs;
     while (!this.remembers(id) && this.helpersOf(id) !== undefined && cluster.nowMs < endsAtMs) {
-      const isLast = this.reignOf(id) === undefined ? await this.staysWithoutReign(id) : await this.outlastsReign(id);
+      const isLast =
+        this.leadershipKey(id) === undefined
+          ? await this.timesOutWithoutLeader(id)
+          : await this.timesOutUnderLeader(id);
       if (isLast) return;
     }
   }
@@ -78,11 +81,11 @@ export class Recoveries {
   }
 
   /** Requires the helpers to elect a leader, since recovery needs one. Returns whether they ran out of time. */
-  private async staysWithoutReign(id: NodeId): Promise<boolean> {
+  private async timesOutWithoutLeader(id: NodeId): Promise<boolean> {
     const { cluster, leaderWithinMs } = this;
     const helpers = this.helpersOf(id)!;
     const isOver = (): boolean =>
-      this.remembers(id) || this.helpersOf(id)?.join() !== helpers.join() || this.reignOf(id) !== undefined;
+      this.remembers(id) || this.helpersOf(id)?.join() !== helpers.join() || this.leadershipKey(id) !== undefined;
     if ((await cluster.until(isOver, leaderWithinMs)) || isOver()) return false;
     if (cluster.claimant(cluster.healthy()) === undefined) {
       const got = `none, so ${cluster.name(id)} can't recover`;
@@ -92,12 +95,12 @@ export class Recoveries {
   }
 
   /** Waits for the server to recover under the current leader. Returns whether it ran out of time. */
-  private async outlastsReign(id: NodeId): Promise<boolean> {
+  private async timesOutUnderLeader(id: NodeId): Promise<boolean> {
     const { cluster } = this;
-    const reign = this.reignOf(id);
+    const leadership = this.leadershipKey(id);
     const leader = cluster.claimant(cluster.healthy())!;
     const withinMs = cluster.patience * RECOVERY_WITHIN_MS;
-    const isOver = (): boolean => this.remembers(id) || this.reignOf(id) !== reign;
+    const isOver = (): boolean => this.remembers(id) || this.leadershipKey(id) !== leadership;
     if (await cluster.until(isOver, PROBE_AFTER_MS)) return false;
     const probe = this.takesCommands ? await cluster.startAgain(leader, cluster.command("after a restart")) : undefined;
     const before = cluster.server(leader).applied;
@@ -127,7 +130,7 @@ export class Recoveries {
   }
 
   /** Returns a key that stays constant while the same helpers share one leader's term, or undefined if they don't share one. */
-  private reignOf(id: NodeId): string | undefined {
+  private leadershipKey(id: NodeId): string | undefined {
     const { cluster } = this;
     const helpers = this.helpersOf(id);
     const leader = helpers && cluster.claimant(cluster.healthy());

@@ -63,7 +63,7 @@ export class Snapshotter implements StateMachine {
   applied(server: Server, index: number, command: JsonText): void {
     if (this.log.length === index - 1) this.log.push(command);
     const { host } = this;
-    if (server.slowUntilUs > host.nowUs()) return this.handDownLate(server, index);
+    if (server.slowUntilUs > host.nowUs()) return this.giveLateSnapshot(server, index);
     if (index % this.every !== 0) return;
     const delayUs = host.randomness
       .stream("snapshot", server.id, server.incarnation, index)
@@ -77,7 +77,7 @@ export class Snapshotter implements StateMachine {
   /**
    * Models a slow service: it snapshots the first entry that it gets, and passes that to Raft later, even if it is stale by then.
    */
-  private handDownLate(server: Server, index: number): void {
+  private giveLateSnapshot(server: Server, index: number): void {
     const { host } = this;
     const { id, slowUntilUs } = server;
     if (this.lateUntilUs.get(id) === slowUntilUs) return;
@@ -86,7 +86,7 @@ export class Snapshotter implements StateMachine {
   }
 
   /** Gives a server's Raft a snapshot up to `index` now, outside the regular interval. */
-  async handDown({ id, applied, restored }: Readonly<Server>, index = applied): Promise<void> {
+  async giveSnapshot({ id, applied, restored }: Readonly<Server>, index = applied): Promise<void> {
     if (index > restored && index <= applied) await this.host.snapshot(id, index, this.textOf(index));
   }
 

@@ -11,7 +11,7 @@ async function play(story: (waiting: Waiting, sim: Simulator) => Promise<void>):
     told = story(waiting, sim);
     return endOfEvent();
   });
-  for (let atUs = 10; atUs <= 200; atUs += 10) sim.at(atUs, () => waiting.look());
+  for (let atUs = 10; atUs <= 200; atUs += 10) sim.at(atUs, () => waiting.checkConditions());
   await sim.run();
   await told;
 }

@@ -68,7 +68,7 @@ export class Waiting {
   }
 
   /** Checks the conditions after an event. If one holds, the scenario continues before the next event. */
-  look(): void | Promise<void> {
+  checkConditions(): void | Promise<void> {
     for (const waiter of this.waiters) if (waiter.condition()) this.end(waiter, true);
     return this.wake();
   }

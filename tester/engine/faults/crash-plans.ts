@@ -13,14 +13,14 @@ export const beforeSave: CrashPlan = (effects) => {
 
 /** Crashes between a save and a later request or reply, in the next event that has both. */
 export const betweenSaveAndWord: CrashPlan = (effects) => {
-  const save = effects.findIndex((effect, i) => isSave(effect) && effects.slice(i + 1).some(isWord));
+  const save = effects.findIndex((effect, i) => isSave(effect) && effects.slice(i + 1).some(isMessage));
   return save < 0 ? undefined : save + 1;
 };
 
 /** Crashes between a request or reply and a later save, in the next event that has both. */
 export const betweenWordAndSave: CrashPlan = (effects) => {
-  const word = effects.findIndex((effect, i) => isWord(effect) && effects.slice(i + 1).some(isSave));
-  return word < 0 ? undefined : word + 1;
+  const message = effects.findIndex((effect, i) => isMessage(effect) && effects.slice(i + 1).some(isSave));
+  return message < 0 ? undefined : message + 1;
 };
 
 /** Crashes in the next event that saves more than once, after the first save. */
@@ -119,6 +119,6 @@ function isAnswer([kind]: Effect): boolean {
 }
 
 /** Whether the effect is a message, which another node can observe. */
-function isWord(effect: Effect): boolean {
+function isMessage(effect: Effect): boolean {
   return isSend(effect) || isAnswer(effect);
 }

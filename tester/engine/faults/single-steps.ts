@@ -20,11 +20,11 @@ const TRAVEL_MAX_MS = 7_000;
 export async function timeOut(cluster: Cluster, id: NodeId): Promise<void> {
   const engine = engineOf(cluster);
   const server: Server = engine.server(id) as Server;
-  const doings = (): string => `${server.lastCall} ${server.term} ${server.isLeader}`;
-  const before = doings();
+  const activity = (): string => `${server.lastCall} ${server.term} ${server.isLeader}`;
+  const before = activity();
   const endUs = server.aheadUs + AHEAD_MAX_US;
   if (server.isRunning) cluster.step(`${cluster.name(id)}'s clock runs ahead until it times out`);
-  for (let fired = 0; fired < TIMERS_MAX && server.isRunning && doings() === before; fired++) {
+  for (let fired = 0; fired < TIMERS_MAX && server.isRunning && activity() === before; fired++) {
     const leftUs = Math.min(...[...server.timers.values()].map(({ atUs }) => atUs)) - cluster.nowUs;
     if (server.aheadUs + leftUs > endUs) return;
     runAhead(engine, server, Math.max(0, leftUs));

@@ -43,7 +43,7 @@ export async function elect(cluster: Cluster, wanted: NodeId): Promise<boolean> 
     await cluster.sleep(ARRIVAL_MS);
     for (const other of others) cluster.resume(other);
     isPreVote = cluster.server(wanted).term === term;
-    await (isPreVote ? askAlone(cluster, wanted) : cluster.waitUpTo(SAVED_MS, leads));
+    await (isPreVote ? electWithPreVote(cluster, wanted) : cluster.waitUpTo(SAVED_MS, leads));
   }
   await cluster.sleep(5);
   return cluster.mark("the wanted server is elected", leads());
@@ -53,7 +53,7 @@ export async function elect(cluster: Cluster, wanted: NodeId): Promise<boolean> 
  * Elects a server that uses PreVote. After a pause, the others may still reject pre-votes, and then win an election themselves.
  * So they keep running, but only the requests of `wanted` are delivered. If it lacks entries, it gets time to catch up.
  */
-async function askAlone(cluster: Cluster, wanted: NodeId): Promise<void> {
+async function electWithPreVote(cluster: Cluster, wanted: NodeId): Promise<void> {
   const leads = (): boolean => cluster.server(wanted).isLeader;
   for (const catchUpMs of [0, CATCH_UP_MS]) {
     await cluster.waitUpTo(catchUpMs, leads);

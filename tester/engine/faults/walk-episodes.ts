@@ -10,7 +10,7 @@ import {
   deposedReader,
   lostAnswers,
   oldVotes,
-  partialReigns,
+  partlyConnectedLeaders,
   regainedLead,
   snapshotAhead,
 } from "./walk-steered";
@@ -27,7 +27,7 @@ interface Episode {
 }
 
 const EPISODES: readonly Episode[] = [
-  { title: "each leader reaches only some servers", play: partialReigns, weights: [3, 2] },
+  { title: "each leader reaches only some servers", play: partlyConnectedLeaders, weights: [3, 2] },
   { title: "faults in a row", play: ({ wander }) => wander(12), weights: [1, 1] },
   { title: "a leader loses the lead and regains it", play: regainedLead, weights: [1, 3], needs: "commands" },
   { title: "a candidate is heard late", play: lateCandidate, weights: [1, 0] },

@@ -82,7 +82,7 @@ export class Walker {
   }
 
   /** Randomly undoes some earlier faults. Holds last longest, so that their messages tend to arrive in a later term. */
-  async relent(): Promise<void> {
+  async undoSomeFaults(): Promise<void> {
     const { cluster } = this;
     const { dice, servers } = cluster;
     for (const hold of this.holds) {

@@ -14,12 +14,12 @@ const ROUNDS_TO_A_SNAPSHOT = 8;
  * Elects a series of leaders that each reach only some servers. The logs diverge, and old leaders return with conflicting
  * entries.
  */
-export async function partialReigns(stage: Stage): Promise<void> {
+export async function partlyConnectedLeaders(stage: Stage): Promise<void> {
   const { cluster, walker, mayCrash } = stage;
   const { dice } = cluster;
   let { leader } = stage;
-  for (let reigns = dice.int(2, 5); reigns > 0; reigns--) {
-    for (let phases = dice.pick([1, 1, 2]); phases > 0; phases--) await rule(stage, leader);
+  for (let leaders = dice.int(2, 5); leaders > 0; leaders--) {
+    for (let phases = dice.pick([1, 1, 2]); phases > 0; phases--) await leadFor(stage, leader);
     if (dice.chance(200_000)) await cluster.snapshot(dice.pick(cluster.servers));
     if (mayCrash && dice.chance(150_000)) await walker.make("bounce", dice.pick(cluster.servers));
     leader = await handOver(cluster, leader, dice.pick(cluster.except(leader)));
@@ -29,7 +29,7 @@ export async function partialReigns(stage: Stage): Promise<void> {
 }
 
 /** Gives the leader commands while it reaches only random servers, whose replies may be lost. Deposed leaders may get one too. */
-async function rule({ cluster, walker, offer }: Stage, leader: NodeId): Promise<void> {
+async function leadFor({ cluster, walker, offer }: Stage, leader: NodeId): Promise<void> {
   const { dice, size, majority } = cluster;
   const others = cluster.except(leader);
   if (dice.chance(300_000)) await walker.flush();

@@ -28,7 +28,7 @@ export interface WalkOptions extends Pick<Stage, "work" | "offer"> {
 const WEIGHTS = [0, 0, 1, 1, 4];
 
 /** The properties of a server that a walk can watch for a change. */
-const SIGNS = {
+const WATCHED = {
   term: ({ term }) => term,
   lead: ({ isLeader }) => isLeader,
   save: ({ disk }) => disk.state,
@@ -48,15 +48,15 @@ export async function walk(walked: Cluster, options: WalkOptions): Promise<void>
     cluster.beginRandomFault();
     const { title, play } = draw === undefined ? dice.pick(deck) : deck[(draw + i) % deck.length];
     cluster.step(title);
-    const urn = drawUrn(cluster, mayCrash);
+    const moves = weightedMoves(cluster, mayCrash);
     if (dice.chance(200_000)) cluster.become(dice.pick([drawProfile, drawPriorities])(cluster));
-    const strike = (target: NodeId): Promise<void> => walker.make(dice.pick(urn), target);
+    const strike = (target: NodeId): Promise<void> => walker.make(dice.pick(moves), target);
     const wander = async (steps: number): Promise<void> => {
       for (let step = 0; step < steps; step++) {
         await work();
-        const target = await nextMoment(cluster);
+        const target = await nextStateChange(cluster);
         cluster.beginRandomFault();
-        await walker.relent();
+        await walker.undoSomeFaults();
         if (dice.chance(600_000)) await strike(target);
       }
     };
@@ -73,7 +73,7 @@ export async function walk(walked: Cluster, options: WalkOptions): Promise<void>
   }
 }
 
-function drawUrn({ dice }: ClusterEngine, mayCrash: boolean): Move[] {
+function weightedMoves({ dice }: ClusterEngine, mayCrash: boolean): Move[] {
   const allowed: readonly Move[] = mayCrash ? [...MOVES, ...CRASHES] : MOVES;
   return ["isolate", "isolate leader", ...allowed.flatMap((move) => Array<Move>(dice.pick(WEIGHTS)).fill(move))];
 }
@@ -104,13 +104,14 @@ function drawPriorities({ dice, servers }: ClusterEngine): NetworkProfile {
 }
 
 /** Waits until a server's state changes. Returns that server, or a random one if nothing changed. */
-async function nextMoment(cluster: ClusterEngine): Promise<NodeId> {
+async function nextStateChange(cluster: ClusterEngine): Promise<NodeId> {
   const { dice, servers } = cluster;
   const leader = cluster.claimant();
   const isLed = leader !== undefined && cluster.reachesMajority(leader);
-  const sign = SIGNS[dice.pick(isLed ? (["save", "apply", "apply"] as const) : (["term", "lead", "lead"] as const))];
-  const before = servers.map((id) => sign(cluster.server(id)));
-  const changed = (): NodeId | undefined => servers.find((id) => sign(cluster.server(id)) !== before[id]);
+  const watched =
+    WATCHED[dice.pick(isLed ? (["save", "apply", "apply"] as const) : (["term", "lead", "lead"] as const))];
+  const before = servers.map((id) => watched(cluster.server(id)));
+  const changed = (): NodeId | undefined => servers.find((id) => watched(cluster.server(id)) !== before[id]);
   await cluster.reachEditable(
     "a server changes its state",
     () => changed() !== undefined,

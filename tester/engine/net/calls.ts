@@ -100,7 +100,7 @@ export class Calls implements Receiver {
     for (const [request, { call, number }] of this.handling) {
       if (call.to !== node) continue;
       this.handling.delete(request);
-      this.settleLater(call, this.network.newsUs(call.from, call.to, number));
+      this.settleLater(call, this.network.crashNoticeUs(call.from, call.to, number));
     }
   }
 

@@ -128,9 +128,9 @@ test("nodes are clogged while a hold catches whatever one sends another", () => 
   const { network } = new Wire();
   const hold = network.hold({ from: 0, part: "reply" });
   network.hold({ where: () => false });
-  expect([network.isClogged([0, 1]), network.isClogged([1, 2])]).toEqual([true, false]);
+  expect([network.isBlocked([0, 1]), network.isBlocked([1, 2])]).toEqual([true, false]);
   network.close(hold);
-  expect(network.isClogged([0, 1])).toBe(false);
+  expect(network.isBlocked([0, 1])).toBe(false);
 });
 
 test("a release may have another order, and lose messages; links are judged again", async () => {

@@ -130,7 +130,7 @@ export class Network {
   }
 
   /** Whether an open hold blocks messages between these nodes regardless of content. If so, progress can't be required. */
-  isClogged(nodes: readonly NodeId[]): boolean {
+  isBlocked(nodes: readonly NodeId[]): boolean {
     return this.holds.some(
       ({ selector, closedAtUs }) =>
         closedAtUs === undefined &&
@@ -189,7 +189,7 @@ export class Network {
    * Returns how long a caller takes to learn that the server crashed while handling its request. Each request has its own random
    * stream, so adding or removing a crash doesn't change other random values.
    */
-  newsUs(from: NodeId, to: NodeId, number: number): number {
+  crashNoticeUs(from: NodeId, to: NodeId, number: number): number {
     return this.randomness.stream("news", from, to, number).int(0, this.unreachableMaxUs);
   }
 
@@ -208,7 +208,7 @@ export class Network {
     const profile = edit === undefined ? own : reliable;
     const fate = fateOf(profile, this.unreachableMaxUs, this.fates.restart(from, to, number));
     if (fate.lost || fate.delayUs > reliable.maxUs || fate.copyDelayUs !== undefined)
-      this.edits.suffered(from, to, number);
+      this.edits.noteMessageFault(from, to, number);
     if (this.priorities !== undefined && from !== to) return { ...fate, delayUs: this.priorities.delayUs(from, to) };
     if (edit === "lose") return { ...fate, lost: true };
     if (edit === "delay") return { ...fate, delayUs: fate.delayUs + EDITED_DELAY_US };

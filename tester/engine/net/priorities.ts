@@ -7,7 +7,7 @@ const FASTEST_US = 2_000;
 const SLOWEST_US = 30_000;
 
 /** The extra delay of a demoted link, which spans several heartbeats. */
-const FALLEN_US = 400_000;
+const DEMOTED_US = 400_000;
 
 /**
  * A random priority-based schedule, with links in place of threads (Burckhardt et al., A Randomized Scheduler with Probabilistic
@@ -19,7 +19,7 @@ const FALLEN_US = 400_000;
  */
 export class Priorities {
   private sent = 0;
-  private readonly fallen = new Map<string, number>();
+  private readonly demoted = new Map<string, number>();
   private readonly changes: ReadonlySet<number>;
   private readonly randomness: Randomness;
 
@@ -32,8 +32,8 @@ export class Priorities {
   /** Returns the delay of the next message from one node to another. */
   delayUs(from: NodeId, to: NodeId): number {
     const link = `${from}>${to}`;
-    if (this.changes.has(this.sent++)) this.fallen.set(link, this.fallen.size + 1);
+    if (this.changes.has(this.sent++)) this.demoted.set(link, this.demoted.size + 1);
     const pace = this.randomness.stream("pace", from, to).int(0, SLOWEST_US - FASTEST_US - 1);
-    return FASTEST_US + pace + (this.fallen.get(link) ?? 0) * FALLEN_US;
+    return FASTEST_US + pace + (this.demoted.get(link) ?? 0) * DEMOTED_US;
   }
 }

@@ -37,7 +37,7 @@ export async function effectsInChild(
 }
 
 /** Evaluates an expression in a child's realm, and returns its value after a round trip through JSON. */
-export async function worthInChild(expression: string, environment: Record<string, string> = {}): Promise<unknown> {
+export async function evaluateInChild(expression: string, environment: Record<string, string> = {}): Promise<unknown> {
   const members = `requestVote() { return [${expression}]; }`;
   const [, effects] = await effectsInChild(members, [["request", 1, "Raft.requestVote", "null"]], environment);
   return (JSON.parse(ofKind(effects!, "answer")[0]![1]) as unknown[])[0];

@@ -40,12 +40,12 @@ function optional(field: unknown): string | undefined {
 }
 
 function json(field: unknown): string {
-  const told = text(field);
+  const raw = text(field);
   // Valid JSON may contain line breaks between tokens, but the kit's realms never write any.
-  if (!isJson(told) || told.includes("\n")) {
+  if (!isJson(raw) || raw.includes("\n")) {
     throw new Malformed("hold a text that isn't JSON, or is nested more than " + JSON_DEPTH_MAX + " deep");
   }
-  return told;
+  return raw;
 }
 
 function oneOf<T extends string>(field: unknown, allowed: readonly T[], what: string): T {
@@ -56,16 +56,16 @@ function oneOf<T extends string>(field: unknown, allowed: readonly T[], what: st
 const LEVELS = ["log", "info", "warn", "error", "debug"] as const;
 const HOWS: readonly ThrownHow[] = ["throw", "rejection", "misuse", "contract", "todo", "endless", "busy-wait"];
 
-function thrown(told: readonly unknown[]): Effect {
-  const how = oneOf(told[1], HOWS, "kind of error");
-  const [said, frames] = [text(told[2]), text(told[3])];
+function thrown(raw: readonly unknown[]): Effect {
+  const how = oneOf(raw[1], HOWS, "kind of error");
+  const [said, frames] = [text(raw[2]), text(raw[3])];
   if (said.length > 2 * THROWN_TEXT_MAX) throw new Malformed("hold an error whose text is too long");
   if (frames.length > FRAMES_MAX * THROWN_TEXT_MAX) throw new Malformed("hold an error whose stack is too long");
-  return ["throw", how, said, frames, optional(told[4]), optional(told[5])];
+  return ["throw", how, said, frames, optional(raw[4]), optional(raw[5])];
 }
 
 /** The maximum number of validated method names to cache. */
-const METHODS_KEPT = 64;
+const CACHED_METHODS_MAX = 64;
 
 /** Checks the effects of one program's realms. */
 export class EffectChecker {
@@ -78,11 +78,11 @@ export class EffectChecker {
   ) {}
 
   /** Returns copies of the first `count` effects. The first malformed one ends the list, as a misuse. */
-  check(told: Readonly<Record<number, unknown>>, count: number): Effect[] {
+  check(raw: Readonly<Record<number, unknown>>, count: number): Effect[] {
     const effects: Effect[] = [];
     try {
       for (let i = 0, size = 0; i < count; i++) {
-        const effect = this.effectOf(told[i]);
+        const effect = this.effectOf(raw[i]);
         for (const field of effect) size += typeof field === "string" ? field.length : 1;
         if (size > 2 * EFFECTS_MAX) throw new Malformed("take too much room");
         effects.push(effect);
@@ -97,32 +97,32 @@ export class EffectChecker {
   /** Validates one effect. Fields are read by index, because the submission controls the array's iterator and methods. */
   private effectOf(list: unknown): Effect {
     if (!Array.isArray(list)) throw new Malformed("can't be read");
-    const told: readonly unknown[] = list;
-    switch (told[0]) {
+    const raw: readonly unknown[] = list;
+    switch (raw[0]) {
       case "arm":
-        return ["arm", integer(told[1], 1), integer(told[2], 1_000, TIMER_MAX_MS * 1_000)];
+        return ["arm", integer(raw[1], 1), integer(raw[2], 1_000, TIMER_MAX_MS * 1_000)];
       case "send":
-        return ["send", integer(told[1], 1), integer(told[2], 0), this.method(told[3]), json(told[4])];
+        return ["send", integer(raw[1], 1), integer(raw[2], 0), this.method(raw[3]), json(raw[4])];
       case "answer":
-        return ["answer", integer(told[1], 1), json(told[2])];
+        return ["answer", integer(raw[1], 1), json(raw[2])];
       case "disarm":
-        return ["disarm", integer(told[1], 1)];
+        return ["disarm", integer(raw[1], 1)];
       case "save":
-        return ["save", text(told[1]), optional(told[2])];
+        return ["save", text(raw[1]), optional(raw[2])];
       case "apply":
-        return ["apply", integer(told[1], 1), json(told[2])];
+        return ["apply", integer(raw[1], 1), json(raw[2])];
       case "applySnapshot":
-        return ["applySnapshot", integer(told[1], 1), integer(told[2], 0), text(told[3])];
+        return ["applySnapshot", integer(raw[1], 1), integer(raw[2], 0), text(raw[3])];
       case "started":
-        return ["started", integer(told[1], -1), integer(told[2], -1), flag(told[3])];
+        return ["started", integer(raw[1], -1), integer(raw[2], -1), flag(raw[3])];
       case "state":
-        return ["state", integer(told[1], 0), flag(told[2])];
+        return ["state", integer(raw[1], 0), flag(raw[2])];
       case "log":
-        return ["log", oneOf(told[1], LEVELS, "level"), text(told[2])];
+        return ["log", oneOf(raw[1], LEVELS, "level"), text(raw[2])];
       case "throw":
-        return thrown(told);
+        return thrown(raw);
       case "done":
-        return ["done", integer(told[1], 1), optional(told[2])];
+        return ["done", integer(raw[1], 1), optional(raw[2])];
       default:
         throw new Malformed("are of an unknown kind");
     }
@@ -133,7 +133,7 @@ export class EffectChecker {
     if (this.methods.has(name)) return name;
     const servers = this.servers === "any" ? (/^\w+(?=\.)/.exec(name) ?? []) : this.servers;
     if (!isMethod(name, this.replica, servers)) throw new Malformed("call a method that has no such name");
-    if (this.methods.size < METHODS_KEPT) this.methods.add(name);
+    if (this.methods.size < CACHED_METHODS_MAX) this.methods.add(name);
     return name;
   }
 }

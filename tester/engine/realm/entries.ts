@@ -124,7 +124,7 @@ export const INSIDE_NAME = "inside.js";
 /**
  * Runs between the two scripts. It removes the kit's entry points from the global object before the submission can reach them.
  */
-export const TAKE_DOORS = `(() => {
+export const TAKE_ENTRY_POINTS = `(() => {
   "use strict";
   const key = Symbol.for("raftlab.inside");
   const doors = globalThis[key];

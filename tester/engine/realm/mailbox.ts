@@ -141,7 +141,7 @@ export interface Bootable {
 }
 
 /** Whether the effect is visible to another node, the service or the disk. Only these effects make distinct crash points. */
-export function isDeed([kind]: Effect): boolean {
+export function isVisibleEffect([kind]: Effect): boolean {
   return kind === "send" || kind === "save" || kind === "answer" || kind === "apply" || kind === "applySnapshot";
 }
 

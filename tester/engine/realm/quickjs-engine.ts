@@ -22,7 +22,7 @@ const RESERVED = 128 * 1_048_576;
 /**
  * The maximum number of interrupt checks per event. This stops runaways that have no counted steps, such as a regex or a sort.
  */
-const ASKED_MAX = 2_000;
+const INTERRUPT_CHECKS_MAX = 2_000;
 
 /** The addresses of an isolated QuickJS runtime and its context. */
 export type Runtime = readonly [runtime: number, context: number];
@@ -41,7 +41,7 @@ export class QuickJSEngine {
     engine.vm = await QuickJS.create({
       wasm,
       timezoneOffset: 0,
-      interruptHandler: () => ++engine.asked > ASKED_MAX,
+      interruptHandler: () => ++engine.asked > INTERRUPT_CHECKS_MAX,
       onUnhandledRejection: (promise, reason, isHandled) => engine.note(promise, reason, isHandled),
     });
     // The package creates this handle lazily and caches it, so it must exist before any memory image is saved.

@@ -8,7 +8,7 @@
 import { JSException, type JSValueHandle, type QuickJSOptions } from "quickjs-wasi";
 import type { Program } from "./program";
 import { EffectReader } from "./effect-reader";
-import { INSIDE_NAME, SUBMISSION_NAME, TAKE_DOORS } from "./entries";
+import { INSIDE_NAME, SUBMISSION_NAME, TAKE_ENTRY_POINTS } from "./entries";
 import { misuse, type Bootable, type Effect, type EventIn, type Mailbox } from "./mailbox";
 import { QuickJSEngine, type Runtime } from "./quickjs-engine";
 
@@ -64,7 +64,7 @@ export class QuickJSProgram implements Bootable {
 type Scripts = readonly [inside: Uint8Array, submission: Uint8Array];
 
 /** The entry points that the code inside the realm exposes to its host (inside/main.ts). */
-const DOORS = [
+const ENTRY_POINTS = [
   "deliverJson",
   "collectJson",
   "inspect",
@@ -74,13 +74,13 @@ const DOORS = [
   "ran",
   "rejected",
 ] as const;
-type Door = (typeof DOORS)[number];
+type EntryPoint = (typeof ENTRY_POINTS)[number];
 
 /** One server's realm, which has its own QuickJS runtime. */
 class QuickJSRealm implements Mailbox {
   readonly hasOwnMicrotasks = true;
   private readonly runtime: Runtime;
-  private readonly doors: ReadonlyMap<Door, JSValueHandle>;
+  private readonly entryPoints: ReadonlyMap<EntryPoint, JSValueHandle>;
   /** The error message, if QuickJS or one of its limits aborted the event. */
   private breakdown: string | undefined;
 
@@ -92,8 +92,8 @@ class QuickJSRealm implements Mailbox {
     const { vm } = engine;
     this.runtime = engine.newRuntime();
     vm.evalBytecode(inside);
-    const doors = vm.evalCode(TAKE_DOORS, INSIDE_NAME);
-    this.doors = new Map(DOORS.map((door) => [door, doors.getProp(door)]));
+    const entryPoints = vm.evalCode(TAKE_ENTRY_POINTS, INSIDE_NAME);
+    this.entryPoints = new Map(ENTRY_POINTS.map((entryPoint) => [entryPoint, entryPoints.getProp(entryPoint)]));
     vm.evalBytecode(submission);
   }
 
@@ -135,12 +135,14 @@ class QuickJSRealm implements Mailbox {
   }
 
   /** Calls an entry point, and runs the microtasks that it queued. Returns "" if the result isn't a string. */
-  private ask(door: Door, text?: string): string {
+  private ask(entryPoint: EntryPoint, text?: string): string {
     const { engine } = this;
     engine.enter(this.runtime);
     try {
       const answer =
-        text === undefined ? this.call(door) : engine.newString(text).consume((given) => this.call(door, given));
+        text === undefined
+          ? this.call(entryPoint)
+          : engine.newString(text).consume((given) => this.call(entryPoint, given));
       engine.vm.executePendingJobs();
       for (const reason of engine.takeRejections()) this.call("rejected", reason);
       return answer;
@@ -154,9 +156,9 @@ class QuickJSRealm implements Mailbox {
     }
   }
 
-  private call(door: Door, ...given: JSValueHandle[]): string {
+  private call(entryPoint: EntryPoint, ...given: JSValueHandle[]): string {
     const { vm } = this.engine;
-    const answer = vm.callFunction(this.doors.get(door)!, vm.undefined, ...given);
+    const answer = vm.callFunction(this.entryPoints.get(entryPoint)!, vm.undefined, ...given);
     return answer.consume((value) => (value.isString ? value.toString() : ""));
   }
 }

@@ -5,7 +5,7 @@ import { LoadedProgram, Realm } from "./realm";
 /** Returns what the host reads from a tampered realm that exposes this outbox and count. */
 async function collected(outbox: unknown[], count: unknown): Promise<unknown> {
   const realm = new Realm(new LoadedProgram(await programOf({ "raft.ts": raftWith("") })));
-  Object.assign(realm, { doors: { outbox, collect: () => count } });
+  Object.assign(realm, { entryPoints: { outbox, collect: () => count } });
   return realm.collect();
 }
 

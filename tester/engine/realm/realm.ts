@@ -7,13 +7,13 @@ import { own } from "../../base/platform/end-of-event";
 import { lendStackWriter, takeStackWriterBack, type StackWriter } from "../../base/platform/stack-writer";
 import type { Program } from "./program";
 import { EffectReader } from "./effect-reader";
-import { INSIDE_NAME, SUBMISSION_NAME, TAKE_DOORS } from "./entries";
+import { INSIDE_NAME, SUBMISSION_NAME, TAKE_ENTRY_POINTS } from "./entries";
 import { kitRoot } from "../../base/kit-root";
 import type { Bootable, Effect, EventIn, Mailbox } from "./mailbox";
 import type { Field } from "./wire";
 
 /** The entry points that the code inside the realm exposes to its host (inside/main.ts). The host passes only primitives. */
-interface Doors {
+interface EntryPoints {
   deliver(nowUs: number, kind: Field, a: Field, b: Field, c: Field, d: Field): void;
   /** Returns the number of effects in the outbox. */
   collect(): unknown;
@@ -28,12 +28,12 @@ interface Doors {
 }
 
 /** The kit's own scripts, which all programs in a process share. */
-let kitScripts: { inside: Script; takeDoors: Script } | undefined;
+let kitScripts: { inside: Script; takeEntryPoints: Script } | undefined;
 
-function loadKitScripts(): { inside: Script; takeDoors: Script } {
+function loadKitScripts(): { inside: Script; takeEntryPoints: Script } {
   kitScripts ??= {
     inside: new Script(readFileSync(join(kitRoot(), builtPath("inside.js")), "utf8"), { filename: INSIDE_NAME }),
-    takeDoors: new Script(TAKE_DOORS, { filename: INSIDE_NAME }),
+    takeEntryPoints: new Script(TAKE_ENTRY_POINTS, { filename: INSIDE_NAME }),
   };
   return kitScripts;
 }
@@ -61,32 +61,32 @@ export class LoadedProgram implements Bootable {
  * promise, which the host passes straight back without inspecting it (base/platform/end-of-event.ts).
  */
 export class Realm implements Mailbox {
-  private readonly doors: Doors;
+  private readonly entryPoints: EntryPoints;
 
   constructor(private readonly loaded: LoadedProgram) {
-    const { inside, takeDoors } = loadKitScripts();
+    const { inside, takeEntryPoints } = loadKitScripts();
     // @types/node doesn't declare this constant or its use before version 22.
     const vanilla = (constants as unknown as { DONT_CONTEXTIFY: object }).DONT_CONTEXTIFY;
     const context = createContext(vanilla as never, { codeGeneration: { strings: false, wasm: false } });
     inside.runInContext(context);
     // A copy has the same shape for all realms, which V8 reads faster.
-    this.doors = { ...(takeDoors.runInContext(context) as Doors) };
+    this.entryPoints = { ...(takeEntryPoints.runInContext(context) as EntryPoints) };
     loaded.script.runInContext(context);
   }
 
   /** @inheritdoc */
   deliver(nowUs: number, event: EventIn): void {
-    own(this.doors.rejected);
+    own(this.entryPoints.rejected);
     // The stack writer stays installed until `collect`, because the event's microtasks run after this function returns.
-    lendStackWriter(this.doors.writeStack);
-    const { deliver } = this.doors;
+    lendStackWriter(this.entryPoints.writeStack);
+    const { deliver } = this.entryPoints;
     const fields: readonly Field[] = event;
     deliver(nowUs, fields[0], fields[1], fields[2], fields[3], fields[4]);
   }
 
   /** @inheritdoc */
   collect(): Effect[] {
-    return this.loaded.reader.read(this.doors.outbox, this.asking(this.doors.collect));
+    return this.loaded.reader.read(this.entryPoints.outbox, this.withStackWriter(this.entryPoints.collect));
   }
 
   /** Parses effects from untrusted JSON. The fuzzer calls this with its own input. */
@@ -96,34 +96,34 @@ export class Realm implements Mailbox {
 
   /** @inheritdoc */
   inspect(): string {
-    return this.asking(this.doors.inspect);
+    return this.withStackWriter(this.entryPoints.inspect);
   }
 
   /** @inheritdoc */
   printedAt(): string[] {
-    return this.loaded.reader.places(this.asking(this.doors.printedAt));
+    return this.loaded.reader.places(this.withStackWriter(this.entryPoints.printedAt));
   }
 
   /** @inheritdoc */
   busyFrames(): string[] {
-    return this.loaded.reader.frames(this.asking(this.doors.busyFrames));
+    return this.loaded.reader.frames(this.withStackWriter(this.entryPoints.busyFrames));
   }
 
   /** @inheritdoc */
   branches(): string {
-    return this.doors.branches();
+    return this.entryPoints.branches();
   }
 
   /** @inheritdoc */
   ran(): string {
-    return this.doors.ran();
+    return this.entryPoints.ran();
   }
 
   /** Calls an entry point with the realm's stack writer installed, since the submission's code may run. */
-  private asking<Answer>(door: () => Answer): Answer {
-    lendStackWriter(this.doors.writeStack);
+  private withStackWriter<Answer>(entryPoint: () => Answer): Answer {
+    lendStackWriter(this.entryPoints.writeStack);
     try {
-      return door();
+      return entryPoint();
     } finally {
       takeStackWriterBack();
     }

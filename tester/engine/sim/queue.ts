@@ -21,7 +21,7 @@ export class DueQueue<T extends Due> {
   }
 
   push(item: T): void {
-    this.rise(item, this.heap.push(item) - 1);
+    this.siftUp(item, this.heap.push(item) - 1);
   }
 
   pop(): T | undefined {
@@ -37,11 +37,11 @@ export class DueQueue<T extends Due> {
     if (place === undefined || this.heap[place] !== item) return;
     item.place = undefined;
     const last = this.heap.pop()!;
-    if (last !== item) this.rise(last, this.sunk(place, last));
+    if (last !== item) this.siftUp(last, this.siftDown(place, last));
   }
 
   /** Sifts `item` up from the empty slot `from`, and stores it at its final index. */
-  private rise(item: T, from: number): void {
+  private siftUp(item: T, from: number): void {
     let hole = from;
     while (hole > 0) {
       const parent = (hole - 1) >> 1;
@@ -53,7 +53,7 @@ export class DueQueue<T extends Due> {
   }
 
   /** Sifts the empty slot `from` down while a child precedes `item`. Returns the slot's final index. */
-  private sunk(from: number, item: T): number {
+  private siftDown(from: number, item: T): number {
     const { heap } = this;
     for (let hole = from; ;) {
       let child = 2 * hole + 1;

@@ -134,7 +134,7 @@ export interface Dice {
 export class Randomness {
   private readonly root: Uint8Array;
   private readonly keys = new Map<StreamName, Key>();
-  private readonly dealt = new Map<string, Dice>();
+  private readonly diceCache = new Map<string, Dice>();
 
   /** @param seed a non-negative safe integer */
   constructor(seed: number) {
@@ -149,11 +149,11 @@ export class Randomness {
   /** Returns the source of `Math.random` and `crypto` for one boot of a server. */
   dice(node: number, incarnation: number): Dice {
     const name = `dice ${node} ${incarnation}`;
-    let dice = this.dealt.get(name);
+    let dice = this.diceCache.get(name);
     if (dice === undefined) {
       const bytes = blake3(name, { key: this.root });
       dice = { key: bytesToHex(bytes), words: firstWords(wordsOf(bytes)) };
-      this.dealt.set(name, dice);
+      this.diceCache.set(name, dice);
     }
     return dice;
   }
@@ -169,15 +169,15 @@ export class Randomness {
 }
 
 /** The maximum number of seeds whose keys are cached. */
-const SEEDS_KEPT = 16;
+const CACHED_SEEDS_MAX = 16;
 
-const kept = new Map<number, Randomness>();
+const cache = new Map<number, Randomness>();
 
 /** Returns the streams of a seed. The result is cached, because tests, audits and walks use the same seeds. */
 export function randomnessOf(seed: number): Randomness {
-  if (!kept.has(seed) && kept.size >= SEEDS_KEPT) kept.clear();
-  if (!kept.has(seed)) kept.set(seed, new Randomness(seed));
-  return kept.get(seed)!;
+  if (!cache.has(seed) && cache.size >= CACHED_SEEDS_MAX) cache.clear();
+  if (!cache.has(seed)) cache.set(seed, new Randomness(seed));
+  return cache.get(seed)!;
 }
 
 /** The number of random blocks that the host precomputes for a server. Most runs need fewer. */

@@ -5,7 +5,7 @@ describe("edits of a run", () => {
   test("nothing is changed by none", () => {
     const none = new Edits();
     expect([none.next("fault"), none.next("command"), none.next("wait"), none.next("fault")]).toEqual([1, 1, 1, 2]);
-    expect([none.last("size")?.servers, none.bendsStory, none.hasTaken("fault", "command", "wait")]).toEqual([
+    expect([none.last("size")?.servers, none.changesScenario, none.hasOmitted("fault", "command", "wait")]).toEqual([
       undefined,
       false,
       false,
@@ -17,24 +17,24 @@ describe("edits of a run", () => {
   test("faults, commands and waits are left out by their numbers, each kind by its own, alone and in stretches", () => {
     const edits = new Edits(parseEdits("f2,c1-2,c4,w3"));
     const first = (part: ScenarioPart): (number | undefined)[] => [1, 2, 3, 4].map(() => edits.next(part));
-    expect(edits.hasTaken("fault", "command", "wait")).toBe(false);
+    expect(edits.hasOmitted("fault", "command", "wait")).toBe(false);
     expect(first("fault")).toEqual([1, undefined, 3, 4]);
-    expect([edits.hasTaken("fault"), edits.hasTaken("command", "wait")]).toEqual([true, false]);
+    expect([edits.hasOmitted("fault"), edits.hasOmitted("command", "wait")]).toEqual([true, false]);
     expect(first("command")).toEqual([undefined, undefined, 3, undefined]);
     expect(first("wait")).toEqual([1, 2, undefined, 4]);
-    expect(edits.bendsStory).toBe(true);
+    expect(edits.changesScenario).toBe(true);
     expect(printEdits(edits.dispensable)).toBe("f1,f3,f4,c3,w1,w2,w4");
   });
 
   test("waits last no longer than is said, and what is left of them can be halved", () => {
     const edits = new Edits(parseEdits("w1.30,w2.900,w3"));
-    expect([edits.nextWaitMs(100), edits.hasTaken("wait")]).toEqual([30, true]);
+    expect([edits.nextWaitMs(100), edits.hasOmitted("wait")]).toEqual([30, true]);
     expect([100, 100, 19].map((ms) => edits.nextWaitMs(ms))).toEqual([100, 0, 19]);
     expect(printEdits(edits.halvable)).toBe("w1.15,w2.50");
     expect(printEdits(edits.dispensable)).toBe("w1,w2,w4");
-    expect(edits.bendsStory).toBe(true);
+    expect(edits.changesScenario).toBe(true);
     const unmoved = new Edits(parseEdits("w1.900"));
-    expect([unmoved.nextWaitMs(100), unmoved.hasTaken("wait")]).toEqual([100, false]);
+    expect([unmoved.nextWaitMs(100), unmoved.hasOmitted("wait")]).toEqual([100, false]);
   });
 
   test("nodes that never boot: what a clerk among them is asked for is left out", () => {
@@ -43,11 +43,11 @@ describe("edits of a run", () => {
     expect([edits.bootsClerk(5), edits.bootsClerk(7)]).toEqual([false, true]);
     expect([edits.next("command", 5), edits.next("command", 7)]).toEqual([undefined, 2]);
     expect(printEdits(edits.dispensable)).toBe("k7,c2");
-    expect([edits.bendsStory, edits.hasTaken("command")]).toEqual([true, true]);
+    expect([edits.changesScenario, edits.hasOmitted("command")]).toEqual([true, true]);
   });
 
   test("the cluster's size, of which the story wasn't written", () => {
-    expect([new Edits(parseEdits("s3")).last("size")?.servers, new Edits(parseEdits("s3")).bendsStory]).toEqual([
+    expect([new Edits(parseEdits("s3")).last("size")?.servers, new Edits(parseEdits("s3")).changesScenario]).toEqual([
       3,
       true,
     ]);
@@ -67,8 +67,8 @@ describe("edits of a run", () => {
     expect([all.messageEdit(3, 4, 999), all.messageEdit(0, 1, 3)]).toEqual(["pardon", "lose"]);
     const fateOf = (text: string) => new Edits(parseEdits(text)).messageEdit(0, 1, 3);
     expect(["l0-1.3,m0-1.2-4", "l0-1.3,m0-1.3", "m0-1.3,l0-1.3"].map(fateOf)).toEqual(["lose", "pardon", "lose"]);
-    expect(all.bendsStory).toBe(false);
-    all.suffered(3, 4, 7);
+    expect(all.changesScenario).toBe(false);
+    all.noteMessageFault(3, 4, 7);
     expect(printEdits(all.dispensable)).toBe("m3-4.7");
   });
 

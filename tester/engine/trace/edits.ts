@@ -63,7 +63,7 @@ export class Edits {
   }
 
   /** Whether an edit has omitted or shortened a step of one of the given kinds so far. */
-  hasTaken(...parts: readonly ScenarioPart[]): boolean {
+  hasOmitted(...parts: readonly ScenarioPart[]): boolean {
     return parts.some((part) => this.taken.has(part));
   }
 
@@ -85,12 +85,12 @@ export class Edits {
   }
 
   /** Whether the edits change the scenario's own steps or nodes, so that its assumptions may not hold. */
-  get bendsStory(): boolean {
+  get changesScenario(): boolean {
     return this.changesNodes || this.last("fault", "command", "wait", "shorten") !== undefined;
   }
 
   /** Records that a message was lost, delayed or duplicated, so that shrinking can try to undo the fault. */
-  suffered(from: NodeId, to: NodeId, number: number): void {
+  noteMessageFault(from: NodeId, to: NodeId, number: number): void {
     this.dispensable.push({ kind: "pardon", from, to, range: [number] });
   }
 

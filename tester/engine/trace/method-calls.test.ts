@@ -1,5 +1,5 @@
 import { anyLine } from "./codec";
-import { CALLED_METHODS, parametersOf, recordOf, tellMethodCall } from "./method-calls";
+import { CALLED_METHODS, parametersOf, recordOf, formatMethodCall } from "./method-calls";
 import type { MethodCall } from "./replica-methods";
 import { isEvent } from "./shape";
 
@@ -11,7 +11,7 @@ const CALLS: [call: MethodCall, fields: string, told: string][] = [
 
 test.each(CALLS)("the call %j has its line in a trace, and its words", (call, fields, told) => {
   const event = { n: 0, atUs: 0, ...recordOf(2, call) };
-  expect([anyLine(event), tellMethodCall(event)]).toEqual([`{"n":0,"atUs":0,${fields}}`, told]);
+  expect([anyLine(event), formatMethodCall(event)]).toEqual([`{"n":0,"atUs":0,${fields}}`, told]);
   expect(isEvent(event)).toBe(true);
 });
 

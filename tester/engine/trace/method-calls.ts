@@ -33,7 +33,7 @@ export function recordOf(server: NodeId, call: MethodCall): MethodCalled {
 }
 
 /** Formats a call as source code, such as `snapshot(7, "…")`. */
-export function tellMethodCall(event: MethodCalled): string {
+export function formatMethodCall(event: MethodCalled): string {
   const fields: Readonly<Record<string, unknown>> = event;
   const args = parametersOf(event.kind).map(([name, type]) =>
     type === "Json" ? fields[name] : JSON.stringify(fields[name]),

@@ -4,7 +4,7 @@ export interface Numbers {
   index: string;
 }
 
-export const OF_THE_INTERFACE: Numbers = { term: "term", index: "index" };
+export const RAFT_NUMBERS: Numbers = { term: "term", index: "index" };
 
 /** Matches a quoted string, or the word "term" or "index". */
 const QUOTED_OR_WORD = /"(?:[^"\\]|\\.)*"|\b(?:term|index)\b/g;

@@ -119,7 +119,7 @@ export const EVENT_KINDS = Object.keys(FIELDS) as readonly Happening["kind"][];
 const STAMP = { n: count, atUs: count };
 
 /** Returns an error message (to follow "line 1 …") if the trace's format is too new, and undefined otherwise. */
-export function objectionToFormat({ format }: { format?: unknown }): string | undefined {
+export function formatVersionError({ format }: { format?: unknown }): string | undefined {
   if (typeof format !== "number" || format <= TRACE_FORMAT) return undefined;
   return `begins a trace of format ${format}, and this version of raftlab reads formats up to ${TRACE_FORMAT}: use a newer one`;
 }

@@ -13,8 +13,8 @@ import {
   type NodeId,
   type TraceEvent,
 } from "./event";
-import { perMethod, tellMethodCall } from "./method-calls";
-import { OF_THE_INTERFACE, type Numbers } from "./numbers";
+import { perMethod, formatMethodCall } from "./method-calls";
+import { RAFT_NUMBERS, type Numbers } from "./numbers";
 import { argumentsOf, tellCall, tellResult } from "./operations";
 import type { MethodCalled } from "./replica-methods";
 
@@ -57,9 +57,9 @@ const TESTERS = {
 
 /** The default descriptions for a call to a replica's method. */
 const METHOD_CALL: Words<MethodCalled> = {
-  label: (event) => brief(tellMethodCall(event), 32),
-  line: tellMethodCall,
-  sentence: (event, { name }) => `tester: ${brief(tellMethodCall(event))} on ${name(event.server)}`,
+  label: (event) => brief(formatMethodCall(event), 32),
+  line: formatMethodCall,
+  sentence: (event, { name }) => `tester: ${brief(formatMethodCall(event))} on ${name(event.server)}`,
 };
 
 const VOCABULARY: Vocabulary = {
@@ -124,7 +124,7 @@ const VOCABULARY: Vocabulary = {
   },
   start: {
     label: ({ command }) => `start(${brief(command, 24)})`,
-    line: tellMethodCall,
+    line: formatMethodCall,
     sentence: ({ server, command }, { name }) => `tester: start(${brief(command)}) on ${name(server)}`,
   },
   started: {
@@ -225,7 +225,7 @@ export class Teller {
   }
 
   get numbers(): Numbers {
-    return this.words.numbers ?? OF_THE_INTERFACE;
+    return this.words.numbers ?? RAFT_NUMBERS;
   }
 
   /** Returns the name of an RPC's method, without the class. */

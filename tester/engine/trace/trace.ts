@@ -4,7 +4,7 @@ import type { Happening, TraceEvent } from "./event";
 import { withFault } from "./fault-text";
 import { frequentEvent } from "./frequent";
 import { upToDate } from "./older-formats";
-import { isEvent, objectionToFormat } from "./shape";
+import { isEvent, formatVersionError } from "./shape";
 
 /** Appends an event to the current run's trace, at the current time. */
 export type Recorder = (happening: Happening) => void;
@@ -70,7 +70,7 @@ export class Trace {
       const written = tryDecode(line);
       const event = written && upToDate(written);
       trace.isMigrated ||= event !== written;
-      const objection = event?.kind === "run" ? objectionToFormat(event) : undefined;
+      const objection = event?.kind === "run" ? formatVersionError(event) : undefined;
       if (objection !== undefined) throw new Error(`line ${i + 1} ${objection}`);
       const whole = event !== undefined && isEvent(event) ? withFault(event, servers) : undefined;
       if (whole === undefined || whole.n !== trace.events.length || whole.atUs < atUs)

@@ -1,7 +1,7 @@
 import { parsedJson } from "../../base/text/json";
 import * as z from "zod";
 import { nameOf } from "../../engine/trace/event";
-import { objectionToFormat } from "../../engine/trace/shape";
+import { formatVersionError } from "../../engine/trace/shape";
 import { quote, type FormatReader, type HistoryEvent, type Sink } from "./event";
 import { DEPTH_MOST, tooDeep } from "./limits";
 import { textValue } from "./value";
@@ -56,7 +56,7 @@ export class TraceFormat implements FormatReader {
   }
 
   private run(event: object, line: number): void {
-    const objection = objectionToFormat(event);
+    const objection = formatVersionError(event);
     if (objection !== undefined) return this.sink.problem(line, objection);
     this.servers = run.safeParse(event).data?.servers ?? 0;
   }

@@ -2,7 +2,7 @@
 import { shownLine } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";
 import type { NodeId } from "../../engine/trace/event";
-import { OF_THE_INTERFACE } from "../../engine/trace/numbers";
+import { RAFT_NUMBERS } from "../../engine/trace/numbers";
 import type { Progress } from "../../explain/picture";
 import type { Film } from "./film";
 import type { Area } from "./layout";
@@ -19,7 +19,7 @@ const CONFLICT_MAX = 500;
 /** Returns the protocol's words for the parts of a log. */
 export function logWordsOf({ picture }: Film) {
   return {
-    ...(picture.numbers ?? OF_THE_INTERFACE),
+    ...(picture.numbers ?? RAFT_NUMBERS),
     snapshot: "snapshot",
     committed: "committed",
     ...picture.logWords,

@@ -1,6 +1,6 @@
 /** Draws the servers with their timers, the links between them, and the clerks. */
 import type { NodeId } from "../../engine/trace/event";
-import { OF_THE_INTERFACE } from "../../engine/trace/numbers";
+import { RAFT_NUMBERS } from "../../engine/trace/numbers";
 import type { Film } from "./film";
 import { CLERK, type Layout, type Seat } from "./layout";
 import { CRASHED, type ClerkLook, type Moment, type ServerLook } from "./moment";
@@ -30,7 +30,7 @@ function headingOf({ isUp, role, title, term }: ServerLook): string {
 export function serverSprite(film: Film, server: ServerLook, seat: Seat): Sprite {
   const { id, isUp, isPaused, reach, role, title, note, term } = server;
   const { x, y, r, side, shift } = seat;
-  const word = (film.picture.numbers ?? OF_THE_INTERFACE).term;
+  const word = (film.picture.numbers ?? RAFT_NUMBERS).term;
   const inFull = term === undefined ? "" : `${word} ${term}`;
   const inDisc = widthOf(inFull, 11) <= 2 * r - 8 ? inFull : clipped(`${word[0]}${term}`, 11, 1.8 * r);
   const [near, far] = [r + 21, r + 35];

@@ -1,7 +1,7 @@
 /** Writes the HTML of the timeline page. */
 import { deflated } from "../../base/platform/deflate";
 import { pictureOf } from "../../explain/pictures";
-import { OF_THE_INTERFACE, withNumbers, type Numbers } from "../../engine/trace/numbers";
+import { RAFT_NUMBERS, withNumbers, type Numbers } from "../../engine/trace/numbers";
 import { documentOf, escape, type PageParts } from "../markup";
 import { packed } from "./packing";
 import type { TimelineReport } from "./timeline-data";
@@ -124,7 +124,7 @@ function help(numbers: Numbers): string {
 
 /** Returns the timeline page of a run, as one self-contained HTML file. */
 export function timelinePage(report: TimelineReport, parts: PageParts): string {
-  const { numbers = OF_THE_INTERFACE } = pictureOf(report.data.protocol);
+  const { numbers = RAFT_NUMBERS } = pictureOf(report.data.protocol);
   const body = [header(report), main(numbers, report.isFailure), help(numbers)].join("\n");
   const data = deflated(packed(report.data));
   const title = `${report.isFailure ? "✕" : "✓"} ${report.token}`;

@@ -49,7 +49,7 @@ export function loadOwnTest(lab: string, name: string, script: OwnScript, notice
       );
     const body: Scenario["body"] = (stage) =>
       play(script, stage).catch((thrown: unknown) => {
-        if (!(stage.cluster as ClusterEngine).edits.bendsStory) noticed?.(thrown);
+        if (!(stage.cluster as ClusterEngine).edits.changesScenario) noticed?.(thrown);
         throw mistakeOf(thrown, script);
       });
     const laws = [...(carried.laws ?? []), ...(definition.laws ?? [])];

@@ -5,7 +5,7 @@
 import { ROOT, type Descriptors } from "./descriptors";
 import { fileImports } from "./file-imports";
 import { gobSize } from "./gob-size";
-import type { Told } from "./protocol";
+import type { RawEffect } from "./protocol";
 import { wasm, type Imports, type Module } from "./web-assembly";
 
 /** The state behind the imports, for one boot of a server. */
@@ -28,7 +28,7 @@ export interface World {
   idle(delayNs: number): void;
   /** Called when the module sleeps outside an event, such as in an `init` function. */
   sleep(delayNs: number): void;
-  effect(kind: number, told: Told): void;
+  effect(kind: number, raw: RawEffect): void;
 }
 
 /** The WebAssembly instance that calls the imports. */
@@ -61,7 +61,7 @@ const PROGRAM_NAME = "raft";
 type Functions = Record<string, (...args: never[]) => number | void>;
 
 /** Pointers arrive as signed integers, so a module that grows beyond 2 GB gets a RangeError, which ends the run. */
-function clockAndDice(served: Served): Functions {
+function clockAndRandom(served: Served): Functions {
   return {
     clock_time_get(clock: number, _precision: bigint, at: number) {
       const { words, world } = served;
@@ -169,7 +169,7 @@ function mailbox(served: Served): Functions {
 export function importsFor(module: Module, served: Served): Imports {
   const refused = wasm.Module.imports(module).map(({ name }) => [name, () => NOT_SUPPORTED] as const);
   const files = fileImports(served);
-  const own = { ...clockAndDice(served), ...process(served), ...files, ...idling(served, files) };
+  const own = { ...clockAndRandom(served), ...process(served), ...files, ...idling(served, files) };
   const wasi = { ...Object.fromEntries(refused), ...own };
   return { wasi_snapshot_preview1: wasi, raftlab: mailbox(served) };
 }

@@ -47,8 +47,8 @@ const STRING: Shape = { kind: "string", size: 16 };
 const INT: Shape = { kind: "int", size: 8 };
 
 export class Inspection {
-  private readonly told = new Map<string, string>();
-  private toldLog: string[] | undefined;
+  private readonly reported = new Map<string, string>();
+  private reportedLog: string[] | undefined;
   private bytes: Buffer = Buffer.alloc(0);
   /** A copy of the log's array from the last read. */
   private logBytes: Buffer = Buffer.alloc(0);
@@ -91,8 +91,8 @@ export class Inspection {
   private changedFields(fields: readonly Named[]): string[] {
     return fields.flatMap(([name, place]) => {
       const json = JSON.stringify(this.valueAt(place)) as string | undefined;
-      if (json === undefined || this.told.get(name) === json) return [];
-      this.told.set(name, json);
+      if (json === undefined || this.reported.get(name) === json) return [];
+      this.reported.set(name, json);
       return [`"${name}":${json}`];
     });
   }
@@ -109,19 +109,19 @@ export class Inspection {
       JSON.stringify(this.valueAt({ at: first + (same + i) * elem.size, shape: elem }) ?? null),
     );
     if (sameBytes < Math.max(bytes.length, this.logBytes.length)) this.logBytes = Buffer.from(bytes);
-    return this.tellLog(same, later);
+    return this.logChange(same, later);
   }
 
   /** Reports the change to the log, given that its first `same` entries are unchanged and `later` follows them. */
-  private tellLog(same: number, later: readonly string[]): string[] {
-    const isFirst = this.toldLog === undefined;
-    const told = (this.toldLog ??= []);
+  private logChange(same: number, later: readonly string[]): string[] {
+    const isFirst = this.reportedLog === undefined;
+    const reported = (this.reportedLog ??= []);
     let kept = same;
-    while (kept < same + later.length && later[kept - same] === told[kept]) kept++;
+    while (kept < same + later.length && later[kept - same] === reported[kept]) kept++;
     const added = later.slice(kept - same);
-    if (added.length === 0 && kept === told.length && !isFirst) return [];
-    told.length = kept;
-    for (const entry of added) told.push(entry);
+    if (added.length === 0 && kept === reported.length && !isFirst) return [];
+    reported.length = kept;
+    for (const entry of added) reported.push(entry);
     return [`"${this.replica.log}":[${[kept, ...added].join(",")}]`];
   }
 

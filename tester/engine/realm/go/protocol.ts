@@ -110,10 +110,10 @@ function exported(name: string): string {
 }
 
 /** The raw, unvalidated arguments of an effect from the module. */
-export type Told = [a: number, b: number, c: number, first: string, second: string];
+export type RawEffect = [a: number, b: number, c: number, first: string, second: string];
 
 /** Decoders for the effects, in the same order as in inside/host/host.go. The realm handles the last three itself. */
-export const EFFECTS: readonly ((...told: Told) => Field[])[] = [
+export const EFFECTS: readonly ((...raw: RawEffect) => Field[])[] = [
   (call, to, _, method, args) => ["send", call, to, method, args],
   (request, _b, _c, reply) => ["answer", request, reply],
   (_a, _b, _c, state) => ["save", state, undefined],
@@ -136,4 +136,4 @@ export const EFFECTS: readonly ((...told: Told) => Field[])[] = [
  * The grace period in which a killed server's calls and saves are ignored, as in the course's own tester. Loops in the course
  * check `killed()` only between waits, so this leaves time for one last timeout.
  */
-export const LAST_ROUND_US = 2_500_000;
+export const KILL_GRACE_US = 2_500_000;

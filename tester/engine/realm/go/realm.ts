@@ -13,7 +13,7 @@ import { Inspection, type Layout } from "./inspection";
 import { Instances, type Instance } from "./instances";
 import { LoggedLines, PrintAllowance } from "./prints";
 import type { GoProgram } from "./program";
-import { bootStep, DUMP, EFFECTS, LAST_ROUND_US, nodeStep, stepOf, type Step, type Told } from "./protocol";
+import { bootStep, DUMP, EFFECTS, KILL_GRACE_US, nodeStep, stepOf, type Step, type RawEffect } from "./protocol";
 import { crashOf, deadlockOf, stackOverflow } from "./stacks";
 import { wasm } from "./web-assembly";
 
@@ -21,7 +21,7 @@ import { wasm } from "./web-assembly";
 const DEADLOCK_S = 2;
 
 /** How often the server is checked while a call is blocked. A longer gap must have been a pause, so the excess doesn't count. */
-const LOOK_NS = 500_000_000;
+const CHECK_EVERY_NS = 500_000_000;
 
 /** The maximum skew between servers' wall clocks, which gives each a different `rand.NewSource(time.Now().UnixNano())`. */
 const SKEW_MAX_NS = 1_000_000;
@@ -85,15 +85,15 @@ class GoRealm implements Mailbox, World {
   private waiting = 0;
   private waitedNs = 0;
   private killedAtUs = -Infinity;
-  private isInLastRound = false;
+  private isInKillGrace = false;
 
   constructor(private readonly loaded: LoadedGo) {}
 
   deliver(nowUs: number, event: EventIn): void {
     this.nowUs = nowUs;
-    this.waitedNs += Math.min(this.clock.advanceTo(nowUs), LOOK_NS);
+    this.waitedNs += Math.min(this.clock.advanceTo(nowUs), CHECK_EVERY_NS);
     if (event[0] === "kill") this.killedAtUs = nowUs;
-    this.isInLastRound = nowUs - this.killedAtUs < LAST_ROUND_US;
+    this.isInKillGrace = nowUs - this.killedAtUs < KILL_GRACE_US;
     const isNeedless = event[0] === "fire" && !this.clock.fired(event[1]);
     try {
       if (event[0] === "boot") this.boot(JSON.parse(event[1]) as Boot);
@@ -106,14 +106,14 @@ class GoRealm implements Mailbox, World {
   }
 
   collect(): Effect[] {
-    const { effects: told, state, failure } = this;
+    const { effects: raw, state, failure } = this;
     // The builtin println writes to the runtime's descriptor, so its output is in `report`.
     if (this.line !== "" || this.report !== "")
-      told.push(...this.prints([this.line, ...this.report.split("\n")].filter((line) => line !== "")));
-    const timer = this.instance && this.clock.arm(this.waiting === 0 ? Infinity : LOOK_NS);
-    if (timer !== undefined) told.push(timer);
-    if (state !== undefined && failure === undefined) told.push(state);
-    const effects = this.loaded.checker.check(told, told.length);
+      raw.push(...this.prints([this.line, ...this.report.split("\n")].filter((line) => line !== "")));
+    const timer = this.instance && this.clock.arm(this.waiting === 0 ? Infinity : CHECK_EVERY_NS);
+    if (timer !== undefined) raw.push(timer);
+    if (state !== undefined && failure === undefined) raw.push(state);
+    const effects = this.loaded.checker.check(raw, raw.length);
     if (failure !== undefined) effects.push(failure);
     this.effects = [];
     this.size = 0;
@@ -201,13 +201,13 @@ class GoRealm implements Mailbox, World {
     return lines.flatMap((line) => this.allowance.take(line, this.nowUs) ?? []).map((line) => ["log", "log", line]);
   }
 
-  effect(kind: number, told: Told): void {
-    const fields = EFFECTS[kind]?.(...told) ?? ["unknown"];
+  effect(kind: number, raw: RawEffect): void {
+    const fields = EFFECTS[kind]?.(...raw) ?? ["unknown"];
     const { replica, go } = this.loaded.program;
-    if (this.isInLastRound && (fields[0] === "send" || fields[0] === "save")) return;
+    if (this.isInKillGrace && (fields[0] === "send" || fields[0] === "save")) return;
     if (fields[0] === "state") this.state = fields;
     else if (fields[0] === "layout") this.inspection = new Inspection(fields.slice(1) as Layout, replica);
-    else if (fields[0] === "goroutines") this.failure = deadlockOf(told[3], DEADLOCK_S, go.loops);
+    else if (fields[0] === "goroutines") this.failure = deadlockOf(raw[3], DEADLOCK_S, go.loops);
     else if (fields[0] === "holdTimers") this.clock.holdTimers(fields[1] === true);
     else this.add(fields);
   }

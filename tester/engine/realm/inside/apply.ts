@@ -1,6 +1,6 @@
 /** Reports the entries and snapshots that Raft applies. */
 import { isSafeInteger } from "./builtins";
-import { nowIsUs } from "./clock";
+import { currentTimeUs } from "./clock";
 import { toJson } from "./json";
 import { emit } from "./outbox";
 import { misuse, show } from "./thrown";
@@ -8,13 +8,13 @@ import { misuse, show } from "./thrown";
 let slowUntilUs = 0;
 
 export function slowDown(leftUs: number): void {
-  slowUntilUs = nowIsUs() + leftUs;
+  slowUntilUs = currentTimeUs() + leftUs;
 }
 
 /** Called when a message is sent to an ApplyChannel. Returns how long the channel's reader must wait, in ms. */
 export function onChannel(msg: unknown): number {
   onApply(msg);
-  return (slowUntilUs - nowIsUs()) / 1000;
+  return (slowUntilUs - currentTimeUs()) / 1000;
 }
 
 function checkIndex(name: string, index: unknown): void {

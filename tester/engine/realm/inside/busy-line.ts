@@ -1,10 +1,10 @@
 /** Records which line of the submission sets the timers or sends the RPCs during a busy second. */
 import { ErrorBuiltin, floor } from "./builtins";
-import { nowIsUs } from "./clock";
+import { currentTimeUs } from "./clock";
 import { framesOf } from "./thrown";
 
 /** Sampling starts at this timer or RPC within a second of virtual time. Seconds with fewer don't need a sample. */
-const LOOKED_AT = 100;
+const SAMPLE_AT = 100;
 /** The number of further timers and RPCs to sample until one has a stack. An interval that rearms itself has none. */
 const TRIED = 20;
 
@@ -14,13 +14,13 @@ let frames = "";
 let isFound = false;
 
 /** Counts a timer or RPC, and samples the submission's stack. Stacks take microseconds, so at most one is kept per second. */
-export function noteDeed(known = ""): void {
-  if (nowIsUs() >= secondEndsUs) {
-    secondEndsUs = (floor(nowIsUs() / 1_000_000) + 1) * 1_000_000;
+export function sampleBusyStack(known = ""): void {
+  if (currentTimeUs() >= secondEndsUs) {
+    secondEndsUs = (floor(currentTimeUs() / 1_000_000) + 1) * 1_000_000;
     count = 0;
     isFound = false;
   }
-  if (++count < LOOKED_AT || isFound || count > LOOKED_AT + TRIED) return;
+  if (++count < SAMPLE_AT || isFound || count > SAMPLE_AT + TRIED) return;
   const seen = known === "" ? framesOf(new ErrorBuiltin()) : known;
   if (seen === "") return;
   frames = seen;

@@ -18,7 +18,7 @@ export function setNow(us: number): void {
 }
 
 /** Returns the current virtual time, in µs. */
-export function nowIsUs(): number {
+export function currentTimeUs(): number {
   return nowUs;
 }
 

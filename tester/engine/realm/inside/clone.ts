@@ -1,7 +1,7 @@
 /** Implements `structuredClone`, which a bare realm lacks. It supports the language's built-in types and cyclic references. */
 import { ErrorBuiltin, hasOwn, hide, install, isArray, keys, kindOf, mapGet, mapSet, put, realm } from "./builtins";
 import { setAdd, StringBuiltin, timeOf, uncurry } from "./builtins";
-import { BytesBuiltin, elementsOf, isView, shownBy, sizeOfBuffer, typedArrayName } from "./views";
+import { BytesBuiltin, elementsOf, isView, byteRangeOf, sizeOfBuffer, typedArrayName } from "./views";
 
 const ObjectBuiltin = Object;
 const MapBuiltin = Map;
@@ -122,7 +122,7 @@ function cloneBuffer(from: object, copies: Copies): ArrayBuffer {
 }
 
 function cloneView(from: ArrayBufferView, copies: Copies): unknown {
-  const { buffer, offset, bytes } = shownBy(from);
+  const { buffer, offset, bytes } = byteRangeOf(from);
   const copy = clone(buffer, copies) as ArrayBuffer;
   const name = typedArrayName(from);
   if (name === undefined) return remember(copies, from, new DataViewBuiltin(copy, offset, bytes));

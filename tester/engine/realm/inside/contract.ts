@@ -21,19 +21,19 @@ export function requiredClass({ file, className }: ReplicaClass): RequiredClass 
 }
 
 /** A violation of these requirements, described in one sentence. */
-export interface Breach {
+export interface ContractViolation {
   readonly text: string;
 }
 
 /** The most recent violation. Violations are recognized by identity, so that the submission can't forge one. */
-let latest: Breach | undefined;
+let latest: ContractViolation | undefined;
 
 /** Creates a violation for the caller to throw. */
-export function newBreach(text: string): Breach {
+export function newViolation(text: string): ContractViolation {
   return (latest = { text });
 }
 
-export function isBreach(error: unknown): error is Breach {
+export function isViolation(error: unknown): error is ContractViolation {
   return error !== undefined && error === latest;
 }
 
@@ -43,7 +43,7 @@ export function requireClass(
   demand: RequiredClass,
 ): new (...args: unknown[]) => object {
   const found = exports[demand.className];
-  if (typeof found !== "function") throw newBreach(`${demand.file} exports no class ${demand.className}`);
+  if (typeof found !== "function") throw newViolation(`${demand.file} exports no class ${demand.className}`);
   return found as new (...args: unknown[]) => object;
 }
 
@@ -52,7 +52,7 @@ export function requireMethods(instance: object, { className, methods }: Require
   for (let i = 0; i < methods.length; i++) {
     const name = methods[i]!;
     if (typeof (instance as Record<string, unknown>)[name] !== "function") {
-      throw newBreach(`class ${className} has no method ${name}`);
+      throw newViolation(`class ${className} has no method ${name}`);
     }
   }
 }

@@ -2,7 +2,7 @@
 import { BLOCK_WORDS, drawBlock, KEY_WORDS } from "../../sim/chacha";
 import type { Dice } from "../../sim/random";
 import { charCodeAt, ErrorBuiltin, install, put, realm, setHas, TypeErrorBuiltin } from "./builtins";
-import { BytesBuiltin, isView, shownBy, typedArrayName } from "./views";
+import { BytesBuiltin, isView, byteRangeOf, typedArrayName } from "./views";
 
 const key = new Int32Array(KEY_WORDS);
 const block = new Int32Array(BLOCK_WORDS);
@@ -20,7 +20,7 @@ function byteAt(hex: string, at: number): number {
 }
 
 /** Seeds the realm's random stream. */
-export function seedDice(dice: Dice): void {
+export function seedRandom(dice: Dice): void {
   ready = dice.words;
   drawn = 0;
   for (let word = 0; word < KEY_WORDS; word++) {
@@ -66,7 +66,7 @@ function getRandomValues<T extends ArrayBufferView>(array: T): T {
   if (!isView(array) || name === undefined || !setHas(INTEGER_ARRAYS, name)) {
     throw new TypeErrorBuiltin("crypto.getRandomValues fills typed arrays of integers only");
   }
-  const { buffer, offset, bytes: size } = shownBy(array);
+  const { buffer, offset, bytes: size } = byteRangeOf(array);
   if (size > QUOTA_BYTES) {
     const error = new ErrorBuiltin(`crypto.getRandomValues fills at most ${QUOTA_BYTES} bytes at once`);
     put(error, "name", "QuotaExceededError");
@@ -90,7 +90,7 @@ function randomUUID(): string {
   return text;
 }
 
-export function installDice(): void {
+export function installRandom(): void {
   Math.random = random;
   install(realm, "crypto", { getRandomValues, randomUUID });
 }

@@ -2,7 +2,7 @@
 import { charCodeAt, ErrorBuiltin, mapGet, mapSet } from "./builtins";
 import { clockReadings } from "./clock";
 import { areStepsOver, endSteps } from "./steps";
-import { framesOf, tellEndless } from "./thrown";
+import { framesOf, reportEndless } from "./thrown";
 
 /** The number of steps to observe after the limit is exceeded. */
 const WATCHED_STEPS = 100_000;
@@ -67,5 +67,5 @@ function watch(number: number, header: string): void {
   if (watched < WATCHED_STEPS) return;
   endSteps();
   const { header: loop, frames } = outermostPlace();
-  tellEndless(clockReadings() > readingsBefore ? "busy-wait" : "endless", loop, frames);
+  reportEndless(clockReadings() > readingsBefore ? "busy-wait" : "endless", loop, frames);
 }

@@ -4,7 +4,7 @@ import { installBuffers } from "./buffers";
 import { installClone } from "./clone";
 import { installConsole } from "./console";
 import { installDate } from "./date/date";
-import { installDice } from "./dice";
+import { installRandom } from "./dice";
 import { installEs2024 } from "./es2024";
 import { installLocale } from "./locale";
 import { installStacks } from "./stack";
@@ -41,7 +41,7 @@ export function installGlobals(): void {
   installEs2024();
   installLocale(); // must run before Date is replaced and Intl is removed
   installDate();
-  installDice();
+  installRandom();
   installTimers();
   installConsole();
   installBuffers();

@@ -8,11 +8,11 @@ import { construct, get, getOwnPropertyDescriptor, getOwnPropertyNames, hasOwn, 
 import { isFinite, mapGet, mapSet, ProxyBuiltin, put, realm, slice, stringify, weakAdd, weakHas } from "./builtins";
 
 /** The fields to report, and the field that holds the log. */
-let looked: Pick<ReplicaClass, "fields" | "log"> = { fields: [], log: "" };
+let inspectedFields: Pick<ReplicaClass, "fields" | "log"> = { fields: [], log: "" };
 
 /** Sets the fields to report. Call it before the submission's modules run. */
-export function lookAt(replica: ReplicaClass): void {
-  looked = replica;
+export function setInspectedFields(replica: ReplicaClass): void {
+  inspectedFields = replica;
 }
 
 /** The maximum reported length of a string and of a field's or entry's JSON, and the maximum nesting depth. */
@@ -113,8 +113,8 @@ function entryJson(entry: unknown): string {
 }
 
 /** The last reported value of each field, and the last reported log, which is undefined before the first report. */
-const told = new Map<string, string>();
-let toldLog: CachedEntry[] | undefined;
+const reported = new Map<string, string>();
+let reportedLog: CachedEntry[] | undefined;
 
 /** Returns `last` if the entry hasn't changed, and a new cache record otherwise. */
 function cached(entry: unknown, last: CachedEntry | undefined): CachedEntry {
@@ -126,7 +126,7 @@ function cached(entry: unknown, last: CachedEntry | undefined): CachedEntry {
 /** Returns `[kept, …later]`: the number of unchanged entries, followed by the new ones. Returns "" if nothing changed. */
 function logJson(log: unknown): string {
   if (!isArray(log) || weakHas(proxies, log)) return "";
-  const before = toldLog ?? [];
+  const before = reportedLog ?? [];
   let kept = 0;
   let later = "";
   for (let i = 0; i < log.length; i++) {
@@ -136,9 +136,9 @@ function logJson(log: unknown): string {
     else later += "," + next.json;
     if (next !== last) put(before, i, next);
   }
-  const isAsBefore = kept === log.length && kept === before.length && toldLog !== undefined;
+  const isAsBefore = kept === log.length && kept === before.length && reportedLog !== undefined;
   before.length = log.length;
-  toldLog = before;
+  reportedLog = before;
   return isAsBefore ? "" : "[" + kept + later + "]";
 }
 
@@ -162,7 +162,7 @@ function sizesJson(log: unknown): string {
  */
 export function inspect(replica: object): string {
   if (weakHas(proxies, replica)) return "";
-  const { fields, log: logField } = looked;
+  const { fields, log: logField } = inspectedFields;
   let json = "";
   const add = (name: string, text: string): void => {
     json += (json === "" ? "" : ",") + '"' + name + '":' + text;
@@ -171,16 +171,16 @@ export function inspect(replica: object): string {
     const name = fields[i]!;
     const field = dataOf(replica, name);
     const text = field === undefined ? "" : plain(field.value, 0);
-    if (text === "" || text.length > 2 * JSON_MAX || mapGet(told, name) === text) continue;
-    mapSet(told, name, text);
+    if (text === "" || text.length > 2 * JSON_MAX || mapGet(reported, name) === text) continue;
+    mapSet(reported, name, text);
     add(name, text);
   }
   const log = dataOf(replica, logField);
   const text = log === undefined ? "" : logJson(log.value);
   if (text !== "") add(logField, text);
   const sizes = sizesJson(log?.value);
-  if (sizes !== "" && mapGet(told, "logSizes") !== sizes) {
-    mapSet(told, "logSizes", sizes);
+  if (sizes !== "" && mapGet(reported, "logSizes") !== sizes) {
+    mapSet(reported, "logSizes", sizes);
     add("logSizes", sizes);
   }
   return json === "" ? "" : "{" + json + "}";

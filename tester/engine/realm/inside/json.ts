@@ -6,8 +6,8 @@ import { misuse } from "./thrown";
 
 const ArrayPrototype = Array.prototype;
 
-/** The fast check, which tracks no path. True means that the value is valid JSON, and false that {@link whyNot} must decide. */
-function crosses(value: unknown, depth: number): boolean {
+/** The fast check, which tracks no path. True means that the value is valid JSON, and false that {@link findNonJson} must decide. */
+function isPlainJson(value: unknown, depth: number): boolean {
   switch (typeof value) {
     case "string":
     case "boolean":
@@ -15,17 +15,17 @@ function crosses(value: unknown, depth: number): boolean {
     case "number":
       return isFinite(value);
     case "object":
-      return value === null || (depth < JSON_DEPTH_MAX && membersCross(value, depth + 1));
+      return value === null || (depth < JSON_DEPTH_MAX && areMembersJson(value, depth + 1));
     default:
       return false;
   }
 }
 
-function membersCross(value: object, depth: number): boolean {
+function areMembersJson(value: object, depth: number): boolean {
   const prototype: unknown = getPrototypeOf(value);
   if (prototype === ArrayPrototype) {
     const items = value as unknown[];
-    for (let i = 0; i < items.length; i++) if (!crosses(items[i], depth)) return false;
+    for (let i = 0; i < items.length; i++) if (!isPlainJson(items[i], depth)) return false;
     return true;
   }
   if (prototype !== ObjectPrototype && prototype !== null && kindOf(value) !== "Object") return false;
@@ -36,7 +36,7 @@ function membersCross(value: object, depth: number): boolean {
     const member = (value as Record<string, unknown>)[names[i]];
     // Most members are strings or numbers, so accept those without a call. `x - x === 0` holds only for finite numbers.
     if (typeof member === "string" || (typeof member === "number" && member - member === 0)) continue;
-    if (member !== undefined && !crosses(member, depth)) return false;
+    if (member !== undefined && !isPlainJson(member, depth)) return false;
   }
   return true;
 }
@@ -87,7 +87,7 @@ interface Nest {
 }
 
 /** Describes the first part of `value` that isn't JSON, in key order: `args.entries[2].when is a Date`. */
-function whyNot(value: unknown, path: string, above: Nest | undefined): string | undefined {
+function findNonJson(value: unknown, path: string, above: Nest | undefined): string | undefined {
   const fault = faultOf(value);
   if (fault !== "") return path + " is " + fault;
   if (typeof value !== "object" || value === null) return undefined;
@@ -98,7 +98,7 @@ function whyNot(value: unknown, path: string, above: Nest | undefined): string |
   const names = keys(value);
   if (isArray(value)) {
     for (let i = 0; i < value.length; i++) {
-      const found = whyNot(value[i], path + "[" + i + "]", nest);
+      const found = findNonJson(value[i], path + "[" + i + "]", nest);
       if (found !== undefined) return found;
     }
     return undefined;
@@ -107,7 +107,7 @@ function whyNot(value: unknown, path: string, above: Nest | undefined): string |
     const key = names[i]!;
     const member = (value as Record<string, unknown>)[key];
     if (member === undefined) continue;
-    const found = whyNot(member, path + step(key), nest);
+    const found = findNonJson(member, path + step(key), nest);
     if (found !== undefined) return found;
   }
   return undefined;
@@ -124,8 +124,8 @@ function shortened(path: string): string {
  * @throws TypeError if JSON can't represent the value. The error is also reported as a misuse.
  */
 export function toJson(value: unknown, what: string, name: string): string {
-  if (!crosses(value, 0)) {
-    const why = whyNot(value, name, undefined);
+  if (!isPlainJson(value, 0)) {
+    const why = findNonJson(value, name, undefined);
     if (why !== undefined) throw misuse(what + ": " + shortened(why) + "; only JSON can cross");
   }
   const text: string | undefined = stringify(value);

@@ -1,4 +1,4 @@
-import { worthInChild } from "../child-realm.fixture";
+import { evaluateInChild } from "../child-realm.fixture";
 
 /** Expressions, and the value that each must have in every locale. */
 const WORTH: readonly [expression: string, value: unknown][] = [
@@ -15,6 +15,6 @@ const WORTH: readonly [expression: string, value: unknown][] = [
 
 test("everything is en-US, whatever the host's locale", async () => {
   const expressions = WORTH.map(([expression]) => expression);
-  const values = (await worthInChild(`[${expressions.join(", ")}]`, { LC_ALL: "tr_TR.UTF-8" })) as unknown[];
+  const values = (await evaluateInChild(`[${expressions.join(", ")}]`, { LC_ALL: "tr_TR.UTF-8" })) as unknown[];
   expect(expressions.map((expression, i) => [expression, values[i]])).toEqual(WORTH);
 });

@@ -18,7 +18,7 @@ import { serve, settle } from "./rpc";
 import { writeStack, type CallSite } from "./stack";
 import { notedBranches, resetSteps, takeRan } from "./steps";
 import { ask, askState, boot, callMethod, inspectReplica, installLoader, kill, operate, start } from "./submission";
-import { tell } from "./thrown";
+import { reportError } from "./thrown";
 import { fire } from "./timers";
 
 /** Handles one event. Its fields are in the order of {@link EventIn}. The most frequent kinds are checked first. */
@@ -51,7 +51,7 @@ function deliver(nowUs: number, kind: EventIn[0], a: Field, b: Field, c: Field, 
         return callMethod(kind, [a, b, c, d]);
     }
   } catch (error) {
-    tell("throw", error);
+    reportError("throw", error);
   }
 }
 
@@ -61,7 +61,7 @@ function collect(): number {
   return takeEffects();
 }
 
-const doors = {
+const entryPoints = {
   deliver,
   collect,
   outbox,
@@ -80,7 +80,7 @@ const doors = {
   ran: takeRan,
   /** Called for a rejected promise that still has no handler at the end of its turn. */
   rejected(reason: unknown): void {
-    tell("rejection", reason);
+    reportError("rejection", reason);
   },
   /** See base/platform/stack-writer.ts. */
   writeStack(_realm: unknown, error: unknown, sites: readonly CallSite[]): string {
@@ -90,4 +90,4 @@ const doors = {
 
 installGlobals();
 installLoader();
-Object.defineProperty(globalThis, Symbol.for("raftlab.inside"), { configurable: true, value: doors });
+Object.defineProperty(globalThis, Symbol.for("raftlab.inside"), { configurable: true, value: entryPoints });

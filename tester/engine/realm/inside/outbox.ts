@@ -57,18 +57,18 @@ export function effectsAsJson(taken: number): string {
   return "[" + text + "]";
 }
 
-/** Returns the current position in the outbox, for {@link cutBack}. */
+/** Returns the current position in the outbox, for {@link dropEffectsAfter}. */
 export function markEffects(): number {
   return count;
 }
 
 /** Drops the effects that came after `mark`. */
-export function cutBack(mark: number): void {
+export function dropEffectsAfter(mark: number): void {
   count = mark;
 }
 
 /** Returns the kind of the first effect after `mark` that is neither a print nor an error, or "". */
-export function firstDeedAfter(mark: number): string {
+export function firstSideEffectAfter(mark: number): string {
   for (let i = mark; i < count; i++) {
     const kind = outbox[i]![0];
     if (kind !== "log" && kind !== "throw") return kind;

@@ -119,13 +119,13 @@ const TOOLS = `
       }
     };
     const { log } = console;
-    return { apply, kit, mine, own, patch, state, tell: (...texts) => kit(() => apply(log, console, texts)) };
+    return { apply, kit, mine, own, patch, state, reportError: (...texts) => kit(() => apply(log, console, texts)) };
   })();`;
 
 /** Submission code that exercises the whole interface, with one scene per RPC method. */
 const SCENES = `
   static scenes = (() => {
-    const { apply, kit, mine, own, state, tell } = Raft.tools;
+    const { apply, kit, mine, own, state, reportError } = Raft.tools;
     const { stringify } = JSON;
     const { hasOwn } = Object;
     const SavedDate = Date;
@@ -139,13 +139,13 @@ const SCENES = `
     const { get: sizeOf } = Object.getOwnPropertyDescriptor(Map.prototype, "size");
     const { then } = Promise.prototype;
     const { random } = Math;
-    const attempt = (use) => { try { kit(use); } catch (error) { tell("caught", error.message); } };
+    const attempt = (use) => { try { kit(use); } catch (error) { reportError("caught", error.message); } };
     const deep = () => { let made = 1; for (let i = 0; i < 150; i++) made = [made]; return mine(made); };
     return {
       __proto__: null,
       calls(raft) {
         const sent = kit(() => raft.peers[1].call("Raft.x", mine({ a: [1, "t", null], value: { get: 1, set: undefined } })));
-        apply(then, sent, [own((reply) => tell("reply", reply === undefined ? "none" : stringify(reply)))]);
+        apply(then, sent, [own((reply) => reportError("reply", reply === undefined ? "none" : stringify(reply)))]);
         attempt(() => raft.peers[1].call(5, 1));
         attempt(() => raft.peers[1].call("Raft.x;apply;1;2:{}", 1));
         attempt(() => raft.peers[1].call("Raft.x\\tnull\\napply\\t{}", 1));
@@ -155,18 +155,18 @@ const SCENES = `
         attempt(() => raft.peers[1].call("Raft.x", deep()));
       },
       timers(raft) {
-        kit(() => setTimeout(own((a, b) => tell("timer", a, b)), 20, "x", 7));
-        const interval = kit(() => setInterval(own(() => tell("interval")), "5"));
+        kit(() => setTimeout(own((a, b) => reportError("timer", a, b)), 20, "x", 7));
+        const interval = kit(() => setInterval(own(() => reportError("interval")), "5"));
         kit(() => setTimeout(own(() => kit(() => clearInterval(interval))), 30));
         kit(() => clearImmediate(setImmediate(own(() => undefined))));
-        kit(() => queueMicrotask(own(() => tell("microtask"))));
+        kit(() => queueMicrotask(own(() => reportError("microtask"))));
         kit(() => queueMicrotask(own(() => { throw mine(new SavedError("in a microtask")); })));
         attempt(() => setTimeout("text"));
       },
       disk(raft) {
         kit(() => raft.persister.save("state€"));
         kit(() => raft.persister.save("state𝄞", "snapshot"));
-        tell(kit(() => raft.persister.readRaftState()), kit(() => raft.persister.readSnapshot()), kit(() => raft.persister.raftStateSize()));
+        reportError(kit(() => raft.persister.readRaftState()), kit(() => raft.persister.readSnapshot()), kit(() => raft.persister.raftStateSize()));
         attempt(() => raft.persister.save(5));
         attempt(() => raft.persister.save("a", mine({})));
       },
@@ -211,8 +211,8 @@ const SCENES = `
           view: new SavedView(buffer, 1, 2), map: mine(new SavedMap([["k", mine([1])]])), set: mine(new SavedSet([1, 2])), cause, box: Object("b"),
         });
         const copy = kit(() => structuredClone(source));
-        tell(stringify([copy, copy.bytes, copy.view.byteLength, apply(getTime, copy.date, []), copy.pattern.flags, [...copy.map], [...copy.set]]));
-        tell(stringify([apply(sizeOf, copy.map, []), copy.cause.message, copy.cause.cause, copy.cause instanceof SavedRange, hasOwn(copy.list, 1)]));
+        reportError(stringify([copy, copy.bytes, copy.view.byteLength, apply(getTime, copy.date, []), copy.pattern.flags, [...copy.map], [...copy.set]]));
+        reportError(stringify([apply(sizeOf, copy.map, []), copy.cause.message, copy.cause.cause, copy.cause instanceof SavedRange, hasOwn(copy.list, 1)]));
         attempt(() => structuredClone(mine([() => 1])));
         attempt(() => structuredClone(Symbol.iterator));
         attempt(() => structuredClone(weak));
@@ -227,25 +227,25 @@ const SCENES = `
         const buffer = mine(bytes.buffer);
         const wrong = mine(new SavedUint8([255]));
         const decoder = kit(() => new SavedDecoder(" UTF-8 ", mine({ fatal: true, ignoreBOM: true })));
-        tell(stringify([[...bytes], read, written, [...into], kit(() => apply(decode, decoder, [bytes])), decoder.fatal]));
-        tell(kit(() => apply(decode, new SavedDecoder(), [buffer])), kit(() => apply(decode, new SavedDecoder(), [])));
+        reportError(stringify([[...bytes], read, written, [...into], kit(() => apply(decode, decoder, [bytes])), decoder.fatal]));
+        reportError(kit(() => apply(decode, new SavedDecoder(), [buffer])), kit(() => apply(decode, new SavedDecoder(), [])));
         attempt(() => apply(decode, decoder, [wrong]));
         attempt(() => apply(decode, decoder, [5]));
         attempt(() => new SavedDecoder("latin1"));
       },
       dates() {
         const date = mine(kit(() => new SavedDate(2020, 5, 1, 2, 3)));
-        tell(kit(() => SavedDate()), kit(() => apply(toString, date, [])), kit(() => apply(toDateString, date, [])), kit(() => apply(toTimeString, date, [])));
-        tell(kit(() => now()), kit(() => performance.now()), kit(() => apply(getTime, new SavedDate(), [])));
-        tell(kit(() => apply(toString, mine(new SavedDate(NaN)), [])));
-        tell(kit(() => apply(toLocaleString, date, ["en-GB"])), kit(() => apply(toLocaleString, date, [])));
-        tell(kit(() => apply(toLocaleString, date, ["de-DE", mine({ timeZone: "Asia/Tokyo", hour12: false })])));
-        tell(kit(() => apply(showNumber, 1234.5, [])), kit(() => apply(localeCompare, "a", ["b"])), kit(() => apply(toLocaleUpperCase, "i", [])));
+        reportError(kit(() => SavedDate()), kit(() => apply(toString, date, [])), kit(() => apply(toDateString, date, [])), kit(() => apply(toTimeString, date, [])));
+        reportError(kit(() => now()), kit(() => performance.now()), kit(() => apply(getTime, new SavedDate(), [])));
+        reportError(kit(() => apply(toString, mine(new SavedDate(NaN)), [])));
+        reportError(kit(() => apply(toLocaleString, date, ["en-GB"])), kit(() => apply(toLocaleString, date, [])));
+        reportError(kit(() => apply(toLocaleString, date, ["de-DE", mine({ timeZone: "Asia/Tokyo", hour12: false })])));
+        reportError(kit(() => apply(showNumber, 1234.5, [])), kit(() => apply(localeCompare, "a", ["b"])), kit(() => apply(toLocaleUpperCase, "i", [])));
       },
       dice() {
         const into = mine(new SavedUint16(3));
         kit(() => crypto.getRandomValues(into));
-        tell(kit(() => crypto.randomUUID()), kit(() => random()), stringify([...into]));
+        reportError(kit(() => crypto.randomUUID()), kit(() => random()), stringify([...into]));
         attempt(() => crypto.getRandomValues(mine([1])));
         attempt(() => crypto.getRandomValues(mine(new SavedUint8(70000))));
       },
@@ -278,8 +278,8 @@ function membersWith(patch: string): string {
   echo = ${own("args", "Raft.tools.mine({ got: args })")};
   getState = ${own("", "Raft.tools.mine({ term: Raft.tools.state.calls < 0 ? 1 : 3, isLeader: false })")};
   start = ${own("command", "{ Raft.tools.tell(JSON.stringify(command)); return Raft.tools.mine({ index: 4, term: 2, isLeader: true }); }")};
-  snapshot = ${own("index, text", `Raft.tools.tell("snapshot", index, text)`)};
-  kill = ${own("", `Raft.tools.tell("killed")`)};
+  snapshot = ${own("index, text", `Raft.tools.reportError("snapshot", index, text)`)};
+  kill = ${own("", `Raft.tools.reportError("killed")`)};
   begin() { Raft.tools.mine(this); ${patch}; Raft.tools.state.own = 0; }`;
 }
 

@@ -15,9 +15,9 @@ import { ObjectPrototype, own, parse, PromiseBuiltin, put, setAdd, setHas, slice
 import { didYouMean } from "../near-name";
 import { isMethod, USUAL_SERVER } from "../wire";
 import { toJson } from "./json";
-import { noteDeed } from "./busy-line";
+import { sampleBusyStack } from "./busy-line";
 import { emit } from "./outbox";
-import { misuse, show, tell, tellMisuse } from "./thrown";
+import { misuse, show, reportError, reportMisuse } from "./thrown";
 
 type Settle = (reply: unknown) => void;
 
@@ -72,7 +72,7 @@ function noMethod(target: object, owner: string, name: string): string {
 function call(to: number, method: string, args: unknown): Promise<unknown> {
   if (!setHas(known, method)) checkMethod(method);
   const json = toJson(args, 'RPC argument of "' + method + '"', "args");
-  noteDeed();
+  sampleBusyStack();
   const id = ++lastCall;
   emit("send", id, to, method, json);
   return new PromiseBuiltin((resolve) => mapSet(waiting, id, resolve));
@@ -124,14 +124,14 @@ function isClosed(name: string): boolean {
 }
 
 /** Whether the method is inherited from `Object.prototype`. */
-function isOfEveryObject(name: string, found: unknown): boolean {
+function isFromObjectPrototype(name: string, found: unknown): boolean {
   return hasOwn(ObjectPrototype, name) && found === own(getOwnPropertyDescriptor(ObjectPrototype, name)!, "value");
 }
 
 function handlerOf(target: object, name: string): ((args: unknown) => unknown) | undefined {
   if (isClosed(name)) return undefined;
   const found = (target as Record<string, unknown>)[name];
-  return typeof found === "function" && !isOfEveryObject(name, found)
+  return typeof found === "function" && !isFromObjectPrototype(name, found)
     ? (found as (args: unknown) => unknown)
     : undefined;
 }
@@ -145,10 +145,10 @@ export function serve(id: number, method: string, args: string): void {
   const className = slice(method, 0, dot);
   const name = slice(method, dot + 1);
   const target = targets[className];
-  if (target === undefined) return tellMisuse(`called "${method}", but this server has no ${className}`);
+  if (target === undefined) return reportMisuse(`called "${method}", but this server has no ${className}`);
   const handler = handlerOf(target, name);
   if (handler === undefined) {
-    return tellMisuse(`called "${method}", but ${noMethod(target, className, name)}`);
+    return reportMisuse(`called "${method}", but ${noMethod(target, className, name)}`);
   }
   const reply = (target as Record<string, (args: unknown) => unknown>)[name]!(parse(args));
   if (!isPromiseLike(reply)) return answer(id, method, reply);
@@ -158,9 +158,9 @@ export function serve(id: number, method: string, args: string): void {
       try {
         answer(id, method, value);
       } catch (error) {
-        tell("throw", error);
+        reportError("throw", error);
       }
     },
-    (error) => tell("throw", error),
+    (error) => reportError("throw", error),
   );
 }

@@ -1,4 +1,4 @@
-import { worthInChild } from "../child-realm.fixture";
+import { evaluateInChild } from "../child-realm.fixture";
 import { serverWith, throwsIn, worthOf } from "../lone-server.fixture";
 
 test("frames are the student's own, by method, file and line", async () => {
@@ -82,7 +82,7 @@ const READS_STACKS_NEAR_OVERFLOW = `(() => {
 })()`;
 
 test("recursion that ends in the reading of a stack gives away no foreign error", async () => {
-  expect(await worthInChild(READS_STACKS_NEAR_OVERFLOW)).toEqual({ own: true, foreign: 0, accessors: 0 });
+  expect(await evaluateInChild(READS_STACKS_NEAR_OVERFLOW)).toEqual({ own: true, foreign: 0, accessors: 0 });
 });
 
 test("recursion that ends in the kit's own functions gives away no foreign error", async () => {

@@ -47,8 +47,8 @@ function nameOf(site: CallSite): string {
   if (site.isConstructor()) return "new " + (name === "" ? "(anonymous)" : name);
   if (name === "" || site.isToplevel()) return name;
   // esbuild renames a class that refers to itself to _Raft, and V8 reports that name.
-  const told = site.getTypeName() ?? "";
-  const type = charCodeAt(told, 0) === UNDERSCORE ? slice(told, 1) : told;
+  const rawType = site.getTypeName() ?? "";
+  const type = charCodeAt(rawType, 0) === UNDERSCORE ? slice(rawType, 1) : rawType;
   return type === "" || type === "Object" || name === type ? name : type + "." + name;
 }
 

@@ -59,9 +59,9 @@ describe("contract", () => {
     ["export const Raft = 5;", "raft.ts exports no class Raft"],
     ["export class Raft { start() {} kill() {} }", "class Raft has no method getState"],
     ["export class Raft { constructor() { setTimeout(() => {}, 1); } }", "class Raft has no method start"],
-  ])("%s", async (text, breach) => {
+  ])("%s", async (text, reportViolation) => {
     const effects = await boot({ "raft.ts": text });
-    expect(breaches(effects)).toEqual([`contract: ${breach}`]);
+    expect(breaches(effects)).toEqual([`contract: ${reportViolation}`]);
     expect(effects).toHaveLength(1);
   });
 
@@ -72,15 +72,19 @@ describe("contract", () => {
     ["export class KVServer {}", "class KVServer has no method kill"],
     ["export class KVServer { kill() {} }", "class KVServer has no field raft that is a Raft"],
     ["export class KVServer { raft = {}; kill() {} }", "class Raft has no method start"],
-  ])("server.ts: %s", async (text, breach) => {
-    expect(breaches(await boot({ ...kv, "server.ts": text }, { role: "kv" }))).toEqual([`contract: ${breach}`]);
+  ])("server.ts: %s", async (text, reportViolation) => {
+    expect(breaches(await boot({ ...kv, "server.ts": text }, { role: "kv" }))).toEqual([
+      `contract: ${reportViolation}`,
+    ]);
   });
 
   test.each([
     ["", "client.ts exports no class Clerk"],
     ["export class Clerk { get() {} put() {} }", "class Clerk has no method append"],
-  ])("client.ts: %s", async (text, breach) => {
-    expect(breaches(await boot({ ...kv, "client.ts": text }, { role: "clerk" }))).toEqual([`contract: ${breach}`]);
+  ])("client.ts: %s", async (text, reportViolation) => {
+    expect(breaches(await boot({ ...kv, "client.ts": text }, { role: "clerk" }))).toEqual([
+      `contract: ${reportViolation}`,
+    ]);
   });
 
   test("snapshot is demanded at its first use only", async () => {
@@ -124,8 +128,10 @@ describe("getState", () => {
       "this.applyCh.send({ index: 1, command: 1 }); return { term: 0, isLeader: false }",
       "getState must be pure, but it sent an ApplyMsg",
     ],
-  ])("{ %s } is a breach", async (body, breach) => {
-    expect(breaches(await boot({ "raft.ts": raftWith(`getState() { ${body} }`) }))).toEqual([`contract: ${breach}`]);
+  ])("{ %s } is a breach", async (body, reportViolation) => {
+    expect(breaches(await boot({ "raft.ts": raftWith(`getState() { ${body} }`) }))).toEqual([
+      `contract: ${reportViolation}`,
+    ]);
   });
 
   test("may throw, and may print", async () => {
@@ -165,9 +171,9 @@ describe("start", () => {
       "start's term must be an integer from 0 to 2^53 - 1, but is 1.5",
     ],
     ["return { index: 1, term: 1 }", "start's isLeader must be true or false, but is undefined"],
-  ])("{ %s } is a breach", async (body, breach) => {
+  ])("{ %s } is a breach", async (body, reportViolation) => {
     const server = await serverWith(`start() { ${body}; }`);
-    expect(breaches(await server.event("start", "1"))).toEqual([`contract: ${breach}`]);
+    expect(breaches(await server.event("start", "1"))).toEqual([`contract: ${reportViolation}`]);
   });
 });
 

@@ -1,6 +1,6 @@
 /** Implements `TextEncoder` and `TextDecoder`, which a bare realm lacks, and measures strings in UTF-8. */
 import { charCodeAt, execOf, install, realm, TypeErrorBuiltin } from "./builtins";
-import { BytesBuiltin, elementsOf, isView, shownBy, sizeOfBuffer } from "./views";
+import { BytesBuiltin, elementsOf, isView, byteRangeOf, sizeOfBuffer } from "./views";
 
 const { fromCharCode } = String;
 const RangeErrorBuiltin = RangeError;
@@ -121,7 +121,7 @@ function readPoint(bytes: Uint8Array, at: number): ReadPoint {
 function bytesOf(source: unknown): Uint8Array {
   if (source === undefined) return new BytesBuiltin(0);
   if (isView(source)) {
-    const { buffer, offset, bytes } = shownBy(source);
+    const { buffer, offset, bytes } = byteRangeOf(source);
     return new BytesBuiltin(buffer, offset, bytes);
   }
   if (sizeOfBuffer(source) !== undefined) return new BytesBuiltin(source as ArrayBuffer);

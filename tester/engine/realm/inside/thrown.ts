@@ -7,7 +7,7 @@ import { areStepsOver } from "./steps";
 import { headOf, SCRIPT_NAME } from "./stack";
 
 /** The errors that have been reported. A misuse is reported where it happens, and then propagates as a TypeError. */
-const told = new WeakSet<object>();
+const reported = new WeakSet<object>();
 let anyThrown = false;
 
 /** Whether this realm has reported an error. If so, the run has failed, and the tester stops querying the submission. */
@@ -87,35 +87,35 @@ function textOf(error: unknown): string {
 }
 
 /** Reports an error that escaped from the submission's code, unless it has already been reported. */
-export function tell(how: "throw" | "rejection", error: unknown): void {
+export function reportError(how: "throw" | "rejection", error: unknown): void {
   if (areStepsOver()) return; // ignore errors thrown while the stopped code unwinds
   const isObject = (typeof error === "object" && error !== null) || typeof error === "function";
   if (!isObject) return emitThrow(how, textOf(error), "");
-  if (weakHas(told, error)) return;
-  weakAdd(told, error);
+  if (weakHas(reported, error)) return;
+  weakAdd(reported, error);
   const todo = todoOf(error);
   emitThrow(todo === undefined ? how : "todo", textOf(error), framesOf(error), todo);
 }
 
 /** Reports a contract violation, which has no stack because no single line causes it. */
-export function breach(text: string): void {
+export function reportViolation(text: string): void {
   emitThrow("contract", text, "");
 }
 
 /** Reports a misuse of the interface, and returns an error to throw. The run fails even if the submission catches the error. */
 export function misuse(text: string): TypeError {
   const error = new TypeErrorBuiltin(text);
-  weakAdd(told, error);
+  weakAdd(reported, error);
   emitThrow("misuse", text, framesOf(error));
   return error;
 }
 
 /** Reports an endless loop. */
-export function tellEndless(how: "endless" | "busy-wait", loop: string, frames: string): void {
+export function reportEndless(how: "endless" | "busy-wait", loop: string, frames: string): void {
   emitThrow(how, loop, frames);
 }
 
 /** Like {@link misuse}, for cases in which there is no caller to throw to. */
-export function tellMisuse(text: string): void {
+export function reportMisuse(text: string): void {
   emitThrow("misuse", text, "");
 }

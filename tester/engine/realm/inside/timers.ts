@@ -12,9 +12,9 @@ import {
   TypeErrorBuiltin,
 } from "./builtins";
 import { TIMER_MAX_MS } from "../wire";
-import { noteDeed } from "./busy-line";
+import { sampleBusyStack } from "./busy-line";
 import { emit, emitArm } from "./outbox";
-import { framesOf, tell } from "./thrown";
+import { framesOf, reportError } from "./thrown";
 
 type Callback = (...args: unknown[]) => void;
 
@@ -47,7 +47,7 @@ function delayUsOf(delayMs: unknown): number {
 }
 
 function arm(timer: Timer): void {
-  noteDeed(timer.frames);
+  sampleBusyStack(timer.frames);
   timer.armed = ++lastArmed;
   armed[timer.armed] = timer;
   emitArm(timer.armed, timer.delayUs);
@@ -103,16 +103,16 @@ export function fire(id: number): void {
 
 export function queueMicrotask(callback: () => void): void {
   if (typeof callback !== "function") throw new TypeErrorBuiltin("queueMicrotask needs a function to call");
-  const told = (error: unknown): void => tell("throw", error);
+  const report = (error: unknown): void => reportError("throw", error);
   void follow(
     undefined,
     () => {
       try {
         callback();
       } catch (error) {
-        told(error);
+        report(error);
       }
     },
-    told,
+    report,
   );
 }

@@ -22,14 +22,14 @@ const bytesOfData = captureGetter<OfView<number>>(DataViewPrototype, "byteLength
 const bytesOfBuffer = captureGetter<(buffer: unknown) => number>(ArrayBuffer.prototype, "byteLength");
 
 /** The byte range of a buffer that a view covers. */
-export interface Shown {
+export interface ByteRange {
   buffer: ArrayBuffer;
   offset: number;
   bytes: number;
 }
 
 /** Returns the byte range of a typed array or a DataView. */
-export function shownBy(view: ArrayBufferView): Shown {
+export function byteRangeOf(view: ArrayBufferView): ByteRange {
   return typedArrayName(view) === undefined
     ? { buffer: bufferOfData(view), offset: offsetOfData(view), bytes: bytesOfData(view) }
     : { buffer: bufferOfArray(view), offset: offsetOfArray(view), bytes: bytesOfArray(view) };

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import fc from "fast-check";
-import { worthInChild } from "../../child-realm.fixture";
+import { evaluateInChild } from "../../child-realm.fixture";
 import { LoneServer, programOf, raftWith, worthOf } from "../../lone-server.fixture";
 
 test("time begins at 2020-01-01T00:00Z and is whole milliseconds", async () => {
@@ -47,7 +47,7 @@ test("a text without a zone is in UTC, whatever the host's zone", async () => {
   const texts = [...local, "2020-03-08T03:30+01:00", "2020-03-07T21:30-05:00", "Mar 7 2020 21:30 EST"];
   const code = `[...${JSON.stringify(texts)}.flatMap((text) => [Date.parse(text), +new Date(text)]), new Date().getYear()]`;
   const ms = Date.UTC(2020, 2, 8, 2, 30);
-  expect(await worthInChild(code, { TZ: "America/New_York" })).toEqual([...texts.flatMap(() => [ms, ms]), 120]);
+  expect(await evaluateInChild(code, { TZ: "America/New_York" })).toEqual([...texts.flatMap(() => [ms, ms]), 120]);
 });
 
 test("texts of any form mean what V8 makes of them in UTC", async () => {
@@ -64,14 +64,19 @@ test("texts of any form mean what V8 makes of them in UTC", async () => {
   });
   const expected = JSON.parse(inUtc) as string[];
   expect(expected.filter((ms) => ms !== "NaN").length).toBeGreaterThan(300);
-  const parsed = (await worthInChild(code, { TZ: "America/New_York" })) as unknown[];
+  const parsed = (await evaluateInChild(code, { TZ: "America/New_York" })) as unknown[];
   expect(sample.filter((_, i) => parsed[i] !== expected[i])).toEqual([]);
 });
 
 test("the text that an object stands for is in UTC, too", async () => {
   const objects = `[["2020-03-08T02:30"], { [Symbol.toPrimitive]: () => "2020-03-08T02:30" }, new Number(7), new Date(7)]`;
   const ms = Date.UTC(2020, 2, 8, 2, 30);
-  expect(await worthInChild(`${objects}.map((each) => +new Date(each))`, { TZ: "Asia/Tokyo" })).toEqual([ms, ms, 7, 7]);
+  expect(await evaluateInChild(`${objects}.map((each) => +new Date(each))`, { TZ: "Asia/Tokyo" })).toEqual([
+    ms,
+    ms,
+    7,
+    7,
+  ]);
 });
 
 test("local time is UTC, whatever the host's zone", async () => {
@@ -79,7 +84,7 @@ test("local time is UTC, whatever the host's zone", async () => {
     new Date(0).getHours(), new Date(0).getMinutes(), new Date(0).getTimezoneOffset(), String(new Date(2020, 0, 1)),
     new Date(2020, 0).getTime(), new Date(0).setHours(1), new Date(0).toLocaleTimeString("en-GB"), Date(),
   ]`;
-  expect(await worthInChild(code, { TZ: "Asia/Kathmandu" })).toEqual([
+  expect(await evaluateInChild(code, { TZ: "Asia/Kathmandu" })).toEqual([
     0,
     0,
     0,

@@ -82,7 +82,7 @@ func intOf(number reflect.Value) int {
 // The highest index applied, and the highest index restored from a snapshot.
 var applied, restored int
 
-func tellCommand(m applyMsg) {
+func reportCommand(m applyMsg) {
 	if m.index < 1 {
 		host.Tell(host.Misuse, "this server sends an ApplyMsg whose CommandIndex is "+strconv.Itoa(m.index)+", but the log begins at index 1")
 		return
@@ -91,7 +91,7 @@ func tellCommand(m applyMsg) {
 	host.Emit(host.Apply, m.index, 0, 0, jsonOf(m.command), "")
 }
 
-func tellSnapshot(m applyMsg) {
+func reportSnapshot(m applyMsg) {
 	applied, restored = max(applied, m.snapshotIndex), max(restored, m.snapshotIndex)
 	host.Emit(host.ApplySnapshot, m.snapshotIndex, max(m.term, 0), 0, codec.TextOf(host.View(m.snapshot)), "")
 }

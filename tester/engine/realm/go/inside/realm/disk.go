@@ -13,8 +13,8 @@ var disk struct {
 	bootState, bootSnapshot string
 	state, snapshot         *[]byte
 	// The state length and the snapshot that were last reported to the host.
-	stateLength  int
-	toldSnapshot string
+	stateLength      int
+	reportedSnapshot string
 	// The sizes computed since the last save, keyed by the address of the bytes.
 	sizes map[*byte]int
 }
@@ -23,7 +23,7 @@ var disk struct {
 func Mount(state, snapshot *[]byte) {
 	*state, *snapshot = codec.BytesOf(disk.bootState), codec.BytesOf(disk.bootSnapshot)
 	disk.state, disk.snapshot, disk.sizes = state, snapshot, map[*byte]int{}
-	disk.stateLength, disk.toldSnapshot = len(*state), string(*snapshot)
+	disk.stateLength, disk.reportedSnapshot = len(*state), string(*snapshot)
 }
 
 // Saved reports a persister's contents to the host. The build calls it at the end of each method that sets one of the fields.
@@ -35,8 +35,8 @@ func Saved(state *[]byte, setsSnapshot bool) {
 	// Most saves repeat the snapshot, so the trace omits it. But if the log was trimmed, an equal snapshot counts as a new one.
 	isCut := setsSnapshot && snapshot != "" && len(*state) < disk.stateLength
 	kind, text := host.Save, ""
-	if isCut || snapshot != disk.toldSnapshot {
-		disk.toldSnapshot = string(*disk.snapshot)
+	if isCut || snapshot != disk.reportedSnapshot {
+		disk.reportedSnapshot = string(*disk.snapshot)
 		kind, text = host.SaveWithSnapshot, codec.TextOf(snapshot)
 	}
 	disk.stateLength = len(*state)

@@ -83,7 +83,7 @@ func Watch(pointer any) {
 		for each, isOpen := watched.Recv(); isOpen; each, isOpen = watched.Recv() {
 			w.watch(each)
 			applyCh.Send(each)
-			dawdle()
+			waitIfSlow()
 		}
 		applyCh.Close()
 	}()

@@ -13,7 +13,7 @@ const layoutDepth = 5
 
 // reportLayout reports the memory layout of a Raft. The host reads the fields directly, so inspection doesn't change the run.
 // ../../inspection.ts defines the format.
-func tellLayout(made any) {
+func reportLayout(made any) {
 	pointer := reflect.ValueOf(made)
 	if pointer.Kind() != reflect.Pointer {
 		return

@@ -9,7 +9,7 @@ import (
 // Package service sets these two functions if the lab defines its service in a table.
 var (
 	// BootNode creates a server or a client, and returns the receiver of Kill.
-	BootNode func(told string) any
+	BootNode func(nodeJSON string) any
 	// Ask runs a client's operation.
 	Ask func(name, args string) string
 )

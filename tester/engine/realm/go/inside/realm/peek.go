@@ -42,8 +42,8 @@ func peek() {
 	isDone := false
 	go func() {
 		defer func() { _ = recover() }()
-		if term, isLeader := raft.GetState(); !isLeader && term >= said.term && locks != nil {
-			said = state{term, false}
+		if term, isLeader := raft.GetState(); !isLeader && term >= latest.term && locks != nil {
+			latest = state{term, false}
 		}
 		isDone = true
 	}()

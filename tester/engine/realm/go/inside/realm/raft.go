@@ -24,7 +24,7 @@ type state struct {
 var (
 	raft peer
 	// The latest result of GetState, and the latest result reported to the host.
-	said, told = state{term: -1}, state{term: -1}
+	latest, reported = state{term: -1}, state{term: -1}
 	// The number of the pending call to GetState, or 0.
 	asking int32
 	asks   = make(chan struct{}, 1)
@@ -38,7 +38,7 @@ func adopt(made any) {
 	}
 	raft = found
 	labrpc.Offer("Raft", made)
-	tellLayout(made)
+	reportLayout(made)
 	if reflect.TypeOf(made).Kind() == reflect.Pointer {
 		findLocks(reflect.ValueOf(made), lockDepth)
 	}
@@ -48,7 +48,7 @@ func adopt(made any) {
 			if term < 0 {
 				host.Tell(host.Breach, "GetState's term must be at least 0, but is "+strconv.Itoa(term))
 			}
-			said = state{term, isLeader}
+			latest = state{term, isLeader}
 			end(asking)
 			asking = 0
 		}
@@ -60,7 +60,7 @@ func adopt(made any) {
 const asksMax = 4
 
 // reportState calls GetState after an event, and reports the result if it has changed.
-func tellState() {
+func reportState() {
 	for tries, emitted := 0, -1; asking == 0 && emitted != host.Emitted && tries < asksMax; tries++ {
 		emitted, asking = host.Emitted, begin()
 		asks <- struct{}{}
@@ -69,9 +69,9 @@ func tellState() {
 	if asking != 0 {
 		peek()
 	}
-	if said != told {
-		told = said
-		host.Emit(host.State, said.term, flag(said.isLeader), 0, "", "")
+	if latest != reported {
+		reported = latest
+		host.Emit(host.State, latest.term, flag(latest.isLeader), 0, "", "")
 	}
 }
 

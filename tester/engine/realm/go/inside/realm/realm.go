@@ -87,7 +87,7 @@ func step(kind int32, a, b, c float64) int32 {
 	handle(kind, int(a), int(b), int(c))
 	host.Idle()
 	if raft != nil && !isKilled {
-		tellState()
+		reportState()
 	}
 	if len(pending) == 0 {
 		return 0
@@ -104,8 +104,8 @@ func handle(kind int32, a, b, c int) {
 		boot(func() { clerk = NewClerk(labrpc.Ends(a)) })
 	case bootNode:
 		disk.bootState, disk.bootSnapshot, hasLimit = host.Text(0), host.Text(1), a > 0
-		told := host.Text(2)
-		boot(func() { server = BootNode(told) })
+		nodeJSON := host.Text(2)
+		boot(func() { server = BootNode(nodeJSON) })
 	case ask:
 		go answer(a, host.Text(0), host.Text(1))
 	case request:
@@ -119,7 +119,7 @@ func handle(kind int32, a, b, c int) {
 	case start:
 		startCommand(host.Text(0))
 	case snapshot:
-		handDown(a, host.Text(0))
+		giveSnapshot(a, host.Text(0))
 	case slow:
 		slowDown(a)
 	case kill:
@@ -145,9 +145,9 @@ func boot(construct func()) {
 
 func killServer() {
 	isKilled = true
-	mortal, is := server.(interface{ Kill() })
+	killable, is := server.(interface{ Kill() })
 	if isGone = !is; is {
-		spawn(mortal.Kill)
+		spawn(killable.Kill)
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 const snapshotWithin = 6 * time.Millisecond
 
 // dueSnapshots passes the host's snapshots to the goroutine that reads applyCh.
-var handedDown = make(chan applyMsg, 64)
+var dueSnapshots = make(chan applyMsg, 64)
 
 // Raft creates a Raft, and runs the Lab 2 service on top of it.
 func Raft[Persister, Msg any, Channel ~chan Msg | ~chan<- Msg, Made any](
@@ -41,7 +41,7 @@ func serve[Msg any](applyCh chan Msg, every int) {
 	fields := readerOf(reflect.TypeFor[Msg]())
 	for {
 		select {
-		case due := <-handedDown:
+		case due := <-dueSnapshots:
 			takeSnapshot(due)
 		case message, isOpen := <-applyCh:
 			if !isOpen {
@@ -53,7 +53,7 @@ func serve[Msg any](applyCh chan Msg, every int) {
 }
 
 // condInstaller is the interface of 2021 and 2022, in which the service asks Raft before it installs a snapshot.
-type asksFirst interface {
+type condInstaller interface {
 	CondInstallSnapshot(term, index int, snapshot []byte) bool
 }
 
@@ -68,13 +68,13 @@ func receive(m applyMsg, every int) {
 		return
 	}
 	// In the editions with CondInstallSnapshot, the service ignores entries that were in transit while it installed a snapshot.
-	if _, is := raft.(asksFirst); is && 0 < m.index && m.index <= restored {
+	if _, is := raft.(condInstaller); is && 0 < m.index && m.index <= restored {
 		return
 	}
-	tellCommand(m)
-	if wasSlow := dawdle(); every > 0 && (wasSlow || m.index%every == 0) {
+	reportCommand(m)
+	if wasSlow := waitIfSlow(); every > 0 && (wasSlow || m.index%every == 0) {
 		select {
-		case due := <-handedDown:
+		case due := <-dueSnapshots:
 			takeSnapshot(due)
 		case <-time.After(snapshotWithin):
 		}
@@ -87,7 +87,7 @@ func install(m applyMsg) {
 		return
 	}
 	<-ready
-	if asked, is := raft.(asksFirst); is {
+	if asked, is := raft.(condInstaller); is {
 		defer end(begin())
 		if !asked.CondInstallSnapshot(m.term, m.snapshotIndex, m.snapshot) {
 			return
@@ -98,12 +98,12 @@ func install(m applyMsg) {
 	}
 	// A snapshot that ends at the last applied index changes nothing, and the course's service accepts it.
 	if m.snapshotIndex != applied {
-		tellSnapshot(m)
+		reportSnapshot(m)
 	}
 }
 
-func handDown(index int, text string) {
-	go func() { handedDown <- applyMsg{index: index, snapshot: codec.BytesOf(text)} }()
+func giveSnapshot(index int, text string) {
+	go func() { dueSnapshots <- applyMsg{index: index, snapshot: codec.BytesOf(text)} }()
 }
 
 // snapshotted is the index of the last call to Snapshot. The course's service passes a higher index each time.

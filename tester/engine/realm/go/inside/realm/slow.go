@@ -10,7 +10,7 @@ func slowDown(leftUs int) {
 }
 
 // waitIfSlow blocks the reader of applyCh while the service is slow, and reports whether it was slow.
-func dawdle() bool {
+func waitIfSlow() bool {
 	if slowUntil.IsZero() {
 		return false
 	}

@@ -25,12 +25,12 @@ func (w *watcher) watch(message reflect.Value) {
 		w.command(m)
 	case (m.isSnapshot || len(m.snapshot) > 0) && m.snapshotIndex > 0:
 		if m.snapshotIndex > applied {
-			tellSnapshot(m)
+			reportSnapshot(m)
 		}
 		if !w.fields.hasSnapshots() {
 			w.unplaced = &m
 		}
-	case m.command == nil && m.index > 0 && !hasMark(message, true) && (w.fields.hasSnapshots() || disk.toldSnapshot == ""):
+	case m.command == nil && m.index > 0 && !hasMark(message, true) && (w.fields.hasSnapshots() || disk.reportedSnapshot == ""):
 		w.skipped[m.index] = true
 	case hasLimit:
 		w.unplaced = &m
@@ -47,16 +47,16 @@ func (w *watcher) command(m applyMsg) {
 	}
 	// In 2020, a snapshot may reach the service without using applyCh. After a boot from a snapshot, the host trusts the first
 	// index.
-	mayBeUnseen := !w.fields.hasSnapshots() && disk.toldSnapshot != "" && (applied > 0 || disk.bootSnapshot == "")
+	mayBeUnseen := !w.fields.hasSnapshots() && disk.reportedSnapshot != "" && (applied > 0 || disk.bootSnapshot == "")
 	if first-1 > applied && (w.unplaced != nil || mayBeUnseen) {
-		tellSnapshot(applyMsg{snapshotIndex: first - 1, snapshot: w.snapshot()})
+		reportSnapshot(applyMsg{snapshotIndex: first - 1, snapshot: w.snapshot()})
 	}
 	for index := first; index < m.index; index++ {
-		tellCommand(applyMsg{index: index})
+		reportCommand(applyMsg{index: index})
 	}
 	w.unplaced = nil
 	clear(w.skipped)
-	tellCommand(m)
+	reportCommand(m)
 }
 
 // isRepeating reports whether a custom snapshot message may have rolled the service back, so that it needs entries again.
@@ -68,7 +68,7 @@ func (w *watcher) snapshot() []byte {
 	if w.unplaced != nil && len(w.unplaced.snapshot) > 0 {
 		return w.unplaced.snapshot
 	}
-	return []byte(disk.toldSnapshot)
+	return []byte(disk.reportedSnapshot)
 }
 
 // isCommand reports whether a message is a command. It excludes snapshots that have CommandValid set.
@@ -92,7 +92,7 @@ func isCommand(m applyMsg, message reflect.Value) bool {
 }
 
 func isSaved(command reflect.Value) bool {
-	return command.Kind() == reflect.Slice && command.Len() > 0 && string(command.Bytes()) == disk.toldSnapshot
+	return command.Kind() == reflect.Slice && command.Len() > 0 && string(command.Bytes()) == disk.reportedSnapshot
 }
 
 // hasMark reports whether a field other than the command marks the message as a snapshot.
@@ -106,7 +106,7 @@ func hasMark(message reflect.Value, isEmpty bool) bool {
 		case field.Kind() == reflect.String:
 			isMark = mentions(strings.ToLower(field.String()), "snap", "install")
 		case field.CanInt() || field.CanUint():
-			isMark = isEmpty && disk.toldSnapshot != "" && mentions(name, "type", "kind")
+			isMark = isEmpty && disk.reportedSnapshot != "" && mentions(name, "type", "kind")
 		case isBytes(field.Type()):
 			isMark = field.Len() > 0
 		default:

@@ -45,8 +45,8 @@ type Constructor struct {
 // Run registers these classes with the realm. A server's constructor gets the matching values from serverArguments.
 func Run(constructors []Constructor, serverArguments func(Node) []any) {
 	realm.Ask = ask
-	realm.BootNode = func(told string) any {
-		learn(told)
+	realm.BootNode = func(nodeJSON string) any {
+		learn(nodeJSON)
 		at := slices.IndexFunc(constructors, func(each Constructor) bool { return each.Class == Self.Class })
 		switch {
 		case at < 0:
@@ -61,8 +61,8 @@ func Run(constructors []Constructor, serverArguments func(Node) []any) {
 	}
 }
 
-func learn(told string) {
-	must(json.Unmarshal([]byte(told), &Self))
+func learn(nodeJSON string) {
+	must(json.Unmarshal([]byte(nodeJSON), &Self))
 	for _, group := range Self.Groups {
 		labrpc.GroupSizes = append(labrpc.GroupSizes, group.Size)
 		labrpc.Names.Classes = append(labrpc.Names.Classes, slices.Repeat([]string{group.Class}, group.Size)...)
@@ -117,7 +117,7 @@ func (all receivers) Kill() {
 
 // offer exposes each value that a server's constructor returned to RPCs, under the name of its type.
 func offer(made any) any {
-	var mortal receivers
+	var killable receivers
 	var raft any
 	for _, each := range elementsOf(made) {
 		name := reflect.Indirect(reflect.ValueOf(each)).Type().Name()
@@ -126,7 +126,7 @@ func offer(made any) any {
 			raft = each
 		}
 		if part, is := each.(interface{ Kill() }); is {
-			mortal = append(mortal, part)
+			killable = append(killable, part)
 		}
 	}
 	if !Self.Groups[Self.Group].IsPlain {
@@ -136,7 +136,7 @@ func offer(made any) any {
 	if _, is := raft.(interface{ Kill() }); !is {
 		return nil
 	}
-	return mortal
+	return killable
 }
 
 func elementsOf(made any) (elements []any) {
