@@ -124,7 +124,7 @@ withGo("a program may print as much as it likes, also in two lives within one se
   ];
   const { outcome, trace } = await run(writeForm([talks], newFolder()), "2c/servers-restart");
   expect([outcome.verdict, outcome.violation?.what]).toEqual(["pass", undefined]);
-  expect(trace.events).toContainEqual(expect.objectContaining({ text: expect.stringContaining("more was printed") }));
+  expect(trace.events).toContainEqual(expect.objectContaining({ text: expect.stringContaining("too much output") }));
 });
 
 withGo("a term that rises while GetState is asked is told in the same event", async () => {

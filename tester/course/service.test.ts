@@ -90,10 +90,12 @@ test("a counter that forgets earlier writes breaks its model", async () => {
 
 test("the contract names the service's own files, classes and operations", async () => {
   const { outcome } = await played(submission(undefined, '"many"'));
-  expect(outcome.violation?.what).toContain('Teller.total must answer with a number, but answered with "many"');
+  expect(outcome.violation?.what).toContain('Teller.total must return a number, but returned "many"');
   await expect(played({ "raft.ts": "", "teller.ts": "" })).rejects.toThrow("There is no tally.ts in the");
   const wrong = scenario("wrong", counting, async ({ clients }) => void (await clients.clerk()).ask("add", 1));
-  await expect(played(submission(), wrong)).rejects.toThrow("this scenario asks for add(amount, times) with [1]");
+  await expect(played(submission(), wrong)).rejects.toThrow(
+    "this scenario calls add(amount, times) with the wrong number of arguments: [1]",
+  );
 });
 
 test("the type check holds a clerk to the types of the operations, and a misspelled type is the course's fault", () => {

@@ -191,7 +191,7 @@ test("a clerk that throws, and one that answers get with something else than a t
       story({}, async ({ clients }) => void (await clients.get(await clients.clerk(), "k"))),
     );
   expect((await asks(`async get() { throw new Error("no more"); }`)).what).toBe("C0 threw Error: no more");
-  expect((await asks(`async get() { return 5; }`)).what).toContain("Clerk.get must answer with a string");
+  expect((await asks(`async get() { return 5; }`)).what).toContain("Clerk.get must return a string");
 });
 
 test("snapshot is called as an event of its own, never from inside send", async () => {

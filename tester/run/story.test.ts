@@ -46,7 +46,7 @@ test("tells roles, faults, starts, and what the servers concerned did, up to the
     "2.000 s  S1 is in term 1",
     "5.000 s  tester: cut S0 → S1",
     "6.000 s  tester: crash S2",
-    "7.000 s  S0 takes a command at index 4 in term 1",
+    "7.000 s  S0 accepts a command at index 4 in term 1",
     `9.000 s  S1 applies index 4: "${"y".repeat(56)}…`,
   ]);
 });
@@ -76,7 +76,7 @@ test("entries that are applied at once are one line, and snapshots that the serv
   expect(storyOf(trace, violation(5, 0, 1), 3)).toEqual([
     "1.000 s  S0 applies index 1 to 4",
     "1.000 s  S1 applies index 1: 1",
-    "2.000 s  the service hands S0 a snapshot of everything up to index 4",
+    "2.000 s  the service gives S0 a snapshot of everything up to index 4",
   ]);
 });
 
@@ -107,9 +107,9 @@ test("tells restarts, crashes within an event, snapshots, and what the clerks co
     "1.000 s  tester: crash S0, in the middle of an event: 2 of its 5 effects happen",
     "2.000 s  tester: restart S0",
     "3.000 s  S0 applies a snapshot of everything up to index 20",
-    '4.000 s  C0 asks for append("k", "v")',
-    "5.000 s  C0 is answered",
-    '7.000 s  C0 asks for get("k")',
-    '8.000 s  C0 is answered: "v"',
+    '4.000 s  C0 calls append("k", "v")',
+    "5.000 s  C0 gets a reply",
+    '7.000 s  C0 calls get("k")',
+    '8.000 s  C0 gets a reply: "v"',
   ]);
 });

@@ -13,7 +13,7 @@ import {
   type Heard,
 } from "./lone-cluster.fixture";
 
-const FORGED = "this server handed the tester an effect that the interface doesn't allow: it ";
+const FORGED = "this server bypassed the raftlab interface: it ";
 
 /** Returns the trace event that reports a forged effect. */
 function refusal(server: number, violation: string): object {
@@ -46,13 +46,13 @@ describe("a server", () => {
   }
 
   test.each<[string, Effect, string]>([
-    ["answers a request that nobody made", ["answer", 1, '"yes"'], "answers a request that it doesn't have"],
-    ["calls server 99", ["send", 1, 99, "Raft.x", "null"], "calls a server that isn't there"],
-    ["calls the node after the last server", ["send", 1, 3, "Raft.x", "null"], "calls a server that isn't there"],
-    ["arms a timer by a number that has fired", ["arm", 1, 50_000], "uses the number of a timer twice"],
-    ["answers a start that nobody called", started(1, 1), "answers a start that nobody called"],
-    ["tells its state before its event has ended", state(3, true), "tells its state before its event has ended"],
-    ["ends an operation", ["done", 1, "v"], "does what only a clerk can"],
+    ["answers a request that nobody made", ["answer", 1, '"yes"'], "replies to a request that it isn't handling"],
+    ["calls server 99", ["send", 1, 99, "Raft.x", "null"], "calls a server that doesn't exist"],
+    ["calls the node after the last server", ["send", 1, 3, "Raft.x", "null"], "calls a server that doesn't exist"],
+    ["arms a timer by a number that has fired", ["arm", 1, 50_000], "reuses a timer number"],
+    ["returns from a start() that was never called", started(1, 1), "returns from a start() that was never called"],
+    ["reports its state before the end of the event", state(3, true), "reports its state before the end of the event"],
+    ["ends an operation", ["done", 1, "v"], "does something that only a clerk can do"],
   ])("that %s is told, and nothing of it happens", async (_, effect, violation) => {
     const { caused, lone } = await forge(effect);
     expect(caused).toEqual([refusal(0, violation), logged(0)]);
@@ -64,7 +64,7 @@ describe("a server", () => {
   test.each([5, 4])("that makes calls 5 and %i is told, and only the first is made", async (again) => {
     const { caused, lone } = await forge(["send", 5, 1, "Raft.x", '"first"'], ["send", again, 2, "Raft.x", '"second"']);
     const sent = { kind: "send", server: 0, to: 1, call: 1, method: "Raft.x", args: '"first"' };
-    expect(caused).toEqual([sent, refusal(0, "uses the number of a call twice"), logged(0)]);
+    expect(caused).toEqual([sent, refusal(0, "reuses a call number"), logged(0)]);
     expect(lone.heardBy(1, "request")).toHaveLength(1);
     expect(lone.heardBy(2, "request")).toEqual([]);
     expect(lone.heardBy(0, "noreply").map(({ fields }) => fields)).toEqual([["5"]]);
@@ -73,20 +73,24 @@ describe("a server", () => {
   test("that arms a timer by the number of one that is set is told, and the first fires when it is due", async () => {
     const { caused, lone } = await forge(["arm", 2, 90_000], ["arm", 2, 1_000]);
     const armed = { kind: "arm", server: 0, timer: 2, delayUs: 90_000 };
-    expect(caused).toEqual([armed, refusal(0, "uses the number of a timer twice"), logged(0)]);
+    expect(caused).toEqual([armed, refusal(0, "reuses a timer number"), logged(0)]);
     const [forging, due, ...others] = lone.events("fire");
     expect(others).toEqual([]);
     expect(due.atUs - forging.atUs).toBeGreaterThanOrEqual(90_000);
   });
 
-  test("that answers a start twice is told, and the first answer is the start's", async () => {
+  test("that returns from one start() twice is told, and the first answer is the start's", async () => {
     const behaviour = planned({}, () => [started(1, 0, false), started(7, 7), log]);
     const lone = new LoneCluster(behaviour, { servers: 1 });
     await lone.play(async (cluster) => {
       expect(await cluster.start(0, "c")).toEqual({ index: 1, term: 0, isLeader: false });
     });
     const first = { kind: "started", server: 0, index: 1, term: 0, isLeader: false };
-    expect(causedBy(lone, lone.events("start")[0])).toEqual([first, refusal(0, "answers a start twice"), logged(0)]);
+    expect(causedBy(lone, lone.events("start")[0])).toEqual([
+      first,
+      refusal(0, "returns from one start() twice"),
+      logged(0),
+    ]);
   });
 
   test("that answers a start in a later event is told, and its answer isn't the start's", async () => {
@@ -97,7 +101,9 @@ describe("a server", () => {
       await cluster.sleep(1_000);
     });
     expect(lone.events("started")).toHaveLength(1);
-    expect(causedBy(lone, lone.events("fire")[0])).toEqual([refusal(0, "answers a start that nobody called")]);
+    expect(causedBy(lone, lone.events("fire")[0])).toEqual([
+      refusal(0, "returns from a start() that was never called"),
+    ]);
   });
 });
 
@@ -127,7 +133,7 @@ describe("the answer to a request", () => {
       Object.entries(later).map(([server, effects]) => [server, [[400 + 200 * Number(server), ...effects]] as const]),
     );
 
-  const violation = "answers a request that it doesn't have";
+  const violation = "replies to a request that it isn't handling";
 
   test("isn't given by another server, and its own server gives it afterwards", async () => {
     const forged: Effect[] = [["answer", 1, '"forged"']];
@@ -207,7 +213,7 @@ describe("a clerk", () => {
         }
       },
     );
-    expect(causedBy(lone, lone.events("invoke")[0])).toEqual([refusal(3, "does what only a server can")]);
+    expect(causedBy(lone, lone.events("invoke")[0])).toEqual([refusal(3, "does something that only a server can do")]);
   });
 
   test("that calls itself or another clerk is told, and no call is made", async () => {
@@ -221,12 +227,12 @@ describe("a clerk", () => {
         await cluster.sleep(1_000);
       },
     );
-    const told = refusal(3, "calls a server that isn't there");
+    const told = refusal(3, "calls a server that doesn't exist");
     expect(causedBy(lone, lone.events("invoke")[0])).toEqual([told, told]);
     expect(lone.cluster.rpcs).toBe(0);
   });
 
-  const violation = "ends an operation that it doesn't have";
+  const violation = "completes an operation that it isn't running";
 
   test("that ends another clerk's operation is told, and that operation stays open", async () => {
     const lone = await operate(

@@ -28,23 +28,23 @@ export interface Position {
 export function violationOf(effects: readonly Effect[], at: number, position: Position): string | undefined {
   const { process, isServer, servers, calls, event } = position;
   const effect = effects[at];
-  if (isServer && effect[0] === "done") return "does what only a clerk can";
-  if (!isServer && !CLERK.has(effect[0])) return "does what only a server can";
+  if (isServer && effect[0] === "done") return "does something that only a clerk can do";
+  if (!isServer && !CLERK.has(effect[0])) return "does something that only a server can do";
   switch (effect[0]) {
     case "send":
-      if (effect[2] >= servers) return "calls a server that isn't there";
-      return effect[1] > process.lastCall ? undefined : "uses the number of a call twice";
+      if (effect[2] >= servers) return "calls a server that doesn't exist";
+      return effect[1] > process.lastCall ? undefined : "reuses a call number";
     case "answer":
-      return calls.isHandledBy(process.id, effect[1]) ? undefined : "answers a request that it doesn't have";
+      return calls.isHandledBy(process.id, effect[1]) ? undefined : "replies to a request that it isn't handling";
     case "arm":
-      return effect[1] > process.lastTimer ? undefined : "uses the number of a timer twice";
+      return effect[1] > process.lastTimer ? undefined : "reuses a timer number";
     case "started":
-      if (event[0] !== "start" && process.starting === undefined) return "answers a start that nobody called";
-      return effects.findIndex(([kind]) => kind === "started") === at ? undefined : "answers a start twice";
+      if (event[0] !== "start" && process.starting === undefined) return "returns from a start() that was never called";
+      return effects.findIndex(([kind]) => kind === "started") === at ? undefined : "returns from one start() twice";
     case "state":
-      return at === effects.length - 1 ? undefined : "tells its state before its event has ended";
+      return at === effects.length - 1 ? undefined : "reports its state before the end of the event";
     case "done":
-      return position.isOperating(process.id, effect[1]) ? undefined : "ends an operation that it doesn't have";
+      return position.isOperating(process.id, effect[1]) ? undefined : "completes an operation that it isn't running";
     default:
       return undefined;
   }

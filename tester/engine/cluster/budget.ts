@@ -19,12 +19,12 @@ export const BUDGETS = {
   timers: {
     limit: 20_000,
     unit: "timers set within one second of virtual time",
-    hint: "a timer sets two more timers, an interval is started again and again, or a loop sets a timer and doesn't wait for it",
+    hint: "a timer sets two more timers, setInterval is called repeatedly, or a loop sets a timer and doesn't wait for it",
   },
   calls: {
     limit: 10_000,
     unit: "calls sent within one second of virtual time",
-    hint: "an interval is started again and again, a retry comes without a pause, or every reply leads to another call",
+    hint: "setInterval is called repeatedly, a call is retried without a delay, or every reply triggers another call",
   },
   bytes: {
     limit: 200_000_000,
@@ -50,7 +50,7 @@ export const BUDGETS = {
   events: {
     limit: 200_000,
     unit: "events in one run",
-    hint: "many timers or calls run side by side, and each one starts itself again",
+    hint: "many timers or calls run concurrently, and each one restarts itself",
   },
 } as const satisfies { [name: string]: Allowance };
 

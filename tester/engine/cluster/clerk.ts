@@ -52,7 +52,8 @@ export class Clerk {
 
   /** Starts an operation, and resolves with its result. The promise stays pending if the service never replies. */
   ask<Result = Json>(op: string, ...args: Json[]): Promise<Result> {
-    if (this.open !== undefined) throw new Error("this scenario asks a clerk for two things at once");
+    if (this.open !== undefined)
+      throw new Error("this scenario starts an operation on a clerk that is still running another one");
     const request = requestOf(this.service, op, args);
     this.open = this.last = request;
     const beganAtMs = this.nowMs();
@@ -73,11 +74,13 @@ function isOnStrings({ takes, returns, isWrite }: OperationSignature): boolean {
 
 function requestOf({ name, operations }: ClerkService, op: string, args: readonly Json[]): ClerkRequest {
   if (!Object.hasOwn(operations, op))
-    throw new Error(`this scenario asks for ${op}, but the service "${name}" has no such operation`);
+    throw new Error(`this scenario calls ${op}, but the service "${name}" has no such operation`);
   const signature = operations[op];
   const parameters = Object.keys(signature.takes);
   if (args.length !== parameters.length)
-    throw new Error(`this scenario asks for ${op}(${parameters.join(", ")}) with ${JSON.stringify(args)}`);
+    throw new Error(
+      `this scenario calls ${op}(${parameters.join(", ")}) with the wrong number of arguments: ${JSON.stringify(args)}`,
+    );
   if (!isOnStrings(signature)) return { op, key: "", args: JSON.stringify(args), isWrite: signature.isWrite };
   const [key, value] = args as string[];
   return signature.isWrite ? { op, key, value } : { op, key };

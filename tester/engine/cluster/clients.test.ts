@@ -67,7 +67,7 @@ test("a clerk has one operation open at a time", async () => {
   await play(service(true), async (clients) => {
     const clerk = await clients.clerk();
     void clerk.get("k");
-    await expect(clerk.get("l")).rejects.toThrow("two things at once");
+    await expect(clerk.get("l")).rejects.toThrow("still running another one");
     await clients.answered(clerk);
   });
 });
@@ -103,7 +103,7 @@ test("an answer may only be demanded for a clerk that reaches the majority", asy
     cluster.cut(1, clerk.id);
     await clients.get(clerk, "k");
   });
-  await expect(story).rejects.toThrow("doesn't reach the majority");
+  await expect(story).rejects.toThrow("can't reach the majority");
 });
 
 test("the longest wait and the speed", async () => {

@@ -143,6 +143,6 @@ export class Clients {
   private demandReach(clerk: NodeId, members: readonly NodeId[]): void {
     const { links } = this.cluster.network;
     if (members.every((id) => links.isOpen(clerk, id) && links.isOpen(id, clerk))) return;
-    throw new Error("this scenario demands an answer for a clerk that doesn't reach the majority");
+    throw new Error("this scenario demands an answer for a clerk that can't reach the majority");
   }
 }

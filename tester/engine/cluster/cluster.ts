@@ -490,7 +490,7 @@ export class ClusterEngine implements Cluster {
     if (service === undefined) throw new Error("this scenario starts a clerk, but its lab part has no service");
     const { operations } = runs === undefined ? service : (service.otherClients?.[runs] ?? {});
     if (operations === undefined)
-      throw new Error(`this scenario starts a "${runs}", which is none of the service's otherClients`);
+      throw new Error(`this scenario starts a "${runs}", which isn't one of the service's otherClients`);
     return this.asEvent(
       async () =>
         new Clerk(
@@ -633,7 +633,9 @@ export class ClusterEngine implements Cluster {
   async echo(requests: readonly Message[], everyMs: number, forMs: number, done: () => boolean): Promise<void> {
     // Without a positive wait, the loop below would never end.
     if (!(everyMs > 0))
-      throw new Error(`this scenario waits ${everyMs} ms after it delivers requests again: use more than 0`);
+      throw new Error(
+        `this scenario waits ${everyMs} ms after redelivering requests: the wait must be longer than 0 ms`,
+      );
     const fault = this.edits.next("fault");
     if (fault === undefined) return;
     this.fault({ verb: "echo", count: requests.length, everyMs }, fault);
@@ -713,6 +715,6 @@ export class ClusterEngine implements Cluster {
  * Checks that all nodes are defined. Returns a copy, so that a scenario can't change the list after the trace has recorded it.
  */
 function checkedCopy<Nodes extends readonly NodeId[]>(nodes: Nodes): Nodes {
-  if (nodes.some((node) => node === undefined)) throw new Error("this story names a server that isn't there");
+  if (nodes.some((node) => node === undefined)) throw new Error("this scenario names a server that doesn't exist");
   return nodes.slice() as readonly NodeId[] as Nodes;
 }

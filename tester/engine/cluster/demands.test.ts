@@ -92,20 +92,20 @@ describe("a scenario that demands what isn't owed is wrong", () => {
     await expect(unmet(LED, story)).rejects.toThrow("demands progress while no majority is healthy");
   });
 
-  test("under loss of a bare majority", async () => {
+  test("from a bare majority on a lossy network", async () => {
     const story = (demands: Demands, cluster: ClusterEngine): Promise<unknown> => {
       cluster.disconnect(2);
       return demands.leader();
     };
-    await expect(unmet(LED, story, { network: unreliable })).rejects.toThrow("under loss of a bare majority");
+    await expect(unmet(LED, story, { network: unreliable })).rejects.toThrow("from a bare majority on a lossy network");
   });
 
-  test("while it holds messages up among those who owe it", async () => {
+  test("while it is holding messages among those who owe it", async () => {
     const story = (demands: Demands, cluster: ClusterEngine): Promise<unknown> => {
       cluster.hold({ from: 0, part: "request" });
       return demands.leader();
     };
-    await expect(unmet(LED, story)).rejects.toThrow("demands progress while it holds messages up");
+    await expect(unmet(LED, story)).rejects.toThrow("demands progress while it is holding messages");
   });
 });
 
@@ -181,7 +181,7 @@ describe("agree", () => {
       [0, 1, 2].map((id) => [id, servers.includes(id) ? [...LED[id], [900, apply(1, { b: 1, a: [2] })]] : LED[id]]),
     ) as { [server: number]: Plan };
 
-  test("is met once everybody has applied the command where start took it", async () => {
+  test("is met once everybody has applied the command where start accepted it", async () => {
     let index: unknown;
     const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
       index = await agree(demands);
@@ -196,7 +196,7 @@ describe("agree", () => {
       demand: "agreement",
       servers: [1],
       expected: 'S0, S1, S2 apply {"b":1,"a":[2]} within 10000 ms',
-      got: "start took it at index 1 in term 1; S0 applied up to index 1, S1 applied up to index 0, S2 applied up to index 1",
+      got: "start accepted it at index 1 in term 1; S0 applied up to index 1, S1 applied up to index 0, S2 applied up to index 1",
     });
     const byMajority = (demands: Demands): Promise<unknown> =>
       demands.agree("x", { by: "majority", command: { b: 1, a: [2] } });
@@ -219,7 +219,7 @@ describe("agree", () => {
   test("is unmet where no one takes the command", async () => {
     expect(await unmet(LED, agree, { onStart: () => [started(0, 1, false)] })).toMatchObject({
       demand: "agreement",
-      got: expect.stringMatching(/^no leader took the command; S0 applied up to index 0/),
+      got: expect.stringMatching(/^no leader accepted the command; S0 applied up to index 0/),
     });
   });
 
@@ -235,7 +235,7 @@ describe("agree", () => {
       return [started(1, starts.length)];
     };
     expect(await unmet(plans, (demands) => demands.agree("x"), { onStart })).toMatchObject({
-      got: expect.stringMatching(/^start took it at index 1 in term 1, then at index 1 in term 2; /),
+      got: expect.stringMatching(/^start accepted it at index 1 in term 1, then at index 1 in term 2; /),
     });
     expect(starts).toEqual(['"x 1"', '"x 1"']);
   });
@@ -330,7 +330,7 @@ test("holds: every healthy server has this command at this index, keys in any or
   expect(await unmet({ ...plans, 0: [[500, apply(1, "c")]], 1: [] }, story)).toEqual({
     demand: "agreement",
     servers: [0, 1],
-    expected: '{"a":1,"b":2} at index 1, where start took it',
+    expected: '{"a":1,"b":2} at index 1, where start accepted it',
     got: 'S0 has "c" there, S1 has nothing there',
   });
 });

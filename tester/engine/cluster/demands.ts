@@ -54,7 +54,7 @@ export class Demands {
   /** The servers that the requirements apply to. */
   protected get servers(): readonly NodeId[] {
     if ((this.cluster.groups?.length ?? 1) > 1)
-      throw new Error("this scenario has groups, and must name one: use groups.demands or groups.answer");
+      throw new Error("this scenario has groups, so it must name one: use groups.demands or groups.answer");
     return this.cluster.servers;
   }
 
@@ -75,16 +75,17 @@ export class Demands {
   owing(): NodeId[] {
     const { cluster } = this;
     // An edited scenario may require progress while it still holds messages that the original would have released.
-    if (cluster.edits.changesScenario && cluster.hasPlans) throw new Error("this story demands progress too soon");
+    if (cluster.edits.changesScenario && cluster.hasPlans)
+      throw new Error("this scenario demands progress while a hold or a planned crash is pending");
     const members = cluster.healthy(this.servers);
     if (members === undefined) throw new Error("this scenario demands progress while no majority is healthy");
     if (cluster.isLossy && members.length <= this.majority && this.servers.length > 1) {
-      throw new Error("this scenario demands progress under loss of a bare majority");
+      throw new Error("this scenario demands progress from a bare majority on a lossy network");
     }
     if (!cluster.majorityOf(this.servers).isMadeBy(members.filter((id) => cluster.remembers(id))))
       throw new NotOwed("this scenario demands progress while too few healthy servers remember the log");
     if (cluster.network.isBlocked(members))
-      throw new Error("this scenario demands progress while it holds messages up");
+      throw new Error("this scenario demands progress while it is holding messages");
     return members;
   }
 
@@ -258,7 +259,7 @@ export class Demands {
     cluster.unmet(
       "agreement",
       without,
-      `${brief(JSON.stringify(command))} at index ${index}, where start took it`,
+      `${brief(JSON.stringify(command))} at index ${index}, where start accepted it`,
       got.join(", "),
     );
   }
@@ -382,7 +383,7 @@ export class Demands {
     const whom = needed === members.length ? cluster.name(...members) : `${needed} of ${cluster.name(...members)}`;
     const expected = `${whom} apply ${brief(JSON.stringify(command))} within ${limitMs} ms`;
     const taken = attempts.map(({ index, term }) => `index ${index} in term ${term}`).join(", then at ");
-    const start = taken === "" ? "no leader took the command" : `start took it at ${taken}`;
+    const start = taken === "" ? "no leader accepted the command" : `start accepted it at ${taken}`;
     const wanted = canonicalOf(command);
     const behind = members.filter((id) => !attempts.some((a) => this.holders([id], a.index, wanted).length > 0));
     cluster.unmet("agreement", behind, expected, `${start}; ${this.progress(members)}`);

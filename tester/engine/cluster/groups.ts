@@ -68,7 +68,7 @@ export class Groups {
     const { links } = this.cluster.network;
     const members = this.demandsOf(name).owing();
     if (!clerks.every(({ id }) => members.every((server) => links.isOpen(id, server) && links.isOpen(server, id))))
-      throw new Error(`this scenario demands an answer for a clerk that doesn't reach the majority of ${name}`);
+      throw new Error(`this scenario demands an answer for a clerk that can't reach the majority of ${name}`);
     return operationWithinMs(this.cluster, this.named(name).servers, members);
   }
 
@@ -88,7 +88,7 @@ export class Groups {
 
   private named(name: string): Group {
     const group = this.all.find((each) => each.name === name);
-    if (group === undefined) throw new Error(`this scenario names the group ${name}, which it doesn't have`);
+    if (group === undefined) throw new Error(`this scenario has no group named ${name}`);
     return group;
   }
 }

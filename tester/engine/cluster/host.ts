@@ -85,7 +85,7 @@ interface Operation {
 export type Hosting = Omit<Host, "incarnation" | "request" | "settle" | "held" | "process">;
 
 /** The start of the error message for an effect that no code can cause through the interface. */
-const FORGED_EFFECT = "this server handed the tester an effect that the interface doesn't allow";
+const FORGED_EFFECT = "this server bypassed the raftlab interface";
 
 /**
  * Runs the servers and the clerks. It delivers events to their realms, and applies their effects to the network, disks and clock.

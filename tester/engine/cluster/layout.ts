@@ -31,7 +31,7 @@ export function layoutOf({ servers, groups, service }: LayoutOptions): Group[] |
   return groups.map(({ name, size, runs }) => {
     const server = runs === undefined ? service!.server : service!.otherServers?.[runs];
     if (server === undefined)
-      throw new Error(`the group ${name} runs "${runs}", which is none of the service's otherServers`);
+      throw new Error(`the group ${name} runs "${runs}", which isn't one of the service's otherServers`);
     next += size;
     return { name, servers: from(next - size, size), runs, isPlain: server.isPlain };
   });

@@ -51,7 +51,7 @@ export class Snapshotter implements StateMachine {
   /** @throws Error if the string isn't a known snapshot. The laws fail a run before such a string can be loaded from disk. */
   indexOf(snapshot: string): number {
     const index = this.indices.get(snapshot);
-    if (index === undefined) throw new Error(`no snapshot reads ${JSON.stringify(snapshot)}`);
+    if (index === undefined) throw new Error(`${JSON.stringify(snapshot)} isn't a snapshot that the tester made`);
     return index;
   }
 

@@ -87,5 +87,5 @@ test("deliverAgain delivers once or repeatedly, and marks it as a miss if there 
 
 test("deliverAgain refuses a wait of no time, with which it would deliver nothing or never end", async () => {
   const story = (cluster: Cluster): Promise<void> => cluster.deliverAgain([], { everyMs: 0, forMs: 10 });
-  await expect(new LoneCluster(silent).play(story)).rejects.toThrow("use more than 0");
+  await expect(new LoneCluster(silent).play(story)).rejects.toThrow("must be longer than 0 ms");
 });

@@ -56,14 +56,14 @@ test("an object in any field is refused, and none of its code runs", () => {
   );
 });
 
-const NO_JSON = "hold a text that isn't JSON, or is nested more than 100 deep";
+const NO_JSON = "contain invalid JSON, or JSON nested more than 100 levels deep";
 const OUT_OF_RANGE = "have a number that is out of range";
 
 test.each<[unknown, string]>([
   [["raise", 1], "are of an unknown kind"],
   ["state", "can't be read"],
-  [["state", 1], "lack a flag"],
-  [["state", 1, 1], "lack a flag"],
+  [["state", 1], "are missing a boolean"],
+  [["state", 1, 1], "are missing a boolean"],
   [["state", -1, true], OUT_OF_RANGE],
   [["state", "1", true], OUT_OF_RANGE],
   [["state", 2 ** 53, true], OUT_OF_RANGE],
@@ -75,13 +75,13 @@ test.each<[unknown, string]>([
   [["apply", 1, "1\n "], NO_JSON],
   [["send", 1, 0, "Raft.a", '1}\n{"kind":"end"'], NO_JSON],
   [["answer", 1, "1\n\n"], NO_JSON],
-  [["apply", 1, 1], "lack a text"],
-  [["apply", 1, undefined], "lack a text"],
+  [["apply", 1, 1], "are missing a string"],
+  [["apply", 1, undefined], "are missing a string"],
   [["log", "shout", "x"], "have an unknown level"],
   [["throw", "oops", "x", ""], "have an unknown kind of error"],
-  [["send", 1, 0, "Raft.a\n", "1"], "call a method that has no such name"],
-  [["send", 1, 0, "Raft.\u001b[2J", "1"], "call a method that has no such name"],
-  [["send", 1, 0, "Foo.a", "1"], "call a method that has no such name"],
+  [["send", 1, 0, "Raft.a\n", "1"], "call a method with an invalid name"],
+  [["send", 1, 0, "Raft.\u001b[2J", "1"], "call a method with an invalid name"],
+  [["send", 1, 0, "Foo.a", "1"], "call a method with an invalid name"],
 ])("%j: its effects %s", (told, fault) => {
   expect(checked([told])).toEqual([misuse(`its effects ${fault}`)]);
 });
@@ -89,5 +89,5 @@ test.each<[unknown, string]>([
 test("effects that are too large together end the list", () => {
   const save = ["save", "x".repeat(50 * 1024 * 1024), undefined];
   const effects = new EffectChecker("Raft").check([save, save, save], 3);
-  expect(effects.slice(2)).toEqual([misuse("its effects take too much room")]);
+  expect(effects.slice(2)).toEqual([misuse("its effects are too large")]);
 });

@@ -24,13 +24,13 @@ function integer(field: unknown, low: number, high = Number.MAX_SAFE_INTEGER): n
 }
 
 function flag(field: unknown): boolean {
-  if (typeof field !== "boolean") throw new Malformed("lack a flag");
+  if (typeof field !== "boolean") throw new Malformed("are missing a boolean");
   return field;
 }
 
 function text(field: unknown): string {
-  if (typeof field !== "string") throw new Malformed("lack a text");
-  if (field.length > 2 * EFFECTS_MAX) throw new Malformed("take too much room");
+  if (typeof field !== "string") throw new Malformed("are missing a string");
+  if (field.length > 2 * EFFECTS_MAX) throw new Malformed("are too large");
   return field;
 }
 
@@ -43,7 +43,7 @@ function json(field: unknown): string {
   const raw = text(field);
   // Valid JSON may contain line breaks between tokens, but the kit's realms never write any.
   if (!isJson(raw) || raw.includes("\n")) {
-    throw new Malformed("hold a text that isn't JSON, or is nested more than " + JSON_DEPTH_MAX + " deep");
+    throw new Malformed("contain invalid JSON, or JSON nested more than " + JSON_DEPTH_MAX + " levels deep");
   }
   return raw;
 }
@@ -59,8 +59,8 @@ const HOWS: readonly ThrownHow[] = ["throw", "rejection", "misuse", "contract", 
 function thrown(raw: readonly unknown[]): Effect {
   const how = oneOf(raw[1], HOWS, "kind of error");
   const [said, frames] = [text(raw[2]), text(raw[3])];
-  if (said.length > 2 * THROWN_TEXT_MAX) throw new Malformed("hold an error whose text is too long");
-  if (frames.length > FRAMES_MAX * THROWN_TEXT_MAX) throw new Malformed("hold an error whose stack is too long");
+  if (said.length > 2 * THROWN_TEXT_MAX) throw new Malformed("contain an error whose message is too long");
+  if (frames.length > FRAMES_MAX * THROWN_TEXT_MAX) throw new Malformed("contain an error whose stack is too long");
   return ["throw", how, said, frames, optional(raw[4]), optional(raw[5])];
 }
 
@@ -84,7 +84,7 @@ export class EffectChecker {
       for (let i = 0, size = 0; i < count; i++) {
         const effect = this.effectOf(raw[i]);
         for (const field of effect) size += typeof field === "string" ? field.length : 1;
-        if (size > 2 * EFFECTS_MAX) throw new Malformed("take too much room");
+        if (size > 2 * EFFECTS_MAX) throw new Malformed("are too large");
         effects.push(effect);
       }
     } catch (error) {
@@ -132,7 +132,7 @@ export class EffectChecker {
     const name = text(field);
     if (this.methods.has(name)) return name;
     const servers = this.servers === "any" ? (/^\w+(?=\.)/.exec(name) ?? []) : this.servers;
-    if (!isMethod(name, this.replica, servers)) throw new Malformed("call a method that has no such name");
+    if (!isMethod(name, this.replica, servers)) throw new Malformed("call a method with an invalid name");
     if (this.methods.size < CACHED_METHODS_MAX) this.methods.add(name);
     return name;
   }

@@ -103,8 +103,8 @@ test("int is the word times the range over 2^32, exactly, and draws no more than
     }),
     { seed: 1 },
   );
-  expect(() => scenario(1).int(0, 2 ** 32)).toThrow("can't draw an integer from 0 to 4294967296");
-  expect(() => scenario(1).int(1, 0)).toThrow("can't draw an integer from 1 to 0");
+  expect(() => scenario(1).int(0, 2 ** 32)).toThrow("can't generate a random integer from 0 to 4294967296");
+  expect(() => scenario(1).int(1, 0)).toThrow("can't generate a random integer from 1 to 0");
 });
 
 test("int keeps its bounds, both of them included", () => {
@@ -158,5 +158,5 @@ test("every order comes up: six of three items", () => {
 test("pick takes each, and none from nothing", () => {
   const stream = scenario(1);
   expect(new Set(Array.from({ length: 100 }, () => stream.pick(["x", "y", "z"]))).size).toBe(3);
-  expect(() => stream.pick([])).toThrow("a stream can't pick from nothing");
+  expect(() => stream.pick([])).toThrow("can't pick a random item from an empty list");
 });

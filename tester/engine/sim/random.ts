@@ -81,7 +81,7 @@ export class Stream {
    */
   int(low: number, high: number): number {
     const range = high - low + 1;
-    if (!(range >= 1 && range <= WORD)) throw new Error(`a stream can't draw an integer from ${low} to ${high}`);
+    if (!(range >= 1 && range <= WORD)) throw new Error(`can't generate a random integer from ${low} to ${high}`);
     const word = this.next();
     // Computes ⌊word · range / 2³²⌋ in two halves, so that each product stays below 2⁵³ and is exact.
     const upper = (word >>> 16) * range;
@@ -96,7 +96,7 @@ export class Stream {
 
   /** Returns a random element of `items`, which must not be empty. */
   pick<T>(items: readonly T[]): T {
-    if (items.length === 0) throw new Error("a stream can't pick from nothing");
+    if (items.length === 0) throw new Error("can't pick a random item from an empty list");
     return items[this.int(0, items.length - 1)];
   }
 

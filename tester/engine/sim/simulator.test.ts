@@ -40,7 +40,9 @@ test.each([-1, 4, 4.5, NaN, Infinity, 2 ** 60])("an instant of %p is refused at 
   const sim = new Simulator();
   sim.at(5, () => undefined);
   await sim.run();
-  expect(() => sim.at(atUs, () => undefined)).toThrow(`an event can't be scheduled at ${atUs} µs: now is 5 µs`);
+  expect(() => sim.at(atUs, () => undefined)).toThrow(
+    `an event can't be scheduled at ${atUs} µs: the current time is 5 µs`,
+  );
 });
 
 test("an action that returns a promise ends before the next begins", async () => {

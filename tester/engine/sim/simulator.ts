@@ -41,7 +41,7 @@ export class Simulator {
   /** Schedules `action` at `atUs`, which must not be in the past. Ties run in the order in which they were scheduled. */
   at(atUs: number, action: Action): Scheduled {
     if (!Number.isSafeInteger(atUs) || atUs < this.nowUs) {
-      throw new Error(`an event can't be scheduled at ${atUs} µs: now is ${this.nowUs} µs`);
+      throw new Error(`an event can't be scheduled at ${atUs} µs: the current time is ${this.nowUs} µs`);
     }
     const scheduled = new Scheduled(atUs, this.scheduled++, action);
     this.queue.push(scheduled);

@@ -31,7 +31,7 @@ export function list<T>(item: z.ZodType<T>, max = Infinity): z.ZodType<T[]> {
     }
     return items;
   };
-  return z.custom<unknown[]>(Array.isArray, "no list").transform(read);
+  return z.custom<unknown[]>(Array.isArray, "expected a list").transform(read);
 }
 
 export const texts = list(text(), LIST_MAX);

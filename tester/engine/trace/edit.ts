@@ -5,18 +5,25 @@ import type { NodeId } from "./event";
 import { movesIn, textOfMoves, type Move } from "./moves";
 
 /** The syntax of edits, as shown in error messages. */
-const EDITS_FORM =
-  "parts joined by commas: f3 leaves out the third fault, c3 the third command, w3 the third wait, and f3-9 the third " +
-  "to the ninth; w3.120 ends the third wait after 120 ms; s3 runs it with three servers, k2 without node 2, which never " +
-  "boots (clerks are numbered after the servers); of message 17 from S0 to S1, m0-1.17 pardons it, l0-1.17 loses it, " +
-  "h0-1.17 holds it up and d0-1.17 delivers it twice; m0-1.3-17 pardons several and m all of the run; x0.12 crashes " +
-  "S0 before the twelfth thing that it sends, saves, answers or applies, e0.5 lets the fifth timer that it sets expire " +
-  "at once; p7.3.60 delivers by the priorities of draw 7, three deep in 60 messages; r5.7 draws the random faults anew from " +
-  "the fifth on, by draw 7; g3.7 plays walk 7 of three servers in place of the story; " +
-  "a412.2-0 cuts the power after event 412 and brings back S2 and S0, and i412.2-0 lets only " +
-  "these two go on from there; q412.7.second-reign.loss plays these continuations after event 412, by draw 7; " +
-  "u and what follows it are moves by hand, as the playground writes them; " +
-  "no number is above 1000000000, and no depth above 9";
+const EDITS_FORM = [
+  "  f3, c3, w3   skip the third fault, command or wait (f3-9 skips a range)",
+  "  w3.120       end the third wait after 120 ms",
+  "  s3           run with three servers",
+  "  k2           never boot node 2 (clerks are numbered after the servers)",
+  "  m0-1.17      deliver message 17 from S0 to S1 normally (m0-1.3-17: a range)",
+  "  m            deliver all messages normally",
+  "  l0-1.17      lose that message (h0-1.17 delays it, d0-1.17 duplicates it)",
+  "  x0.12        crash S0 before its twelfth send, save, reply or apply",
+  "  e0.5         fire the fifth timer of S0 immediately",
+  "  p7.3.60      deliver by random priorities: seed 7, depth 3, 60 messages",
+  "  r5.7         regenerate the random faults from the fifth on, with seed 7",
+  "  g3.7         replace the test's faults with random ones: 3 servers, seed 7",
+  "  a412.2-0     crash all servers after event 412, then restart S2 and S0",
+  "  i412.2-0     cut S2 and S0 off from the other servers after event 412",
+  "  q412.7.loss  run the named continuations after event 412, with seed 7",
+  "  u…           repeat the moves that were recorded in the playground",
+  "The maximum is 1000000000 for a number, and 9 for a depth.",
+].join("\n");
 
 /** The largest number allowed in an edit. No run gets near it, and a random position must be below 2³². */
 const NUMBER_MAX = 1_000_000_000;
@@ -162,7 +169,7 @@ export function printEdits(edits: readonly Edit[]): string {
 /** Parses the edits of a token. An empty string has none. @throws Error if `text` doesn't follow {@link EDITS_FORM} */
 export function parseEdits(text: string): Edit[] {
   const edits = text === "" ? [] : text.split(",").map(parseEdit);
-  if (ofKind(edits, "moves").length > 1) throw new Error("a token has only one list of moves by hand");
+  if (ofKind(edits, "moves").length > 1) throw new Error("a token can have only one list of playground moves");
   return edits;
 }
 
@@ -174,13 +181,13 @@ function parseEdit(text: string): Edit {
     const edit = { kind, ...Object.fromEntries(fields) } as Edit;
     if (isWithinBounds(edit)) return edit;
   }
-  throw new Error(`"${text}" isn't an edit; edits are ${EDITS_FORM}`);
+  throw new Error(`"${text}" isn't an edit. Use these forms, separated by commas:\n${EDITS_FORM}`);
 }
 
 function readMoves(text: string): Move[] {
   const moves = movesIn(text);
   if (moves !== undefined) return moves;
-  throw new Error(`the moves "u${text}" can't be read: copy the whole token from the playground again`);
+  throw new Error(`the moves "u${text}" are invalid: copy the whole token from the playground again`);
 }
 
 function isWithinBounds(edit: Edit): boolean {

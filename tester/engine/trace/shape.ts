@@ -121,7 +121,7 @@ const STAMP = { n: count, atUs: count };
 /** Returns an error message (to follow "line 1 …") if the trace's format is too new, and undefined otherwise. */
 export function formatVersionError({ format }: { format?: unknown }): string | undefined {
   if (typeof format !== "number" || format <= TRACE_FORMAT) return undefined;
-  return `begins a trace of format ${format}, and this version of raftlab reads formats up to ${TRACE_FORMAT}: use a newer one`;
+  return `starts a trace in format ${format}, but this version of raftlab reads only formats up to ${TRACE_FORMAT}: upgrade raftlab`;
 }
 
 /** Whether `value` is a valid trace event: its kind is known, and each field has the right type and range. */

@@ -131,7 +131,9 @@ const VOCABULARY: Vocabulary = {
     label: ({ isLeader, index }, { numbers }) => (isLeader ? `= ${numbers.index} ${index}` : "= not leader"),
     line: ({ isLeader, index, term }) => (isLeader ? `= index ${index}, term ${term}` : "= not leader"),
     sentence: ({ server, isLeader, index, term }, { name, numbers }) =>
-      isLeader ? `${name(server)} takes a command at ${numbers.index} ${index} in ${numbers.term} ${term}` : undefined,
+      isLeader
+        ? `${name(server)} accepts a command at ${numbers.index} ${index} in ${numbers.term} ${term}`
+        : undefined,
   },
   apply: {
     line: ({ index, command }) => `applies ${index}: ${command}`,
@@ -148,12 +150,12 @@ const VOCABULARY: Vocabulary = {
     label: ({ index }) => `snapshot(${index})`,
     line: ({ index }) => `snapshot(${index})`,
     sentence: ({ server, index }, { name, numbers }) =>
-      `the service hands ${name(server)} a snapshot of everything up to ${numbers.index} ${index}`,
+      `the service gives ${name(server)} a snapshot of everything up to ${numbers.index} ${index}`,
   },
   save: {
     label: ({ snapshotBytes }) => (snapshotBytes === undefined ? "▪ saves" : "▪ saves with snapshot"),
     line: ({ sizeBytes, snapshotBytes }) =>
-      `saves ${counted(sizeBytes, "byte")}${snapshotBytes === undefined ? "" : ` and a snapshot of ${snapshotBytes}`}`,
+      `saves ${counted(sizeBytes, "byte")}${snapshotBytes === undefined ? "" : ` and a snapshot of ${counted(snapshotBytes, "byte")}`}`,
   },
   invoke: {
     label: (event) => {
@@ -162,14 +164,14 @@ const VOCABULARY: Vocabulary = {
       return `${op}(${value === undefined ? key : `${key}, ${brief(value, 16)}`})`;
     },
     line: (event) => `${tellCall(event)} ?`,
-    sentence: (event, { name }) => `${name(event.server)} asks for ${event.op}(${brief(listOf(argumentsOf(event)))})`,
+    sentence: (event, { name }) => `${name(event.server)} calls ${event.op}(${brief(listOf(argumentsOf(event)))})`,
   },
   ok: {
     label: (event) => `= ${brief(tellResult(event) ?? "ok", 24)}`,
     line: (event) => `= ${tellResult(event) ?? "ok"}`,
     sentence: (event, { name }) => {
       const result = tellResult(event);
-      return `${name(event.server)} is answered${result === undefined ? "" : `: ${brief(result)}`}`;
+      return `${name(event.server)} gets a reply${result === undefined ? "" : `: ${brief(result)}`}`;
     },
   },
   log: { label: ({ text }) => `| ${brief(text, 48)}`, line: ({ text }) => `| ${text}` },
@@ -182,7 +184,7 @@ const VOCABULARY: Vocabulary = {
     line: ({ to, method, call, args }, { name }) => `-> ${name(to)} ${methodName(method)} #${call} ${args}`,
     sentence(event, { name, words }) {
       const [who, whom] = [name(event.server), name(event.to)];
-      return words.request?.(event, who, whom) ?? `${who} calls ${event.method} of ${whom}`;
+      return words.request?.(event, who, whom) ?? `${who} calls ${event.method} on ${whom}`;
     },
   },
   deliver: {
@@ -193,7 +195,9 @@ const VOCABULARY: Vocabulary = {
     line: ({ to, call, reply }, { name }) => `-> ${name(to)} reply #${call} ${reply}`,
     sentence(event, { name, words, sent }) {
       const [who, whom] = [name(event.server), name(event.to)];
-      return words.reply?.(event, sent.get(event.call), who, whom) ?? `${who} answers ${whom}: ${brief(event.reply)}`;
+      return (
+        words.reply?.(event, sent.get(event.call), who, whom) ?? `${who} replies to ${whom}: ${brief(event.reply)}`
+      );
     },
   },
   return: { line: ({ from, call }, { name }) => `<- ${name(from)} reply #${call}` },

@@ -56,7 +56,7 @@ test("a trace of a newer format is refused, with what to do", () => {
   const [first, ...rest] = traceOf(runEvent(), BOOT).jsonl().split("\n");
   const newer = [first.replace('"format":2', '"format":3'), ...rest].join("\n");
   expect(() => Trace.parse(newer)).toThrow(
-    "line 1 begins a trace of format 3, and this version of raftlab reads formats up to 2: use a newer one",
+    "line 1 starts a trace in format 3, but this version of raftlab reads only formats up to 2: upgrade raftlab",
   );
 });
 

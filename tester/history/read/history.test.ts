@@ -137,7 +137,7 @@ describe("the kit's own trace", () => {
   test("of a newer format, it is refused", () => {
     const newer = jsonl(events).replace('"format":2', '"format":3');
     expect(readHistory(newer).problems[0].text).toMatch(
-      /begins a trace of format 3, and this version of raftlab reads formats up to 2/,
+      /starts a trace in format 3, but this version of raftlab reads only formats up to 2/,
     );
   });
 

@@ -5,7 +5,7 @@ import { BUDGETS } from "../../cluster/budget";
 /** The fraction of a TypeScript server's print budget that is kept for each boot of a Go server. */
 const SHARE = 0.9;
 
-const LEFT_OUT = "… (more was printed in this second than the tester keeps)";
+const LEFT_OUT = "… (too much output: the tester omits the rest of this second)";
 
 export class PrintAllowance {
   private second = -1;

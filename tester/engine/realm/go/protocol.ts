@@ -136,4 +136,4 @@ export const EFFECTS: readonly ((...raw: RawEffect) => Field[])[] = [
  * The grace period in which a killed server's calls and saves are ignored, as in the course's own tester. Loops in the course
  * check `killed()` only between waits, so this leaves time for one last timeout.
  */
-export const KILL_GRACE_US = 2_500_000;
+export const GO_KILL_GRACE_US = 2_500_000;

@@ -13,7 +13,7 @@ import { Inspection, type Layout } from "./inspection";
 import { Instances, type Instance } from "./instances";
 import { LoggedLines, PrintAllowance } from "./prints";
 import type { GoProgram } from "./program";
-import { bootStep, DUMP, EFFECTS, KILL_GRACE_US, nodeStep, stepOf, type Step, type RawEffect } from "./protocol";
+import { bootStep, DUMP, EFFECTS, GO_KILL_GRACE_US, nodeStep, stepOf, type Step, type RawEffect } from "./protocol";
 import { crashOf, deadlockOf, stackOverflow } from "./stacks";
 import { wasm } from "./web-assembly";
 
@@ -42,7 +42,8 @@ export class LoadedGo implements Bootable {
     const foreign = wasm.Module.imports(module).find(
       ({ module }) => !/^(wasi_snapshot_preview1|raftlab)$/.test(module),
     );
-    if (foreign !== undefined) throw new Error(`it imports ${foreign.module}.${foreign.name} from outside`);
+    if (foreign !== undefined)
+      throw new Error(`it imports ${foreign.module}.${foreign.name}, which the tester doesn't provide`);
     this.instances = new Instances(module);
     const { replica, service, hasOwnMessages } = program;
     this.checker = new EffectChecker(replica.className, hasOwnMessages ? "any" : service && [service.server.className]);
@@ -93,7 +94,7 @@ class GoRealm implements Mailbox, World {
     this.nowUs = nowUs;
     this.waitedNs += Math.min(this.clock.advanceTo(nowUs), CHECK_EVERY_NS);
     if (event[0] === "kill") this.killedAtUs = nowUs;
-    this.isInKillGrace = nowUs - this.killedAtUs < KILL_GRACE_US;
+    this.isInKillGrace = nowUs - this.killedAtUs < GO_KILL_GRACE_US;
     const isNeedless = event[0] === "fire" && !this.clock.fired(event[1]);
     try {
       if (event[0] === "boot") this.boot(JSON.parse(event[1]) as Boot);
@@ -156,7 +157,7 @@ class GoRealm implements Mailbox, World {
     const { report } = this;
     this.report = "";
     if (error instanceof Flood)
-      return misuse("this server does more in one event than the tester can hold: a loop never waits");
+      return misuse("this server sends, saves or prints too much in one event: check for a loop that never waits");
     const { name, message } = error as Error;
     if (/call stack size/.test(message)) return stackOverflow();
     if (!(error instanceof Exit) && !/^(Runtime|Range|Link)Error$/.test(name)) throw error;

@@ -1,11 +1,11 @@
 /** Adds Go-specific details to a failure message. */
 import type { TraceEvent } from "../../trace/event";
-import { KILL_GRACE_US } from "./protocol";
+import { GO_KILL_GRACE_US } from "./protocol";
 
 /** The maximum number of warnings in one message. */
 const WARNINGS_MAX = 3;
 
-const AFTER_KILL = `no applied entries later than 1 s after Kill, and no calls or saves later than ${KILL_GRACE_US / 1e6} s`;
+const AFTER_KILL = `no applied entries more than 1 s after Kill, and no calls or saves after ${GO_KILL_GRACE_US / 1e6} s`;
 
 /**
  * Adds a failed run's gob warnings to its message, because gob silently drops fields and values. Only the kit logs at the level

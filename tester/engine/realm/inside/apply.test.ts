@@ -17,10 +17,10 @@ test.each([
   ["{ index: 1.5, command: 1 }", "applyCh.send: index must be an integer from 1 to 2^53 - 1, but is 1.5"],
   ["{ command: 1 }", "applyCh.send: index must be an integer from 1 to 2^53 - 1, but is undefined"],
   ["5", "applyCh.send needs an ApplyMsg, but got 5"],
-  ["{ index: 1 }", "command handed to applyCh.send at index 1: command is undefined; only JSON can cross"],
+  ["{ index: 1 }", "command passed to applyCh.send at index 1: command is undefined; only JSON values are allowed"],
   [
     "{ index: 2, command: { x: 1n } }",
-    "command handed to applyCh.send at index 2: command.x is a BigInt; only JSON can cross",
+    "command passed to applyCh.send at index 2: command.x is a BigInt; only JSON values are allowed",
   ],
   ["{ snapshot: {}, snapshotIndex: 1, snapshotTerm: 1 }", "applyCh.send: snapshot must be a string, but is an object"],
   [

@@ -39,6 +39,6 @@ export function onApply(msg: unknown): void {
   const { index, command, snapshot, snapshotIndex, snapshotTerm } = msg as Record<string, unknown>;
   if (snapshot !== undefined) return applySnapshot(snapshot, snapshotIndex, snapshotTerm);
   checkIndex("index", index);
-  const json = toJson(command, `command handed to applyCh.send at index ${index as number}`, "command");
+  const json = toJson(command, `command passed to applyCh.send at index ${index as number}`, "command");
   emit("apply", index as number, json);
 }

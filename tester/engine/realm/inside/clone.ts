@@ -113,7 +113,7 @@ function cloneSet(from: object, copies: Copies): Set<unknown> {
 }
 
 function cloneBuffer(from: object, copies: Copies): ArrayBuffer {
-  const size = sizeOfBuffer(from) ?? refuse("an object that only calls itself an ArrayBuffer");
+  const size = sizeOfBuffer(from) ?? refuse("an object that only claims to be an ArrayBuffer");
   const to = remember(copies, from, new BufferBuiltin(size));
   const source = new BytesBuiltin(from as ArrayBuffer);
   const target = new BytesBuiltin(to);

@@ -64,7 +64,7 @@ const INTEGER_ARRAYS = new Set([
 function getRandomValues<T extends ArrayBufferView>(array: T): T {
   const name = typedArrayName(array);
   if (!isView(array) || name === undefined || !setHas(INTEGER_ARRAYS, name)) {
-    throw new TypeErrorBuiltin("crypto.getRandomValues fills typed arrays of integers only");
+    throw new TypeErrorBuiltin("crypto.getRandomValues needs an integer typed array");
   }
   const { buffer, offset, bytes: size } = byteRangeOf(array);
   if (size > QUOTA_BYTES) {

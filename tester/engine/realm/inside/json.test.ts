@@ -48,14 +48,14 @@ test.each([
   ["(() => { const a = { b: {} }; a.b.c = a; return a; })()", "args.b.c contains itself"],
   ["(() => { const a = []; a.push(a); return a; })()", "args[0] contains itself"],
 ])("%s doesn't", async (args, why) => {
-  const text = `RPC argument of "Raft.requestVote": ${why}; only JSON can cross`;
+  const text = `RPC argument of "Raft.requestVote": ${why}; only JSON values are allowed`;
   expect(await callWith(args)).toEqual({ told: [`misuse: ${text}`], caught: [true, text] });
 });
 
 test("nor does what is nested more than 100 deep", async () => {
   const { told } = await callWith("JSON.parse('['.repeat(101) + ']'.repeat(101))");
   expect(told).toEqual([
-    expect.stringMatching(/^misuse: .*\[…\]\[0\].*is nested more than 100 deep; only JSON can cross$/),
+    expect.stringMatching(/^misuse: .*\[…\]\[0\].*is nested more than 100 levels deep; only JSON values are allowed$/),
   ]);
 });
 
@@ -64,7 +64,7 @@ test("a misuse that isn't caught is told once, with its frames", async () => {
   expect(throwsIn(await server.request("Raft.requestVote"))).toEqual([
     {
       how: "misuse",
-      text: 'RPC argument of "Raft.requestVote": args is a Map; only JSON can cross',
+      text: 'RPC argument of "Raft.requestVote": args is a Map; only JSON values are allowed',
       frames: ["at Raft.requestVote (raft.ts:13:33)"],
     },
   ]);
@@ -78,11 +78,11 @@ test("replies are checked alike", async () => {
   const [later] = throwsIn(await server.request("Raft.appendEntries"));
   expect(sync).toMatchObject({
     how: "misuse",
-    text: 'reply of "Raft.requestVote": reply.at is a Date; only JSON can cross',
+    text: 'reply of "Raft.requestVote": reply.at is a Date; only JSON values are allowed',
   });
   expect(later).toMatchObject({
     how: "misuse",
-    text: 'reply of "Raft.appendEntries": reply[0] is NaN; only JSON can cross',
+    text: 'reply of "Raft.appendEntries": reply[0] is NaN; only JSON values are allowed',
   });
 });
 

@@ -93,7 +93,7 @@ function findNonJson(value: unknown, path: string, above: Nest | undefined): str
   if (typeof value !== "object" || value === null) return undefined;
   for (let at = above; at !== undefined; at = at.above) if (at.value === value) return path + " contains itself";
   const depth = above === undefined ? 0 : above.depth;
-  if (depth >= JSON_DEPTH_MAX) return path + " is nested more than " + JSON_DEPTH_MAX + " deep";
+  if (depth >= JSON_DEPTH_MAX) return path + " is nested more than " + JSON_DEPTH_MAX + " levels deep";
   const nest: Nest = { value, above, depth: depth + 1 };
   const names = keys(value);
   if (isArray(value)) {
@@ -126,9 +126,9 @@ function shortened(path: string): string {
 export function toJson(value: unknown, what: string, name: string): string {
   if (!isPlainJson(value, 0)) {
     const why = findNonJson(value, name, undefined);
-    if (why !== undefined) throw misuse(what + ": " + shortened(why) + "; only JSON can cross");
+    if (why !== undefined) throw misuse(what + ": " + shortened(why) + "; only JSON values are allowed");
   }
   const text: string | undefined = stringify(value);
-  if (typeof text !== "string") throw misuse(what + ": " + name + " can't be written as JSON; only JSON can cross");
+  if (typeof text !== "string") throw misuse(what + ": " + name + " can't be written as JSON");
   return text;
 }

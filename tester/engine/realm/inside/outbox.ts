@@ -7,7 +7,7 @@ import { endSteps } from "./steps";
 const OVERFULL: Effect = [
   "throw",
   "misuse",
-  "the effects of one event came to more than 64 million characters",
+  "this server sent, saved or printed more than 64 million characters in one event",
   "",
   undefined,
   undefined,

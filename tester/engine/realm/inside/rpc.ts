@@ -46,7 +46,7 @@ export function openCallsTo(replica: string, servers: readonly string[] | undefi
 
 function checkMethod(method: unknown): void {
   if (typeof method !== "string" || !isMethod(method, className, serverNames)) {
-    throw misuse(`call needs a method that reads "${className}.x" or "${serverNames[0]}.x", but got ${show(method)}`);
+    throw misuse(`call needs a method name such as "${className}.x" or "${serverNames[0]}.x", but got ${show(method)}`);
   }
   const dot = indexOf(method, ".");
   const owner = slice(method, 0, dot);

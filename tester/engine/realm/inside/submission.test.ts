@@ -70,7 +70,7 @@ describe("contract", () => {
   test.each([
     ["", "server.ts exports no class KVServer"],
     ["export class KVServer {}", "class KVServer has no method kill"],
-    ["export class KVServer { kill() {} }", "class KVServer has no field raft that is a Raft"],
+    ["export class KVServer { kill() {} }", "class KVServer must store its Raft in a field named raft"],
     ["export class KVServer { raft = {}; kill() {} }", "class Raft has no method start"],
   ])("server.ts: %s", async (text, reportViolation) => {
     expect(breaches(await boot({ ...kv, "server.ts": text }, { role: "kv" }))).toEqual([
@@ -117,16 +117,22 @@ describe("getState", () => {
     ["return { term: -1, isLeader: true }", "getState's term must be an integer from 0 to 2^53 - 1, but is -1"],
     ["return { term: '1', isLeader: true }", `getState's term must be an integer from 0 to 2^53 - 1, but is "1"`],
     ["return { term: 1 }", "getState's isLeader must be true or false, but is undefined"],
-    ["return Promise.reject(1)", "getState must return at once, not a promise"],
+    ["return Promise.reject(1)", "getState must return its result directly, not a promise"],
     [
       "this.peers[1].call('Raft.requestVote', 1); return { term: 0, isLeader: false }",
-      "getState must be pure, but it sent a message",
+      "getState must have no side effects, but it sent a message",
     ],
-    ["this.persister.save(''); return { term: 0, isLeader: false }", "getState must be pure, but it saved"],
-    ["setTimeout(() => {}, 1); return { term: 0, isLeader: false }", "getState must be pure, but it set a timer"],
+    [
+      "this.persister.save(''); return { term: 0, isLeader: false }",
+      "getState must have no side effects, but it called persister.save",
+    ],
+    [
+      "setTimeout(() => {}, 1); return { term: 0, isLeader: false }",
+      "getState must have no side effects, but it set a timer",
+    ],
     [
       "this.applyCh.send({ index: 1, command: 1 }); return { term: 0, isLeader: false }",
-      "getState must be pure, but it sent an ApplyMsg",
+      "getState must have no side effects, but it sent an ApplyMsg",
     ],
   ])("{ %s } is a breach", async (body, reportViolation) => {
     expect(breaches(await boot({ "raft.ts": raftWith(`getState() { ${body} }`) }))).toEqual([
@@ -163,7 +169,10 @@ describe("start", () => {
   });
 
   test.each([
-    ["return Promise.resolve({ index: 1, term: 1, isLeader: true })", "start must return at once, not a promise"],
+    [
+      "return Promise.resolve({ index: 1, term: 1, isLeader: true })",
+      "start must return its result directly, not a promise",
+    ],
     ["return undefined", "start must return {index, term, isLeader}, but returned undefined"],
     ["return { index: 0, term: 1, isLeader: true }", "start's index must be an integer from 1 to 2^53 - 1, but is 0"],
     [
@@ -195,7 +204,9 @@ test("an endless flood of effects is a misuse, and takes no more memory than its
   );
   const effects = await server.request("Raft.requestVote");
   expect(effects.map(([kind]) => kind)).toEqual([...Array<string>(6).fill("save"), "throw"]);
-  expect(throwsIn(effects)[0]?.text).toMatch(/^the effects of one event came to more than 64 million characters/);
+  expect(throwsIn(effects)[0]?.text).toMatch(
+    /^this server sent, saved or printed more than 64 million characters in one event/,
+  );
   // The run has ended, so later events have no effects.
   expect(await server.request("Raft.appendEntries")).toEqual([]);
 });
@@ -245,7 +256,7 @@ describe("k/v server and clerk", () => {
     expect(breaches(await clerk.event("operation", 10, "append", "k", "w"))).toEqual(["throw: Error: no append"]);
     await clerk.event("operation", 11, "get", "k", undefined);
     expect(breaches(await clerk.event("reply", 2, "5"))).toEqual([
-      "contract: Clerk.get must answer with a string, but answered with 5",
+      "contract: Clerk.get must return a string, but returned 5",
     ]);
   });
 });

@@ -135,7 +135,7 @@ function newServer(exports: Exports, boot: Boot): void {
   requireMethods(made, required);
   const inner = (made as Record<string, unknown>)[field];
   if (typeof inner !== "object" || inner === null) {
-    throw newViolation(`class ${className} has no field ${field} that is a ${demand.className}`);
+    throw newViolation(`class ${className} must store its ${demand.className} in a field named ${field}`);
   }
   requireMethods(inner, demand);
   replica = inner as ReplicaLike;
@@ -191,7 +191,7 @@ function isPromise(method: string, answer: unknown): boolean {
   if (!isObject(answer) || typeof answer["then"] !== "function") return false;
   const ignore = (): void => undefined;
   void follow(answer, ignore, ignore); // a rejection would only report the same mistake again
-  reportViolation(`${method} must return at once, not a promise`);
+  reportViolation(`${method} must return its result directly, not a promise`);
   return true;
 }
 
@@ -252,7 +252,7 @@ const IMPURE: { readonly [kind: string]: string } = {
   answer: "answered a request",
   arm: "set a timer",
   disarm: "cleared a timer",
-  save: "saved",
+  save: "called persister.save",
   apply: "sent an ApplyMsg",
   applySnapshot: "sent an ApplyMsg",
 };
@@ -282,7 +282,7 @@ export function askState(): void {
     const impure = markEffects() === mark ? undefined : IMPURE[firstSideEffectAfter(mark)];
     if (impure !== undefined && !hasThrown()) {
       dropEffectsAfter(mark);
-      return reportViolation(`getState must be pure, but it ${impure}`);
+      return reportViolation(`getState must have no side effects, but it ${impure}`);
     }
     emitState(answer);
   } catch (error) {
@@ -302,7 +302,7 @@ function resultOf(op: string, value: unknown, isInJson: boolean): string | undef
   const method = `${client.className}.${op}`;
   const isPrimitive = returns === "string" || returns === "number" || returns === "boolean";
   if (isPrimitive && typeof value !== returns) {
-    throw newViolation(`${method} must answer with a ${returns}, but answered with ${show(value)}`);
+    throw newViolation(`${method} must return a ${returns}, but returned ${show(value)}`);
   }
   return isInJson ? toJson(value, `result of ${method}`, "result") : (value as string);
 }

@@ -133,7 +133,7 @@ class TextDecoder {
   readonly ignoreBOM: boolean;
 
   constructor(label = "utf-8", options?: { fatal?: boolean; ignoreBOM?: boolean }) {
-    if (execOf(LABEL, label) === null) throw new RangeErrorBuiltin(`TextDecoder knows utf-8 only, not ${label}`);
+    if (execOf(LABEL, label) === null) throw new RangeErrorBuiltin(`TextDecoder supports only utf-8, not ${label}`);
     this.fatal = options?.fatal === true;
     this.ignoreBOM = options?.ignoreBOM === true;
   }

@@ -159,7 +159,7 @@ func (p *plan) decodeField(s *scanner, each *field, v reflect.Value) {
 	} else if kind := each.plan.kind; kind <= reflect.Float64 || kind == reflect.String {
 		if !v.IsZero() {
 			host.Warn("The field " + each.name + " of " + p.typ.String() +
-				" keeps its old value, because gob sends no zero values. Decode into a fresh variable.")
+				" keeps its old value, because gob doesn't send zero values. Decode into a new variable.")
 		}
 	}
 }

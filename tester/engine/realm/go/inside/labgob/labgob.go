@@ -58,7 +58,7 @@ func (e *LabEncoder) write(name string, value reflect.Value) error {
 	}
 	line, err := codec.Encode(append(codec.Quote(line, name), ':'), value)
 	if err != nil {
-		host.Warn("Encode writes nothing, and returns this error: " + err.Error() + ".")
+		host.Warn("Encode wrote nothing and returned this error: " + err.Error() + ".")
 		return err
 	}
 	line = append(line, codec.Separator...)

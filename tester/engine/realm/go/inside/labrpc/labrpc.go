@@ -121,7 +121,7 @@ func Serve(request int, method, json string) {
 	handler, is := handlerOf(method)
 	if !is {
 		host.Tell(host.Misuse, `called "`+method+`", but there is no such handler. `+
-			"A handler has a capital name, takes the arguments and a pointer to the reply, and returns nothing")
+			"A handler's name must start with a capital letter. It must take the arguments and a pointer to the reply, and return nothing")
 		return
 	}
 	args, reply := reflect.New(handler.Type().In(0)), reflect.New(handler.Type().In(1).Elem())

@@ -84,7 +84,7 @@ var applied, restored int
 
 func reportCommand(m applyMsg) {
 	if m.index < 1 {
-		host.Tell(host.Misuse, "this server sends an ApplyMsg whose CommandIndex is "+strconv.Itoa(m.index)+", but the log begins at index 1")
+		host.Tell(host.Misuse, "this server sends an ApplyMsg whose CommandIndex is "+strconv.Itoa(m.index)+", but the log starts at index 1")
 		return
 	}
 	applied = m.index

@@ -62,7 +62,7 @@ func receive(m applyMsg, every int) {
 		install(m)
 	}
 	if !m.isSnapshot && !m.isCommand && len(m.snapshot) > 0 {
-		host.Warn("The service has ignored an ApplyMsg with a Snapshot, because its SnapshotValid is false.")
+		host.Warn("The service ignored an ApplyMsg with a Snapshot, because its SnapshotValid is false.")
 	}
 	if m.isSnapshot || !m.isCommand {
 		return
@@ -83,7 +83,7 @@ func receive(m applyMsg, every int) {
 
 func install(m applyMsg) {
 	if m.snapshotIndex < 1 {
-		host.Tell(host.Misuse, "this server sends a snapshot whose SnapshotIndex is "+strconv.Itoa(m.snapshotIndex)+", but the log begins at index 1")
+		host.Tell(host.Misuse, "this server sends a snapshot whose SnapshotIndex is "+strconv.Itoa(m.snapshotIndex)+", but the log starts at index 1")
 		return
 	}
 	<-ready
@@ -93,7 +93,7 @@ func install(m applyMsg) {
 			return
 		}
 		if m.snapshotIndex < applied {
-			host.Warn("CondInstallSnapshot has returned true for a snapshot that is older than what was applied.")
+			host.Warn("CondInstallSnapshot returned true for a snapshot that is older than the last applied entry.")
 		}
 	}
 	// A snapshot that ends at the last applied index changes nothing, and the course's service accepts it.
@@ -113,7 +113,7 @@ func takeSnapshot(due applyMsg) {
 	<-ready
 	compacting, is := raft.(interface{ Snapshot(int, []byte) })
 	if !is {
-		host.Tell(host.Breach, "Raft has no method Snapshot(index int, snapshot []byte), which the course has had since 2021")
+		host.Tell(host.Breach, "Raft has no method Snapshot(index int, snapshot []byte), which the course has required since 2021")
 	} else if due.index > max(restored, snapshotted) {
 		snapshotted = due.index
 		defer end(begin())

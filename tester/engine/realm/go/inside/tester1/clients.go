@@ -29,7 +29,7 @@ func (clnt *Clnt) Call(server, method string, args any, reply any) bool {
 		return isAnswered
 	}
 	// In the course, an unknown name behaves like a server that is down.
-	host.Warn(fmt.Sprintf("A client calls %q, which is no server of the course's setup.", server))
+	host.Warn(fmt.Sprintf("A client calls %q, but no server has that name.", server))
 	time.Sleep(time.Duration(1+rand.IntN(100)) * time.Millisecond)
 	return false
 }
