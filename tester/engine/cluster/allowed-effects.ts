@@ -7,7 +7,7 @@ import type { Process } from "./process";
 /** The effects allowed for a clerk. It can't save, apply or lead. */
 const CLERK: ReadonlySet<Effect[0]> = new Set(["send", "arm", "disarm", "log", "throw", "done"]);
 
-/** What the host knows about the node whose effects it checks. */
+/** The context in which a node's effects are checked. */
 export interface Position {
   process: Process;
   isServer: boolean;

@@ -1,7 +1,7 @@
 import type { Stream } from "../sim/random";
 import type { NetworkProfile } from "./profile";
 
-/** What the network will do to one message. */
+/** The random outcome for one message: its delay, and whether it is lost or duplicated. */
 export interface Fate {
   lost: boolean;
   /** The time from sending to arrival, in µs. For a lost message, the time until the loss is detected. */

@@ -26,7 +26,7 @@ test.each(["raft", KEY_VALUE] as const)("its first failure is a gap of lab 2a (%
 test.each(["vr", "px"])("the starter of %s has the same service and clerk", (protocol) => {
   const read = (...path: string[]): string => readFileSync(join(starter, ...path), "utf8");
   // All starters are type-checked together, so only one of them may declare its classes for `call`.
-  const [service] = read("server.ts").split("\n/** Tells `peers[i].call`");
+  const [service] = read("server.ts").split("\n/** Gives `peers[i].call`");
   const renamed = service!.replace(/\bRaft\b/g, "Replica").replace(/\braft\b/g, "replica");
   expect(read(protocol, "server.ts")).toBe(renamed);
   expect(read(protocol, "client.ts")).toBe(read("client.ts"));

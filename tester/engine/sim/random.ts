@@ -17,7 +17,7 @@ const WORD = 0x1_0000_0000;
 export interface Streams {
   /** The boot times of the servers. */
   boot: [];
-  /** What the network does to a message: sender, receiver, and the message's number on that link. */
+  /** A message's delay, loss and duplication: sender, receiver, and the message's number on that link. */
   fate: [number, number, number];
   /** How late a timer fires: node, incarnation, timer. */
   late: [number, number, number];

@@ -55,7 +55,7 @@ test.each([
 test("nor does what is nested more than 100 deep", async () => {
   const { told } = await callWith("JSON.parse('['.repeat(101) + ']'.repeat(101))");
   expect(told).toEqual([
-    expect.stringMatching(/^misuse: .*\[…\]\[0\].*is nested more than 100 levels deep; only JSON values are allowed$/),
+    expect.stringMatching(/^misuse: .*\[…\[0\].*is nested more than 100 levels deep; only JSON values are allowed$/),
   ]);
 });
 
